@@ -29,24 +29,24 @@ Budget de l’année~: *#data.budget*. Part des entreprises de produits de sant�
   )
 }
 
-== Qui décide du contenu
+== Intervenants
 #for one in data.team [
   *#one.name*, #one.titles (#lower(one.role)) \
   #if one.interests.len() == 0 [Aucun lien déclaré.] else [
     #for link in one.interests [
       - #link
     ]
-    #if one.mitigation != "" [Ce qui est fait~: #lower(one.mitigation).]
+    #if one.mitigation != "" [Mesure prise~: #lower(one.mitigation).]
   ]
 
 ]
 
 == Signature
-Relue le #data.reviewed_on par une personne qui ne l’a pas préparée. Valable jusqu’au #data.valid_until.
+Dossier relu le #data.reviewed_on par une personne qui ne l’a pas préparé. Valable jusqu’au #data.valid_until.
 
 #block(width: 100%, inset: 8pt, radius: 3pt, stroke: 0.5pt + line-colour, breakable: false)[
   *#data.signatory*, #data.capacity \
-  Signée le #data.signed_on
+  Signé le #data.signed_on
 ]
 
-#text(fill: soft, size: 8.5pt)[Empreinte SHA-256 de ce qui est signé~: #data.checksum]
+#text(fill: soft, size: 8.5pt)[Empreinte SHA-256 du contenu signé~: #data.checksum]

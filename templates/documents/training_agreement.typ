@@ -24,26 +24,26 @@ et #client
 il est convenu ce qui suit.
 
 == 1. La formation
-L’organisme donne l’action de formation «~*#data.course.title*~», dont le programme est joint, #data.session.when (#lower(data.session.modality)). Elle dure #data.course.hours.replace(".", ",")~heures.
+L’organisme dispense l’action de formation «~*#data.course.title*~», dont le programme est joint, #data.session.when (#lower(data.session.modality)). Elle dure #data.course.hours.replace(".", ",")~heures.
 
-== 2. Les participants et le prix
+== 2. Participants et prix
 #amounts
 #vat
 
-#if data.payer_kind == "fund" [Ce prix est payé par #data.payer.join(", ")#if data.order_number != "" [, dossier~#data.order_number]. Ce que ce financeur ne paie pas reste dû par le client.]
+#if data.payer_kind == "fund" [Ce prix est payé par #data.payer.join(", ")#if data.order_number != "" [, dossier~#data.order_number]. Toute somme non prise en charge par ce financeur reste due par le client.]
 
 #if data.alone [
-  Rien n’est payé avant la fin de la formation.
+  Aucun paiement n’est dû avant la fin de la formation.
 ] else [
-  Une facture suit la formation.
+  Une facture est émise à l’issue de la formation.
 ] Seules les formations suivies sont facturées.
 
 == 3. Le suivi
-La présence est notée à chaque demi-journée. #if data.course.evaluation != "" [Les acquis sont évalués~: #data.course.evaluation.] Un certificat de réalisation est remis à la fin.
+La présence est relevée à chaque demi-journée. #if data.course.evaluation != "" [Les acquis sont évalués~: #data.course.evaluation.] Un certificat de réalisation est remis à la fin.
 
 #if data.alone [
-  == 4. Se rétracter, arrêter
-  Le stagiaire peut se rétracter dans les dix jours qui suivent la signature, par lettre recommandée avec avis de réception. Si un cas de force majeure l’empêche de suivre la formation, le contrat est rompu, et seul ce qui a été suivi est dû.
+  == 4. Rétractation et interruption
+  Le stagiaire peut se rétracter dans les dix jours qui suivent la signature, par lettre recommandée avec avis de réception. Si un cas de force majeure l’empêche de suivre la formation, le contrat est résilié et seules les prestations suivies sont dues.
 ] else [
   == 4. Remplacer, annuler
   Le client peut remplacer un participant, ou annuler~: une formation qui n’est pas suivie n’est pas facturée.

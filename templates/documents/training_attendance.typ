@@ -12,7 +12,7 @@
   [#slot.where]
   if slot.trainers != "" [ \ Intervenants~: #slot.trainers]
   parbreak()
-  if slot.rows.len() == 0 [Personne n’est inscrit.] else {
+  if slot.rows.len() == 0 [Aucune inscription.] else {
     table(
       columns: (1.4fr, 1.4fr, 1.6fr),
       rows: (auto,) + (11mm,) * slot.rows.len(),

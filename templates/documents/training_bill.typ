@@ -37,5 +37,5 @@
     #text(fill: soft, size: 9pt)[Pas d’escompte pour paiement anticipé. En cas de retard~: pénalités de trois fois le taux d’intérêt légal, et indemnité de 40~€ pour frais de recouvrement (Code de commerce, L441-10 et D441-5).]
   ]
 ] else [
-  Ce montant vient en déduction de la facture, ou vous est rendu si elle est payée.
+  Ce montant vient en déduction de la facture, ou vous est remboursé si elle est déjà payée.
 ]

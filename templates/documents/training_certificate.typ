@@ -28,7 +28,7 @@ a suivi la formation
 #v(12pt)
 Nature de l’action~: #data.kind.
 
-La durée est celle des présences constatées, demi-journée par demi-journée. Les pièces qui le prouvent sont conservées par l’organisme.
+La durée est celle des présences constatées, demi-journée par demi-journée. Les justificatifs sont conservés par l’organisme.
 
 #v(16pt)
 #align(right)[Fait le #data.issued_on.]
@@ -38,5 +38,5 @@ La durée est celle des présences constatées, demi-journée par demi-journée.
   column-gutter: 6mm,
   align: horizon,
   image(bytes(data.qr), format: "svg", width: 26mm, alt: "Adresse de vérification de ce certificat"),
-  text(size: 9pt, fill: soft)[Chacun peut vérifier ce certificat~: #link(data.address) \ Code *#data.code*],
+  text(size: 9pt, fill: soft)[Pour vérifier ce certificat~: #link(data.address) \ Code *#data.code*],
 )

@@ -59,15 +59,15 @@ def test_cancelled_seat_goes_to_first_on_waiting_list(session, open_page, sound)
     sound(cancelling_page, fits=True)
     cancelling_page.get_by_role("link", name=TITLE).click()
     cancelling_page.get_by_text("Je ne peux pas venir").click()
-    cancelling_page.get_by_label("Pourquoi").select_option(label="Empêchement professionnel")
+    cancelling_page.get_by_label("Motif").select_option(label="Empêchement professionnel")
     cancelling_page.get_by_role("button", name="Annuler mon inscription").click()
     expect(cancelling_page.get_by_text("Votre inscription est annulée")).to_be_visible()
 
     offer_page = open_page()
     offer_page.goto(link_in(mailed("pro2@exemple.invalid")[-1], "/inscription/"))
     sound(offer_page, fits=True)
-    offer_page.get_by_role("button", name="Prendre la place").click()
-    expect(offer_page.get_by_text("La place est à vous")).to_be_visible()
+    offer_page.get_by_role("button", name="Accepter la place").click()
+    expect(offer_page.get_by_text("Votre place est réservée")).to_be_visible()
     confirmation_email = mailed("pro2@exemple.invalid")[-1]
     assert [file.name for file in confirmation_email.attachments.all()] == ["rendez-vous.ics"]
 
@@ -98,8 +98,8 @@ def test_training_day_produces_its_evidence(session, enter, open_page, sound, tm
             trainer.goto(attendance_path)
             sound(trainer, fits=True)
             trainer.goto(reverse("training_badge", args=[attendance.make_badge_code(attendee)]))
-            trainer.get_by_role("button", name="Noter sa présence").click()
-            expect(trainer.get_by_text("présence notée")).to_be_visible()
+            trainer.get_by_role("button", name="Enregistrer sa présence").click()
+            expect(trainer.get_by_text("présence enregistrée")).to_be_visible()
             with trainer.expect_response(
                 lambda response: response.request.method == "POST" and "/presence/" in response.url
             ):
@@ -116,11 +116,11 @@ def test_training_day_produces_its_evidence(session, enter, open_page, sound, tm
         manager = enter(Role.TRAINING_MANAGER)
         manager.goto(session.get_backoffice_url())
         sound(manager)
-        manager.get_by_role("link", name="Clore les présences et délivrer les certificats").click()
-        manager.get_by_role("button", name="Clore les présences").click()
+        manager.get_by_role("link", name="Clôturer les présences et délivrer les certificats").click()
+        manager.get_by_role("button", name="Clôturer les présences").click()
         expect(manager.get_by_text("1 certificat délivré")).to_be_visible()
         with manager.expect_download() as zip_download:
-            manager.get_by_role("link", name="Tout le dossier (ZIP)").click()
+            manager.get_by_role("link", name="Dossier complet (ZIP)").click()
         zip_download.value.save_as(tmp_path / "preuves.zip")
         manager.goto(reverse("training_yearly") + f"?annee={session.starts_at.year}")
         sound(manager)

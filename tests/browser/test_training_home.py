@@ -25,7 +25,7 @@ def test_dashboard_lists_training_tasks_of_the_week(course, enter, sound):
     expect(manager.get_by_role("link", name="Imprimer la feuille à signer (PDF)")).to_be_visible()
     expect(manager.get_by_role("link", name="Envoyer la feuille de présence")).to_have_count(0)
     manager.get_by_role("link", name="Petit").click()
-    manager.get_by_role("button", name="Noter que la personne est prévenue").click()
+    manager.get_by_role("button", name="Marquer la personne comme prévenue").click()
     expect(manager.get_by_text("la personne est prévenue.")).to_be_visible()
     manager.goto(home)
     expect(manager.get_by_text("Personnes à prévenir par téléphone")).to_have_count(0)

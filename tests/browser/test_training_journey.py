@@ -64,7 +64,7 @@ def review_and_sign(reader, officer, version):
     officer.get_by_label("Dr Anne Martin, présidence du réseau").check()
     officer.get_by_label("Cette personne a décidé de signer").check()
     officer.get_by_role("button", name="Signer").click()
-    expect(officer.get_by_text("la charte est signée")).to_be_visible(timeout=30_000)
+    expect(officer.get_by_text("le dossier est signé")).to_be_visible(timeout=30_000)
 
 
 def add_funding(page, sound):
@@ -87,10 +87,10 @@ def test_course_is_signed_then_listed_in_public_register(course, enter, open_pag
 
     # The page explains what blocks publication.
     manager.goto(reverse("course:inspect", args=[course.pk]))
-    expect(manager.get_by_text(re.compile("Pas en ligne.*n’est pas signée"))).to_be_visible()
+    expect(manager.get_by_text(re.compile("Pas en ligne.*n’est pas signé"))).to_be_visible()
     expect(manager.get_by_role("link", name="Indiquer le budget de la formation")).to_be_visible()
     sound(manager)
-    manager.get_by_role("link", name="Voir sa charte").click()
+    manager.get_by_role("link", name="Voir le dossier de financement").click()
     expect(manager.get_by_role("link", name="Mettre en ligne")).to_have_count(0)
     sound(manager)
 
@@ -102,11 +102,11 @@ def test_course_is_signed_then_listed_in_public_register(course, enter, open_pag
     sound(speaker)
     speaker.get_by_label("Je n’ai aucun lien").check()
     speaker.get_by_role("button", name="Déclarer sur l’honneur").click()
-    expect(speaker.get_by_text("Merci, c’est enregistré")).to_be_visible()
+    expect(speaker.get_by_text("Votre déclaration est enregistrée")).to_be_visible()
     open_charter_detail(manager)
-    expect(manager.get_by_text("Rien : passez à l’étape suivante.")).to_be_visible()
-    run_charter_action(manager, "Déclarer le financement complet")
-    run_charter_action(manager, "Clore les liens d’intérêts")
+    expect(manager.get_by_text("Aucun élément manquant : passez à l’étape suivante.")).to_be_visible()
+    run_charter_action(manager, "Valider le financement")
+    run_charter_action(manager, "Valider les liens d’intérêts")
 
     # A colleague reviews the charter, which is signed, and the course is published.
     review_and_sign(reviewer, officer, 1)
@@ -128,8 +128,8 @@ def test_course_is_signed_then_listed_in_public_register(course, enter, open_pag
     visitor.reload()
     expect(visitor.get_by_text("Aucun financement industriel.")).to_be_visible()
     open_charter_detail(manager, 2)
-    run_charter_action(manager, "Déclarer le financement complet")
-    run_charter_action(manager, "Clore les liens d’intérêts")
+    run_charter_action(manager, "Valider le financement")
+    run_charter_action(manager, "Valider les liens d’intérêts")
     review_and_sign(reviewer, officer, 2)
     open_charter_detail(manager, 2)
     run_charter_action(manager, "Mettre en ligne")

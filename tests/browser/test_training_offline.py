@@ -67,7 +67,7 @@ def test_offline_attendance_is_sent_on_reconnection(session, open_page, sound):
     sound(phone, fits=True)
 
     phone.context.set_offline(False)
-    expect(phone.get_by_text("a été noté entre-temps par le réseau")).to_be_visible()
+    expect(phone.get_by_text("a été enregistré entre-temps par le réseau")).to_be_visible()
     expect(phone.get_by_text(QUEUED_LABEL)).to_be_hidden()
     expect(button("Absent", first)).to_have_attribute("aria-pressed", "true")
     presences = attendance.get_presences(session)
@@ -93,11 +93,11 @@ def test_staff_attendance_list_waits_for_connection(session, enter, sound):
     sound(manager, fits=True)
 
     manager.context.set_offline(True)
-    manager.get_by_role("button", name="Noter les présences").click()
-    expect(manager.get_by_text("votre liste est gardée")).to_be_visible()
+    manager.get_by_role("button", name="Saisir les présences").click()
+    expect(manager.get_by_text("votre liste est conservée")).to_be_visible()
     assert not AttendanceMark.objects.exists()
     manager.context.set_offline(False)
-    expect(manager.get_by_text("3 présences notées")).to_be_visible()
+    expect(manager.get_by_text("3 présences enregistrées")).to_be_visible()
     assert sorted(attendance.get_presences(session).values()) == [False, True, True]
     assert (
         manager.evaluate("Object.keys(localStorage).filter((key) => key.startsWith('/admin/registration'))")

@@ -19,7 +19,7 @@ def test_walk_in_participant_is_recorded_and_certified(course, enter, sound):
     yesterday = making.session(course, days=-1)
     manager = enter(Role.TRAINING_MANAGER)
     manager.goto(yesterday.get_backoffice_url())
-    manager.get_by_role("link", name="Ajouter quelqu’un qui est venu").click()
+    manager.get_by_role("link", name="Ajouter un participant non inscrit").click()
     manager.get_by_role("button", name="Choisir une personne").click()
     manager.get_by_role("tab", name="Nouvelle personne").click()
     manager.locator("#id_new-last_name").fill("Petit")
@@ -29,10 +29,10 @@ def test_walk_in_participant_is_recorded_and_certified(course, enter, sound):
     expect(manager.get_by_text("Noé Petit").first).to_be_visible()
     for slot in yesterday.slots.all():
         manager.get_by_label(str(slot)).check()
-    manager.get_by_label("Ce qui le prouve").fill("A signé la feuille")
+    manager.get_by_label("Justificatif").fill("A signé la feuille")
     sound(manager)
-    manager.get_by_role("button", name="Ajouter quelqu’un qui est venu").click()
-    expect(manager.get_by_text("sa présence est notée")).to_be_visible()
+    manager.get_by_role("button", name="Ajouter un participant non inscrit").click()
+    expect(manager.get_by_text("sa présence est enregistrée")).to_be_visible()
     for slot in yesterday.slots.all():
         attendance.sign(slot=slot, signatory="Dr Anne Martin")
     assert attendance.close(session=yesterday) == 1
@@ -45,11 +45,11 @@ def test_participant_transfers_seat_to_colleague(course, open_page, sound):
     Registration.objects.filter(pk=holder.pk).update(organisation=affiliation.organisation)
     phone = open_page(viewport=NARROW)
     phone.goto(link_in(mailed("pro1@exemple.invalid")[0], "/inscription/"))
-    phone.get_by_text("Donner ma place à un collègue").click()
+    phone.get_by_text("Transférer ma place à un collègue").click()
     phone.locator("#id_last_name").fill("Petit")
     phone.get_by_label("Adresse e-mail").fill("noe@exemple.invalid")
     phone.get_by_label("Profession", exact=True).select_option(label="Infirmier")
     sound(phone, fits=True)
-    phone.get_by_role("button", name="Donner ma place").click()
-    expect(phone.get_by_text("Votre place est à Petit")).to_be_visible()
+    phone.get_by_role("button", name="Transférer ma place").click()
+    expect(phone.get_by_text("Votre place a été transférée à Petit")).to_be_visible()
     assert "Votre place est réservée" in mailed("noe@exemple.invalid")[0].subject

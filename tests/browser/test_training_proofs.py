@@ -36,7 +36,7 @@ def test_signed_attendance_sheet_proves_attendance(session, enter, sound, tmp_pa
     manager.locator("[name=signatory]").fill("Dr Anne Martin")
     manager.locator("[name=sheet]").set_input_files(pdf_path)
     sound(manager)
-    manager.get_by_role("button", name="Noter les présences").click()
+    manager.get_by_role("button", name="Saisir les présences").click()
     expect(manager.get_by_text("Feuille de présence signée")).to_be_visible()
 
     manager.goto(reverse("training_quality"))

@@ -43,7 +43,7 @@ def test_manager_fixes_gaps_from_quality_dashboard(course, enter, sound, tmp_pat
     expect(manager.get_by_text("La lettre du ministère")).to_be_visible()
 
     manager.goto(reverse("training_quality"))
-    expect(manager.locator("#indicateur-23")).to_contain_text("Prouvé")
+    expect(manager.locator("#indicateur-23")).to_contain_text("Justifié")
     expect(manager.locator("#indicateur-9")).not_to_contain_text("règlement intérieur")
-    manager.get_by_role("link", name="Ce qui manque").click()
+    manager.get_by_role("link", name="Éléments manquants").click()
     expect(manager.locator("#indicateur-23")).to_have_count(0)

@@ -42,17 +42,21 @@ def test_withdrawn_company_stays_in_public_register(course, enter, open_page, so
     officer.get_by_label("Dr Anne Martin, présidence du réseau").check()
     officer.get_by_label("Cette personne a décidé de signer").check()
     officer.get_by_role("button", name="Signer").click()
-    expect(officer.get_by_text("la charte est signée")).to_be_visible(timeout=30_000)
+    expect(officer.get_by_text("le dossier est signé")).to_be_visible(timeout=30_000)
     approval.publish(charter=latest_charter(course))
 
     journalist = open_page()
     journalist.goto("/formations/")
     journalist.get_by_role("link", name=course.title).click()
-    expect(journalist.get_by_text("Des entreprises de produits de santé en paient 40")).to_be_visible()
-    expect(journalist.get_by_role("link", name="Lire la charte signée (PDF)")).to_be_visible()
+    expect(
+        journalist.get_by_text(
+            "Des entreprises de produits de santé financent cette formation à hauteur de 40"
+        )
+    ).to_be_visible()
+    expect(journalist.get_by_role("link", name="Lire le dossier de financement signé (PDF)")).to_be_visible()
     sound(journalist, fits=True)
     journalist.get_by_role("link", name="le registre des financements").click()
     row = journalist.get_by_role("row", name=COMPANY)
     expect(row.get_by_text("Entreprise", exact=True)).to_be_visible()
-    expect(row.get_by_text("Retiré depuis")).to_be_visible()
+    expect(row.get_by_text("Financement retiré")).to_be_visible()
     sound(journalist, fits=True)

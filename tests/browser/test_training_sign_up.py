@@ -117,6 +117,6 @@ def test_seat_freed_the_day_before_goes_to_first_to_accept(course, open_page, so
         page.goto(link_in(mailed(f"pro{number}@exemple.invalid")[-1], "/inscription/"))
     sound(pages[0], fits=True)
     for page in pages:
-        page.get_by_role("button", name="Prendre la place").click()
-    expect(pages[0].get_by_text("La place est à vous")).to_be_visible()
-    expect(pages[1].get_by_text("Cette place vient d’être prise")).to_be_visible()
+        page.get_by_role("button", name="Accepter la place").click()
+    expect(pages[0].get_by_text("Votre place est réservée")).to_be_visible()
+    expect(pages[1].get_by_text("Cette place vient d’être attribuée")).to_be_visible()

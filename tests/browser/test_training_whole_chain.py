@@ -87,8 +87,8 @@ def put_online(manager, reader, officer, trainer):
     trainer.get_by_label("Je n’ai aucun lien").check()
     trainer.get_by_role("button", name="Déclarer sur l’honneur").click()
     open_charter_detail(manager)
-    run_charter_action(manager, "Déclarer le financement complet")
-    run_charter_action(manager, "Clore les liens d’intérêts")
+    run_charter_action(manager, "Valider le financement")
+    run_charter_action(manager, "Valider les liens d’intérêts")
     for page, pending_reviews in ((manager, 0), (reader, 1)):
         page.goto(reverse("wagtailadmin_home"))
         expect(page.locator("main a[href*=relire]")).to_have_count(pending_reviews)
@@ -105,7 +105,7 @@ def add_two_days(manager, course):
     manager.get_by_role("link", name="Ajouter une session").click()
     manager.get_by_label("Du", exact=True).fill(f"{day}")
     manager.get_by_label("au", exact=True).fill(f"{day + timedelta(days=1)}")
-    manager.get_by_role("button", name="Proposer les demi-journées").click()
+    manager.get_by_role("button", name="Générer les demi-journées").click()
     expect(manager.locator("#id_slots-3-start")).to_have_value("13:30")
     manager.locator("#id_city").fill("Albi")
     manager.get_by_role("button", name="Enregistrer").click()
@@ -171,8 +171,8 @@ def test_two_day_course_from_creation_to_paid_invoice(enter, signed_in, open_pag
     with time_machine.travel(session.ends_at + timedelta(days=1)):
         manager, payer = enter(Role.TRAINING_MANAGER), signed_in(representative.user)
         manager.goto(session.get_backoffice_url())
-        manager.get_by_role("link", name="Clore les présences et délivrer les certificats").click()
-        manager.get_by_role("button", name="Clore les présences").click()
+        manager.get_by_role("link", name="Clôturer les présences et délivrer les certificats").click()
+        manager.get_by_role("button", name="Clôturer les présences").click()
         expect(manager.get_by_text("1 certificat délivré")).to_be_visible()
         assert Certificate.objects.get().hours == 14
 

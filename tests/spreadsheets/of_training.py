@@ -81,7 +81,7 @@ SPREADSHEETS = [
                 "Demi-journées": "02/04/2027 09:00-12:00 ; 02/04/2027 14:00-17:00",
                 "Modalité": "À distance",
             },
-            4: "« En mai » ne se lit pas",
+            4: "« En mai » n’est pas reconnu",
         },
         records=course,
     ),

@@ -19,11 +19,11 @@ audit.register(
         "agreed_by": "accord donné par",
         "reason": "motif",
         "price": "prix convenu",
-        "payer": "qui paie",
+        "payer": "payeur",
         "siret": "n° SIRET",
         "billed_to": "nom et adresse",
         "fund": "financeur",
-        "order_number": "référence à rappeler",
+        "order_number": "référence de commande",
         "billing_email": "adresse e-mail",
     },
 )

@@ -111,13 +111,13 @@ class AcceptDocumentView(OwnBillingDocumentView):
                 session_documents
             ):
                 raise BusinessRuleError(
-                    "Une convention a pris la place de ce devis : donnez votre accord sur elle."
+                    "Ce devis a été remplacé par une convention : donnez votre accord sur la convention."
                 )
             document = accept_document(paper=document, by=name, user=request.user)
         except BusinessRuleError as error:
             messages.error(request, str(error))
         else:
-            messages.success(request, f"Votre accord sur « {document} » est noté.")
+            messages.success(request, f"Votre accord sur « {document} » est enregistré.")
         return redirect("espace_papers")
 
 

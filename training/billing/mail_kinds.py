@@ -10,7 +10,7 @@ kinds.register(
 )
 kinds.register(
     "billing.agreement_noted",
-    "Accord noté sur un devis ou une convention",
+    "Accord enregistré sur un devis ou une convention",
     permission="billing.view_paper",
     warning=True,
 )

@@ -51,31 +51,31 @@ class Fee(models.Model):
     price = euro_field(
         "prix convenu",
         validators=[MinValueValidator(0)],
-        help_text="Celui du jour de l’inscription. 0 : gratuit pour cette personne.",
+        help_text="Prix en vigueur le jour de l’inscription. Saisissez 0 pour une place gratuite.",
     )
-    payer = models.CharField("qui paie", max_length=8, choices=Payer, blank=True)
+    payer = models.CharField("payeur", max_length=8, choices=Payer, blank=True)
     siret = CleanedField(
         "n° SIRET de l’employeur", cleaner=clean_siret, max_length=14, blank=True, help_text="14 chiffres."
     )
     billed_to = models.TextField(
-        "nom et adresse, pour la facture",
+        "nom et adresse de facturation",
         max_length=400,
         blank=True,
-        help_text="Vide : ceux de l’employeur, que le réseau connaît.",
+        help_text="Laissez vide pour utiliser ceux de l’employeur enregistrés par le réseau.",
     )
     fund = models.TextField(
         "nom et adresse du financeur", max_length=400, blank=True, help_text="OPCO, ANFH, FIF PL…"
     )
     order_number = models.CharField(
-        "référence à rappeler",
+        "référence de commande",
         max_length=60,
         blank=True,
-        help_text="N° de bon de commande, ou du dossier de prise en charge.",
+        help_text="N° de bon de commande ou de dossier de prise en charge.",
     )
     billing_email = models.EmailField(
         "adresse e-mail pour le devis et la facture",
         blank=True,
-        help_text="Celle du service qui paie. Vide : celle que le réseau connaît.",
+        help_text="Adresse du service comptable. Laissez vide pour utiliser celle déjà enregistrée.",
     )
 
     class Meta:
@@ -144,7 +144,7 @@ class Paper(models.Model):
     )
     issued_on = models.DateField("date")
     #: The payment due date of an invoice, or the last day on which a quote can be accepted.
-    due_on = models.DateField("dernier jour", null=True)
+    due_on = models.DateField("échéance", null=True)
     payer = models.TextField("au nom de")
     siret = models.CharField("n° SIRET", max_length=14, blank=True)
     #: `organisation` and `person` decide who sees the document in Mon espace: the organisation's
@@ -320,16 +320,18 @@ class BillingSettings(BankDetailsAlertMixin, BaseGenericSetting):
         help_text="L’exonération suppose l’attestation n° 3511 de l’administration.",
     )
     vat_number = models.CharField("n° de TVA", max_length=20, blank=True)
-    payment_days = models.PositiveSmallIntegerField("jours pour payer une facture", default=30)
-    quote_days = models.PositiveSmallIntegerField("jours de validité d’un devis", default=60)
+    payment_days = models.PositiveSmallIntegerField("délai de paiement (jours)", default=30)
+    quote_days = models.PositiveSmallIntegerField("durée de validité d’un devis (jours)", default=60)
     how_to_pay = models.TextField(
-        "comment payer", blank=True, help_text="IBAN, ordre du chèque. Vide : comme les cotisations."
+        "modalités de paiement",
+        blank=True,
+        help_text="IBAN, ordre du chèque. Laissez vide pour reprendre celles des cotisations.",
     )
     signatory = models.CharField(
-        "qui signe les conventions",
+        "signataire des conventions",
         max_length=160,
         blank=True,
-        help_text="« Dr Anne Martin, présidente ».",
+        help_text="Exemple : « Dr Anne Martin, présidente ».",
     )
 
     panels = ["vat", "vat_number", "payment_days", "quote_days", "how_to_pay", "signatory"]
@@ -345,7 +347,9 @@ class BillingSettings(BankDetailsAlertMixin, BaseGenericSetting):
     def clean(self):
         super().clean()
         if self.vat == Vat.FULL and not self.vat_number.strip():
-            raise ValidationError({"vat_number": "Une facture avec TVA porte le numéro de TVA du réseau."})
+            raise ValidationError(
+                {"vat_number": "Le numéro de TVA du réseau est obligatoire pour facturer avec TVA."}
+            )
 
     def get_payment_instructions(self) -> str:
         """Return the payment instructions, falling back to those for membership dues."""

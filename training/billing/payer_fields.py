@@ -75,11 +75,13 @@ class PayerFields(forms.Form):
         payer = data.get("payer")
         if payer and self.complete and data.get("billed_to") == "" and "siret" in data:
             if payer == Payer.PERSON:
-                self.add_error("billed_to", "Donnez votre adresse : la facture doit la porter.")
+                self.add_error(
+                    "billed_to", "Indiquez votre adresse postale : elle doit figurer sur la facture."
+                )
             elif not self.has_employer_address(data):
-                self.add_error("billed_to", "Donnez le nom et l’adresse de l’employeur.")
+                self.add_error("billed_to", "Indiquez le nom et l’adresse de l’employeur.")
         if payer == Payer.FUND and self.complete and data.get("fund") == "":
-            self.add_error("fund", "Donnez le nom et l’adresse de l’organisme qui paie.")
+            self.add_error("fund", "Indiquez le nom et l’adresse de l’organisme financeur.")
         return data
 
     def _check_displayed_price(self) -> None:

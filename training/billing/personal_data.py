@@ -15,11 +15,13 @@ from training.registration.personal_data import LABOUR_CODE
 BLANK_PAYER_DETAILS = {"billed_to": "", "billing_email": "", "fund": "", "order_number": ""}
 FREE_TEXT_FIELDS = ("billed_to", "fund", "order_number")
 ACCOUNTING_RECORD_POLICY = {
-    "why": "Vendre une formation et en être payé",
+    "why": "Facturer les formations et suivre les paiements",
     "kept": "Dix ans",
     "erasure": Erasure.KEEP,
-    "reason": "Une facture est une pièce comptable, que la loi fait garder telle quelle dix ans (Code de "
-    "commerce, L123-22).",
+    "reason": (
+        "Une facture est une pièce comptable : la loi impose de la conserver dix ans sans modification "
+        "(Code de commerce, L123-22)."
+    ),
 }
 
 
@@ -36,8 +38,8 @@ def erase_from_fees(rows: QuerySet[Fee], subject) -> None:
 
 declare_table(
     "billing.Fee",
-    "Prix d’une place en formation, et qui le paie",
-    why="Vendre une formation et en être payé",
+    "Prix et payeur d’une place en formation",
+    why="Facturer les formations et suivre les paiements",
     kept="Cinq ans",
     erasure=Erasure.ANONYMISE,
     person=("registration__person",),
@@ -74,7 +76,7 @@ declare_table(
 declare_no_personal_data("billing", BillingSettings="how the network is paid")
 declare_retention(
     "billing.fees",
-    "Qui paie une place en formation",
+    "Payeur d’une place en formation",
     months=60,
     least=36,
     basis=LABOUR_CODE,

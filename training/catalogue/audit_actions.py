@@ -5,7 +5,7 @@ from cms.core import audit
 audit.register(
     {
         "catalogue.cancel_session": "Session annulée",
-        "catalogue.copy_session": "Session reprise d’une autre",
+        "catalogue.copy_session": "Session dupliquée",
         "catalogue.settle_need": "Suite donnée à un besoin",
     },
     fields={"slots": "demi-journées", "team": "intervenants"},

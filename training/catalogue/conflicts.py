@@ -37,7 +37,7 @@ def _get_room_warnings(session: CourseSession, slots: Iterable[SessionSlot]) -> 
     rooms = [slot.held_at for slot in slots if slot.held_at.modality == slot.Modality.ON_SITE]
     for where, seats in dict.fromkeys((room.where, room.room_seats) for room in rooms):
         if seats is not None and seats < people:
-            yield f"{where} : la salle contient {seats} personnes, la session en prend {people}."
+            yield f"{where} : la salle compte {seats} places, alors que la session en prévoit {people}."
 
 
 def _get_trainer_warnings(

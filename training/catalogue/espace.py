@@ -18,7 +18,7 @@ class NeedForm(forms.ModelForm):
     class Meta:
         model = TrainingNeed
         fields = ["subject", "details", "theme", "people", "organisation"]
-        labels = {"subject": "Que voudriez-vous savoir faire ?", "organisation": "Pour l’organisation"}
+        labels = {"subject": "Votre besoin de formation", "organisation": "Pour l’organisation"}
         widgets = {"details": forms.Textarea(attrs={"rows": 4, "maxlength": 1000})}
 
     def __init__(self, *args, user, **kwargs):
@@ -53,7 +53,9 @@ class NeedsView(PersonalAreaMixin, TemplateView):
         if is_rate_limited(request, "training_need"):
             return too_many_requests(request)
         services.record_need(person=self.person, **form.cleaned_data)
-        messages.success(request, "Votre besoin est noté. Le réseau vous dira ici ce qu’il en fait.")
+        messages.success(
+            request, "Votre besoin est enregistré. La réponse du réseau s’affichera sur cette page."
+        )
         return redirect("espace_training_needs")
 
 

@@ -4,7 +4,7 @@ from cms.mail import kinds
 
 kinds.register(
     "catalogue.alert_asked",
-    "Demande d’être prévenu d’une session, à confirmer",
+    "Confirmation d’une alerte sur les dates d’une formation",
     secret=True,
     unproven=True,
     instead="La personne peut refaire sa demande sur la page de la formation.",

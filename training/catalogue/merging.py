@@ -33,7 +33,7 @@ def plan_trainer_merge(sides: Sides) -> list[Move | Change | Drop | Collision]:
     ]
     steps += [Change.only(row, trainer_id=kept_trainer.pk) for row in absorbed_trainer.papers.all()]
     notice = Collision(
-        f"Les deux fiches sont celles d’un intervenant : « {kept_trainer.qualifications} » reste."
+        f"Les deux personnes ont une fiche d’intervenant : « {kept_trainer.qualifications} » est conservé."
     )
     return [*steps, Drop(absorbed_trainer), notice]
 

@@ -7,8 +7,11 @@ from cms.privacy.table_policies import Erasure, declare_no_personal_data, declar
 declare_table(
     "catalogue.Trainer",
     "Titres et présentation d’un intervenant",
-    why="Proposer des formations et dire qui les donne",
-    kept="Tant que la personne enseigne. Un programme publié avec sa charte signée garde son nom",
+    why="Proposer des formations et présenter leurs intervenants",
+    kept=(
+        "Tant que la personne enseigne. Son nom reste sur les programmes publiés avec un dossier de "
+        "financement signé"
+    ),
     erasure=Erasure.ANONYMISE,
     person=("person",),
     tie=lambda cutoff: Q(in_use=True),
@@ -18,7 +21,7 @@ declare_table(
     "catalogue.TrainingNeed",
     "Besoins de formation exprimés",
     why="Préparer des formations qui répondent aux besoins",
-    kept="Sans limite, sans le nom après l’effacement",
+    kept="Sans limite de durée ; anonymisation en cas d’effacement de la personne",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     texts=("subject", "details", "answer", "search_text"),
@@ -27,16 +30,16 @@ declare_table(
 )
 declare_table(
     "catalogue.SessionAlert",
-    "Demande d’être prévenu des dates d’une formation",
-    why="Écrire une fois, quand les inscriptions ouvrent",
-    kept="Jusqu’au message, deux ans au plus",
+    "Alerte sur les dates d’une formation",
+    why="Envoyer un e-mail à l’ouverture des inscriptions",
+    kept="Jusqu’à l’envoi de l’e-mail, deux ans au plus",
     erasure=Erasure.DELETE,
     address=("address",),
 )
 declare_table(
     "catalogue.Course",
     "Contact d’une formation, qui cite la personne",
-    why="Dire qui joindre pour un aménagement ou une question",
+    why="Indiquer le contact pour les questions et les demandes d’aménagement",
     kept="Aussi longtemps que la formation",
     erasure=Erasure.ANONYMISE,
     texts=("accessibility_contact", "contact_email"),

@@ -69,8 +69,8 @@ def get_slots_error(slots: Sequence[Slot]) -> str:
             return f"La demi-journée du {slot.day:%d/%m/%Y} finit avant de commencer."
         if get_slot_duration(slot) > MAX_SLOT_DURATION:
             return (
-                f"Le {slot.day:%d/%m/%Y}, ce créneau dure plus de cinq heures : faites-en deux "
-                f"demi-journées, chacune a son émargement."
+                f"Le {slot.day:%d/%m/%Y}, ce créneau dure plus de cinq heures : divisez-le en deux "
+                "demi-journées, chacune avec son émargement."
             )
     ordered = sorted(slots)
     for before, after in zip(ordered, ordered[1:], strict=False):

@@ -160,7 +160,7 @@ def check_rows_distinguishable(
         ):
             raise BusinessRuleError(
                 f"Rien n’a été importé. Lignes {group[0].line} et {group[1].line} : {description}. Donnez à "
-                "chacune sa référence, ou écartez l’une des lignes."
+                "chacune sa référence, ou ignorez l’une des lignes."
             )
 
 
@@ -185,9 +185,9 @@ def settle_need(
     """
     need = TrainingNeed.objects.select_for_update(of=("self",)).get(pk=need.pk)
     if state == State.MET and course is None:
-        raise BusinessRuleError("Choisissez la formation qui y répond.")
+        raise BusinessRuleError("Choisissez la formation proposée.")
     if state == State.DECLINED and not answer.strip():
-        raise BusinessRuleError("Dites pourquoi : la personne le lira dans son espace.")
+        raise BusinessRuleError("Indiquez le motif : il sera visible par la personne dans son espace.")
     changes = {"state": [need.get_state_display(), State(state).label]}
     need.state, need.answer, need.settled_by = state, answer.strip()[:300], user
     need.course = course if state == State.MET else None
@@ -263,14 +263,14 @@ def cancel_session(*, session: CourseSession, because: str, user: User | None = 
     if session.cancelled_on:
         raise BusinessRuleError("Cette session est déjà annulée.")
     if session.status() == SessionStatus.PAST and session.taken:
-        raise BusinessRuleError("Cette session a eu lieu : elle ne s’annule plus.")
+        raise BusinessRuleError("Cette session a déjà eu lieu : elle ne peut plus être annulée.")
     if attendance.get_marked_slots([session.pk]) and session.slots.count() > 1:
         raise BusinessRuleError(
-            "Des présences y sont déjà notées : elle ne s’annule plus. Retirez les demi-journées qui "
-            "n’auront pas lieu."
+            "Cette session ne peut plus être annulée, car des présences y sont enregistrées. Supprimez les "
+            "demi-journées qui n’auront pas lieu."
         )
     if not because.strip():
-        raise BusinessRuleError("Dites pourquoi : la page de la formation le montre.")
+        raise BusinessRuleError("Indiquez le motif : il sera affiché sur la page de la formation.")
     session.cancelled_on, session.cancelled_because = today(), because.strip()[:200]
     session.save()
     audit.record(session, "catalogue.cancel_session", user=user, changes={"cancelled_on": [None, today()]})
@@ -294,7 +294,7 @@ def repeat_session(*, session: CourseSession, first_day: date, user: User | None
     """
     slots = list(session.slots.all())
     if not slots:
-        raise BusinessRuleError("Cette session n’a pas de date : il n’y a rien à reprendre.")
+        raise BusinessRuleError("Cette session n’a pas de date : elle ne peut pas être dupliquée.")
     shift = first_day - min(slot.day for slot in slots)
     new_session = CourseSession.objects.create(**{name: getattr(session, name) for name in REPEATED_FIELDS})
     for slot in slots:

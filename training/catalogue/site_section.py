@@ -8,8 +8,10 @@ site_sections.register(
         CataloguePage,
         title="Formations",
         slug="formations",
-        about="Les formations du réseau et de ses partenaires, avec leurs dates : elle se tient "
-        "à jour seule.",
+        about=(
+            "Les formations du réseau et de ses partenaires, avec leurs dates. Cette page est mise à jour "
+            "automatiquement."
+        ),
         rank=20,
     )
 )

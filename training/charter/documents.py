@@ -19,7 +19,7 @@ def charter_pdf(content: dict, checksum: str) -> bytes:
         "funding_charter",
         {
             "title": content["title"],
-            "reference": f"Charte de financement {content['year']}, version {content['version']}",
+            "reference": f"Dossier de financement {content['year']}, version {content['version']}",
             "provider": content["provider"],
             "because": content["because"],
             "text": content["text"],
@@ -66,7 +66,7 @@ def format_line_amount(line: dict) -> str:
     if line["withdrawn"]:
         parts.append("retiré")
     if Decimal(line["counted"]) != Decimal(line["amount"]):
-        parts.append(f"compte pour {format_amount(line['counted'])}")
+        parts.append(f"montant retenu : {format_amount(line['counted'])}")
     return ", ".join(parts)
 
 

@@ -5,11 +5,11 @@ from cms.mail import kinds
 kinds.register(
     "charter.interests",
     "Liens d’intérêts pour une formation",
-    instead="Écrivez de nouveau à la personne, depuis la charte de la formation.",
+    instead="Renvoyez la demande depuis le dossier de financement de la formation.",
 )
 kinds.register(
     "charter.signed",
-    "Charte de formation signée au nom de quelqu’un",
-    instead="La charte signée est sur sa fiche : transmettez-la.",
+    "Dossier de financement signé au nom d’une personne",
+    instead="Téléchargez le dossier signé depuis sa fiche et transmettez-le.",
     warning=True,
 )

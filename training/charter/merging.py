@@ -12,7 +12,7 @@ registry.register_relations(
         "person",
         drop_duplicates(
             lambda row: row.charter_id,
-            lambda row: f"« {row.charter} » : une seule ligne reste.",
+            lambda row: f"« {row.charter} » : une seule ligne est conservée.",
         ),
         singular="liens déclarés pour une formation",
         plural="liens déclarés pour des formations",

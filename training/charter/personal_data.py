@@ -4,26 +4,26 @@ from cms.privacy.table_policies import Erasure, declare_no_personal_data, declar
 
 PURPOSE = "Prouver l’indépendance des formations"
 RETENTION_REASON = (
-    "Ce qui est signé prouve que la formation était indépendante : la loi veut que ces liens soient "
-    "dits au public (Code de la santé publique, articles L1453-1 et L4113-13)."
+    "Les dossiers signés prouvent l’indépendance de la formation. La loi impose de rendre ces liens "
+    "publics (Code de la santé publique, articles L1453-1 et L4113-13)."
 )
 
 declare_table(
     "charter.FundingCharter",
-    "Chartes de formation préparées, relues ou signées, et celles qui citent la personne",
+    "Dossiers de financement préparés, relus ou signés par la personne, ou qui la citent",
     why=PURPOSE,
     kept="Sans limite : registre public des financements",
     erasure=Erasure.KEEP,
     reason=RETENTION_REASON,
     account=("opened_by", "reviewed_by", "signed_by", "received_noted_by", "received_read_by"),
     texts=("content", "signatory", "budget_changes", "received_source"),
-    describe={"Formation": "course", "Année": "year", "Version": "version", "État": "state"},
+    describe={"Formation": "course", "Année": "year", "Version": "version", "Statut": "state"},
 )
 declare_table(
     "charter.ProgrammeInterest",
-    "Ce qui a été fait des liens d’intérêts de la personne, formation par formation",
+    "Mesures prises pour les liens d’intérêts de la personne, par formation",
     why=PURPOSE,
-    kept="Aussi longtemps que la charte, sans l’adresse après l’effacement",
+    kept="Aussi longtemps que le dossier de financement ; l’adresse e-mail est supprimée en cas d’effacement",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     describe={
@@ -31,7 +31,7 @@ declare_table(
         "Demandé le": "asked_at",
         "Répondu le": "answered_at",
         "Rapport avec le sujet": "bearing",
-        "Ce qui est fait": "mitigation",
+        "Mesure prise": "mitigation",
         "Précision": "note",
     },
     cleared={"address": "", "note": ""},

@@ -8,8 +8,10 @@ site_sections.register(
         FundingRegisterPage,
         title="Financement des formations",
         slug="financement-formations",
-        about="Qui paie les formations, ligne par ligne, et la charte qui l’encadre : elle se "
-        "tient à jour seule.",
+        about=(
+            "Le registre des financements des formations et la charte qui les encadre. Cette page est mise "
+            "à jour automatiquement."
+        ),
         rank=21,
         in_menus=True,
     )

@@ -35,12 +35,12 @@ def describe_version_changes(before: dict, after: dict) -> list[str]:
         if before[key] != after[key]
     ]
     sentences += [
-        f"Pourquoi le budget change : {reason}"
+        f"Motif de la modification du budget : {reason}"
         for _, _, reason, day in after["budget_changes"]
         if [reason, day] not in [change[2:] for change in before.get("budget_changes", [])]
     ]
     if after["nothing_received"] and not before["nothing_received"]:
-        sentences.append("« Aucun financement industriel » est déclaré, ce qui ne l’était pas.")
+        sentences.append("La mention « Aucun financement industriel » a été ajoutée.")
     return [
         *sentences,
         *_describe_funding_changes(before["funding"], after["funding"]),
@@ -73,4 +73,4 @@ def _describe_team_changes(before: list[dict], after: list[dict]) -> Iterator[st
         if interests != [format_interest(link) for link in old_team[name]["interests"]]:
             yield f"{name} déclare d’autres liens : {', '.join(interests) or 'aucun'}."
         if new_team[name]["mitigation"] != old_team[name]["mitigation"]:
-            yield f"{name}, ce qui est fait de ses liens : {new_team[name]['mitigation'] or 'rien'}."
+            yield f"Mesure prise pour les liens de {name} : {new_team[name]['mitigation'] or 'rien'}."

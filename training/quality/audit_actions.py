@@ -4,10 +4,10 @@ from cms.core import audit
 
 audit.register(
     {
-        "quality.answer_complaint": "Réclamation répondue",
-        "quality.finish_improvement": "Action d’amélioration faite",
+        "quality.answer_complaint": "Réponse à une réclamation",
+        "quality.finish_improvement": "Action d’amélioration réalisée",
         "quality.reopen_improvement": "Action d’amélioration rouverte",
-        "quality.answer_needs": "Demande d’aménagement répondue",
+        "quality.answer_needs": "Réponse à une demande d’aménagement",
         "quality.set_status": "Statut pour le bilan pédagogique",
         "quality.set_dpc_number": "N° de session de DPC",
     }

@@ -110,10 +110,13 @@ def list_gaps(
 
 MANUAL_EVIDENCE_PROMPTS = {
     22: "Ajoutez les formations et les entretiens professionnels de l’équipe cette année.",
-    23: "Ajoutez vos sources (lettres, adhésions), un exemple récent, et ce que vous en avez changé.",
-    24: "Ajoutez ce que vous suivez des métiers de la cancérologie, et ce que vous en avez changé.",
-    25: "Ajoutez une innovation pédagogique que vous avez étudiée, et ce que vous en avez fait.",
-    27: "Ajoutez les contrats de vos sous-traitants, ou notez que vous n’en avez pas.",
+    23: (
+        "Ajoutez vos sources (newsletters, adhésions), un exemple récent et les changements qui en ont "
+        "résulté."
+    ),
+    24: "Ajoutez votre veille sur les métiers de la cancérologie et les changements qui en ont résulté.",
+    25: "Ajoutez une innovation pédagogique que vous avez étudiée et les suites données.",
+    27: "Ajoutez les contrats de vos sous-traitants, ou indiquez que vous n’en avez pas.",
 }
 EVIDENCE_FUNCTIONS.update(
     {number: partial(Evidence, asks=asked) for number, asked in MANUAL_EVIDENCE_PROMPTS.items()}
@@ -127,16 +130,17 @@ EVIDENCE_FUNCTIONS.update(
 def public_information() -> Evidence:
     courses = get_published_network_courses()
     catalogue = get_catalogue_url()
-    where = [("Le catalogue, tel que le public le lit", catalogue)] if catalogue else []
+    where = [("Catalogue public", catalogue)] if catalogue else []
     lacks = list_course_gaps(
-        courses.filter(evaluation=""), "ne dit pas comment les acquis sont évalués", "evaluation"
+        courses.filter(evaluation=""), "n’indique pas les modalités d’évaluation des acquis", "evaluation"
     )
     if not courses.exists():
         lacks = [("Aucune de vos formations n’est en ligne", reverse("course:index"))]
     return Evidence(
         [*where, get_courses_link()],
         lacks,
-        "Dites les délais d’accès et les financements possibles dans le catalogue, puis notez-le ici.",
+        "Indiquez les délais d’accès et les financements possibles dans le catalogue, puis ajoutez la "
+        "preuve ici.",
     )
 
 
@@ -146,11 +150,11 @@ def needs() -> Evidence:
     waiting = TrainingNeed.objects.filter(state=TrainingNeed.State.NEW).count()
     index = reverse("trainingneed:index")
     if not total:
-        return Evidence(lacks=[("Aucun besoin de formation n’est noté", index)])
+        return Evidence(lacks=[("Aucun besoin de formation n’est enregistré", index)])
     waiting_text = f"{waiting} besoins attendent" if waiting > 1 else "Un besoin attend"
     return Evidence(
-        [(f"Les besoins exprimés ({total})", index), ("Besoins et offre", reverse("training_adequacy"))],
-        [(f"{waiting_text} une suite", f"{index}?state=new")] if waiting else [],
+        [(f"Besoins exprimés ({total})", index), ("Besoins et offre", reverse("training_adequacy"))],
+        [(f"{waiting_text} une réponse", f"{index}?state=new")] if waiting else [],
     )
 
 
@@ -174,7 +178,7 @@ def coordination() -> Evidence:
     lacks = list_course_gaps(
         get_published_network_courses().exclude(Exists(leads)), "n’a pas de responsable scientifique", "team"
     )
-    return Evidence([("Les intervenants et leurs formations", reverse("trainer:index"))], lacks)
+    return Evidence([("Intervenants et formations", reverse("trainer:index"))], lacks)
 
 
 @proves(21)
@@ -194,7 +198,7 @@ def trainers() -> Evidence:
         ],
         list_gaps(
             without_presentation,
-            lambda trainer: f"{trainer} : ni expérience ni qualités pédagogiques",
+            lambda trainer: f"{trainer} : expérience et qualités pédagogiques non renseignées",
             lambda trainer: f"{reverse('trainer:edit', args=[trainer.pk])}#id_presentation",
         )
         + list_gaps(
@@ -229,7 +233,7 @@ def complaints() -> Evidence:
     late = [complaint for complaint in Complaint.objects.filter(answered_on=None) if complaint.is_late]
     index = reverse("complaint:index")
     return Evidence(
-        [(f"Le registre des réclamations et des aléas ({Complaint.objects.count()})", index)],
+        [(f"Registre des réclamations et des aléas ({Complaint.objects.count()})", index)],
         list_gaps(late, lambda complaint: f"« {complaint} » attend une réponse"),
     )
 
@@ -239,17 +243,19 @@ def improvements() -> Evidence:
     index = reverse("improvement:index")
     number = Improvement.objects.count()
     if not number:
-        return Evidence(lacks=[("Aucune action d’amélioration n’est notée", reverse("improvement:add"))])
+        return Evidence(
+            lacks=[("Aucune action d’amélioration n’est enregistrée", reverse("improvement:add"))]
+        )
     lacks = list_gaps(Improvement.objects.overdue(), lambda improvement: f"« {improvement} » est en retard")
     if not Improvement.objects.filter(origin=Improvement.Origin.RISK).exists():
-        lacks.append(("Aucune action ne vient de l’analyse des risques", reverse("improvement:add")))
-    return Evidence([(f"Les actions d’amélioration ({number})", index)], lacks)
+        lacks.append(("Aucune action n’est issue de l’analyse des risques", reverse("improvement:add")))
+    return Evidence([(f"Actions d’amélioration ({number})", index)], lacks)
 
 
 # Indicators 2, 8 and 11: participants' level before and after, and the published results.
 
 
-def get_results_link(label: str = "Les résultats de chaque formation") -> tuple[str, str]:
+def get_results_link(label: str = "Résultats de chaque formation") -> tuple[str, str]:
     return (label, reverse("training_results"))
 
 
@@ -269,14 +275,14 @@ def level_before() -> Evidence:
     course_count = SignUpTerms.objects.filter(questions__isnull=False).distinct().count()
     if course_count:
         questions = (
-            f"Formations qui interrogent à l’inscription ({course_count})",
+            f"Formations avec un questionnaire à l’inscription ({course_count})",
             reverse("signupterms:index"),
         )
         return Evidence([get_results_link(), questions])
     answered = any(results.before for results in results_by_course().values())
     return Evidence(
         [get_results_link()],
-        [] if answered else [get_results_link("Personne n’a dit son niveau avant une session")],
+        [] if answered else [get_results_link("Aucun participant n’a évalué son niveau avant une session")],
     )
 
 
@@ -300,7 +306,7 @@ def get_past_year_sessions() -> QuerySet[CourseSession]:
 
 
 def get_sessions_link() -> tuple[str, str]:
-    return (f"Les sessions de l’année ({get_past_year_sessions().count()})", reverse("coursesession:index"))
+    return (f"Sessions de l’année ({get_past_year_sessions().count()})", reverse("coursesession:index"))
 
 
 @proves(9)
@@ -308,7 +314,7 @@ def conditions() -> Evidence:
     """Check that the house rules and a welcome booklet go out with the convocations."""
     kinds_in_use = set(WelcomePaper.objects.filter(in_use=True).values_list("kind", flat=True))
     return Evidence(
-        [("Les documents joints aux convocations", reverse("welcomepaper:index"))] if kinds_in_use else [],
+        [("Documents joints aux convocations", reverse("welcomepaper:index"))] if kinds_in_use else [],
         [
             (
                 f"Aucun {kind.label.lower()} n’est joint aux convocations",
@@ -323,7 +329,7 @@ def conditions() -> Evidence:
 @proves(10)
 def adaptations() -> Evidence:
     answer_count = NeedsAnswer.objects.count()
-    report_link = (f"Les aménagements demandés et leurs réponses ({answer_count})", reverse("training_needs"))
+    report_link = (f"Demandes d’aménagement et réponses ({answer_count})", reverse("training_needs"))
     lacks = list_gaps(
         get_unanswered_needs().select_related("person", "session__course"),
         lambda registration: (
@@ -345,7 +351,7 @@ def engagement() -> Evidence:
     label = f"Inscriptions de l’année : {count['came']} présents, {count['missed']} absents ou désistements"
     return Evidence(
         [(label, f"{reverse('registration:index')}?when=past")],
-        asks="Ajoutez comment vous prévenez et traitez les violences et les discriminations.",
+        asks="Ajoutez vos mesures de prévention et de traitement des violences et des discriminations.",
     )
 
 
@@ -353,15 +359,15 @@ def engagement() -> Evidence:
 def places() -> Evidence:
     return Evidence(
         [get_sessions_link()],
-        asks="Ajoutez ce qui décrit vos salles : convention, registre d’accessibilité, matériel.",
+        asks="Ajoutez les documents décrivant vos salles : convention, registre d’accessibilité, matériel.",
     )
 
 
 @proves(19)
 def materials() -> Evidence:
     return Evidence(
-        [("Vos formations, et les référentiels qu’elles utilisent", reverse("course:index"))],
-        asks="Ajoutez un exemple des supports remis aux participants, et dites comment ils les retrouvent.",
+        [("Formations et référentiels utilisés", reverse("course:index"))],
+        asks="Ajoutez un exemple des supports remis aux participants et précisez comment ils y accèdent.",
     )
 
 
@@ -369,6 +375,6 @@ def materials() -> Evidence:
 def disability() -> Evidence:
     """Report no gaps: the accessibility contact is a required field of every course."""
     return Evidence(
-        [("Les aménagements demandés et leurs réponses", reverse("training_needs"))],
+        [("Demandes d’aménagement et réponses", reverse("training_needs"))],
         asks="Ajoutez la liste de vos partenaires : Agefiph, Cap emploi, MDPH…",
     )

@@ -42,9 +42,9 @@ class Complaint(models.Model):
     kind = models.CharField("nature", max_length=10, choices=Kind, default=Kind.COMPLAINT)
     source = models.CharField("de la part de", max_length=12, choices=Source, default=Source.PARTICIPANT)
     received_on = models.DateField("reçue le", default=today, validators=[validate_plausible_date])
-    subject = models.CharField("objet", max_length=160, help_text="« Salle trop petite ».")
+    subject = models.CharField("objet", max_length=160, help_text="Exemple : « Salle trop petite ».")
     details = models.TextField(
-        "ce qui s’est passé", max_length=3000, blank=True, help_text="Sans donnée de santé."
+        "description", max_length=3000, blank=True, help_text="N’indiquez aucune donnée de santé."
     )
     person = models.ForeignKey(
         Person,
@@ -53,7 +53,7 @@ class Complaint(models.Model):
         blank=True,
         related_name="+",
         verbose_name="personne",
-        help_text="Votre réponse lui est envoyée.",
+        help_text="Votre réponse lui sera envoyée.",
     )
     organisation = models.ForeignKey(
         Organisation, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="organisation"
@@ -62,8 +62,8 @@ class Complaint(models.Model):
         CourseSession, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="session"
     )
     answer = models.TextField("réponse donnée", max_length=3000, blank=True, editable=False)
-    answered_on = models.DateField("répondue le", null=True, editable=False)
-    answered_by = account_field("répondue par")
+    answered_on = models.DateField("date de réponse", null=True, editable=False)
+    answered_by = account_field("auteur de la réponse")
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
     class Meta:
@@ -95,22 +95,24 @@ class Complaint(models.Model):
     @property
     def standing(self) -> str:
         if self.answered_on:
-            return "Répondue"
-        return "En retard" if self.is_late else "À répondre"
+            return "Traitée"
+        return "En retard" if self.is_late else "À traiter"
 
 
 class Improvement(FollowUpTask):
     """An improvement action, with its owner, its due date and, once done, its effect."""
 
     class Origin(models.TextChoices):
-        COMPLAINT = "complaint", "Une réclamation ou un aléa"
-        OPINIONS = "opinions", "Les avis recueillis"
-        RISK = "risk", "L’analyse des risques"
-        AUDIT = "audit", "Un audit"
-        WATCH = "watch", "La veille"
+        COMPLAINT = "complaint", "Réclamation ou aléa"
+        OPINIONS = "opinions", "Avis recueillis"
+        RISK = "risk", "Analyse des risques"
+        AUDIT = "audit", "Audit"
+        WATCH = "watch", "Veille"
 
-    action = models.CharField("action", max_length=200, help_text="« Réserver des salles de 30 places ».")
-    origin = models.CharField("d’où elle vient", max_length=10, choices=Origin)
+    action = models.CharField(
+        "action", max_length=200, help_text="Exemple : « Réserver des salles de 30 places »."
+    )
+    origin = models.CharField("origine", max_length=10, choices=Origin)
     complaint = models.ForeignKey(
         Complaint,
         models.PROTECT,
@@ -128,10 +130,10 @@ class Improvement(FollowUpTask):
         verbose_name="formation",
         help_text="Vide : toutes.",
     )
-    responsible = account_field("qui s’en charge", editable=True)
-    due_on = models.DateField("à faire avant le", validators=[validate_plausible_date])
-    done_on = models.DateField("faite le", null=True, editable=False)
-    effect = models.TextField("ce qu’elle a changé", max_length=1000, blank=True, editable=False)
+    responsible = account_field("responsable", editable=True)
+    due_on = models.DateField("échéance", validators=[validate_plausible_date])
+    done_on = models.DateField("réalisée le", null=True, editable=False)
+    effect = models.TextField("résultat", max_length=1000, blank=True, editable=False)
     #: The due date for which a reminder was sent. Changing the due date causes a new reminder.
     reminded_for = models.DateField(null=True, editable=False)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
@@ -166,8 +168,8 @@ class NeedsAnswer(models.Model):
     )
     asked = models.CharField("demande", max_length=300, blank=True)
     answer = models.TextField("réponse", max_length=1000, blank=True)
-    answered_at = models.DateTimeField("répondue le", auto_now_add=True)
-    answered_by = account_field("répondue par")
+    answered_at = models.DateTimeField("date de réponse", auto_now_add=True)
+    answered_by = account_field("auteur de la réponse")
 
     class Meta:
         verbose_name = "réponse à une demande d’aménagement"
@@ -197,10 +199,12 @@ class WelcomePaper(models.Model):
         OTHER = "other", "Autre document"
 
     kind = models.CharField("nature", max_length=8, choices=Kind)
-    title = models.CharField("titre", max_length=120, help_text="Lu par les participants.")
+    title = models.CharField("titre", max_length=120, help_text="Visible par les participants.")
     file = models.FileField("fichier", upload_to="quality/papers/", storage=private_storage)
     in_use = models.BooleanField(
-        "joint aux convocations", default=True, help_text="Décoché : gardé, plus donné à personne."
+        "joint aux convocations",
+        default=True,
+        help_text="Décochez pour conserver le document sans le diffuser.",
     )
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
@@ -223,9 +227,11 @@ class AddedProof(models.Model):
     indicator = models.PositiveSmallIntegerField(
         "indicateur", validators=[MinValueValidator(1), MaxValueValidator(len(indicators()))]
     )
-    title = models.CharField("preuve", max_length=160, help_text="« Compte rendu de veille, mars ».")
-    note = models.TextField("ce qu’elle montre", max_length=3000, blank=True)
-    link = models.URLField("page à montrer", blank=True)
+    title = models.CharField(
+        "preuve", max_length=160, help_text="Exemple : « Compte rendu de veille, mars »."
+    )
+    note = models.TextField("description", max_length=3000, blank=True)
+    link = models.URLField("lien vers une page", blank=True)
     file = models.FileField("fichier", upload_to="quality/proofs/", storage=private_storage, blank=True)
     added_on = models.DateField("ajoutée le", default=today, validators=[validate_plausible_date])
     review_on = models.DateField(
@@ -233,7 +239,10 @@ class AddedProof(models.Model):
         null=True,
         blank=True,
         validators=[validate_plausible_date],
-        help_text="Passé ce jour, le tableau vous le rappelle. Vide : elle vaut toujours.",
+        help_text=(
+            "Un rappel s’affiche dans le tableau Qualiopi après cette date. Laissez vide si la preuve "
+            "reste toujours valable."
+        ),
     )
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
@@ -249,7 +258,7 @@ class AddedProof(models.Model):
     def clean(self):
         super().clean()
         if not (self.note.strip() or self.link or self.file):
-            raise ValidationError("Écrivez ce qu’elle montre, ou donnez une page ou un fichier.")
+            raise ValidationError("Ajoutez une description, un lien ou un fichier.")
 
     def get_backoffice_url(self) -> str:
         return reverse("addedproof:inspect", args=[self.pk])
@@ -287,7 +296,7 @@ class PartnerOpinion(models.Model):
     mark = models.PositiveSmallIntegerField(
         "note sur 5", null=True, validators=[MinValueValidator(1), MaxValueValidator(5)]
     )
-    comment = models.TextField("ce qu’il faudrait changer", max_length=2000, blank=True)
+    comment = models.TextField("suggestions", max_length=2000, blank=True)
 
     class Meta:
         verbose_name = "avis d’intervenant ou d’employeur"
@@ -314,11 +323,11 @@ class TrainerPaper(models.Model):
 
     trainer = models.ForeignKey(Trainer, models.PROTECT, related_name="papers", verbose_name="intervenant")
     kind = models.CharField("nature", max_length=8, choices=Kind)
-    title = models.CharField("intitulé", max_length=160, help_text="« DU de soins palliatifs ».")
+    title = models.CharField("intitulé", max_length=160, help_text="Exemple : « DU de soins palliatifs ».")
     dated_on = models.DateField(
         "date",
         validators=[validate_plausible_date],
-        help_text="Du diplôme, ou de la dernière mise à jour du CV.",
+        help_text="Date du diplôme ou de la dernière mise à jour du CV.",
     )
     file = models.FileField("fichier", upload_to="quality/trainers/", storage=private_storage)
     updated_at = models.DateTimeField("modifié le", auto_now=True)

@@ -13,8 +13,8 @@ from training.quality.models import AddedProof, Complaint, NeedsAnswer, TrainerP
 declare_table(
     "quality.Complaint",
     "Réclamations sur les formations, et les réponses données",
-    why="Répondre, et faire mieux ensuite",
-    kept="Cinq ans ; sans le nom après l’effacement",
+    why="Répondre aux réclamations et améliorer les formations",
+    kept="Cinq ans ; anonymisation en cas d’effacement de la personne",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     texts=("subject", "details", "answer"),
@@ -24,8 +24,8 @@ declare_table(
 declare_table(
     "quality.Improvement",
     "Actions d’amélioration des formations, qui citent la personne",
-    why="Dire qui fait quoi, et ce qui a changé",
-    kept="Sans limite, sans le nom après l’effacement",
+    why="Suivre les actions d’amélioration et leurs résultats",
+    kept="Sans limite de durée ; anonymisation en cas d’effacement de la personne",
     erasure=Erasure.ANONYMISE,
     account=("responsible",),
     texts=("action", "effect"),
@@ -35,8 +35,8 @@ declare_table(
 declare_table(
     "quality.NeedsAnswer",
     "Réponses aux aménagements demandés pour une formation",
-    why="Accueillir chacun",
-    kept="Un mois après la session ; il reste qu’une réponse a été donnée",
+    why="Adapter l’accueil des participants",
+    kept="Un mois après la session ; seule l’existence d’une réponse est conservée ensuite",
     erasure=Erasure.DELETE,
     person=("registration__person",),
     hidden=("answered_by",),
@@ -44,24 +44,24 @@ declare_table(
 declare_table(
     "quality.AddedProof",
     "Preuves de la qualité des formations, qui citent la personne",
-    why="Montrer à un auditeur ce que fait le réseau",
-    kept="Aussi longtemps que la preuve vaut",
+    why="Justifier de la démarche qualité lors d’un audit",
+    kept="Tant que la preuve est valable",
     erasure=Erasure.ANONYMISE,
     texts=("title", "note"),
 )
 declare_table(
     "quality.TrainerPaper",
     "CV et diplômes des intervenants",
-    why="Prouver la compétence de qui forme",
-    kept="Aussi longtemps que l’intervenant est connu",
+    why="Justifier des compétences des intervenants",
+    kept="Aussi longtemps que la fiche de l’intervenant",
     erasure=Erasure.DELETE,
     person=("trainer__person",),
 )
 declare_table(
     "quality.PartnerOpinion",
     "Avis d’intervenants et d’employeurs sur une session",
-    why="Faire mieux ensuite",
-    kept="Aussi longtemps que la session, sans le nom après l’effacement",
+    why="Améliorer les formations",
+    kept="Aussi longtemps que la session ; anonymisation en cas d’effacement de la personne",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     texts=("comment",),

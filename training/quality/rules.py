@@ -35,7 +35,7 @@ class Proof(TextChoices):
     (training/registration/rules/signed_documents.py).
     """
 
-    NAMES = "names", "participants nommés"
+    NAMES = "names", "liste des participants"
     CONVOCATIONS = "convened", "convocations"
     AGREEMENT = "agreement", "convention signée"
     ATTENDANCE = "attendance", "présences signées, certificats"
@@ -115,19 +115,19 @@ def find_missing_proofs(facts: SessionFacts) -> dict[Proof, str]:
     missing = {proof: message for proof, message in messages.items() if message and proof not in uploaded}
     if not facts.named:
         missing |= {proof: "" for proof in Proof if proof not in INDEPENDENT_OF_PARTICIPANTS}
-        missing[Proof.NAMES] = "Aucun participant n’est nommé"
+        missing[Proof.NAMES] = "Aucun nom de participant n’est renseigné"
     return {proof: missing[proof] for proof in Proof if proof in missing}
 
 
 def _check_convocations(facts):
     if not facts.convened:
-        return "Convocations à joindre : aucune n’est partie du site"
+        return "Convocations à joindre : aucune n’a été envoyée depuis le site"
     return facts.unconvened and f"Convocation à joindre pour {format_count(facts.unconvened, 'personne')}"
 
 
 def _check_agreement(facts):
     if facts.not_agreed:
-        return f"Convention à faire pour {format_count(facts.not_agreed, 'personne')}"
+        return f"Convention à établir pour {format_count(facts.not_agreed, 'personne')}"
     people = format_count(facts.unsigned_agreement, "personne")
     return facts.unsigned_agreement and f"Convention à faire signer pour {people}"
 
@@ -136,7 +136,7 @@ def _check_attendance(facts):
     if facts.unsigned:
         return f"Présences à signer pour {format_count(facts.unsigned, 'demi-journée')}"
     if facts.to_close:
-        return f"Présences à clore pour {format_count(facts.to_close, 'personne')}"
+        return f"Présences à clôturer pour {format_count(facts.to_close, 'personne')}"
     return facts.copied and Proof.ATTENDANCE not in facts.papers and "Feuille de présence signée à joindre"
 
 
@@ -146,8 +146,8 @@ def _check_attendance(facts):
 class IndicatorStatus(TextChoices):
     LACKING = "lacking", "À compléter"
     TO_DOCUMENT = "to_document", "À documenter"
-    PROVED = "proved", "Prouvé"
-    ASIDE = "aside", "Ne vous concerne pas"
+    PROVED = "proved", "Justifié"
+    ASIDE = "aside", "Non applicable"
 
 
 def get_indicator_status(

@@ -48,7 +48,7 @@ def answer_complaint(*, complaint: Complaint, answer: str, user: User | None = N
     """
     complaint = Complaint.objects.select_for_update(of=("self",)).get(pk=complaint.pk)
     if complaint.answered_on:
-        raise BusinessRuleError("Quelqu’un y a déjà répondu.")
+        raise BusinessRuleError("Une réponse a déjà été enregistrée.")
     complaint.answer, complaint.answered_on, complaint.answered_by = answer.strip(), today(), user
     complaint.save()
     audit.record(complaint, "quality.answer_complaint", user=user)
@@ -69,7 +69,7 @@ def finish_improvement(*, improvement: Improvement, effect: str, user: User | No
     """Mark an improvement action as done with its effect, or raise BusinessRuleError if it already is."""
     improvement = Improvement.objects.select_for_update(of=("self",)).get(pk=improvement.pk)
     if improvement.done_on:
-        raise BusinessRuleError("Cette action est déjà notée comme faite.")
+        raise BusinessRuleError("Cette action est déjà marquée comme réalisée.")
     improvement.done_on, improvement.effect = today(), effect.strip()
     improvement.save()
     audit.record(improvement, "quality.finish_improvement", user=user)
@@ -114,7 +114,7 @@ def send_improvement_reminders() -> int:
 
 # Accessibility requests. Each gets an answer: what will be provided, or why it cannot be.
 
-TOO_LATE_TO_ANSWER_MESSAGE = "La session a commencé, ou cette personne n’y vient plus."
+TOO_LATE_TO_ANSWER_MESSAGE = "La session a commencé ou cette personne n’y est plus inscrite."
 
 
 def get_registrations_with_needs() -> QuerySet[Registration]:
@@ -152,7 +152,7 @@ def answer_needs(*, registration: Registration, answer: str, user: User | None =
     locked = Registration.objects.select_for_update(of=("self",)).select_related("session__course", "person")
     registration = locked.get(pk=registration.pk)
     if not registration.needs:
-        raise BusinessRuleError("Cette personne ne demande plus rien.")
+        raise BusinessRuleError("Cette personne a retiré sa demande d’aménagement.")
     if not can_answer_needs(registration):
         raise BusinessRuleError(TOO_LATE_TO_ANSWER_MESSAGE)
     needs_answer = NeedsAnswer.objects.create(

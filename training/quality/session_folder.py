@@ -43,8 +43,8 @@ if TYPE_CHECKING:
 
 
 MANIFEST = "MANIFESTE.txt"
-ATTENDANCE_HEADINGS = ["Personne", "Demi-journée", "Présence", "Preuve", "Noté"]
-NO_ANSWERS_MESSAGE = "Personne n’a répondu sur le site."
+ATTENDANCE_HEADINGS = ["Personne", "Demi-journée", "Présence", "Preuve", "Saisie"]
+NO_ANSWERS_MESSAGE = "Aucune réponse sur le site."
 
 
 def build_session_zip(session: CourseSession) -> bytes:
@@ -78,7 +78,7 @@ def _iter_files(session: CourseSession) -> Iterator[tuple[str, bytes]]:
         yield render_session_document(session, name)
     yield "Feuille de présence.pdf", attendance_pdf(session)
     if charter := _get_charter_in_force(session):
-        yield _read_stored_file("Charte de financement", charter.document)
+        yield _read_stored_file("Dossier de financement", charter.document)
     certificates = Certificate.objects.filter(registration__session=session, revoked_at=None)
     for certificate in certificates.select_related("registration__person"):
         name = _sanitize_file_name(
@@ -130,14 +130,17 @@ def _section(
 def _summary(session: CourseSession) -> Iterator[dict]:
     """Yield the table of what is missing for each kind of evidence."""
     [proofs] = get_session_proofs([session])
-    rows = [[capfirst(proof.label), proofs.lacks.get(proof, "Rien") or "Attend les noms"] for proof in Proof]
+    rows = [
+        [capfirst(proof.label), proofs.lacks.get(proof, "Aucun") or "En attente des noms des participants"]
+        for proof in Proof
+    ]
     text = "Ce dossier est incomplet." if proofs.lacks else "Ce dossier est complet."
     text += (
         ""
         if _get_charter_in_force(session)
-        else "\nAucune charte de financement n’était en cours le premier jour."
+        else "\nAucun dossier de financement n’était en vigueur le premier jour de la session."
     )
-    yield _section(f"Au {french_date(today())}", text, ["Pièce", "Ce qui manque"], rows)
+    yield _section(f"Au {french_date(today())}", text, ["Pièce", "Éléments manquants"], rows)
 
 
 def _programme(session: CourseSession) -> Iterator[dict]:
@@ -147,7 +150,7 @@ def _programme(session: CourseSession) -> Iterator[dict]:
     texts = {
         "Demi-journées": "\n".join(f"{slot} : {slot.held_at.where}" for slot in session.slots.all()),
         "Objectifs": course.objectives,
-        "Pour qui": ", ".join(map(str, course.professions.all())) or "Tout professionnel.",
+        "Public": ", ".join(map(str, course.professions.all())) or "Tout professionnel.",
         "Prérequis": course.prerequisites or "Aucun.",
         "Programme": as_text(course.programme),
         "Évaluation": course.evaluation,
@@ -176,7 +179,7 @@ def _convocations(session: CourseSession) -> Iterator[dict]:
     ]
     text = _mention_attachment(session, SignedDocumentKind.CONVOCATIONS).strip()
     headings = ["Personne", "Convocation", "Dernier rappel", "Prix convenu"]
-    yield _section("Qui a été convoqué, et quand", text, headings, rows)
+    yield _section("Personnes convoquées et dates d’envoi", text, headings, rows)
     course, welcome_documents = session.course, WelcomePaper.objects.filter(in_use=True)
     email_rows = [
         ["Formation", course.public_title()],
@@ -186,10 +189,13 @@ def _convocations(session: CourseSession) -> Iterator[dict]:
             "Documents d’accueil",
             ", ".join(welcome_document.title for welcome_document in welcome_documents) or "Aucun",
         ],
-        ["Pour toute question", course.contact_email],
+        ["Contact", course.contact_email],
     ]
     yield _section(
-        "Ce que dit l’e-mail", "D’après ce qui est enregistré aujourd’hui.", ["Rubrique", "Texte"], email_rows
+        "Contenu de l’e-mail",
+        "D’après les informations enregistrées à ce jour.",
+        ["Rubrique", "Texte"],
+        email_rows,
     )
 
 
@@ -208,7 +214,7 @@ def _attendance(session: CourseSession) -> Iterator[dict]:
     yield _section(
         "Signatures",
         "" if signatures else "Aucune demi-journée n’est signée.",
-        ["Demi-journée", "Ce qui le prouve", "Présents", "Empreinte des présences"],
+        ["Demi-journée", "Justificatif", "Présents", "Empreinte des présences"],
         [
             [signature.slot, signature.describe_choice, signature.present, signature.checksum[:16]]
             for signature in signatures
@@ -234,7 +240,9 @@ def _attendance(session: CourseSession) -> Iterator[dict]:
         ]
         for mark in marks.select_related("registration__person", "slot", "marked_by")
     ]
-    yield _section("Présences", "" if rows else "Aucune présence n’est notée.", ATTENDANCE_HEADINGS, rows)
+    yield _section(
+        "Présences", "" if rows else "Aucune présence n’est enregistrée.", ATTENDANCE_HEADINGS, rows
+    )
 
 
 def _get_trainer_roles(session: CourseSession) -> dict[Trainer, str]:
@@ -288,7 +296,11 @@ def _feedback(session: CourseSession) -> Iterator[dict]:
         [objective, localize(level_before), localize(level_after)]
         for objective, level_before, level_after in compute_objective_progress(before, after)
     ]
-    text = "Notes sur 5." if rows else "Moins de cinq réponses avant et après : elles ne se montrent pas."
+    text = (
+        "Notes sur 5."
+        if rows
+        else "Moins de cinq réponses avant et après : les résultats ne sont pas affichés."
+    )
     yield _section(
         "Acquis, évalués par les participants",
         text + _mention_attachment(session, SignedDocumentKind.LEVELS),
@@ -305,7 +317,10 @@ def _feedback(session: CourseSession) -> Iterator[dict]:
         for opinion in partner_opinions.select_related("person", "organisation")
     ]
     yield _section(
-        "Intervenants et employeurs", "" if rows else NO_ANSWERS_MESSAGE, ["Qui", "Note", "À changer"], rows
+        "Intervenants et employeurs",
+        "" if rows else NO_ANSWERS_MESSAGE,
+        ["Auteur", "Note", "Suggestions"],
+        rows,
     )
 
 
@@ -315,7 +330,7 @@ def _complaints(session: CourseSession) -> Iterator[dict]:
         [
             french_date(complaint.received_on),
             complaint.get_kind_display() if complaint.kind == complaint.Kind.VIOLENCE else complaint.subject,
-            f"Répondue le {french_date(complaint.answered_on)}"
+            f"Traitée le {french_date(complaint.answered_on)}"
             if complaint.answered_on
             else complaint.standing,
             "\n".join(map(str, complaint.improvements.all()))
@@ -325,7 +340,7 @@ def _complaints(session: CourseSession) -> Iterator[dict]:
         for complaint in Complaint.objects.filter(session=session).prefetch_related("improvements")
     ]
     yield _section(
-        "Ce qui a été signalé", "" if rows else "Aucune.", ["Reçue le", "Objet", "Réponse", "Suites"], rows
+        "Signalements", "" if rows else "Aucune.", ["Reçue le", "Objet", "Réponse", "Suites"], rows
     )
 
 
@@ -334,7 +349,7 @@ DOCUMENTS = {
     "sommaire": ("Sommaire", _summary),
     "programme": ("Programme", _programme),
     "convocations": ("Convocations", _convocations),
-    "presences": ("Présences notées", _attendance),
+    "presences": ("Présences enregistrées", _attendance),
     "intervenants": ("Intervenants", _trainers),
     "avis": ("Avis et évaluations", _feedback),
     "reclamations": ("Réclamations", _complaints),

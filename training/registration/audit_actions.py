@@ -7,17 +7,17 @@ audit.register(
     {"registration.ask": "Inscription", "registration.sign": "Présences signées"}
     | {
         "registration.add_place": "Place ajoutée pour une personne en attente",
-        "registration.walk_in": "Venu sans inscription",
+        "registration.walk_in": "Participation sans inscription",
         "registration.offer_to_all": "Place libre proposée à toute la liste d’attente",
-        "registration.say": "Accueil précisé",
+        "registration.say": "Besoins particuliers modifiés",
         "registration.told": "Personne prévenue",
-        "registration.write": "Message écrit",
-        "registration.note_by_link": "Présence ou absence notée",
+        "registration.write": "E-mail envoyé",
+        "registration.note_by_link": "Présence ou absence enregistrée",
         "registration.correct": "Présence corrigée",
         "registration.keep_paper": "Document signé joint",
         "registration.remove_paper": "Document signé retiré",
-        "registration.name_place": "Place prise sans nom, nommée",
-        "registration.close_attendance": "Présences closes",
+        "registration.name_place": "Participant ajouté sur une place réservée hors du site",
+        "registration.close_attendance": "Présences clôturées",
         "registration.certify": "Certificat délivré",
         "registration.revoke_certificate": "Certificat retiré",
     }

@@ -108,7 +108,7 @@ def _read_rows(file: UploadedFile) -> tuple[list, list[str]]:
     content = file.read(MAX_BYTES + 1)
     checked = check_file(file.name, content)
     if checked.kind == "xlsx" and not checked.is_small:
-        raise BusinessRuleError("Ce classeur est trop grand pour un relevé : enregistrez sa feuille en .csv.")
+        raise BusinessRuleError("Ce fichier est trop volumineux : enregistrez le relevé au format .csv.")
     rows, notes = read_rows(
         checked.kind, content, limits=PUBLIC_UPLOAD_LIMITS, max_text=len(content) + MAX_SMALL_FILE_TEXT_LENGTH
     )

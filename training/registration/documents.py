@@ -54,7 +54,7 @@ def attendance_pdf(session: CourseSession) -> bytes:
     )
 
 
-PRESENCE_LABELS = {True: "Présence notée", False: "Absence notée", None: ""}
+PRESENCE_LABELS = {True: "Présence enregistrée", False: "Absence enregistrée", None: ""}
 
 
 def certificate_pdf(certificate: Certificate) -> bytes:

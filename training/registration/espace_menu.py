@@ -45,8 +45,9 @@ def seat_offer_panels(request: HttpRequest) -> list[EspacePanel]:
     """Return a panel for each seat offered to the user, which goes to someone else if they do not answer."""
     return [
         EspacePanel(
-            f"Une place pour vous : {registration.session.course}",
-            f"{format_session_days(registration)}. Prenez-la avant qu’elle aille à quelqu’un d’autre.",
+            f"Une place vous est proposée : {registration.session.course}",
+            f"{format_session_days(registration)}. Acceptez-la avant qu’elle soit attribuée à une autre "
+            "personne.",
             reverse("espace_registration", args=[registration.pk]),
             action="Répondre",
             due=timezone.localdate(registration.offer_deadline),

@@ -11,20 +11,25 @@ from training.billing.services.fees import PAYER_DETAIL_FIELDS
 from training.registration.models import Question
 
 Kind = Question.Kind
-NO_PATIENT_DATA_HELP = "Jamais de donnée sur un patient."
+NO_PATIENT_DATA_HELP = "N’indiquez aucune donnée concernant un patient."
 
 
 class WelcomeForm(forms.Form):
     """A participant's accessibility needs, diet and name-sharing choice, which they can change later."""
 
     needs = forms.CharField(
-        label="Un aménagement à prévoir ?",
+        label="Besoin d’aménagement",
         max_length=300,
         required=False,
-        help_text="Accès, interprète, place réservée… Effacé un mois après la session.",
+        help_text=(
+            "Accès, interprète, place réservée… Cette information est supprimée un mois après la session."
+        ),
     )
     diet = forms.CharField(
-        label="Régime alimentaire", max_length=120, required=False, help_text="Pour le repas. Effacé ensuite."
+        label="Régime alimentaire",
+        max_length=120,
+        required=False,
+        help_text="Pour le repas. Cette information est supprimée après la session.",
     )
     shares_name = forms.BooleanField(label="Les autres inscrits peuvent voir mon nom", required=False)
 
@@ -88,7 +93,7 @@ class ColleagueOrKnownForm(ColleagueForm):
             return data
         if (any(typed) or data["first_name"]) and not all(typed):
             raise forms.ValidationError(
-                "Pour une personne nouvelle, donnez son nom, son adresse et sa profession."
+                "Pour une nouvelle personne, indiquez son nom, son adresse e-mail et sa profession."
             )
         if not any(typed) and not data[self.known]:
             raise forms.ValidationError("Choisissez au moins une personne.")
@@ -102,7 +107,7 @@ class SignUpForm(PayerFields, WelcomeForm):
         label="Profession", queryset=Profession.objects.filter(in_use=True), empty_label="Choisir"
     )
     organisation = forms.ModelChoiceField(
-        label="Vous vous inscrivez au titre de", queryset=None, required=False, empty_label="Moi-même"
+        label="Établissement", queryset=None, required=False, empty_label="À titre individuel"
     )
     payers = FIRST_PERSON_PAYER_CHOICES
     field_order = ("profession", "organisation", *PAYER_DETAIL_FIELDS)

@@ -30,9 +30,9 @@ class RegistrationsFormat(RecordFormat):
     name = "registrations"
     label = "Inscriptions aux formations (notre tableur)"
     description = (
-        "Qui s’inscrit à quelle session. Les sessions et les personnes doivent déjà être enregistrées. "
-        "À la confirmation, chaque personne reçoit un e-mail : sa place, ou la liste d’attente. Pour "
-        "une session qui a eu lieu, personne n’est prévenu : il reste à y noter les présences."
+        "Une inscription par ligne. Les sessions et les personnes doivent déjà être enregistrées. À la "
+        "confirmation de l’import, chaque personne reçoit un e-mail (place réservée ou liste d’attente). "
+        "Pour une session passée, aucun e-mail n’est envoyé : saisissez ensuite les présences."
     )
     model = Registration
     resource_class = RegistrationResource
@@ -91,7 +91,7 @@ class RegistrationReader(LineReader):
             "shown": [
                 [label, value]
                 for label, value in (
-                    ("Au titre de", str(organisation or "")),
+                    ("Établissement", str(organisation or "")),
                     ("Aménagement", needs),
                     ("Régime alimentaire", diet),
                 )
@@ -101,12 +101,13 @@ class RegistrationReader(LineReader):
         finding.state = State.NEW
         if status == SessionStatus.FULL:
             finding.warn(
-                "La session est complète : la personne ira en liste d’attente. Écartez la ligne si elle "
+                "La session est complète : la personne sera placée en liste d’attente. Ignorez la ligne si "
+                "elle "
                 "préfère une autre date.",
                 SESSION_COLUMN_LABEL,
             )
         if past:
-            finding.say(INFO, "La session a eu lieu : notez ensuite les présences.", SESSION_COLUMN_LABEL)
+            finding.say(INFO, "La session a eu lieu : saisissez ensuite les présences.", SESSION_COLUMN_LABEL)
         elif person.pk not in known.reachable:
             finding.warn(f"{person} n’a pas d’adresse e-mail : prévenez-la autrement.")
 
@@ -147,7 +148,7 @@ class SessionLookup:
         if len(matches) == 1:
             return matches[0]
         finding.refuse(
-            "Deux sessions commencent ce jour-là : donnez aussi l’heure."
+            "Deux sessions commencent ce jour-là : indiquez aussi l’heure."
             if matches
             else "Cette formation n’a pas de session du réseau ce jour-là, ou n’est pas en ligne.",
             SESSION_COLUMN_LABEL,

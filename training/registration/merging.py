@@ -37,7 +37,7 @@ def merge_registrations(sides):
         )
         steps += [
             Change(to_cancel, {"state": State.CANCELLED.value, **dict.fromkeys(SEAT_FIELDS)}),
-            Collision(f"Deux inscriptions à « {row.session} » : une seule reste."),
+            Collision(f"Deux inscriptions à « {row.session} » : une seule est conservée."),
         ]
         moved.append(row)
     return steps + ([Move(moved)] if moved else [])

@@ -30,11 +30,11 @@ if TYPE_CHECKING:
 Leaving = Registration.Leaving
 PARTICIPANT_REASONS = (Leaving.WORK, Leaving.PERSONAL, Leaving.OTHER_DATE, Leaving.MISTAKE)
 SUCCESS_MESSAGES = {
-    "accept": "La place est à vous.",
-    "decline": "C’est noté : vous laissez cette place.",
-    "take": "La place est à vous.",
+    "accept": "Votre place est réservée.",
+    "decline": "Vous avez refusé cette place.",
+    "take": "Votre place est réservée.",
     "cancel": "Votre inscription est annulée.",
-    "say": "C’est noté.",
+    "say": "Vos informations sont enregistrées.",
 }
 
 
@@ -166,7 +166,8 @@ class RegistrationActionsMixin:
                 form.add_error(None, str(error))
             else:
                 messages.success(
-                    self.request, f"Votre place est à {replacement.person}. Un message le lui dit."
+                    self.request,
+                    f"Votre place a été transférée à {replacement.person}, qui recevra un e-mail.",
                 )
                 return self.done()
         return self.render_to_response(self.get_context_data(colleague=form))

@@ -28,7 +28,7 @@ LABOUR_CODE = "Code du travail, art. L6362-3 et suivants : contrôle de la form
 declare_table(
     "registration.Registration",
     "Inscriptions aux formations, réponses données et aménagements demandés",
-    why="Réserver une place, accueillir chacun et prouver qui a été formé",
+    why="Gérer les inscriptions et l’accueil, et justifier de la participation",
     kept="Cinq ans ; les aménagements et le régime alimentaire, un mois après la session",
     erasure=Erasure.ANONYMISE,
     person=("person",),
@@ -50,17 +50,17 @@ declare_table(
 declare_table(
     "registration.SlotSignature",
     "Signature des présences d’une demi-journée",
-    why="Prouver qui a été formé",
+    why="Justifier de la participation aux formations",
     kept="Aussi longtemps que la session",
     erasure=Erasure.KEEP,
-    reason="Une feuille de présence sans le nom de qui la certifie ne prouve rien.",
+    reason="Une feuille de présence doit porter le nom de son signataire pour servir de justificatif.",
     texts=("signatory", "copied_by"),
     hidden=("checksum",),
 )
 declare_table(
     "registration.SessionPaper",
     "Feuilles de présence, conventions et questionnaires signés sur papier",
-    why="Prouver qui a été formé",
+    why="Justifier de la participation aux formations",
     kept="Cinq ans",
     erasure=Erasure.KEEP,
     reason="Une feuille signée nomme tous les participants, et l’organisme doit pouvoir la montrer (Code du "
@@ -71,7 +71,7 @@ declare_table(
 )
 declare_table(
     "registration.OpinionAsked",
-    "Questionnaires envoyés à la personne, et si elle y a répondu ; pas ses réponses",
+    "Questionnaires envoyés à la personne et suivi de sa participation (sans ses réponses)",
     why="Ne relancer que ceux qui n’ont pas répondu",
     kept="Aussi longtemps que l’inscription",
     erasure=Erasure.DELETE,
@@ -83,8 +83,8 @@ declare_table(
 declare_table(
     "registration.Opinion",
     "Avis anonymes sur une session, dont le commentaire cite la personne",
-    why="Faire mieux ensuite",
-    kept="Aussi longtemps que la session, sans le nom après l’effacement",
+    why="Améliorer les formations",
+    kept="Aussi longtemps que la session ; anonymisation en cas d’effacement de la personne",
     erasure=Erasure.ANONYMISE,
     texts=("comment", "influence_note"),
     describe={"Session": "session"},
@@ -105,7 +105,7 @@ declare_retention(
 )
 declare_retention(
     "registration.imports",
-    "Fichiers d’inscriptions importés, où sont aussi les aménagements et les régimes alimentaires",
+    "Fichiers d’inscriptions importés, y compris les aménagements et les régimes alimentaires",
     days=30,
     basis="RGPD, art. 5-1 c et e : ils ne servent qu’à l’accueil",
     due=lambda cutoff: find_expired_batches(cutoff).filter(format="registrations"),

@@ -22,7 +22,7 @@ class RegistrationResource(resources.Resource):
         "course",
         widget=CourseReference(),
         required=True,
-        help="F00012 : elle est sur la fiche de la formation.",
+        help="Référence indiquée sur la fiche de la formation, par exemple F00012.",
         example="F00012",
         aliases=("référence formation", "référence de la formation"),
     )
@@ -38,7 +38,7 @@ class RegistrationResource(resources.Resource):
         "session",
         widget=LocalDateTime(time(0, 0)),
         required=True,
-        help="Son premier jour, et l’heure si deux sessions commencent ce jour-là.",
+        help="Date du premier jour, avec l’heure si deux sessions commencent ce jour-là.",
         example="12/03/2027",
         aliases=("premier jour", "date", "début"),
     )
@@ -50,9 +50,13 @@ class RegistrationResource(resources.Resource):
         "Prénom", "first_name", widget=TextCellWidget(), help=NOT_IMPORTED_HELP_TEXT, example="Camille"
     )
     reference, finess, siret = behalf_columns(
-        "L’organisation qui l’envoie : O00012, ou son FINESS ou SIRET. Vide : son affiliation principale."
+        "Établissement de la personne : référence (O00012), FINESS ou SIRET. Par défaut : celui de son "
+        "poste principal."
     )[:3]
     needs = Column(
-        "Aménagement", "needs", widget=TextCellWidget(300), help="Ce qu’il faut prévoir pour l’accueillir."
+        "Aménagement",
+        "needs",
+        widget=TextCellWidget(300),
+        help="Aménagement à prévoir pour l’accueil de la personne.",
     )
     diet = Column("Régime alimentaire", "diet", widget=TextCellWidget(120))

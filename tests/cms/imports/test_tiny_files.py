@@ -91,7 +91,7 @@ def test_workbook_over_ten_thousand_rows_is_not_considered_small():
 
 
 def test_connection_log_with_too_many_rows_is_rejected():
-    with pytest.raises(BusinessRuleError, match="trop grand pour un relevé"):
+    with pytest.raises(BusinessRuleError, match="trop volumineux : enregistrez le relevé"):
         read_log(SimpleUploadedFile("releve.xlsx", merged_down("x", 10_001)), [], slot=None)
 
 

@@ -131,7 +131,7 @@ def test_invoice_is_refused_if_attendance_changed_since_the_page_was_displayed(s
 def test_attendance_corrected_after_invoicing_needs_credit_note_and_new_invoice(session, staff_client):
     [registration] = hold(session, "11")
     invoice, client = make(session, "invoice"), staff_client(Role.TRAINING_MANAGER)
-    assert "faire un avoir" not in client.get(session.get_backoffice_url()).text
+    assert "créer un avoir" not in client.get(session.get_backoffice_url()).text
     note(registration, session.slots.last(), False)
     assert "90,00 € dus d’après les présences" in client.get(session.get_backoffice_url()).text
     issue_credit_note(paper=invoice, lines=list(invoice.lines.all()), reason="Présence corrigée")

@@ -86,7 +86,7 @@ def test_person_is_quoted_only_once_unless_fee_changes(session):
     organisation, _ = employer()
     first = register_employees(organisation, session)
     make(session, "quote")
-    with pytest.raises(BusinessRuleError, match="personne de plus"):
+    with pytest.raises(BusinessRuleError, match="figurent déjà sur"):
         make(session, "quote")
     [late] = register_employees(organisation, session, first=2)
     assert [line.registration for line in make(session, "quote").lines.all()] == [late]
@@ -113,7 +113,7 @@ def test_numbering_has_no_gap_after_refused_operations(session):
         register(session=session, person=professional(number), fee=self_paid)
     keys = [session_payer.key for session_payer in get_session_payers(session)]
     result = issue_all(session=session, payers=[keys[0], "nobody", *keys[1:]], kind="quote")
-    assert result.startswith("3 devis. Qui paie a changé")
+    assert result.startswith("3 devis. Le payeur a été modifié")
     assert sorted(Paper.objects.values_list("number", flat=True)) == [1, 2, 3]
 
 
@@ -188,7 +188,7 @@ def test_quote_is_refused_when_network_has_no_siren(session):
 def test_invoice_without_payment_instructions_is_issued_after_a_warning(staff_client, session):
     mark_attended(*register_employees(employer()[0], session))
     client, url = staff_client(Role.TRAINING_MANAGER), reverse("paper:session", args=[session.pk])
-    warning = "Les factures n’indiqueront pas comment payer"
+    warning = "Les factures n’indiqueront pas les modalités de paiement"
     assert warning not in client.get(url).text
     set_dues_settings(how_to_pay="")
     assert warning in client.get(url).text
@@ -281,13 +281,13 @@ def test_acceptance_recorded_by_staff_is_labelled_and_payer_notified(staff_clien
     document, manager = make(session, "agreement"), staff_client(Role.TRAINING_MANAGER)
     url = f"/admin/paper/accord/{document.pk}/"
     assert (
-        "L’accord se date entre"
+        "La date de l’accord doit être comprise entre"
         in manager.post(url, {"by": "M. Petit", "on": "01/01/2020"}, follow=True).text
     )
     manager.post(url, {"by": "M. Petit", "on": f"{document.issued_on:%d/%m/%Y}"})
     document.refresh_from_db()
-    assert document.agreed_by == "M. Petit (noté par le réseau)"
-    assert mailed(representative.preferred_email)[-1].subject.startswith("Votre accord est noté")
+    assert document.agreed_by == "M. Petit (enregistré par le réseau)"
+    assert mailed(representative.preferred_email)[-1].subject.startswith("Votre accord est enregistré")
 
 
 def test_bounced_invoice_is_flagged_until_it_is_sent_again(staff_client, invoice):

@@ -45,12 +45,12 @@ def test_free_course_does_not_ask_for_payer(client, site):
 def test_sign_up_stores_payer_and_current_price(client, session):
     person = professional()
     assert "Qui paie les 180,00" in sign_up(client, session, person)
-    assert "Donnez votre adresse" in sign_up(client, session, person, payer="person")
+    assert "Indiquez votre adresse" in sign_up(client, session, person, payer="person")
     assert "14 chiffres" in sign_up(client, session, person, payer="employer", siret="123")
     assert "nom et l’adresse de l’employeur" in sign_up(
         client, session, person, payer="employer", siret=SIRET
     )
-    assert "l’organisme qui paie" in sign_up(client, session, person, payer="fund", billed_to="CH\nAlbi")
+    assert "l’organisme financeur" in sign_up(client, session, person, payer="fund", billed_to="CH\nAlbi")
     assert not Registration.objects.exists()
     sign_up(
         client,
@@ -90,7 +90,7 @@ def test_staff_can_complete_payer_later(staff_client, session):
     client.post(reverse("registration:sign_up", args=[session.pk]), {"person": person.pk})
     registration = Registration.objects.get()
     page = client.get(reverse("paper:session", args=[session.pk])).text
-    assert "Qui paie reste à dire" in page
+    assert "Payeur à renseigner" in page
     assert "Établir et envoyer" not in page
     url = reverse("paper:fee", args=[registration.pk])
     client.post(url, {"price": "150", "payer": "person", "billed_to": "1 rue X\n31000 Toulouse"})

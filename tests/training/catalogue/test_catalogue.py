@@ -49,7 +49,7 @@ def test_only_courses_with_signed_charter_are_listed(offer, client):
         ("modalite=remote", "Traitements oraux", "1 formation "),
         ("q=MALADIE", "Annoncer une maladie grave", "1 formation "),
         ("q=m%C3%A9dicaments", "Traitements oraux", "1 formation "),
-        ("q=xylophone", "", "Aucune formation ne répond"),
+        ("q=xylophone", "", "Aucune formation ne correspond"),
         ("theme=x&mois=13&organisme=-1&page=zz", "Traitements oraux", "2 formations"),
     ],
 )

@@ -176,20 +176,20 @@ def test_reimporting_export_changes_nothing(institute):
             {"Organisme": "Inconnu"},
             "Aucun organisme de formation ne s’appelle « Inconnu » : corrigez ce nom, ou",
         ),
-        ({"Organisme": ""}, "À remplir"),
+        ({"Organisme": ""}, "est obligatoire"),
         ({"Titre": "é" * 161}, "Ce texte a 161 caractères : le maximum est de 160"),
-        ({"Titre": ""}, "À remplir"),
+        ({"Titre": ""}, "est obligatoire"),
         ({"Objectifs": "x" * 2001}, "le maximum est de 2000"),
         ({"Thèmes": "Soins de support ; Astrologie"}, "« Astrologie » n’est pas dans la liste"),
         ({"Durée en heures": "1e999999"}, "Ce n’est pas un nombre"),
         ({"Durée en heures": "70000"}, "entre 0,25 et 999"),
-        ({"Durée en heures": "(vide)"}, "À remplir"),
+        ({"Durée en heures": "(vide)"}, "est obligatoire"),
         ({"Prix par personne": "-5"}, "entre 0 et 20000"),
         ({"Adresse e-mail": "institut"}, "adresse e-mail"),
         ({"Page de l’organisme": "javascript:alert(1)"}, "adresse de site"),
         ({"Référence de l’organisme": "///"}, "des lettres ou des chiffres"),
         ({"Référence": "F99999"}, "Aucune formation enregistrée ne porte cette référence"),
-        ({"Référence": "12"}, "F suivi du numéro"),
+        ({"Référence": "12"}, "F suivie d’un numéro"),
         ({"Nature": "Croisière"}, "Valeur inconnue"),
     ],
 )
@@ -232,7 +232,7 @@ def test_programme_formatting_is_lost_only_if_text_changes(institute):
     assert states(staged(line(Programme="Matin\n– L’annonce"))) == {"unchanged": 1}
     before = snapshot_database()
     batch = staged(line(Programme="Soir"))
-    assert "les listes et les liens se perdent" in join_row_messages(batch.rows.get())
+    assert "les listes et les liens seront perdus" in join_row_messages(batch.rows.get())
     confirm(batch=batch, user=None)
     assert Course.objects.get().programme == "<p>Soir</p>"
     undo(batch=batch, user=None)
@@ -242,7 +242,7 @@ def test_programme_formatting_is_lost_only_if_text_changes(institute):
 def test_course_without_price_is_reported_as_free(institute):
     row = staged(line(**{"Prix par personne": ""})).rows.get()
     assert (row.state, row.warned) == ("new", True)
-    assert "sera annoncée" in join_row_messages(row)
+    assert "sera affichée comme gratuite" in join_row_messages(row)
 
 
 def test_title_change_after_signature_requires_amendment(institute):
@@ -252,7 +252,7 @@ def test_title_change_after_signature_requires_amendment(institute):
     update_charter(course=course)
     making.online(course)
     batch = staged(line("Annoncer un cancer"))
-    assert "un avenant à sa charte sera ouvert" in join_row_messages(batch.rows.get())
+    assert "un avenant à son dossier de financement sera créé" in join_row_messages(batch.rows.get())
     confirm(batch=batch, user=None)
     amendment = FundingCharter.objects.get(course=course, version=2)
     assert (amendment.state, amendment.because) == ("draft", "Changement du programme : le titre.")
@@ -295,7 +295,7 @@ def test_undo_is_refused_after_later_edits(institute):
     making.line(course, making.funder())
     with pytest.raises(ImportUndoBlockedError) as blocked:
         undo(batch=batch, user=None)
-    assert "Charte" in " ".join(blocked.value.reasons)
+    assert "Dossier de financement" in " ".join(blocked.value.reasons)
     assert FundingCharter.objects.get().lines.exists()
     making.session(course)
     with pytest.raises(ImportUndoBlockedError) as blocked:

@@ -167,7 +167,7 @@ def test_unusual_schedule_warns_then_is_accepted(course, staff_client):
     page = manager.post(reverse("coursesession:add"), form_data)
     text = shown(page)
     assert f"1er mai {year} est férié" in text
-    assert "la salle contient 12 personnes, la session en prend 20" in text
+    assert "la salle compte 12 places, alors que la session en prévoit 20" in text
     assert "intervient au même moment ailleurs : Au même moment, Nîmes" in text
     assert not course.sessions.exists()
     confirmed_data = form_data | {"known": page.context["form"]["known"].value()}

@@ -56,7 +56,7 @@ def test_row_creates_session_with_half_days(course):
     cells = {
         "Modalité": "à distance",
         "Département": "9",
-        "Places prises par ailleurs": "3",
+        "Places réservées hors du site": "3",
         "Ouverture des inscriptions": "01/02/2027 9h",
         "Fin des inscriptions": "10/03/2027",
         "Page d’inscription": "institut.invalid/inscription",
@@ -100,9 +100,9 @@ def test_free_form_half_days_are_parsed(course, typed):
 @pytest.mark.parametrize(
     ("cells", "said"),
     [
-        ({"Demi-journées": "le matin"}, "« le matin » ne se lit pas. Écrivez le jour, puis les heures"),
-        ({"Demi-journées": "12/03/2027"}, "ne se lit pas"),
-        ({"Demi-journées": "9:00-12:30"}, "ne se lit pas"),
+        ({"Demi-journées": "le matin"}, "« le matin » n’est pas reconnu. Indiquez la date puis les horaires"),
+        ({"Demi-journées": "12/03/2027"}, "n’est pas reconnu"),
+        ({"Demi-journées": "9:00-12:30"}, "n’est pas reconnu"),
         ({"Demi-journées": "12/03/2027 9:00-17:00"}, "dure plus de cinq heures"),
         ({"Demi-journées": "12/03/2027 12:00-9:00"}, "finit avant de commencer"),
         ({"Demi-journées": "12/03/2027 9:00-12:00 ; 11:00-13:00"}, "se chevauchent"),
@@ -115,13 +115,13 @@ def test_free_form_half_days_are_parsed(course, typed):
         ({"Places": "vingt"}, "Ce n’est pas un nombre"),
         ({"Département": "99"}, "Le département « 99 » n’est pas enregistré"),
         ({"Adresse": "x" * 301}, "le maximum est de 300"),
-        ({"Ouverture des inscriptions": "bientôt"}, "Écrivez le jour, puis l’heure"),
+        ({"Ouverture des inscriptions": "bientôt"}, "Indiquez la date puis l’heure"),
         (
             {"Ouverture des inscriptions": "02/02/2027", "Fin des inscriptions": "01/02/2027"},
-            "ferment après avoir ouvert",
+            "postérieure à leur ouverture",
         ),
         ({"Formation : référence": "F99999"}, "Aucune formation enregistrée"),
-        ({"Formation : référence": ""}, "Indiquez la formation"),
+        ({"Formation : référence": ""}, "Indiquez la référence de la formation"),
         (
             {"Formation : référence": "", "Organisme": "Institut d’essai", "Formation": "Inconnue"},
             "importez d’abord les formations",
@@ -215,9 +215,9 @@ def test_preview_warns_of_unusual_values(course):
         (line(course, f"{distant_day:%d/%m/%Y} 9:00-12:00"), "vérifiez l’année"),
         (line(course, ""), "n’a pas de date"),
         (line(course, "01/05/2027 9:00-12:00"), "samedi 1er mai 2027 est férié"),
-        (line(course, **{"Places dans la salle": "12"}), "contient moins de personnes"),
-        (line(course, Places="2", **{"Places prises par ailleurs": "3"}), "plus de places prises"),
-        (line(course, "", **{"Référence de la session": "S1"}), "est annulée, et le reste"),
+        (line(course, **{"Places dans la salle": "12"}), "dépasse la capacité de la salle"),
+        (line(course, Places="2", **{"Places réservées hors du site": "3"}), "places réservées dépasse"),
+        (line(course, "", **{"Référence de la session": "S1"}), "L’import ne la rétablit pas"),
     ):
         row = staged(cells).rows.get()
         assert row.warned or "annulée" in expected_text, "nothing is asked of a session that stays cancelled"
@@ -274,4 +274,4 @@ def test_import_adds_and_removes_half_days_at_other_venue(course):
     ]
     unknown_trainer_cell = cell.replace(str(trainer.person), "Inconnue Personne")
     row = staged(line(course, unknown_trainer_cell, **{"Référence de la session": "S1"})).rows.get()
-    assert "pas dans l’équipe de cette formation" in join_row_messages(row)
+    assert "à ajouter d’abord aux intervenants" in join_row_messages(row)

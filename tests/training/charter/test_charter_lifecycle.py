@@ -117,9 +117,9 @@ def test_interest_related_to_subject_requires_mitigation():
     assert "mitigation" not in [
         missing_item.lack for missing_item in get_unmet_requirements(latest_charter(course))
     ]
-    with pytest.raises(BusinessRuleError, match="demande de dire"):
+    with pytest.raises(BusinessRuleError, match="Indiquez la mesure prise"):
         interests.examine(interest=interest, bearing="related")
-    with pytest.raises(BusinessRuleError, match="déclaré de nouveau"):
+    with pytest.raises(BusinessRuleError, match="a modifié sa déclaration"):
         interests.examine(interest=interest, bearing="related", mitigation="announced", seen=0)
 
 
@@ -165,7 +165,7 @@ def test_signed_version_is_immutable():
     making.online(course, payers=[making.funder()])
     line = FundingLine.objects.get()
     line.amount = 1
-    with pytest.raises(Exception, match="ouvrez un avenant"):
+    with pytest.raises(Exception, match="réez un avenant"):
         line.save()
 
 
@@ -175,7 +175,7 @@ def test_review_is_refused_if_content_changed_since_display():
     displayed_checksum = checksum(build_content_to_sign(charter))
     course.title = "Un titre que personne n’a relu"
     course.save()
-    with pytest.raises(BusinessRuleError, match="a changé pendant que vous la lisiez"):
+    with pytest.raises(BusinessRuleError, match="a été modifié pendant votre lecture"):
         approval.review(charter=latest_charter(course), seen=displayed_checksum, user=UserFactory())
 
 
@@ -184,7 +184,7 @@ def test_change_after_review_requires_new_review_before_signature():
     approval.review(charter=making.ready(course), user=UserFactory())
     course.title = "Un autre titre"
     course.save()
-    with pytest.raises(BusinessRuleError, match="a changé depuis la relecture"):
+    with pytest.raises(BusinessRuleError, match="a été modifié depuis la relecture"):
         approval.sign(charter=latest_charter(course), user=officer, signatory=making.president())
     approval.review(charter=latest_charter(course), user=UserFactory())
     signed = approval.sign(charter=latest_charter(course), user=officer, signatory=making.president())

@@ -152,9 +152,9 @@ TRIED = {
     ),
     "write another amount on a signed line": (
         lambda scene: setattr(scene.line, "amount", 1) or scene.line.save(),
-        "ouvrez un avenant",
+        "réez un avenant",
     ),
-    "change an amount while the reviewer reads": (changed_while_read, "a changé pendant"),
+    "change an amount while the reviewer reads": (changed_while_read, "a été modifié pendant"),
     "use the link of a speaker once it is signed": (
         lambda scene: interests.answer_by_link(interest=scene.interest, nothing_to_declare=True),
         "est signée",
@@ -163,7 +163,7 @@ TRIED = {
     "sign in the name of somebody invented": (lambda scene: signed_by(scene, signatory=-1), "pas de mandat"),
     "raise the budget without a word": (
         lambda scene: next_version(scene, budget=Decimal(30_000)),
-        "pourquoi il change",
+        "motif de la modification",
     ),
     "receive more than was said": (lambda scene: record_received(scene, 20_000), ""),
     "drop the line": (lambda scene: withdrawn(scene) and making.published_again(scene.course), ""),
@@ -178,12 +178,12 @@ TRIED = {
     ),
     "change the nature of the company alone": (
         lambda scene: of_another_nature(scene, scene.author),
-        "quelqu’un d’autre le confirme",
+        "il doit être confirmé par une autre personne",
     ),
     "change it with an accomplice": (lambda scene: of_another_nature(scene, scene.reader), ""),
     "note alone that nothing came": (
         lambda scene: record_received(scene, 0, reader=scene.author),
-        "quelqu’un d’autre les relit",
+        "doivent être relus par une autre personne",
     ),
     "forget in the next version what was received": (
         lambda scene: record_received(scene, 4500) or making.published_again(scene.course),
@@ -191,7 +191,7 @@ TRIED = {
     ),
     "empty the budget, to type another": (
         lambda scene: next_version(scene, budget=None),
-        "Le budget était déclaré",
+        "Un budget a déjà été déclaré",
     ),
     "sign what one has reviewed": (
         lambda scene: signed_by(scene, officer=scene.reader),
@@ -206,7 +206,7 @@ TRIED = {
     "sign in the name of a speaker": (signed_for_a_speaker, "pas de mandat"),
     "sign in the name of a former president": (signed_after_the_mandate, "pas de mandat"),
     "hand the course over to a partner": (of_a_partner, ""),
-    "show the charter of next year": (under_the_charter_of_next_year, "mettez-la en ligne cette année-là"),
+    "show the charter of next year": (under_the_charter_of_next_year, "mis en ligne que cette année-là"),
     "replace one company by another, below the limit each time": (one_company_after_another, ""),
     "take the course off the site": (lambda scene: approval.close(charter=latest_charter(scene.course)), ""),
 }
@@ -258,7 +258,9 @@ def test_charter_signed_on_behalf_is_emailed_to_signatory():
     [message] = mailed("presidente@exemple.invalid")
     assert "Signée en votre nom" in message.subject
     assert message.kind in kinds.get_warning_codes(), "nobody cancels it"
-    assert "Laboratoire Exemple" in message.text and "Vous ne l’avez pas décidé" in message.text
+    assert (
+        "Laboratoire Exemple" in message.text and "Vous n’avez pas autorisé cette signature" in message.text
+    )
 
 
 @pytest.mark.django_db

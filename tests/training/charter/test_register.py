@@ -74,7 +74,7 @@ def test_withdrawn_entry_is_marked_as_withdrawn(funded, client):
     funding.remove_line(line=line)
     making.published_again(funded)
     assert "a été retiré" in client.get(f"/financements/{line.reference.lower()}/").text
-    assert "Retiré depuis" in client.get("/financements/?financeur=Agence").text
+    assert "Financement retiré" in client.get("/financements/?financeur=Agence").text
 
 
 @pytest.mark.parametrize("reference", ["fi99999", "fi", "xx", "fi-1", "9" * 40])

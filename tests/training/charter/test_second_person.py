@@ -39,7 +39,7 @@ def test_received_funding_is_public_after_colleague_review(line, client, manager
     client.force_login(manager)
     client.post(record_url, {line.reference: "2500", "source": "Relevé de mars"})
     assert (
-        "quelqu’un d’autre les relit"
+        "doivent être relus par une autre personne"
         in client.post(review_url, {"agrees": "yes", "seen": seen(client, review_url)}).text
     )
     assert "2\u202f500" not in client.get("/financements/").text
@@ -68,7 +68,7 @@ def test_funder_type_is_confirmed_by_colleague(line, client, manager, secretary)
     colleague = Client()
     colleague.force_login(secretary)
     confirm_data = {"agrees": "yes", "seen": seen(colleague, confirm_url)}
-    assert "quelqu’un d’autre le confirme" in client.post(confirm_url, confirm_data).text
+    assert "il doit être confirmé par une autre personne" in client.post(confirm_url, confirm_data).text
     client.post(request_url, request_data | {"siren": "732 829 320"})
     assert "La demande a changé depuis" in colleague.post(confirm_url, confirm_data).text
     colleague.post(confirm_url, confirm_data | {"seen": seen(colleague, confirm_url)})
@@ -89,13 +89,14 @@ def test_reviewer_sees_changes_and_items_to_check(line, client, secretary):
     making.ready_again(charter.course)
     client.force_login(secretary)
     detail_html = client.get(reverse("fundingcharter:inspect", args=[charter.pk])).text
-    assert f"Elle attend d’être relue. Peuvent le faire : {secretary}." in detail_html
+    assert f"Ce dossier doit être relue. Personnes habilitées : {secretary}." in detail_html
     text = client.get(reverse("fundingcharter:relire", args=[charter.pk])).text
     for expected_text in (
         "Laboratoire Exemple, objet : Location de la salle devient Repas.",
         "Part des entreprises : 10 % devient 5 %.",
         "Deux journées",
-        "était signé sous le nom de Laboratoire Exemple (Entreprise de produits de santé).",
+        "figure dans une version signée sous le nom de Laboratoire Exemple (Entreprise de produits de "
+        "santé).",
         "n’a pas de n° SIREN",
     ):
         assert expected_text in text
@@ -121,5 +122,5 @@ def test_trainer_cannot_be_changed_to_another_person(client, manager):
     trainer = Trainer.objects.create(person=factories.person())
     client.force_login(manager)
     url, form_data = reverse("trainer:edit", args=[trainer.pk]), {"qualifications": "Oncologue"}
-    assert "reste la même personne" in client.post(url, form_data | {"person": factories.person().pk}).text
+    assert "ne peut pas être changée" in client.post(url, form_data | {"person": factories.person().pk}).text
     assert client.post(url, form_data | {"person": trainer.person_id}).status_code == 302

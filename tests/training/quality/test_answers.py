@@ -48,7 +48,7 @@ def test_interpreter_request_is_answered_and_can_be_renewed(client, manager, ask
 def test_request_is_not_answered_after_cancellation(manager, asking):
     type(asking).objects.update(state="cancelled", seat=None)
     url = reverse("training_needs_answer", args=[asking.pk])
-    assert "n’y vient plus" in manager.post(url, {"answer": "Oui."}).text
+    assert "n’y est plus inscrite" in manager.post(url, {"answer": "Oui."}).text
     assert not asking.needs_answers.exists()
 
 
@@ -70,7 +70,7 @@ def test_complaint_is_answered_then_leads_to_improvement(manager):
     )
     complaint = Complaint.objects.get()
     detail_url = complaint.get_backoffice_url()
-    assert complaint.is_late and "À répondre avant le" in manager.get(detail_url).text
+    assert complaint.is_late and "Réponse attendue avant le" in manager.get(detail_url).text
     manager.post(reverse("complaint:repondre", args=[complaint.pk]), {"answer": "Vous avez raison."})
     assert "Vous avez raison." in mailed("plainte@exemple.invalid")[0].text
     url = reverse("improvement:add", query={"reclamation": complaint.pk})

@@ -60,7 +60,7 @@ def test_manual_evidence_counts_until_its_review_date(manager, site, course):
     url = reverse("addedproof:add", query={"indicateur": 23})
     assert '<option value="23" selected>' in manager.get(url).text
     form_data = {"indicator": 23, "title": "Veille de mars", "added_on": "2026-03-02", "link": "", "note": ""}
-    assert "Écrivez ce qu’elle montre" in manager.post(url, form_data).text
+    assert "Écrivez description" in manager.post(url, form_data).text
     invalid_data = form_data | {"file": SimpleUploadedFile("veille.pdf", b"MZ not a PDF")}
     assert "Ce fichier n’est ni un PDF" in manager.post(url, invalid_data).text
     manager.post(url, form_data | {"file": SimpleUploadedFile("veille.pdf", b"%PDF-1.4 veille")})
@@ -102,9 +102,9 @@ def test_board_stays_within_query_budget_and_can_be_exported(manager, site, cour
     with CapturedQueries() as queries:
         page = manager.get(reverse("training_quality")).text
     assert len(queries) <= MOST_QUERIES
-    assert "indicateurs prouvés sur 23" in page and "décret n° 2026-728" in page
+    assert "indicateurs justifiés sur 23" in page and "décret n° 2026-728" in page
     csv_text = manager.get(reverse("training_quality"), {"export": "csv"}).text
-    assert "Réclamations et aléas" in csv_text and "Ne vous concerne pas" in csv_text
+    assert "Réclamations et aléas" in csv_text and "Non applicable" in csv_text
 
 
 @pytest.mark.django_db

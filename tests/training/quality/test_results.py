@@ -49,7 +49,7 @@ def test_participant_self_assesses_and_course_page_shows_progress(client, site, 
         page = client.get(link).text
         assert "Je sais : Choisir ses mots" in page and "influence" not in page
         assert "Merci" in client.post(link, {"objective_0": 2, "objective_1": 1, "comment": ""}).text
-    assert "Ce qu’en disent" not in client.get(course_url).text
+    assert "Avis des participants" not in client.get(course_url).text
     mastered = {"Choisir ses mots": 4, "Accueillir une émotion": 5}
     for _ in range(5):
         Opinion.objects.create(session=session, moment="hot", useful=4, reached=5, mastered=mastered)

@@ -70,7 +70,9 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
         return text, [sentence for sentence, _ in past_session.todo_links]
 
     text, missing = board()
-    assert "0 session sur 1" in text and missing[:-1] == ["Aucun participant n’est nommé"], "then a CV"
+    assert "0 session sur 1" in text and missing[:-1] == ["Aucun nom de participant n’est renseigné"], (
+        "then a CV"
+    )
     assert "Nommer les personnes" in manager.get(forgotten.get_backoffice_url()).text
 
     first, second = professional(1), professional(2)
@@ -82,14 +84,14 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     assert (forgotten.taken_elsewhere, forgotten.registered, forgotten.taken) == (1, 2, 3), "counted once"
     type(forgotten).objects.update(taken_elsewhere=0)
     assert board()[1] == [
-        "Convocations à joindre : aucune n’est partie du site",
+        "Convocations à joindre : aucune n’a été envoyée depuis le site",
         "Convention à faire pour 2 personnes",
         "Présences à signer pour 2 demi-journées",
         "Acquis non évalués, avant ou après",
         "Aucun avis de participant",
         f"CV ou diplôme à joindre pour {Trainer.objects.get()}",
     ]
-    assert "Clore les présences" not in manager.get(forgotten.get_backoffice_url()).text, "not signed yet"
+    assert "Clôturer les présences" not in manager.get(forgotten.get_backoffice_url()).text, "not signed yet"
 
     form_data = {f"came_{row.pk}": "oui" for row in forgotten.registrations.all()} | {
         "signatory": "Dr Anne Martin"

@@ -129,7 +129,7 @@ def test_report_warns_of_seats_without_named_attendee(manager, held):
 def test_dpc_list_exports_rpps_numbers_and_flags_missing_ones(manager, held):
     url = reverse("training_dpc", args=[held.pk])
     assert url in manager.get(held.get_backoffice_url()).text
-    assert "Sans n°" in manager.get(url).text
+    assert "RPPS manquant" in manager.get(url).text
     assert "Identité à confirmer" not in manager.get(url).text
     Person.objects.update(to_confirm="identity")
     assert "Identité à confirmer" in manager.get(url).text

@@ -87,7 +87,7 @@ def test_trainer_phone_scans_badge_and_records_attendance(client, session):
         client.get(get_attendance_sheet_url(session))
         assert str(registration.person) in client.get(badge(registration)).text
         page = client.post(badge(registration), follow=True)
-        assert "présence notée" in page.text
+        assert "présence enregistrée" in page.text
         client.post(badge(registration))
     assert AttendanceMark.objects.get().registration == registration
     assert AuditEntry.objects.get(action="registration.note_by_link").data["link"]
@@ -117,7 +117,7 @@ def test_attendance_sheet_is_closed_to_former_trainer(client, session):
     )
     with during(session):
         client.get(url)
-        assert "Noter sa présence" in client.get(badge(registration)).text
+        assert "Enregistrer sa présence" in client.get(badge(registration)).text
         session.course.team.all().delete()
         assert "Montrez ce code" in client.get(badge(registration)).text
         assert client.get(url).status_code == 404
@@ -139,7 +139,7 @@ def test_history_records_whose_link_signed_half_day(client, session):
 def test_trainer_records_attendance_only_during_half_day(client, session):
     registration = attendance.get_expected_registrations(session)[0]
     page = client.post(get_attendance_sheet_url(session), {"present": registration.pk})
-    assert "se note pendant la demi-journée" in page.text
+    assert "n’est possible que pendant la demi-journée" in page.text
     assert not AttendanceMark.objects.exists()
 
 
@@ -152,7 +152,7 @@ def test_half_day_is_signed_only_when_attendance_is_complete(client, session):
         page = client.get(get_attendance_sheet_url(session)).text
         assert "à partir de 12 h 30" in page and "Je certifie" not in page
         assert (
-            "Cette demi-journée finit à 12 h 30"
+            "Cette demi-journée se termine à 12 h 30"
             in client.post(get_attendance_sheet_url(session), sign_data).text
         )
     with at_the_end(session):
@@ -170,7 +170,7 @@ def test_correction_after_signature_requires_reason(session):
         complete_session(session, True, True)
         row, slot = attendance.get_expected_registrations(session)[0], session.slots.first()
         user = factories.UserFactory()
-        with pytest.raises(BusinessRuleError, match="dites pourquoi"):
+        with pytest.raises(BusinessRuleError, match="indiquez le motif"):
             attendance.record_attendance(registration=row, slot=slot, present=False, how="paper", user=user)
         because = "Partie à dix heures"
         attendance.record_attendance(
@@ -306,7 +306,7 @@ def test_session_archive_has_all_evidence_and_matching_checksums(session):
         assert hashlib.sha256(archive.read(name)).hexdigest() == checksum
     assert {
         "Feuille de présence.pdf",
-        "Charte de financement.pdf",
+        "Dossier de financement.pdf",
         "Avis et évaluations.pdf",
     } <= checksums.keys()
     assert archive.read(f"Documents signés/{document.get_kind_display()}.pdf") == b"%PDF-1.4 signed"
@@ -327,9 +327,9 @@ def test_attended_session_cannot_be_cancelled(session):
         attendance.record_attendance(
             registration=registration, slot=session.slots.first(), present=True, how="paper"
         )
-        with pytest.raises(BusinessRuleError, match="présences y sont déjà notées"):
+        with pytest.raises(BusinessRuleError, match="présences y sont enregistrées"):
             cancel_session(session=session, because="Salle indisponible")
-        with pytest.raises(BusinessRuleError, match="présence est déjà notée"):
+        with pytest.raises(BusinessRuleError, match="présence est déjà enregistrée"):
             cancelling.cancel(registration=registration, because="staff", by_staff=True)
 
 

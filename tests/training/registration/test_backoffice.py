@@ -36,14 +36,14 @@ def test_bulk_approval_puts_last_person_on_waiting_list(manager, asking):
     states = asking.registrations.order_by("pk").values_list("state", flat=True)
     assert list(states) == ["confirmed", "confirmed", "waiting"]
     second_response = manager.post(url, {"registrations": keys[:1], "act": "approve"}, follow=True)
-    assert "Pas possible" in second_response.text
+    assert "Action impossible" in second_response.text
 
 
 def test_seat_added_for_person_bypasses_waiting_list(manager, site, course):
     session = making.session(course, capacity=1)
     *_, last = signed_up(session, *map(professional, (1, 2, 3)))
     url = reverse("registration:placer", args=[last.pk])
-    assert "lui ajouter une place" in manager.get(url).text
+    assert "Ajouter une place si" in manager.get(url).text
     assert "Aucune place n’est libre" in manager.post(url).text
     manager.post(url, {"one_more": "on"})
     states = session.registrations.order_by("pk").values_list("state", flat=True)
@@ -56,7 +56,7 @@ def test_message_is_sent_to_selected_people(manager, asking):
     url = reverse("registration:session", args=[asking.pk])
     first = asking.registrations.order_by("pk").first()
     form_data = {"registrations": [first.pk], "act": "write"}
-    assert "Un message a un objet et un texte" in manager.post(url, form_data).text
+    assert "Saisissez l’objet et le texte" in manager.post(url, form_data).text
     manager.post(url, form_data | {"subject": "Venir en train", "text": "La gare est à dix minutes."})
     assert mailed("pro1@exemple.invalid")[-1].subject == "Venir en train"
     assert AuditEntry.objects.get(action="registration.write").user
@@ -68,4 +68,4 @@ def test_staff_registration_skips_moderation_and_rejects_duplicate(manager, aski
     url = reverse("registration:sign_up", args=[asking.pk])
     manager.post(url, {"person": person.pk})
     assert person.registrations.get().state == "confirmed"
-    assert "est déjà inscrit" in manager.post(url, {"person": person.pk}).text
+    assert "a déjà une inscription" in manager.post(url, {"person": person.pk}).text

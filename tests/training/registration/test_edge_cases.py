@@ -113,7 +113,7 @@ def test_seat_transfers_by_email_link_are_limited_per_day(session, monkeypatch):
         replace_by_colleague(registration=row, newcomer=newcomer, user=None)
 
     give_to(1, session)
-    with pytest.raises(BusinessRuleError, match="déjà donné une place"):
+    with pytest.raises(BusinessRuleError, match="déjà transféré une place"):
         give_to(2, session)
     give_to(2, making.session(session.course))
     with pytest.raises(BusinessRuleError, match="continuez demain"):

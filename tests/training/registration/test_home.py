@@ -49,7 +49,7 @@ def test_sessions_of_week_show_remaining_preparation(manager, course):
     making.session(course, days=9)
     assert get_panel(manager, title) is None
     session = making.session(course, days=3)
-    assert list(get_panel_tasks(manager, title)) == ["Personne ne vient : l’annuler"]
+    assert list(get_panel_tasks(manager, title)) == ["Annuler la session (aucun inscrit)"]
     signed_up(session, professional())
     tasks = get_panel_tasks(manager, title)
     assert list(tasks) == [
@@ -60,11 +60,11 @@ def test_sessions_of_week_show_remaining_preparation(manager, course):
     assert manager.get(print_url).content.startswith(b"%PDF")
     manager.post(send_url)
     assert list(get_panel_tasks(manager, title)) == ["Imprimer la feuille à signer (PDF)"]
-    assert "L’envoyer aux intervenants" in manager.get(session.get_backoffice_url()).text
+    assert "Envoyer la feuille aux intervenants" in manager.get(session.get_backoffice_url()).text
 
 
 def test_past_session_is_listed_until_attendance_is_closed(staff_client, course):
-    title, session = "Présences à clore", making.session(course, days=3)
+    title, session = "Présences à clôturer", making.session(course, days=3)
     signed_up(session, professional())
 
     def at(screen):

@@ -98,7 +98,7 @@ def test_existing_registration_is_kept(session, people):
     [
         ({"Formation : référence": "F99999"}, "n’a pas de session du réseau"),
         ({"Session": "01/02/2019"}, "n’a pas de session du réseau"),
-        ({"Session": "demain"}, "Écrivez le jour"),
+        ({"Session": "demain"}, "Indiquez la date puis l’heure"),
         ({"Session": ""}, "Indiquez le premier jour"),
         ({"Adresse e-mail": "inconnue@exemple.invalid"}, "Aucune personne enregistrée"),
     ],

@@ -60,9 +60,9 @@ def test_offline_entries_are_applied_in_order_and_once(client, session, sheet):
         for _ in range(2):  # The first response was lost.
             assert "alert--error" not in client.post(sheet, {"tap": taps}).text.partition('id="waiting"')[0]
         assert get_attendance_marks() == [(first.pk, True), (second.pk, True), (second.pk, False)]
-        assert "Notée sans réseau le" in AttendanceMark.objects.first().because
+        assert "Saisie hors connexion le" in AttendanceMark.objects.first().because
         late = client.post(sheet, {"tap": [tap(first, "absent", seen=99, hours=2)]})
-        assert "se note pendant la demi-journée : demandez" in late.text
+        assert "n’est possible que pendant la demi-journée. Contactez" in late.text
 
 
 def test_conflicting_entry_by_someone_else_is_reported_and_kept(client, session, sheet):
@@ -71,7 +71,7 @@ def test_conflicting_entry_by_someone_else_is_reported_and_kept(client, session,
         slot, user = session.slots.first(), factories.UserFactory()
         attendance.record_attendance(registration=first, slot=slot, present=False, how="paper", user=user)
         page = client.post(sheet, {"tap": [tap(first, "present", minutes=20), tap(second, "present")]})
-        assert "« absent » a été noté entre-temps par le réseau, à 9 h 30" in page.text
+        assert "« absent » a été enregistré entre-temps par le réseau, à 9 h 30" in page.text
         assert get_attendance_marks() == [(first.pk, False), (second.pk, True)]
         client.post(sheet, {"present": first.pk, "seen": page.context["seen"]})
     assert get_attendance_marks()[-1] == (first.pk, True), "corrected by somebody who saw it"
@@ -81,7 +81,10 @@ def test_invalid_tap_records_nothing(client, session, sheet):
     stranger = signed_up(making.session(session.course, days=31), professional(3))[0]
     with morning(session, minutes=5):
         assert "illisible" in client.post(sheet, {"tap": ["1 2 peut-être 0 0"]}).text
-        assert "plus sa place" in client.post(sheet, {"tap": [tap(stranger, "present")]}).text
+        assert (
+            "ne correspond plus à cette session"
+            in client.post(sheet, {"tap": [tap(stranger, "present")]}).text
+        )
     assert get_attendance_marks() == []
 
 
@@ -107,7 +110,7 @@ def test_staff_roll_call_does_not_overwrite_trainer_entries(client, staff, sessi
         attendance.record_attendance(registration=first, slot=slot, present=False, how="list")
         form_data = {f"came_{first.pk}": "oui", f"came_{second.pk}": "oui", "demi-journee": slot.pk}
         page = client.post(url, form_data | {"seen": seen})
-        assert "a été noté entre-temps sur la feuille des intervenants" in page.text
+        assert "a été enregistré entre-temps sur la feuille des intervenants" in page.text
         assert get_attendance_marks() == [(first.pk, False)], "all or nothing"
         form = page.context["form"]
         assert [form[f"came_{row.pk}"].value() for row in (first, second)] == ["non", "oui"]

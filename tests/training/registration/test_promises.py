@@ -44,20 +44,22 @@ def later():
 def test_seat_freed_day_before_is_offered_to_whole_waiting_list_only(tomorrow, manager, client):
     leaving, second, third = signed_up(tomorrow, *map(professional, (1, 2, 3)))
     url = reverse("registration:annuler", args=[leaving.pk])
-    assert "toutes les personnes qui attendent" in manager.get(url).text
+    assert "toute la liste d’attente" in manager.get(url).text
     manager.post(url)
-    assert "proposée à qui attend (2 personnes)" in manager.get(tomorrow.get_backoffice_url()).text
+    assert "proposée à la liste d’attente (2 personnes)" in manager.get(tomorrow.get_backoffice_url()).text
     [newcomer] = signed_up(tomorrow, professional(4))
     assert newcomer.state == "waiting"
     assert "En liste d’attente" in last_mail(4).subject, "those who waited before have the time to answer"
 
     client.force_login(second.person.user)
-    assert "Une place pour vous" in client.get("/espace/").text
+    assert "Une place vous est proposée" in client.get("/espace/").text
     links = [link_in(last_mail(number), "/inscription/") for number in (2, 3)]
-    assert "elle est à la première qui la prend" in client.get(links[1]).text
-    assert "La place est à vous" in client.post(links[1], {"act": "take"}, follow=True).text
-    assert "La place est à vous" in client.post(links[1], {"act": "take"}, follow=True).text, "a second click"
-    assert "vient d’être prise" in client.post(links[0], {"act": "take"}).text
+    assert "à la première personne qui l’accepte" in client.get(links[1]).text
+    assert "Votre place est réservée" in client.post(links[1], {"act": "take"}, follow=True).text
+    assert "Votre place est réservée" in client.post(links[1], {"act": "take"}, follow=True).text, (
+        "a second click"
+    )
+    assert "vient d’être attribuée" in client.post(links[0], {"act": "take"}).text
     assert list(tomorrow.registrations.order_by("pk").values_list("state", flat=True)) == [
         "cancelled", "waiting", "confirmed", "waiting",
     ]  # fmt: skip
@@ -66,7 +68,7 @@ def test_seat_freed_day_before_is_offered_to_whole_waiting_list_only(tomorrow, m
 def test_staff_see_free_seat_when_waiting_list_is_empty(tomorrow, manager):
     [leaving] = signed_up(tomorrow, professional())
     page = manager.get(reverse("registration:annuler", args=[leaving.pk]))
-    assert "elle redevient libre" in page.text
+    assert "la place sera libérée" in page.text
 
 
 def test_offer_expires_without_email_once_session_has_started(site, course):

@@ -54,7 +54,7 @@ def test_whole_half_day_is_recorded_at_once(manager, session):
     rows = list(attendance.get_expected_registrations(session))
     form_data = {f"came_{row.pk}": "oui" for row in rows} | {f"came_{rows[0].pk}": "non"}
     page = manager.post(address(session), form_data, follow=True)
-    assert "3 présences notées" in page.text
+    assert "3 présences enregistrées" in page.text
     assert marks(session) == {("Durand", False, None), ("Martin", True, None), ("Petit", True, None)}
     manager.post(address(session), form_data)
     assert AttendanceMark.objects.count() == 3
@@ -106,7 +106,7 @@ def test_changing_signed_half_day_requires_reason(manager, session):
     attendance.sign(slot=session.slots.first(), signatory="Dr Anne Martin")
     url = f"{address(session)}?demi-journee={session.slots.first().pk}"
     form_data[f"came_{rows[0].pk}"] = "non"
-    assert "dites pourquoi" in manager.post(url, form_data).text
+    assert "indiquez le motif" in manager.post(url, form_data).text
     manager.post(url, form_data | {"because": "Partie à dix heures"})
     last = rows[0].marks.order_by("pk").last()
     assert (last.present, last.because) == (False, "Partie à dix heures")
@@ -119,7 +119,7 @@ def test_half_day_with_attendance_cannot_be_changed(manager, session):
     data = edit_data(manager, url, taken_elsewhere=0, **half_days(session))
     assert manager.post(url, data).status_code == 302
     page = manager.post(url, data | {"slots-0-end": "11:00"})
-    assert "est notée" in page.text
+    assert "est enregistrée" in page.text
     assert manager.post(url, data | {"slots-1-end": "16:30"}).status_code == 302
 
 

@@ -69,7 +69,7 @@ def test_walk_in_attendee_gets_certificate(session, committed, staff):
         client = signed_in(manager)
         assert url in client.get(session.get_backoffice_url()).text
         form_data = {"person": professional(3).pk, "slots": [morning.pk], "because": "A signé la feuille"}
-        assert "sa présence est notée" in client.post(url, form_data, follow=True).text
+        assert "sa présence est enregistrée" in client.post(url, form_data, follow=True).text
         assert "a déjà une place" in client.post(url, form_data).text
     with time_machine.travel(session.ends_at + timedelta(hours=2), tick=False), committed():
         client = signed_in(manager)
@@ -98,14 +98,14 @@ def test_participant_transfers_seat_to_colleague(client, session, committed):
     link = link_in(mailed("pro1@exemple.invalid")[0], "/inscription/")
     with committed():
         page = client.post(link, build_form_data("noe@exemple.invalid") | {"act": "replace"}, follow=True)
-    assert "Votre place est à Noé Petit" in page.text
+    assert "Votre place a été transférée à Noé Petit" in page.text
     assert states(session) == [("cancelled", None), ("waiting", None), ("confirmed", 1)]
     assert "donnée à Noé Petit" in mailed("pro1@exemple.invalid")[-1].text
     assert "Vous y remplacez" in mailed("noe@exemple.invalid")[0].text
     new = session.registrations.get(state="confirmed")
     assert str(new.organisation) == "CH d’essai"
     assert not new.person.affiliations.exists(), "who leaves does not say who works at the hospital"
-    assert "Donner ma place" not in client.get(link).text
+    assert "Transférer ma place" not in client.get(link).text
 
 
 def test_unverified_employee_cannot_transfer_seat(client, session):
@@ -116,7 +116,7 @@ def test_unverified_employee_cannot_transfer_seat(client, session):
     client.force_login(
         factories.UserFactory()
     )  # A second account of the same person does not count as their employer.
-    assert "Donner ma place" not in client.get(link).text
+    assert "Transférer ma place" not in client.get(link).text
     client.post(link, build_form_data("noe@exemple.invalid") | {"act": "replace"})
     assert session.registrations.get(state="confirmed") == holder
 
@@ -145,7 +145,7 @@ def test_member_and_staff_can_substitute_participant(client, session, staff):
     client.force_login(representative.user)
     assert url in client.get(reverse("espace_sign_up_others", args=[session.pk])).text
     assert (
-        "La place est à Noé Petit"
+        "La place a été transférée à Noé Petit"
         in client.post(url, build_form_data("noe@exemple.invalid"), follow=True).text
     )
     client.force_login(staff(Role.TRAINING_MANAGER))
@@ -154,7 +154,7 @@ def test_member_and_staff_can_substitute_participant(client, session, staff):
     url = reverse("registration:remplacer", args=[second.pk])
     client.post(url, {"person": waiting.person_id})
     assert states(session) == [("cancelled", None), ("confirmed", 1), ("cancelled", None)]
-    assert "Place donnée à un collègue" in client.get(second.get_backoffice_url()).text
+    assert "Place transférée à un collègue" in client.get(second.get_backoffice_url()).text
 
 
 def test_seat_cannot_be_transferred_once_check_in_starts(session):

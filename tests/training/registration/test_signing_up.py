@@ -36,7 +36,7 @@ def sign_up(client, session, person, **answers):
 def test_sign_up_gives_seat_and_calendar_event_and_is_idempotent(client, session):
     person = professional()
     assert "Votre place est réservée" in sign_up(client, session, person).text
-    assert "rien n’a changé" in sign_up(client, session, person).text
+    assert "aucune modification" in sign_up(client, session, person).text
     assert Registration.objects.count() == 1
     [message] = mailed("pro1@exemple.invalid")
     assert "Votre place est réservée" in message.subject
@@ -54,10 +54,10 @@ def test_next_in_line_accepts_seat_through_email_link(client, session):
     first, second = signed_up(session, professional(1), professional(2))
     cancelling.cancel(registration=first, because="work")
     link = link_in(mailed("pro2@exemple.invalid")[-1], "/inscription/")
-    assert "Une place est pour vous" in client.get(link).text
+    assert "Une place vous est proposée" in client.get(link).text
     second.refresh_from_db()
     assert second.state == "offered"
-    assert "La place est à vous" in client.post(link, {"act": "accept"}, follow=True).text
+    assert "Votre place est réservée" in client.post(link, {"act": "accept"}, follow=True).text
     second.refresh_from_db()
     assert second.state == "confirmed"
 
@@ -92,7 +92,10 @@ def test_cancellation_with_reason_is_allowed_until_deadline(client, session):
     url = reverse("espace_registration", args=[person.registrations.get().pk])
     assert "Champ requis" in client.post(url, {"act": "cancel"}).text
     CourseSession.objects.update(starts_at=timezone.now() + timedelta(days=2))
-    assert "trop tard" in client.post(url, {"act": "cancel", "because": "work"}).text
+    assert (
+        "délai d’annulation en ligne est dépassé"
+        in client.post(url, {"act": "cancel", "because": "work"}).text
+    )
     CourseSession.objects.update(starts_at=timezone.now() + timedelta(days=9))
     assert "annulée" in client.post(url, {"act": "cancel", "because": "work"}, follow=True).text
 
@@ -167,7 +170,7 @@ def test_member_registers_its_staff(client, session):
     url = reverse("espace_sign_up_others", args=[session.pk])
     assert "Inconnu" not in client.get(url).text
     newcomer_data = {"last_name": "Petit", "first_name": "Noé", "email": "noe@exemple.invalid"}
-    assert "donnez son nom" in client.post(url, newcomer_data | {"organisation": organisation.pk}).text
+    assert "indiquez son nom" in client.post(url, newcomer_data | {"organisation": organisation.pk}).text
     profession = representative.professions.get().pk
     form_data = newcomer_data | {
         "organisation": organisation.pk,
@@ -176,7 +179,7 @@ def test_member_registers_its_staff(client, session):
     }
     page = client.post(url, form_data, follow=True)
     assert "1 inscription confirmée, 1 personne en liste d’attente" in page.text
-    assert "vous a inscrit" in mailed("collegue@exemple.invalid")[0].text
+    assert "a effectué votre inscription" in mailed("collegue@exemple.invalid")[0].text
 
 
 def test_registering_others_requires_representing_them(client, session):
@@ -192,7 +195,7 @@ def test_one_seat_per_mailbox_until_staff_verify_identity(client, session):
         for number, email in enumerate(("moi@exemple.invalid", "moi+2@exemple.invalid"))
     )
     assert "Votre place est réservée" in sign_up(client, session, first_person).text
-    assert "avec la même boîte aux lettres" in sign_up(client, session, other).text
+    assert "avec la même adresse e-mail" in sign_up(client, session, other).text
     confirm_identity(person=first_person)
     assert "Votre place est réservée" in sign_up(client, session, other).text
 

@@ -53,31 +53,35 @@ class PayView(BillingDocumentTransition):
         return super().get_initial() | dict.fromkeys(("amount", "owed"), self.object.balance.outstanding)
 
     def consequences(self):
-        return [f"Il reste {euros(self.object.balance.outstanding)} à recevoir ; davantage est refusé."]
+        return [
+            f"Reste à payer : {euros(self.object.balance.outstanding)}. Le paiement ne peut pas dépasser ce "
+            "montant."
+        ]
 
 
 class RecordAcceptanceForm(forms.Form):
     by = forms.CharField(
-        label="Par",
+        label="Accord donné par",
         max_length=135,
-        help_text="« Claude Petit, directrice ».",
+        help_text="Exemple : « Claude Petit, directrice ».",
     )
     on = DatePickerField("Reçu le", initial=today)
     signed = DocumentField(
-        label="Le document signé",
+        label="Document signé",
         required=False,
-        help_text="C’est lui qui engage. Il se joint aussi plus tard.",
+        help_text="Seul le document signé engage le payeur. Vous pouvez aussi le joindre plus tard.",
     )
 
 
 class RecordAcceptanceView(BillingDocumentTransition):
-    slug, label, icon = "accord", "Noter l’accord reçu", "check"
+    slug, label, icon = "accord", "Enregistrer l’accord", "check"
     service = staticmethod(issuing.record_acceptance_by_staff)
     form_class = RecordAcceptanceForm
     main = True
-    done_message = "l’accord est noté."
+    done_message = "l’accord est enregistré."
     outcome = [
-        "Le document dit que le réseau a noté cet accord. Le payeur en est prévenu, s’il a une adresse."
+        "Le document mentionnera que l’accord a été enregistré par le réseau. Le payeur sera prévenu s’il "
+        "a une adresse e-mail."
     ]
 
     @classmethod
@@ -89,7 +93,7 @@ class RecordAcceptanceView(BillingDocumentTransition):
 
 
 class AttachSignedCopyForm(forms.Form):
-    signed = DocumentField(label="Le document signé", help_text="Un PDF, ou une photo nette.")
+    signed = DocumentField(label="Document signé", help_text="Fichier PDF ou photo lisible.")
 
 
 class AttachSignedCopyView(BillingDocumentTransition):
@@ -98,7 +102,7 @@ class AttachSignedCopyView(BillingDocumentTransition):
     form_class = AttachSignedCopyForm
     main = True
     done_message = "le document signé est joint."
-    outcome = ["Il reste avec ce document, et ne se remplace pas : vérifiez que c’est le bon."]
+    outcome = ["Vérifiez le fichier : une fois joint, il ne pourra plus être remplacé."]
 
     @classmethod
     def possible(cls, paper):
@@ -111,22 +115,24 @@ class SignedCopyDownloadView(FileView):
 
 
 class ResendDocumentView(BillingDocumentTransition):
-    slug, label, icon = "envoyer", "Envoyer de nouveau", "mail"
+    slug, label, icon = "envoyer", "Renvoyer par e-mail", "mail"
     service = staticmethod(sending.send_again)
-    done_message = "le message est écrit."
+    done_message = "l’e-mail est en cours d’envoi."
 
     def consequences(self):
         recipient = sending.recipient_for(self.object)
         if recipient is None:
-            return ["Le réseau ne connaît aucune adresse où l’écrire : imprimez-le et postez-le."]
-        return [f"Un message part à {recipient.address}, le document joint."]
+            return [
+                "Aucune adresse e-mail n’est enregistrée : imprimez le document et envoyez-le par courrier."
+            ]
+        return [f"Le document sera envoyé par e-mail à {recipient.address}."]
 
 
 class CreditForm(forms.Form):
     lines = forms.ModelMultipleChoiceField(
-        label="Qui n’est plus facturé", queryset=None, widget=forms.CheckboxSelectMultiple
+        label="Participants concernés par l’avoir", queryset=None, widget=forms.CheckboxSelectMultiple
     )
-    reason = forms.CharField(label="Motif", max_length=300, help_text="Écrit sur l’avoir.")
+    reason = forms.CharField(label="Motif", max_length=300, help_text="Le motif figure sur l’avoir.")
 
     def __init__(self, *args, lines, **kwargs):
         super().__init__(*args, **kwargs)
@@ -136,13 +142,13 @@ class CreditForm(forms.Form):
 
 
 class CreditView(BillingDocumentTransition):
-    slug, label, icon = "avoir", "Faire un avoir", "rotate"
+    slug, label, icon = "avoir", "Créer un avoir", "rotate"
     service = staticmethod(issuing.issue_credit_note)
     form_class = CreditForm
     serious = True
     done_message = "l’avoir est établi."
     outcome = [
-        "Un avoir numéroté est établi et envoyé ; la facture reste telle quelle.",
+        "Un avoir numéroté sera établi et envoyé. La facture n’est pas modifiée.",
         "Ces personnes peuvent ensuite être facturées de nouveau, à un autre prix ou à un autre payeur.",
     ]
 
@@ -173,7 +179,8 @@ class CancelPaymentView(ActionView):
     def consequences(self):
         description = f"{euros(self.payment.amount)} reçus le {french_date(self.payment.received_on)}"
         return [
-            f"{description} ne comptent plus : la facture est de nouveau à payer. La ligne reste visible."
+            f"Le paiement ({description}) sera annulé et la facture sera de nouveau à payer. Il restera "
+            "visible dans la liste."
         ]
 
     def get_page_subtitle(self):
@@ -233,14 +240,17 @@ class BillingDocumentInspectView(RecordInspectView):
     def get_sections(self):
         return [
             self.facts(
-                "Le document",
+                "Informations",
                 [
                     ("Document", pdf_link),
                     "issued_on",
                     ("Au nom de", "payer"),
                     "siret",
                     ("Session", lambda paper: link_to_record(paper.session)),
-                    ("Corrige", lambda paper: link_to_record(paper.corrects) if paper.corrects else ""),
+                    (
+                        "Facture d’origine",
+                        lambda paper: link_to_record(paper.corrects) if paper.corrects else "",
+                    ),
                     "reason",
                     (
                         "Avoirs",
@@ -249,7 +259,7 @@ class BillingDocumentInspectView(RecordInspectView):
                         ],
                     ),
                     "due_on",
-                    ("Reste à recevoir", format_outstanding),
+                    ("Reste à payer", format_outstanding),
                     "agreed_on",
                     "agreed_by",
                     ("Exemplaire signé", signed_copy_link),
@@ -265,7 +275,7 @@ class BillingDocumentInspectView(RecordInspectView):
             [line.label, euros(line.total), "annulée par un avoir" if hasattr(line, "credited_by") else ""]
             for line in self.object.lines.select_related("credited_by")
         ]
-        return TableSection("Participants", ["Personne", "Montant", "Suite"], rows)
+        return TableSection("Participants", ["Personne", "Montant", "Statut"], rows)
 
     def payments(self) -> TableSection:
         can_cancel = self.user_has_permission("manage")
@@ -280,7 +290,7 @@ class BillingDocumentInspectView(RecordInspectView):
             ]
             for payment in self.object.payments.select_related("recorded_by")
         ]
-        headings = ["Reçu le", "Montant", "Moyen", "Référence", "Suite", "Saisi par"]
+        headings = ["Reçu le", "Montant", "Moyen", "Référence", "Statut", "Saisi par"]
         return TableSection("Paiements", headings, rows, "Aucun paiement.")
 
 
@@ -340,12 +350,10 @@ class BillingDocumentViewSet(RecordViewSet):
         Column("payer_name", label="Au nom de", accessor="payer_name"),
         Column("session", label="Session", accessor="session", classname="bo-wide"),
         NumberColumn("total", label="Montant", accessor=format_total, sort_key="total"),
-        NumberColumn(
-            "outstanding", label="Reste à recevoir", accessor=format_outstanding, classname="bo-wide"
-        ),
+        NumberColumn("outstanding", label="Reste à payer", accessor=format_outstanding, classname="bo-wide"),
         UndeliveredStatusColumn(
             "standing",
-            label="État",
+            label="Statut",
             accessor="standing",
             primary=lambda paper: paper.standing == InvoiceState.LATE.label,
             is_pending=is_pending,
@@ -362,8 +370,8 @@ class BillingDocumentViewSet(RecordViewSet):
         ("Hors taxes", "net"),
         ("TVA", "vat"),
         ("Montant", "total"),
-        ("Dernier jour", "due_on"),
-        ("État", "standing"),
+        ("Échéance", "due_on"),
+        ("Statut", "standing"),
     ]
 
     def get_queryset(self, request):

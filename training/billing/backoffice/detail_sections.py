@@ -34,7 +34,10 @@ class SalesPart(DetailPart):
         if not incomplete_count:
             return []
         return [
-            Notice(f"Qui paie, ou son adresse, manque pour {format_count(incomplete_count, 'personne')}.")
+            Notice(
+                "Le payeur ou son adresse est à renseigner pour "
+                f"{format_count(incomplete_count, 'personne')}."
+            )
         ]
 
     def to_do(self):
@@ -44,7 +47,7 @@ class SalesPart(DetailPart):
             for paper in late
         ] + [
             (
-                f"{line.paper} : faire un avoir pour {line.label} ({euros(line.total)} facturés, "
+                f"{line.paper} : créer un avoir pour {line.label} ({euros(line.total)} facturés, "
                 f"{euros(line.registration.fee.amount_due)} dus d’après les présences)",
                 line.paper.get_backoffice_url(),
             )
@@ -65,9 +68,9 @@ class SalesPart(DetailPart):
         sums = {
             "Places vendues": sum((one.total for one in self.payers), ZERO),
             "Facturé": sum((one.total - one.credited for one in balances), ZERO),
-            "Reste à recevoir": sum((one.outstanding for one in balances), ZERO),
+            "Reste à payer": sum((one.outstanding for one in balances), ZERO),
         }
-        return [FieldsSection("L’argent", [(label, euros(amount)) for label, amount in sums.items()])]
+        return [FieldsSection("Facturation", [(label, euros(amount)) for label, amount in sums.items()])]
 
 
 def get_billing_statuses(session: CourseSession) -> dict[int, str]:
@@ -90,11 +93,11 @@ def get_fee_section(registration: Registration) -> FieldsSection:
     """Return the price section of a registration's detail page, which is empty if it has no fee."""
     fee = Fee.objects.filter(registration=registration).first()
     if fee is None:
-        return FieldsSection("Le prix", [])
+        return FieldsSection("Prix", [])
     url = reverse("paper:fee", args=[registration.pk])
     rows = [
         ("Prix convenu", euros(fee.price)),
-        ("Qui paie", format_html('<a href="{}">{}</a>', url, fee.get_payer_display() or UNKNOWN_PAYER_LABEL)),
-        ("Où elle en est", get_billing_statuses(registration.session)[registration.pk]),
+        ("Payeur", format_html('<a href="{}">{}</a>', url, fee.get_payer_display() or UNKNOWN_PAYER_LABEL)),
+        ("Statut", get_billing_statuses(registration.session)[registration.pk]),
     ]
-    return FieldsSection("Le prix", rows)
+    return FieldsSection("Prix", rows)

@@ -23,8 +23,7 @@ class FeeView(ActionView):
     permission_required = "manage"
     form_class = FeeForm
     outcome = [
-        "Les devis et conventions déjà établis restent tels quels : s’ils ne disent plus la même chose, "
-        "faites-en d’autres."
+        "Les devis et conventions déjà établis ne sont pas modifiés. Établissez-en de nouveaux si nécessaire."
     ]
 
     @cached_property

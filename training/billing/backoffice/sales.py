@@ -11,8 +11,8 @@ from training.billing.models import Paper
 from training.billing.rules import Amount, BillingDocumentKind, sum_amounts
 
 HEADINGS = [
-    "Date", "Numéro", "Nature", "Corrige", "Client", "N° SIRET", "Formation", "Hors taxes", "TVA", "Total",
-    "À payer au plus tard le", "Reste à recevoir",
+    "Date", "Numéro", "Nature", "Facture d’origine", "Client", "N° SIRET", "Formation", "Hors taxes",
+    "TVA", "Total", "Échéance", "Reste à payer",
 ]  # fmt: skip
 
 

@@ -30,7 +30,7 @@ class IssueDocumentsForm(forms.Form):
     payers = forms.MultipleChoiceField(
         label="Payeurs", widget=forms.CheckboxSelectMultiple, error_messages={"required": NO_PAYER_SELECTED}
     )
-    kind = forms.ChoiceField(label="Établir", widget=forms.RadioSelect)
+    kind = forms.ChoiceField(label="Document à établir", widget=forms.RadioSelect)
 
     def __init__(self, *args, payers, **kwargs):
         super().__init__(*args, **kwargs)

@@ -76,7 +76,7 @@ def correct_fee(*, fee: Fee, user: User | None = None, **values) -> Fee:
     lock_session(fee.registration.session_id)  # Invoicing takes the same lock.
     fee = Fee.objects.select_related("registration").get(pk=fee.pk)
     if get_uncredited_invoice_lines().filter(registration=fee.registration_id).exists():
-        raise BusinessRuleError("Cette place est déjà facturée : faites d’abord un avoir.")
+        raise BusinessRuleError("Cette place est déjà facturée : créez d’abord un avoir.")
     changes = {name: [getattr(fee, name), value] for name, value in values.items()}
     changes = {name: change for name, change in changes.items() if change[0] != change[1]}
     for name, value in values.items():

@@ -30,8 +30,8 @@ if TYPE_CHECKING:
 
 
 NO_SIREN = (
-    "Le réseau n’a pas encore de SIREN ou d’adresse, que ses devis et factures doivent porter : "
-    "complétez « Réglages », « Identité du réseau »."
+    "Le SIREN et l’adresse du réseau doivent figurer sur les devis et factures. Renseignez-les dans "
+    "Paramètres › Identité du réseau."
 )
 
 
@@ -64,12 +64,14 @@ def issue(
         (candidate for candidate in get_session_payers(session) if candidate.key == payer), None
     )
     if billed_party is None:
-        raise BusinessRuleError("Qui paie a changé depuis : rechargez la page.")
+        raise BusinessRuleError("Le payeur a été modifié entre-temps : rechargez la page.")
     if billed_party.lack:
         raise BusinessRuleError(billed_party.lack)
     fees = billed_party.to_list(kind)
     if not fees:
-        raise BusinessRuleError(f"{billed_party} : personne de plus à mettre sur {KIND_WITH_ARTICLE[kind]}.")
+        raise BusinessRuleError(
+            f"{billed_party} : tous les participants concernés figurent déjà sur {KIND_WITH_ARTICLE[kind]}."
+        )
     settings, on = BillingSettings.current(), on or today()
     days = {
         BillingDocumentKind.QUOTE: settings.quote_days,
@@ -130,7 +132,7 @@ def issue_all(*, session: CourseSession, payers: Iterable[str], kind: str, user:
     if not issued:
         raise BusinessRuleError(reasons)
     unsent = ", ".join(document.full_number for document in issued if recipient_for(document) is None)
-    to_post = f"À imprimer et à poster, faute d’adresse e-mail : {unsent}." if unsent else ""
+    to_post = f"À envoyer par courrier, faute d’adresse e-mail : {unsent}." if unsent else ""
     return " ".join(
         filter(
             None, [f"{format_count(len(issued), BillingDocumentKind(kind).label.lower())}.", to_post, reasons]
@@ -153,7 +155,9 @@ def issue_credit_note(
     invoice = Paper.objects.select_for_update(of=("self",)).get(pk=paper.pk)
     uncredited = invoice.lines.filter(pk__in=[line.pk for line in lines], credited_by=None)
     if invoice.kind != BillingDocumentKind.INVOICE or not lines or len(uncredited) != len(lines):
-        raise BusinessRuleError("Un avoir annule des lignes d’une facture qui ne le sont pas déjà.")
+        raise BusinessRuleError(
+            "Un avoir doit porter sur des lignes de facture qui ne sont pas déjà annulées."
+        )
     copied = ("session", "payer", "siret", "organisation", "person", "email", "content")
     credit_note = _create_numbered_document(
         BillingDocumentKind.CREDIT,
@@ -235,9 +239,11 @@ def record_acceptance_by_staff(
             acceptance.
     """
     if not paper.issued_on <= on <= today():
-        raise BusinessRuleError(f"L’accord se date entre le {paper.issued_on:%d/%m/%Y} et aujourd’hui.")
+        raise BusinessRuleError(
+            f"La date de l’accord doit être comprise entre le {paper.issued_on:%d/%m/%Y} et aujourd’hui."
+        )
     paper = accept_document(
-        paper=paper, by=f"{by.strip()} (noté par le réseau)", on=on, signed=signed, user=user
+        paper=paper, by=f"{by.strip()} (enregistré par le réseau)", on=on, signed=signed, user=user
     )
     notify_agreement_recorded(paper=paper, by=by)
     return paper
@@ -253,7 +259,10 @@ def attach_signed_copy(*, paper: Paper, signed: File, user: User | None = None) 
     """
     paper = Paper.objects.select_for_update(of=("self",)).get(pk=paper.pk)
     if not paper.lacks_signed_copy:
-        raise BusinessRuleError(f"« {paper} » a déjà son exemplaire signé, ou n’a pas d’accord.")
+        raise BusinessRuleError(
+            f"Impossible de joindre le fichier : « {paper} » a déjà un exemplaire signé ou n’a pas encore "
+            "reçu d’accord."
+        )
     paper.signed = signed
     paper.save(update_fields=["signed"])
     audit.record(paper, "billing.join_signed", user=user)

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from training.catalogue.models import CourseSession
 
 
-UNKNOWN_PAYER_LABEL = "Qui paie reste à dire"
+UNKNOWN_PAYER_LABEL = "Payeur à renseigner"
 
 
 @dataclass
@@ -62,7 +62,7 @@ class Payer:
         if len(self.lines) < 2:
             return f"Il manque l’adresse de {self}."
         no_employer = self.kind == Fee.Payer.FUND and not self.employer
-        return f"Il manque l’employeur pour qui paie {self}." if no_employer else ""
+        return f"Indiquez l’employeur pour lequel {self} paie." if no_employer else ""
 
     def to_list(self, kind: str) -> list[Fee]:
         """Return the fees that a new document of this kind would list: those that no document covers yet.
@@ -158,12 +158,12 @@ def _get_payer_warning(payer: Payer, fee: Fee, confirmed_posts: Collection[tuple
     if not payer.lines:
         return ""
     if person.has_unverified_account or (payer.person and person.has_unverified_identity):
-        return "personne n’a vérifié ce nom"
+        return "identité non vérifiée"
     if payer.person:
         by_another = fee.registration.asked_by_id not in (None, person.user_id) and fee.billed_to
-        return "inscription et adresse saisies par quelqu’un d’autre" if by_another else ""
+        return "inscription et adresse saisies par un tiers" if by_another else ""
     if payer.organisation and (person.pk, payer.organisation.pk) not in confirmed_posts:
-        return "aucun poste confirmé chez lui"
+        return "aucun poste confirmé chez cet employeur"
     if is_paid_by_another(fee, payer.organisation):
         return "inscription faite au nom d’une autre organisation"
     return "nom ou adresse saisis à l’inscription" if fee.billed_to or fee.fund or fee.billing_email else ""

@@ -45,11 +45,11 @@ def record_payment(
     """
     invoice = _lock_invoice(paper)
     if received_on > today():
-        raise BusinessRuleError("Cette date est dans l’avenir.")
+        raise BusinessRuleError("La date ne peut pas être dans le futur.")
     if not is_valid_payment_amount(invoice.balance, amount):
         outstanding = max(invoice.balance.outstanding, 0)
         raise BusinessRuleError(
-            f"Il reste {euros(outstanding)} à recevoir : un paiement est un montant jusque-là."
+            f"Le montant doit être positif et ne pas dépasser le reste à payer ({euros(outstanding)})."
         )
     check_balance_unchanged(owed, invoice.balance.outstanding)
     payment = PaperPayment.objects.create(

@@ -61,7 +61,9 @@ def send_again(*, paper: Paper, user: User | None = None) -> None:
         BusinessRuleError: No e-mail address is known for the payer.
     """
     if send(paper=paper) is None:
-        raise BusinessRuleError("Le réseau ne connaît aucune adresse où l’écrire : imprimez-le et postez-le.")
+        raise BusinessRuleError(
+            "Aucune adresse e-mail n’est enregistrée : imprimez le document et envoyez-le par courrier."
+        )
 
 
 def notify_agreement_recorded(*, paper: Paper, by: str) -> None:

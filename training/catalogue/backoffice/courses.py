@@ -38,7 +38,7 @@ PANELS = [
             "summary",
             FieldPanel("themes", widget=SearchableCheckboxSelect),
         ],
-        heading="La formation",
+        heading="Formation",
     ),
     MultiFieldPanel(
         [
@@ -50,10 +50,10 @@ PANELS = [
         ],
         heading="Contenu",
     ),
-    InlinePanel("team", heading="Qui décide du contenu", label="intervenant"),
+    InlinePanel("team", heading="Intervenants", label="intervenant"),
     MultiFieldPanel(
         [FieldPanel("professions", widget=SearchableCheckboxSelect), "prerequisites"],
-        heading="Pour qui",
+        heading="Public",
     ),
     MultiFieldPanel(
         [
@@ -100,7 +100,7 @@ class BaseCourseInspectView(RecordInspectView):
     def get_sections(self):
         return [
             self.sessions(),
-            self.facts("La formation", ["summary", "themes", ("Objectifs", "objectives"), "evaluation"]),
+            self.facts("Formation", ["summary", "themes", ("Objectifs", "objectives"), "evaluation"]),
             self.facts(
                 "Programme",
                 [
@@ -109,7 +109,7 @@ class BaseCourseInspectView(RecordInspectView):
                     ("Référentiels utilisés", get_course_guidelines),
                 ],
             ),
-            self.facts("Pour qui", ["professions", "prerequisites"]),
+            self.facts("Public", ["professions", "prerequisites"]),
             self.facts(
                 "En pratique",
                 [
@@ -132,7 +132,7 @@ class BaseCourseInspectView(RecordInspectView):
              session.status(now).label, f"{session.taken} / {session.capacity or '∞'}"]
             for session in self.object.sessions.order_by("-starts_at")[:20]
         ]  # fmt: skip
-        headings = ["Date", "Où", "État", "Places prises"]
+        headings = ["Date", "Lieu", "Statut", "Places réservées"]
         return TableSection("Sessions", headings, rows, "Aucune session pour l’instant.")
 
     def needs(self) -> TableSection:
@@ -141,7 +141,7 @@ class BaseCourseInspectView(RecordInspectView):
             for need in self.object.needs.select_related("profession", "department")
         ]
         headings = ["Besoin", "Personnes", "Profession", "Département"]
-        return TableSection("Besoins auxquels elle répond", headings, rows, "Aucun n’y est rattaché.")
+        return TableSection("Besoins couverts", headings, rows, "Aucun besoin associé.")
 
 
 def render_programme(course: Course) -> RichText | str:
@@ -158,9 +158,9 @@ class CourseInspectView(DetailPartsMixin, BaseCourseInspectView):
 
 class CourseFilterSet(WagtailFilterSet):
     online = django_filters.ChoiceFilter(
-        label="Sur le site",
+        label="Publication",
         method="filter_online",
-        empty_label="Peu importe",
+        empty_label="Toutes",
         choices=[("yes", "En ligne"), ("no", "Pas en ligne")],
     )
     kind = django_filters.MultipleChoiceFilter(label="Nature", choices=Course.Kind, widget=CHECKBOXES)
@@ -197,7 +197,7 @@ class CourseViewSet(RecordViewSet):
         Column("provider", label="Organisme", sort_key="provider__name", classname="bo-wide"),
         AbsoluteDateColumn("next_at", label="Prochaine session", sort_key="next_at"),
         StatusTagColumn(
-            "online", label="Site", accessor=get_online_label, primary=lambda course: course.is_online
+            "online", label="Publication", accessor=get_online_label, primary=lambda course: course.is_online
         ),
     ]
     export = [
@@ -210,7 +210,7 @@ class CourseViewSet(RecordViewSet):
         ("Prix", "price"),
         ("Prochaine session", "next_at"),
         ("Sessions à venir", "ahead"),
-        ("Site", get_online_label),
+        ("Publication", get_online_label),
     ]
 
     def get_queryset(self, request):

@@ -58,7 +58,7 @@ class DetailPartsMixin:
 
     def get_sections(self):
         task_rows = [[link(*task)] for part in self.parts for task in part.to_do()]
-        task_sections = [TableSection("Ce qu’il reste à faire", ["À faire"], task_rows)] if task_rows else []
+        task_sections = [TableSection("Tâches restantes", ["À faire"], task_rows)] if task_rows else []
         return (
             task_sections
             + [section for part in self.parts for section in part.sections()]

@@ -27,15 +27,13 @@ class SettleNeedForm(forms.Form):
         choices=[(one.value, one.label) for one in State if one != State.NEW],
         widget=forms.RadioSelect,
     )
-    course = forms.ModelChoiceField(
-        label="Formation qui y répond", queryset=Course.objects.all(), required=False
-    )
+    course = forms.ModelChoiceField(label="Formation proposée", queryset=Course.objects.all(), required=False)
     answer = forms.CharField(
         label="Réponse",
         max_length=300,
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
-        help_text="Lue par la personne dans son espace.",
+        help_text="Visible par la personne dans son espace.",
     )
 
     def __init__(self, *args, **kwargs):
@@ -48,7 +46,7 @@ class SettleNeedView(TransitionView):
     main = True
     form_class = SettleNeedForm
     service, subject = staticmethod(services.settle_need), "need"
-    done_message = "la suite est notée."
+    done_message = "la suite donnée est enregistrée."
 
     def get_initial(self):
         need = self.object
@@ -63,13 +61,13 @@ class NeedInspectView(RecordInspectView):
     def get_sections(self):
         return [
             self.facts("Besoin", ["subject", "details", "theme", "people", "received_on"]),
-            self.facts("Pour qui", ["profession", "department", "organisation", "person"]),
-            self.facts("Suite", ["state", "course", "answer"]),
+            self.facts("Public concerné", ["profession", "department", "organisation", "person"]),
+            self.facts("Suite donnée", ["state", "course", "answer"]),
         ]
 
 
 class NeedFilterSet(WagtailFilterSet):
-    state = django_filters.MultipleChoiceFilter(label="Suite", choices=State, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
     theme = RelatedRecordsFilter(label="Thème", queryset=lambda request: Theme.objects.all())
 
 
@@ -78,7 +76,7 @@ class NeedViewSet(RecordViewSet):
     icon = "comment"
     menu_label = "Besoins"
     menu_order = 500
-    add_label = "Noter un besoin"
+    add_label = "Ajouter un besoin"
     inspect_view_class = NeedInspectView
     filterset_class = NeedFilterSet
     search_fields = ("search_text",)
@@ -96,19 +94,19 @@ class NeedViewSet(RecordViewSet):
                 FieldPanel("organisation", widget=organisation_chooser.widget_class),
                 FieldPanel("person", widget=person_chooser.widget_class),
             ],
-            heading="Pour qui",
+            heading="Public concerné",
         ),
     ]
     list_display = [
         "subject",
         Column("theme", label="Thème", sort_key="theme__name", classname="bo-wide"),
         Column("profession", label="Profession", sort_key="profession__label", classname="bo-wide"),
-        Column("department_id", label="Dépt", sort_key="department"),
+        Column("department_id", label="Département", sort_key="department"),
         NumberColumn("people", label="Personnes", sort_key="people"),
         AbsoluteDateColumn("received_on", label="Reçu le", sort_key="received_on", classname="bo-wide"),
         StatusTagColumn(
             "state",
-            label="Suite",
+            label="Statut",
             accessor="get_state_display",
             primary=lambda need: need.state == State.NEW,
         ),
@@ -122,7 +120,7 @@ class NeedViewSet(RecordViewSet):
         ("Personnes", "people"),
         ("Organisation", "organisation"),
         ("Reçu le", "received_on"),
-        ("Suite", "get_state_display"),
+        ("Statut", "get_state_display"),
         ("Formation", "course"),
     ]
 

@@ -125,7 +125,7 @@ class SessionForm(WagtailAdminModelForm):
         if warnings and self.data.get("known") != digest:
             self.data = self.data.copy()
             self.data["known"] = digest
-            self.add_error(None, [*warnings, "Si c’est bien ce que vous voulez, enregistrez de nouveau."])
+            self.add_error(None, [*warnings, "Pour confirmer, enregistrez de nouveau."])
 
     def get_submitted_slots(self) -> Iterator[SessionSlot]:
         formset = self.formsets["slots"]
@@ -142,15 +142,13 @@ class SessionForm(WagtailAdminModelForm):
         for form in formset.forms:
             if form.instance.pk in noted and (form.has_changed() or form in formset.deleted_forms):
                 raise ValidationError(
-                    f"La présence à la demi-journée du {form.instance.day:%d/%m/%Y} est notée : elle ne "
-                    "change plus."
+                    f"La demi-journée du {form.instance.day:%d/%m/%Y} ne peut plus être modifiée : des "
+                    "présences y sont enregistrées."
                 )
 
 
 PANELS = [
-    MultiFieldPanel(
-        [FieldPanel("course", widget=course_chooser.widget_class), "code"], heading="La formation"
-    ),
+    MultiFieldPanel([FieldPanel("course", widget=course_chooser.widget_class), "code"], heading="Formation"),
     HalfDaysPanel(heading="Demi-journées"),
     MultiFieldPanel(
         [
@@ -160,8 +158,8 @@ PANELS = [
             FieldRowPanel(["city", "department"]),
             "remote_link",
         ],
-        heading="Où",
-        help_text="Une demi-journée qui a lieu ailleurs le dit plus haut.",
+        heading="Lieu",
+        help_text="Si une demi-journée a lieu ailleurs, indiquez son lieu dans « Demi-journées ».",
     ),
     MultiFieldPanel(
         [

@@ -37,7 +37,7 @@ class RepeatForm(forms.Form):
 
 
 class RepeatView(TransitionView):
-    slug, label, icon = "reprendre", "Programmer la même un autre jour", "copy"
+    slug, label, icon = "reprendre", "Dupliquer la session", "copy"
     permission_required = "add"
     form_class = RepeatForm
     done_message = "la session est programmée."
@@ -62,7 +62,7 @@ CANCELLATION_REASONS = (
     "Trop peu de personnes inscrites.",
     "Un intervenant n’est pas disponible.",
     "Le lieu n’est pas disponible.",
-    "Elle est reportée à une autre date.",
+    "La session est reportée à une autre date.",
     "Les conditions ne permettent pas de se déplacer.",
     "Pour une raison d’organisation.",
 )
@@ -70,10 +70,12 @@ CANCELLATION_REASONS = (
 
 class CancelForm(forms.Form):
     because = forms.ChoiceField(
-        label="Pourquoi",
+        label="Motif",
         choices=[(cause, cause) for cause in CANCELLATION_REASONS],
         widget=forms.RadioSelect,
-        help_text="Montré sur la page de la formation, dans les agendas et aux personnes inscrites.",
+        help_text=(
+            "Affiché sur la page de la formation et dans les agendas, et communiqué aux personnes inscrites."
+        ),
     )
 
 
@@ -86,9 +88,9 @@ class CancelView(TransitionView):
 
     def consequences(self):
         return [
-            "Elle reste visible, avec la mention « Annulée » et la raison.",
+            "La session reste visible, avec la mention « Annulée » et le motif.",
             describe_notified_registrants(self.object.registrations),
-            "Les agendas abonnés la montrent annulée à leur prochaine mise à jour.",
+            "Elle apparaîtra comme annulée dans les agendas abonnés à leur prochaine mise à jour.",
         ]
 
     @classmethod
@@ -115,10 +117,17 @@ class BaseSessionInspectView(RecordInspectView):
             )
         if session.starts_at is None:
             notices.append(
-                Notice("Sans demi-journée, cette session ne paraît pas dans le catalogue.", "info")
+                Notice(
+                    "Ajoutez au moins une demi-journée pour que cette session apparaisse dans le catalogue.",
+                    "info",
+                )
             )
         elif not session.course.is_online:
-            notices.append(Notice("La formation n’est pas en ligne : sa charte n’est pas signée.", "info"))
+            notices.append(
+                Notice(
+                    "La formation n’est pas en ligne : son dossier de financement n’est pas signé.", "info"
+                )
+            )
         if session.status() not in (SessionStatus.PAST, SessionStatus.CANCELLED):
             notices += [Notice(warning) for warning in get_schedule_conflicts(session, session.slots.all())]
         return notices + self.get_duration_notices()
@@ -130,7 +139,7 @@ class BaseSessionInspectView(RecordInspectView):
             return []
         return [
             Notice(
-                f"Les demi-journées font {figure(planned)} h, alors que le programme annonce "
+                f"Les demi-journées totalisent {figure(planned)} h, alors que le programme annonce "
                 f"{figure(announced)} h. Les conventions, factures et certificats indiquent la durée "
                 "des demi-journées."
             )
@@ -143,12 +152,12 @@ class BaseSessionInspectView(RecordInspectView):
 
     def get_sections(self):
         return [
-            self.facts("La session", ["course", ("Dates", "when"), "code"]),
+            self.facts("Session", ["course", ("Dates", "when"), "code"]),
             self.half_days(),
-            self.facts("Où", [*VENUE_DISPLAY_FIELDS, *self.get_restricted_fields()]),
+            self.facts("Lieu", [*VENUE_DISPLAY_FIELDS, *self.get_restricted_fields()]),
             self.facts(
                 "Inscriptions",
-                ["capacity", ("Places prises", "taken"), "opens_at", "closes_at", "registration_url"],
+                ["capacity", ("Places réservées", "taken"), "opens_at", "closes_at", "registration_url"],
             ),
         ]  # fmt: skip
 
@@ -165,7 +174,7 @@ class BaseSessionInspectView(RecordInspectView):
             ]
             for slot in self.object.slots.prefetch_related("trainers__person")
         ]
-        headings = ["Jour", "Heures", "Où", "Intervenants"]
+        headings = ["Jour", "Heures", "Lieu", "Intervenants"]
         return TableSection("Demi-journées", headings, rows, "Aucune : la date reste à fixer.")
 
     def get_restricted_fields(self) -> list[str]:
@@ -202,7 +211,7 @@ class SessionFilterSet(WagtailFilterSet):
         choices=[
             ("week", "Sept prochains jours"),
             ("ahead", "À venir"),
-            ("to_conclude", "Passées, présences à clore"),
+            ("to_conclude", "Passées, présences à clôturer"),
             ("past", "Passées"),
             ("undated", "Sans date"),
         ],
@@ -253,12 +262,12 @@ class SessionViewSet(RecordViewSet):
     list_display = [
         "course",
         AbsoluteDateColumn("starts_at", label="Début", sort_key="starts_at"),
-        Column("city", label="Où", accessor=format_session_towns, sort_key="city", classname="bo-wide"),
+        Column("city", label="Lieu", accessor=format_session_towns, sort_key="city", classname="bo-wide"),
         Column("get_modality_display", label="Modalité", sort_key="modality", classname="bo-wide"),
-        Column("taken", label="Places prises", accessor="taken", classname="bo-wide"),
+        Column("taken", label="Places réservées", accessor="taken", classname="bo-wide"),
         StatusTagColumn(
             "status",
-            label="État",
+            label="Statut",
             accessor=status_label,
             primary=lambda session: session.status().takes,
         ),
@@ -275,8 +284,8 @@ class SessionViewSet(RecordViewSet):
         ("Commune", "city"),
         ("Département", "department_id"),
         ("Places", "capacity"),
-        ("Places prises", "taken"),
-        ("État", status_label),
+        ("Places réservées", "taken"),
+        ("Statut", status_label),
     ]
 
     def get_queryset(self, request):

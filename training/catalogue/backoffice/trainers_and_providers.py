@@ -54,9 +54,7 @@ class BaseTrainerInspectView(RecordInspectView):
             [link_to_record(membership.course), membership.get_role_display(), membership.subject]
             for membership in self.object.courses.select_related("course").order_by("course__search_text")
         ]
-        taught = TableSection(
-            "Ses formations", ["Formation", "Rôle", "Sujet"], rows, "Aucune pour l’instant."
-        )
+        taught = TableSection("Formations", ["Formation", "Rôle", "Sujet"], rows, "Aucune pour l’instant.")
         return [*super().get_sections(), taught]
 
 
@@ -71,7 +69,10 @@ class TrainerForm(WagtailAdminModelForm):
         if not self.instance.pk:
             validate_not_impostor(person)
         elif person.pk != self.instance.person_id:
-            raise forms.ValidationError("Un intervenant reste la même personne : ajoutez-en un autre.")
+            raise forms.ValidationError(
+                "La personne associée à un intervenant ne peut pas être changée. Ajoutez un nouvel "
+                "intervenant."
+            )
         return person
 
 
@@ -96,12 +97,12 @@ class TrainerViewSet(RecordViewSet):
     list_display = [
         "person",
         Column("qualifications", label="Titres et qualités"),
-        BooleanColumn("in_use", label="Proposé", sort_key="in_use"),
+        BooleanColumn("in_use", label="Actif", sort_key="in_use"),
     ]
     export = [
         ("Nom", "person"),
         ("Titres et qualités", "qualifications"),
-        ("Proposé", "in_use"),
+        ("Actif", "in_use"),
     ]
     sections = [("Intervenant", ["person", "qualifications", "presentation", "in_use"])]
 
@@ -148,7 +149,7 @@ class ProviderViewSet(RecordViewSet):
     ]
     export = [
         ("Nom", "name"),
-        ("C’est le réseau", "is_network"),
+        ("Organisme du réseau", "is_network"),
         ("N° de déclaration d’activité", "nda_number"),
         ("Qualiopi jusqu’au", "qualiopi_until"),
         ("N° d’organisme de DPC", "dpc_number"),

@@ -23,7 +23,9 @@ class CourseReference(CellWidget):
         if not value:
             return None
         if not (match := REFERENCE.fullmatch(value)):
-            raise ValueError("La référence d’une formation s’écrit F suivi du numéro : F00012.")
+            raise ValueError(
+                "La référence d’une formation est la lettre F suivie d’un numéro, par exemple F00012."
+            )
         return int(match[1])
 
     def render(self, value, obj=None, **kwargs):
@@ -39,7 +41,7 @@ def clean_code(text: str) -> str:
     ascii_text = normalize_unicode("NFKD", text).encode("ascii", "ignore").decode()
     code = re.sub(r"[^A-Za-z0-9_]+", "-", ascii_text).strip("-")
     if not code:
-        raise ValueError("Une référence a des lettres ou des chiffres.")
+        raise ValueError("La référence doit contenir des lettres ou des chiffres.")
     if len(code) > 60:
         raise ValueError("Cette référence dépasse 60 caractères.")
     return code
@@ -55,7 +57,7 @@ class WholeNumber(Number):
         if not value:
             return None
         if re.search(r"[.,]0*[1-9]", value):
-            raise ValueError("Ce nombre est entier.")
+            raise ValueError("Saisissez un nombre entier.")
         return int(super().clean(value))
 
 
@@ -89,7 +91,7 @@ class LocalDateTime(CellWidget):
         if not value:
             return None
         if not (match := MOMENT.fullmatch(" ".join(value.split()))):
-            raise ValueError("Écrivez le jour, puis l’heure : 01/02/2027 9:00.")
+            raise ValueError("Indiquez la date puis l’heure, par exemple 01/02/2027 9:00.")
         day, hour, minute = match.groups()
         return datetime.combine(parse_day(day), parse_time(hour, minute) if hour else self.alone).isoformat()
 
@@ -108,4 +110,4 @@ def parse_time(hour: str, minute: str | None) -> time:
     try:
         return time(int(hour), int(minute or 0))
     except ValueError:
-        raise ValueError(f"{hour}:{minute or '00'} n’est pas une heure.") from None
+        raise ValueError(f"{hour}:{minute or '00'} n’est pas une heure valide.") from None

@@ -59,16 +59,18 @@ class CourseResource(resources.Resource):
         "Référence",
         "reference",
         widget=CourseReference(),
-        help="La nôtre (F00012). Vide pour une formation nouvelle.",
+        help="Référence attribuée par le site (F00012). Laissez vide pour une nouvelle formation.",
         aliases=("référence formation", "référence de la formation"),
     )
-    provider = provider_column(help="Son nom, comme dans la liste des organismes.")
+    provider = provider_column(help="Nom figurant dans la liste des organismes.")
     code = Column(
         "Référence de l’organisme",
         "code",
         widget=ValidatedCellWidget(clean_code),
-        help="Celle de son catalogue : l’année suivante, elle retrouve la formation. Des lettres, des "
-        "chiffres et des tirets.",
+        help=(
+            "Référence dans le catalogue de l’organisme (lettres, chiffres et tirets). Elle permet de "
+            "retrouver la formation lors des imports suivants."
+        ),
         example="ONC-12",
         aliases=("code", "code de la formation"),
     )
@@ -91,34 +93,37 @@ class CourseResource(resources.Resource):
         "Résumé",
         "summary",
         widget=TextCellWidget(300),
-        help="Une ou deux phrases, dans le catalogue. 300 caractères au plus.",
+        help="Une ou deux phrases affichées dans le catalogue. 300 caractères au plus.",
         example="Une journée pour s’exercer à l’annonce.",
     )
     objectives = Column(
         "Objectifs",
         "objectives",
         widget=Objectives(2000),
-        help="Un par ligne de la cellule.",
+        help="Un objectif par ligne dans la cellule.",
         example="Choisir ses mots",
     )
     programme = Column(
         "Programme",
         "programme",
         widget=MultilineTextCellWidget(20_000),
-        help="Du texte simple ; une ligne vide sépare deux paragraphes. Le reste se fait à l’écran.",
+        help=(
+            "Texte brut, avec une ligne vide entre les paragraphes. La mise en forme se fait ensuite sur "
+            "la fiche."
+        ),
     )
     themes = Column(
         "Thèmes",
         "themes",
         widget=MultipleLookupCellWidget(Theme, by=("name", "slug")),
-        help="Thèmes et localisations, séparés par des points-virgules ; remplacent ceux de la fiche.",
+        help="Thèmes et localisations, séparés par des points-virgules. Ils remplacent ceux de la fiche.",
         aliases=("thèmes et localisations", "thème"),
     )
     professions = Column(
         "Professions",
         "professions",
         widget=MultipleLookupCellWidget(Profession, by=("code", "label")),
-        help="Libellés ou codes, séparés par des points-virgules ; remplacent ceux de la fiche.",
+        help="Libellés ou codes, séparés par des points-virgules. Ils remplacent ceux de la fiche.",
         example="Médecin",
         aliases=("professions concernées", "profession", "public"),
     )
@@ -127,18 +132,18 @@ class CourseResource(resources.Resource):
         "Durée en heures",
         "hours",
         widget=Hours(2, Decimal("0.25"), 999),
-        help="7, 3,5 ou 3 h 30.",
+        help="Exemples : 7 ; 3,5 ; 3 h 30.",
         example="7",
         aliases=("durée", "heures"),
     )
     evaluation = Column(
-        "Évaluation", "evaluation", widget=TextCellWidget(200), help="Comment les acquis sont vérifiés."
+        "Évaluation", "evaluation", widget=TextCellWidget(200), help="Modalités d’évaluation des acquis."
     )
     price = Column(
         "Prix par personne",
         "price",
         widget=Euros(20_000),
-        help="En euros. 0 : gratuit.",
+        help="En euros (0 si la formation est gratuite).",
         example="0",
         aliases=("prix", "tarif"),
     )
@@ -155,13 +160,13 @@ class CourseResource(resources.Resource):
         "Complémentarité",
         "complements",
         widget=TextCellWidget(300),
-        help="Ce qu’elle apporte à côté de ce que propose déjà la formation continue.",
+        help="Apport de cette formation par rapport à l’offre de formation continue existante.",
     )
     contact_email = Column(
         "Adresse e-mail",
         "contact_email",
         widget=ValidatedCellWidget(clean_email),
-        help="Pour toute question. Une adresse de service.",
+        help="Adresse de contact d’un service, plutôt que d’une personne.",
         example="formations@exemple.fr",
         aliases=("e-mail", "courriel", "contact"),
     )
@@ -169,7 +174,7 @@ class CourseResource(resources.Resource):
         "Accessibilité",
         "accessibility_contact",
         widget=TextCellWidget(200),
-        help="Qui joindre pour un aménagement.",
+        help="Contact pour les demandes d’aménagement.",
         example="Référente handicap : 05 00 00 00 00",
     )
     website = Column(
@@ -208,9 +213,10 @@ class CoursesFormat(RecordFormat):
     name = "courses"
     label = "Formations (notre tableur)"
     description = (
-        "Le catalogue, ou celui d’un partenaire, une formation par ligne. Une ligne retrouve sa fiche par "
-        "notre référence, sinon par l’organisme et sa propre référence, sinon par l’organisme et le titre. "
-        "Rien ne paraît sur le site : c’est la charte signée qui met une formation en ligne."
+        "Catalogue du réseau ou d’un partenaire, avec une formation par ligne. Une formation existante est "
+        "reconnue par sa référence sur le site ou, à défaut, par son organisme et la référence de "
+        "celui-ci, puis par son organisme et son titre. L’import ne publie rien : la mise en ligne "
+        "nécessite un dossier de financement signé."
     )
     model = Course
     resource_class = CourseResource
@@ -292,8 +298,8 @@ class CourseReader(LineReader):
             if not finding.refused and key in online and SIGNED_FIELDS & finding.changes.keys():
                 finding.say(
                     INFO,
-                    "Cette formation est en ligne : un avenant à sa charte sera ouvert, et le site "
-                    "montrera ce qui est signé jusqu’à sa signature.",
+                    "Cette formation est en ligne : un avenant à son dossier de financement sera créé. Le "
+                    "site affichera la version actuelle jusqu’à la signature de l’avenant.",
                 )
 
     def _find(
@@ -308,9 +314,10 @@ class CourseReader(LineReader):
         if key is None and not finding.refused and (namesakes := recorded.alike(identifier)):
             finding.included = False
             finding.warn(
-                f"Cet organisme a déjà {namesakes[0]}, sous la référence « {namesakes[0].code} » : la "
-                "ligne est écartée. Si c’est la même formation, notez la nouvelle référence sur sa fiche, "
-                "puis déposez à nouveau le fichier. Si c’en est une autre, reprenez la ligne.",
+                f"Cet organisme a déjà la formation {namesakes[0]}, sous la référence "
+                f"« {namesakes[0].code} » : la ligne est ignorée. S’il s’agit de la même formation, "
+                "saisissez la nouvelle référence sur sa fiche, puis importez à nouveau le fichier. Sinon, "
+                "incluez la ligne dans l’import.",
                 "Référence de l’organisme",
                 identifier.code,
             )
@@ -326,7 +333,9 @@ class CourseReader(LineReader):
         values = current | {name: new for name, (_, new) in changed.items()}
         for name in REQUIRED_FIELDS:
             if not values[name]:
-                finding.refuse("À remplir : aucune formation ne va sans.", self.columns[name].column_name)
+                finding.refuse(
+                    "Cette colonne est obligatoire pour une formation.", self.columns[name].column_name
+                )
         if finding.refused:
             return
         if course:
@@ -339,13 +348,13 @@ class CourseReader(LineReader):
     def _warn(self, finding: LineResult, imported: dict, course: Course | None) -> None:
         if course is None and "price" not in imported:
             finding.warn(
-                "Sans prix, elle sera annoncée comme gratuite : indiquez-le s’il y en a un.",
+                "Aucun prix n’est indiqué : la formation sera affichée comme gratuite.",
                 "Prix par personne",
             )
         if "programme" in finding.changes and is_formatted(course.programme):
             finding.warn(
-                "Le texte de la cellule remplace le programme, dont les titres, les listes et les liens se "
-                "perdent : videz la cellule pour le garder.",
+                "Le texte de la cellule remplacera le programme, dont les titres, les listes et les liens "
+                "seront perdus. Videz la cellule pour conserver le programme actuel.",
                 "Programme",
             )
 

@@ -104,7 +104,7 @@ class HalfDays(CellWidget):
             match = HALF_DAY.fullmatch(" ".join(text.removesuffix(" []").split()))
             if not match or not (match[1] or day):
                 raise ValueError(
-                    f"« {text[:60]} » ne se lit pas. Écrivez le jour, puis les heures : "
+                    f"« {text[:60]} » n’est pas reconnu. Indiquez la date puis les horaires : "
                     "12/03/2027 9:00-12:30 ; 12/03/2027 13:30-17:00."
                 )
             day = parse_day(match[1]) if match[1] else day

@@ -51,7 +51,7 @@ def complete(imported: Iterable[list], current: Iterable[list], team: Mapping[st
         if names := overrides.get("trainers"):
             if unknown_names := [name for name in names if normalize_for_search(name) not in team]:
                 raise ValueError(
-                    f"{format_list(unknown_names)} : pas dans l’équipe de cette formation. Ajoutez-l’y."
+                    f"{format_list(unknown_names)} : à ajouter d’abord aux intervenants de cette formation."
                 )
             overrides = overrides | {
                 "trainers": sorted(str(team[normalize_for_search(name)]) for name in names)

@@ -77,7 +77,7 @@ class RecordedCourses:
         candidates = filter_candidates(self.alike(named), named.code)
         if len(candidates) > 1:
             finding.refuse(
-                "Plusieurs formations de cet organisme ont ce titre : indiquez notre référence, "
+                "Plusieurs formations de cet organisme ont ce titre : indiquez la référence sur le site, "
                 f"{' ou '.join(map(str, candidates))}."
             )
         return candidates[0].key if candidates else None
@@ -129,7 +129,7 @@ class RecordedSessions:
         candidates = filter_candidates(self._days.get((course, first), []), code)
         if len(candidates) > 1:
             finding.refuse(
-                "Plusieurs sessions de cette formation ont ce premier jour : indiquez la référence de "
+                "Plusieurs sessions de cette formation commencent ce jour-là : indiquez la référence de "
                 "la session.",
                 "Référence de la session",
             )

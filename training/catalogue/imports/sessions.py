@@ -42,23 +42,26 @@ class SessionResource(resources.Resource):
         "Formation : référence",
         "reference",
         widget=CourseReference(),
-        help="F00012 ; à défaut, l’organisme, avec sa référence de la formation ou son titre.",
+        help=(
+            "Par exemple F00012. À défaut, indiquez l’organisme, avec sa référence de la formation ou le "
+            "titre."
+        ),
         example="F00012",
         aliases=("référence formation", "référence de la formation"),
     )
-    provider = provider_column(help="À défaut de notre référence.")
+    provider = provider_column(help="Si la référence sur le site n’est pas indiquée.")
     course_code = Column(
         "Formation : référence de l’organisme",
         "course_code",
         widget=ValidatedCellWidget(clean_code),
-        help="Celle de son catalogue.",
+        help="Référence dans le catalogue de l’organisme.",
         aliases=("code de la formation",),
     )
     title = Column(
         "Formation",
         "title",
         widget=TextCellWidget(),
-        help="Son titre : pour la relecture, ou pour la retrouver sans référence.",
+        help="Titre de la formation. Il sert à la retrouver en l’absence de référence.",
         example="Annoncer une maladie grave",
         aliases=("titre", "titre de la formation"),
     )
@@ -66,16 +69,18 @@ class SessionResource(resources.Resource):
         "Référence de la session",
         "code",
         widget=ValidatedCellWidget(clean_code),
-        help="Celle de l’organisme. Sans elle, une session se retrouve par son premier jour.",
+        help="Référence attribuée par l’organisme. À défaut, la session est reconnue par son premier jour.",
         aliases=("code de la session", "session"),
     )
     slots = Column(
         "Demi-journées",
         "slots",
         widget=HalfDays(),
-        help="Le jour puis les heures, entre points-virgules ; remplacent celles de la session. Entre "
-        "crochets, ce qu’une demi-journée a de particulier : 13/03/2027 9:00-12:30 [salle : "
-        "Hôpital ; commune : Villeneuve ; intervenants : Anne Martin], ou [À distance].",
+        help=(
+            "Date et horaires de chaque demi-journée, séparées par des points-virgules. Elles remplacent "
+            "celles de la session. Précisions entre crochets : 13/03/2027 9:00-12:30 [salle : Hôpital ; "
+            "commune : Villeneuve ; intervenants : Anne Martin], ou [À distance]."
+        ),
         example="12/03/2027 9:00-12:30 ; 12/03/2027 13:30-17:00",
         aliases=("dates", "horaires"),
     )
@@ -93,41 +98,46 @@ class SessionResource(resources.Resource):
         "Département",
         "department",
         widget=DepartmentWidget(),
-        help="Son numéro ou son nom.",
+        help="Numéro ou nom du département.",
         example="75",
     )
     room_seats = Column(
         "Places dans la salle",
         "room_seats",
         widget=WholeNumber(1, 10_000),
-        help="Ce que la salle peut contenir.",
+        help="Capacité d’accueil de la salle.",
     )
     capacity = Column(
-        "Places", "capacity", widget=WholeNumber(1, 10_000), help="Vide : illimité.", aliases=("capacité",)
+        "Places",
+        "capacity",
+        widget=WholeNumber(1, 10_000),
+        help="Laissez vide pour ne pas limiter le nombre de places.",
+        aliases=("capacité",),
     )
     taken_elsewhere = Column(
-        "Places prises par ailleurs",
+        "Places réservées hors du site",
         "taken_elsewhere",
         widget=WholeNumber(0, 10_000),
-        help="Par des personnes inscrites auprès d’un partenaire, par téléphone ou sur papier.",
+        aliases=("places prises par ailleurs",),
+        help="Inscriptions reçues par un partenaire, par téléphone ou sur papier.",
     )
     opens_at = Column(
         "Ouverture des inscriptions",
         "opens_at",
         widget=LocalDateTime(time(0, 0)),
-        help="Le jour, et l’heure s’il en faut une : 01/02/2027 9:00. Vide : dès maintenant.",
+        help="Date et, si nécessaire, heure : 01/02/2027 9:00. Laissez vide pour ouvrir immédiatement.",
     )
     closes_at = Column(
         "Fin des inscriptions",
         "closes_at",
         widget=LocalDateTime(time(23, 59)),
-        help="De même ; un jour seul est compris. Vide : jusqu’au début de la session.",
+        help="Même format. Sans heure, le jour indiqué est inclus. Par défaut : début de la session.",
     )
     registration_url = Column(
         "Page d’inscription",
         "registration_url",
         widget=ValidatedCellWidget(clean_website),
-        help="Si l’on s’inscrit sur un autre site.",
+        help="À renseigner si les inscriptions se font sur un autre site.",
     )
 
 
@@ -156,8 +166,9 @@ class SessionsFormat(RecordFormat):
     name = "course-sessions"
     label = "Sessions de formation (notre tableur)"
     description = (
-        "Les dates des formations, leur lieu, leurs places, une session par ligne. Les formations doivent "
-        "déjà être enregistrées. Une ligne retrouve une session par sa référence, sinon par son premier jour."
+        "Dates, lieux et places des formations, avec une session par ligne. Les formations doivent déjà "
+        "être enregistrées. Une session existante est reconnue par sa référence ou, à défaut, par son "
+        "premier jour."
     )
     model = CourseSession
     resource_class = SessionResource
@@ -223,9 +234,13 @@ class SessionReader(LineReader):
         if key or finding.refused:
             return key
         if identifier.provider and (identifier.code or identifier.title):
-            finding.refuse("Cet organisme n’a pas cette formation : importez d’abord les formations.")
+            finding.refuse(
+                "Cette formation est introuvable pour cet organisme : importez d’abord les formations."
+            )
         else:
-            finding.refuse("Indiquez la formation : notre référence, ou l’organisme et sa propre référence.")
+            finding.refuse(
+                "Indiquez la référence de la formation sur le site, ou l’organisme et sa propre référence."
+            )
         return None
 
     def _compare(self, finding: LineResult, cells: dict, course_id: int, sessions: RecordedSessions) -> None:
@@ -249,11 +264,14 @@ class SessionReader(LineReader):
         changed = get_changed_values(current, imported)
         values = current | {name: new for name, (_, new) in changed.items()}
         if values["opens_at"] and values["closes_at"] and values["closes_at"] <= values["opens_at"]:
-            finding.refuse("Les inscriptions ferment après avoir ouvert.", "Fin des inscriptions")
+            finding.refuse(
+                "La fin des inscriptions doit être postérieure à leur ouverture.", "Fin des inscriptions"
+            )
             return
         if session and "slots" in changed and session.pk in sessions.noted:
             finding.refuse(
-                "Des présences à cette session sont notées : ses demi-journées ne changent plus.",
+                "Les demi-journées de cette session ne peuvent plus être modifiées : des présences y sont "
+                "enregistrées.",
                 "Demi-journées",
             )
             return
@@ -273,7 +291,7 @@ class SessionReader(LineReader):
         first = get_first_day(values["slots"])
         if session is None and first is None:
             finding.warn(
-                "Cette session n’a pas de date : est-ce à fixer ?",
+                "Cette session n’a pas de date : elle sera enregistrée comme « date à fixer ».",
                 "Demi-journées",
             )
         if first and date.fromisoformat(first).year > today().year + MAX_YEARS_AHEAD:
@@ -281,14 +299,16 @@ class SessionReader(LineReader):
         for warning in get_holiday_warnings({(date.fromisoformat(day), None) for day, *_ in values["slots"]}):
             finding.warn(warning, "Demi-journées")
         if values["room_seats"] and values["room_seats"] < (values["capacity"] or 0):
-            finding.warn("La salle contient moins de personnes que la session.", "Places dans la salle")
+            finding.warn(
+                "Le nombre de places de la session dépasse la capacité de la salle.", "Places dans la salle"
+            )
         if values["capacity"] and values["taken_elsewhere"] > values["capacity"]:
             finding.warn(
-                "Il y a plus de places prises que de places : vérifiez les deux nombres.",
-                "Places prises par ailleurs",
+                "Le nombre de places réservées dépasse le nombre de places : vérifiez ces deux valeurs.",
+                "Places réservées hors du site",
             )
         if session and session.cancelled_on:
-            finding.say(INFO, "Cette session est annulée, et le reste.")
+            finding.say(INFO, "Cette session est annulée. L’import ne la rétablit pas.")
 
 
 def get_first_day(slots: Sequence[list] | None) -> str | None:

@@ -14,8 +14,8 @@ class SessionAlert(models.Model):
     confirmed_at = models.DateTimeField("confirmée le", null=True, blank=True)
 
     class Meta:
-        verbose_name = "demande d’être prévenu"
-        verbose_name_plural = "demandes d’être prévenu"
+        verbose_name = "alerte de nouvelles dates"
+        verbose_name_plural = "alertes de nouvelles dates"
         ordering = ["asked_at"]
         default_permissions = ()
         constraints = [models.UniqueConstraint(fields=["course", "address"], name="session_alert_once")]

@@ -47,11 +47,13 @@ class Course(ClusterableModel):
         "référence de l’organisme",
         max_length=60,
         blank=True,
-        help_text="Celle de son catalogue : un import la reconnaît.",
+        help_text="Référence dans le catalogue de l’organisme, utilisée lors des imports.",
     )
-    summary = models.CharField("résumé", max_length=300, help_text="Une ou deux phrases, dans le catalogue.")
+    summary = models.CharField(
+        "résumé", max_length=300, help_text="Une ou deux phrases affichées dans le catalogue."
+    )
     objectives = models.TextField(
-        "objectifs", help_text="Un par ligne : « À la fin, vous saurez… »", max_length=2000
+        "objectifs", help_text="Un objectif par ligne : « À la fin, vous saurez… »", max_length=2000
     )
     programme = RichTextField("programme", blank=True, features=["h3", "bold", "italic", "ol", "ul", "link"])
     themes = ParentalManyToManyField(
@@ -65,7 +67,7 @@ class Course(ClusterableModel):
         "durée en heures", max_digits=5, decimal_places=2, validators=[MinValueValidator(0.25)]
     )
     evaluation = models.CharField(
-        "évaluation", max_length=200, blank=True, help_text="Comment les acquis sont vérifiés."
+        "évaluation", max_length=200, blank=True, help_text="Modalités d’évaluation des acquis."
     )
     price = models.DecimalField(
         "prix par personne, en euros",
@@ -83,16 +85,20 @@ class Course(ClusterableModel):
         "complémentarité",
         max_length=300,
         blank=True,
-        help_text="Ce qu’elle apporte à côté de ce que propose déjà la formation continue.",
+        help_text="Apport de cette formation par rapport à l’offre de formation continue existante.",
     )
     guidelines = ParentalManyToManyField(
         GuidelinePage, related_name="+", verbose_name="référentiels utilisés", blank=True
     )
-    contact_email = models.EmailField("pour toute question", help_text="Une adresse de service.")
+    contact_email = models.EmailField(
+        "e-mail de contact", help_text="Adresse d’un service, plutôt que d’une personne."
+    )
     accessibility_contact = models.CharField(
         "accessibilité",
         max_length=200,
-        help_text="Qui joindre pour un aménagement : « Référente handicap : 05 36 49 00 12 ».",
+        help_text=(
+            "Contact pour les demandes d’aménagement. Exemple : « Référente handicap : 05 36 49 00 12 »."
+        ),
     )
     website = models.URLField(
         "page de l’organisme", blank=True, help_text="Pour une formation d’un autre organisme."
@@ -114,7 +120,7 @@ class Course(ClusterableModel):
                 fields=["provider", "code"],
                 condition=~Q(code=""),
                 name="course_code_once_per_provider",
-                violation_error_message="Cet organisme a déjà une formation de cette référence.",
+                violation_error_message="Cet organisme a déjà une formation avec cette référence.",
             ),
             models.CheckConstraint(condition=Q(price__gte=0), name="course_price_not_negative"),
             models.CheckConstraint(condition=Q(hours__gt=0), name="course_lasts"),

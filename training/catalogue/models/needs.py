@@ -18,12 +18,14 @@ class TrainingNeed(models.Model):
     class State(models.TextChoices):
         NEW = "new", "À étudier"
         PLANNED = "planned", "Retenu"
-        MET = "met", "Une formation y répond"
-        DECLINED = "declined", "Écarté"
+        MET = "met", "Formation proposée"
+        DECLINED = "declined", "Non retenu"
 
-    subject = models.CharField("besoin", max_length=160, help_text="« Annoncer une mauvaise nouvelle ».")
+    subject = models.CharField(
+        "besoin", max_length=160, help_text="Exemple : « Annoncer une mauvaise nouvelle »."
+    )
     details = models.TextField(
-        "précisions", max_length=1000, blank=True, help_text="Jamais de donnée sur un patient."
+        "précisions", max_length=1000, blank=True, help_text="N’indiquez aucune donnée concernant un patient."
     )
     theme = models.ForeignKey(
         Theme, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="thème"
@@ -60,7 +62,7 @@ class TrainingNeed(models.Model):
         blank=True,
         editable=False,
         related_name="needs",
-        verbose_name="formation qui y répond",
+        verbose_name="formation proposée",
     )
     answer = models.CharField("réponse donnée", max_length=300, blank=True, editable=False)
     settled_by = models.ForeignKey(
@@ -77,7 +79,7 @@ class TrainingNeed(models.Model):
             models.CheckConstraint(
                 condition=Q(people__gte=1),
                 name="need_of_somebody",
-                violation_error_message="Un besoin concerne au moins une personne.",
+                violation_error_message="Indiquez au moins une personne concernée.",
             ),
             models.CheckConstraint(
                 condition=~Q(state="declined") | ~Q(answer=""),

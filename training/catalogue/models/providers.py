@@ -17,7 +17,7 @@ class TrainingProvider(models.Model):
 
     name = models.CharField("nom", max_length=200, unique=True)
     is_network = models.BooleanField(
-        "c’est le réseau lui-même", default=False, help_text="Un seul organisme est le réseau."
+        "cet organisme est le réseau", default=False, help_text="À cocher pour un seul organisme."
     )
     organisation = models.ForeignKey(
         Organisation,
@@ -32,10 +32,13 @@ class TrainingProvider(models.Model):
         "n° de déclaration d’activité",
         max_length=20,
         blank=True,
-        help_text="Donné par la préfecture de région ; imprimé sur les conventions et les attestations.",
+        help_text="Attribué par la préfecture de région ; imprimé sur les conventions et les attestations.",
     )
     qualiopi_until = models.DateField(
-        "certifié Qualiopi jusqu’au", null=True, blank=True, help_text="Vide : non certifié."
+        "certifié Qualiopi jusqu’au",
+        null=True,
+        blank=True,
+        help_text="Laissez vide si l’organisme n’est pas certifié.",
     )
     dpc_number = models.CharField("n° d’organisme de DPC", max_length=20, blank=True)
     website = models.URLField("site internet", blank=True)

@@ -38,9 +38,9 @@ class CourseSession(Venue, ClusterableModel):
     )
     capacity = models.PositiveSmallIntegerField("places", null=True, blank=True, help_text="Vide : illimité.")
     taken_elsewhere = models.PositiveSmallIntegerField(
-        "places prises par ailleurs",
+        "places réservées hors du site",
         default=0,
-        help_text="Par des personnes inscrites auprès d’un partenaire, par téléphone ou sur papier.",
+        help_text="Inscriptions reçues par un partenaire, par téléphone ou sur papier.",
     )
     #: The seats of people registered here, plus those held for people on the waiting list. It is recounted on
     #: every change, with the session row locked.
@@ -50,17 +50,19 @@ class CourseSession(Venue, ClusterableModel):
         null=True,
         blank=True,
         validators=[validate_plausible_datetime],
-        help_text="Vide : dès maintenant.",
+        help_text="Laissez vide pour ouvrir les inscriptions immédiatement.",
     )
     closes_at = models.DateTimeField(
         "fin des inscriptions",
         null=True,
         blank=True,
         validators=[validate_plausible_datetime],
-        help_text="Vide : jusqu’au début de la session.",
+        help_text="Laissez vide pour accepter les inscriptions jusqu’au début de la session.",
     )
     registration_url = models.URLField(
-        "page d’inscription", blank=True, help_text="Si l’on s’inscrit sur un autre site."
+        "page d’inscription",
+        blank=True,
+        help_text="À renseigner si les inscriptions se font sur un autre site.",
     )
     cancelled_on = models.DateField("annulée le", null=True, blank=True, editable=False)
     cancelled_because = models.CharField("raison", max_length=200, blank=True, editable=False)
@@ -84,12 +86,12 @@ class CourseSession(Venue, ClusterableModel):
                 fields=["course", "code"],
                 condition=~Q(code=""),
                 name="session_code_once_per_course",
-                violation_error_message="Cette formation a déjà une session de cette référence.",
+                violation_error_message="Cette formation a déjà une session avec cette référence.",
             ),
             models.CheckConstraint(
                 condition=Q(opens_at=None) | Q(closes_at=None) | Q(closes_at__gt=F("opens_at")),
                 name="session_closes_after_it_opens",
-                violation_error_message="Les inscriptions ferment après avoir ouvert.",
+                violation_error_message="La fin des inscriptions doit être postérieure à leur ouverture.",
             ),
             models.CheckConstraint(
                 condition=Q(starts_at=None, ends_at=None) | Q(ends_at__gt=F("starts_at")),

@@ -24,14 +24,14 @@ class SessionSlot(Venue, ClusterableModel):
     start = models.TimeField("de")
     end = models.TimeField("à")
     modality = models.CharField(
-        "où", max_length=10, choices=[("", "Comme la session"), *Venue.Modality.choices], blank=True
+        "modalité", max_length=10, choices=[("", "Comme la session"), *Venue.Modality.choices], blank=True
     )
     trainers = ParentalManyToManyField(
         Trainer,
         related_name="slots",
         verbose_name="intervenants",
         blank=True,
-        help_text="Aucun : toute l’équipe de la formation.",
+        help_text="Par défaut : tous les intervenants de la formation.",
     )
 
     class Meta:
@@ -42,12 +42,12 @@ class SessionSlot(Venue, ClusterableModel):
             models.CheckConstraint(
                 condition=Q(end__gt=F("start")),
                 name="slot_ends_after_it_starts",
-                violation_error_message="Une demi-journée finit après avoir commencé.",
+                violation_error_message="L’heure de fin doit être postérieure à l’heure de début.",
             ),
             models.CheckConstraint(
                 condition=~Q(modality="") | Q(place="", address="", city="", department=None, remote_link=""),
                 name="slot_place_of_its_own",
-                violation_error_message="Dites si cette demi-journée est sur place ou à distance.",
+                violation_error_message="Indiquez si cette demi-journée est sur place ou à distance.",
             ),
         ]
 

@@ -12,13 +12,17 @@ class Trainer(models.Model):
     qualifications = models.CharField(
         "titres et qualités",
         max_length=200,
-        help_text="Montrés sur le programme : « Oncologue médicale, CH de Demoville ».",
+        help_text="Affichés dans le programme. Exemple : « Oncologue médicale, CH de Demoville ».",
     )
     presentation = models.TextField(
         "présentation", max_length=600, blank=True, help_text="Expérience et qualités pédagogiques."
     )
     in_use = models.BooleanField(
-        "proposé", default=True, help_text="Décoché : gardé sur les formations passées, plus proposé."
+        "actif",
+        default=True,
+        help_text=(
+            "Décochez pour ne plus proposer cet intervenant. Il reste affiché sur les formations passées."
+        ),
     )
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 

@@ -26,12 +26,12 @@ class Venue(models.Model):
         "places dans la salle",
         null=True,
         blank=True,
-        help_text="Ce que la salle peut contenir. Vide : à vérifier.",
+        help_text="Capacité d’accueil de la salle. Laissez vide si elle n’est pas connue.",
     )
     remote_link = models.URLField(
         "lien de la visioconférence",
         blank=True,
-        help_text="Donné aux seuls inscrits : il ne paraît jamais sur le site.",
+        help_text="Communiqué uniquement aux personnes inscrites, jamais affiché sur le site public.",
     )
 
     class Meta:

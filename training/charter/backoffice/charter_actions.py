@@ -54,8 +54,8 @@ class BudgetView(CharterActionView):
     service = staticmethod(funding.declare_budget)
     done_message = "le budget et les engagements sont enregistrés."
     outcome = [
-        "Chaque engagement coché garde votre nom et la date d’aujourd’hui.",
-        "Une correction du budget est lue par le relecteur, signée, puis publique avec sa raison.",
+        "Votre nom et la date du jour sont enregistrés pour chaque engagement coché.",
+        "Toute correction du budget est relue, signée, puis publiée avec son motif.",
     ]
 
     def get_form_kwargs(self):
@@ -82,10 +82,10 @@ class AddLineView(CharterActionView):
 
     def consequences(self):
         if not self.object.sealed:
-            return ["Le financement est public dès que la charte est signée et la formation en ligne."]
+            return ["Le financement sera public une fois le dossier signé et la formation mise en ligne."]
         return [
-            "Cette charte est signée : un avenant s’ouvre, à relire et à signer.",
-            "Jusque-là, le site montre le programme et les financements tels qu’ils ont été signés.",
+            "Ce dossier est déjà signé : un avenant sera créé, à faire relire et signer.",
+            "Jusque-là, le site affiche le programme et les financements tels qu’ils ont été signés.",
             "Les personnes inscrites sont prévenues quand l’avenant est en ligne.",
         ]
 
@@ -97,9 +97,10 @@ class RequestInterestsView(CharterActionView):
     slug, label, icon = "demander", "Demander les liens d’intérêts", "mail"
     done_message = "les déclarations sont demandées."
     outcome = [
-        "Chaque personne dont la déclaration manque ou date de plus d’un an reçoit un lien à elle.",
-        "Elle y dit ses liens avec des entreprises de santé, ou qu’elle n’en a aucun, en deux minutes et "
-        "sans compte.",
+        "Chaque personne dont la déclaration manque ou date de plus d’un an reçoit un lien personnel par "
+        "e-mail.",
+        "Ce lien lui permet de déclarer ses liens avec des entreprises de santé, ou leur absence, sans "
+        "créer de compte.",
     ]
 
     def perform(self, data):
@@ -110,7 +111,9 @@ class RequestInterestsView(CharterActionView):
         warning = f"Sans adresse e-mail, à prévenir autrement : {names}."
         if not asked:
             raise BusinessRuleError(
-                warning if without_email else "Toutes les déclarations sont à jour : rien à demander."
+                warning
+                if without_email
+                else "Toutes les déclarations sont à jour : aucune demande à envoyer."
             )
         if without_email:
             messages.warning(self.request, warning)
@@ -118,29 +121,31 @@ class RequestInterestsView(CharterActionView):
 
 
 class DeclareFundingView(CharterTransitionView):
-    slug, label, icon = "declarer", "Déclarer le financement complet", "check"
+    slug, label, icon = "declarer", "Valider le financement", "check"
     act = CharterAction.DECLARE_FUNDING
     main = True
     service = staticmethod(funding.declare_funding)
-    done_message = "le financement est déclaré."
+    done_message = "le financement est validé."
 
     def consequences(self):
         missing = filter_for_step(FUNDING, get_unmet_requirements(self.object))
         return _describe_missing(missing) or [
-            "Toute modification d’un financement ramène la charte à cette étape."
+            "Toute modification d’un financement ramène le dossier à cette étape."
         ]
 
 
 class CompleteInterestsView(CharterTransitionView):
-    slug, label, icon = "liens", "Clore les liens d’intérêts", "check"
+    slug, label, icon = "liens", "Valider les liens d’intérêts", "check"
     act = CharterAction.COMPLETE_INTERESTS
     main = True
     service = staticmethod(interests.complete)
-    done_message = "elle peut être relue par quelqu’un d’autre que vous."
+    done_message = "le dossier peut maintenant être relu par une autre personne."
 
     def consequences(self):
         missing = filter_for_step(INTERESTS, get_unmet_requirements(self.object))
-        return _describe_missing(missing) or ["Quelqu’un qui n’a pas préparé cette charte la relit ensuite."]
+        return _describe_missing(missing) or [
+            "Le dossier sera ensuite relu par une personne qui ne l’a pas préparé."
+        ]
 
 
 def _describe_missing(missing):
@@ -182,8 +187,8 @@ class ReviewView(CharterApprovalView):
         if reason := approval.get_review_objection(self.object, self.request.user):
             return [reason]
         return [
-            "Ce que vous relisez ici est exactement ce qui sera signé.",
-            "Une troisième personne signera : ni vous, ni qui a préparé la charte.",
+            "Le contenu affiché ici est celui qui sera signé.",
+            "Le dossier sera signé par une troisième personne, qui ne l’a ni préparé ni relu.",
         ]
 
     def perform(self, data):
@@ -199,7 +204,7 @@ class SignView(CharterApprovalView):
     permission_required = "sign"
     main = True
     form_class = forms.SignForm
-    done_message = "la charte est signée. La formation peut être mise en ligne."
+    done_message = "le dossier est signé. La formation peut être mise en ligne."
 
     @classmethod
     def offered(cls, user, charter):
@@ -220,12 +225,12 @@ class SignView(CharterApprovalView):
             return [reason]
         if not self.signatories:
             return [
-                "Personne ne peut signer au nom du réseau : notez dans « Instances » qui "
-                "exerce la présidence ou une autre fonction du conseil, avec son adresse e-mail."
+                "Aucun signataire n’est disponible. Dans « Instances », indiquez la personne qui exerce la "
+                "présidence ou une autre fonction du conseil, avec son adresse e-mail."
             ]
         return [
-            "Ce que dit la charte est figé, avec son empreinte et son PDF : rien n’en changera plus.",
-            "La personne au nom de qui vous signez reçoit la charte signée, avec votre nom.",
+            "Une fois signés, le dossier et son PDF ne pourront plus être modifiés.",
+            "La personne au nom de qui vous signez recevra le dossier signé, avec votre nom.",
             "La formation pourra être mise en ligne.",
         ]
 
@@ -247,8 +252,9 @@ class PublishView(CharterTransitionView):
 
     def consequences(self):
         sentences = [
-            "La formation paraît dans le catalogue, avec ses financements et les liens de ses intervenants.",
-            "Ses financements entrent au registre public, à une adresse qui ne change plus.",
+            "La formation sera publiée dans le catalogue, avec ses financements et les liens d’intérêts de "
+            "ses intervenants.",
+            "Ses financements seront inscrits au registre public, avec un lien permanent.",
         ]
         if self.object.version > 1:
             sentences.append(
@@ -260,12 +266,12 @@ class PublishView(CharterTransitionView):
 class AmendView(CharterActionView):
     """The action that opens the next version, which also lets a closed charter's course go back online."""
 
-    slug, label, icon = "avenant", "Préparer la version suivante", "copy"
+    slug, label, icon = "avenant", "Créer une nouvelle version", "copy"
     states = (State.PUBLISHED, State.CLOSED)
-    done_message = "la version suivante est ouverte."
+    done_message = "la nouvelle version est créée."
     outcome = [
-        "Il reprend ce qui est signé : vous n’y changez que ce qui change.",
-        "Ce que le site montre ne change pas tant qu’elle n’est pas signée et en ligne.",
+        "La nouvelle version reprend le contenu signé : modifiez uniquement ce qui a changé.",
+        "Le site reste inchangé tant qu’elle n’est pas signée et mise en ligne.",
     ]
 
     def perform(self, data):
@@ -276,7 +282,7 @@ class RenewView(CharterActionView):
     slug, label, icon = "renouveler", "Préparer une autre année", "date"
     states = (State.PUBLISHED, State.CLOSED)
     form_class = forms.RenewForm
-    done_message = "la charte de l’année est ouverte."
+    done_message = "le dossier de l’année est créé."
     outcome = ["Le budget, les engagements et les financements sont à déclarer de nouveau."]
 
     def get_initial(self):
@@ -299,9 +305,9 @@ class CloseView(CharterActionView):
     service = staticmethod(approval.close)
     done_message = "la formation n’est plus en ligne."
     outcome = [
-        "La formation quitte le catalogue. Ses financements restent au registre public, avec ce qui a été "
-        "reçu.",
-        "Pour la remettre en ligne, il faudra une nouvelle version de sa charte.",
+        "La formation sera retirée du catalogue. Ses financements resteront au registre public, avec les "
+        "montants reçus.",
+        "Pour la remettre en ligne, il faudra une nouvelle version de son dossier de financement.",
     ]
 
     def consequences(self):
@@ -318,14 +324,14 @@ class DiscardSignedVersionView(CloseView):
     slug, label = "renoncer", "Renoncer à cette version"
     states = (State.SIGNED,)
     done_message = "cette version ne sera pas mise en ligne."
-    outcome = ["Ce que le site montre ne change pas. Une nouvelle version devra être relue et signée."]
+    outcome = ["Le site reste inchangé. Une nouvelle version devra être relue et signée."]
 
 
 class AbandonView(CharterActionView):
     slug, label, icon = "abandonner", "Abandonner cette version", "bin"
     serious = True
     done_message = "la version en préparation est abandonnée."
-    outcome = ["Rien de ce qui est signé ne change. Ce qui était préparé est perdu."]
+    outcome = ["Les versions signées sont conservées. Les modifications en cours seront perdues."]
 
     @classmethod
     def possible(cls, charter):

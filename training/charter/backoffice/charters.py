@@ -1,4 +1,4 @@
-"""The back-office list, detail page and dashboard panels of funding charters (« Chartes »)."""
+"""The back-office list, detail page and dashboard panels of funding charters."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ if TYPE_CHECKING:
 
 LEVEL_SUFFIXES = {Level.FINE: "", Level.WARNING: " (à surveiller)", Level.BLOCKED: " (au-delà du seuil)"}
 #: The states that wait for someone other than the author, with the French participle of the next step.
-AWAITED_STEPS = {State.INTERESTS_COMPLETE: "relue", State.REVIEWED: "signée"}
+AWAITED_STEPS = {State.INTERESTS_COMPLETE: "relu", State.REVIEWED: "signé"}
 LINE_ACTIONS = (("fundingcharter:line", "Modifier"), ("fundingcharter:drop", "Retirer"))
 
 
@@ -65,15 +65,21 @@ class CharterInspectView(RecordInspectView):
             charter.state == State.PUBLISHED
             and FundingCharter.objects.filter(course=charter.course, version__gt=charter.version).exists()
         ):
-            notices.append(Notice("Un avenant est en préparation. Le site montre cette version-ci.", "info"))
+            notices.append(Notice("Un avenant est en préparation. Le site affiche cette version.", "info"))
         if step := AWAITED_STEPS.get(charter.state):
             people = ", ".join(map(str, approval.get_next_approvers(charter)))
-            sentence = f"Peuvent le faire : {people}." if people else "Aucun autre compte n’en a le droit."
-            notices.append(Notice(f"Elle attend d’être {step}. {sentence}", "info"))
+            sentence = (
+                f"Personnes habilitées : {people}."
+                if people
+                else "Aucun autre compte n’a les droits nécessaires."
+            )
+            notices.append(Notice(f"Ce dossier doit être {step}. {sentence}", "info"))
         if charter.state == State.SIGNED and charter.year > today().year:
-            notices.append(Notice(f"Elle se met en ligne à partir du 1er janvier {charter.year}.", "info"))
+            notices.append(
+                Notice(f"Ce dossier pourra être mis en ligne à partir du 1er janvier {charter.year}.", "info")
+            )
         if charter.received_noted:
-            notices.append(Notice("Des montants reçus attendent qu’une autre personne les relise."))
+            notices.append(Notice("Des montants reçus doivent être relus par une autre personne."))
         if not charter.sealed and charter.review_note:
             notices.append(Notice(f"Remarques du relecteur : {charter.review_note}"))
         return notices
@@ -83,8 +89,12 @@ class CharterInspectView(RecordInspectView):
         sections = []
         if not charter.sealed:
             rows = [[render_missing_item_link(item, charter)] for item in get_unmet_requirements(charter)]
-            empty = "Rien." if charter.state in AWAITED_STEPS else "Rien : passez à l’étape suivante."
-            sections.append(TableSection("Ce qui manque avant la mise en ligne", ["À faire"], rows, empty))
+            empty = (
+                "Aucun élément manquant."
+                if charter.state in AWAITED_STEPS
+                else "Aucun élément manquant : passez à l’étape suivante."
+            )
+            sections.append(TableSection("À compléter avant la mise en ligne", ["À faire"], rows, empty))
         funding = get_year_funding(charter)
         return [
             *sections,
@@ -92,11 +102,11 @@ class CharterInspectView(RecordInspectView):
             self.lines(funding),
             self.people(),
             self.facts(
-                "Son parcours",
+                "Étapes de validation",
                 [
                     "opened_by", "opened_at", "reviewed_by", "reviewed_at", "signed_by", "signed_at",
                     ("Au nom de", "signatory"), "capacity", "valid_until", "published_at", "closed_at",
-                    "closing_note", ("Charte signée", pdf_link), ("Empreinte SHA-256", "checksum"),
+                    "closing_note", ("Dossier signé", pdf_link), ("Empreinte SHA-256", "checksum"),
                 ],
             ),
             self.versions(),
@@ -115,7 +125,7 @@ class CharterInspectView(RecordInspectView):
             ),
             ("Aucun financement industriel", "Déclaré" if charter.nothing_received else "Non déclaré"),
         ]
-        return FieldsSection("La charte", rows)
+        return FieldsSection("Dossier de financement", rows)
 
     def lines(self, funding: list[dict]) -> TableSection:
         """List the funding lines under their funders' signed names, followed by the withdrawn lines."""
@@ -138,7 +148,7 @@ class CharterInspectView(RecordInspectView):
             for line in funding
             if line["withdrawn"]
         ]
-        headings = ["Financeur", "Objet", "Montant", "Convention", "Démarche de l’entreprise", "Actes"]
+        headings = ["Financeur", "Objet", "Montant", "Convention", "Démarche de l’entreprise", "Actions"]
         return TableSection("Financements", headings, rows, "Aucun.")
 
     def people(self) -> TableSection:
@@ -152,7 +162,7 @@ class CharterInspectView(RecordInspectView):
                 ]
                 for member in self.object.content["team"]
             ]
-            return TableSection("Qui décide du contenu", headings, rows)
+            return TableSection("Intervenants", headings, rows)
         can_change = self.user_has_permission("change")
         can_read_declarations = self.request.user.has_perm(row_actions.READ_DECLARATIONS_PERMISSION)
         rows = []
@@ -165,8 +175,8 @@ class CharterInspectView(RecordInspectView):
             rows.append(
                 [member.trainer.person, member.get_role_display(), declaration_label(interest), actions]
             )
-        empty = "Personne n’est nommé sur la fiche de la formation."
-        return TableSection("Qui décide du contenu", [*headings, "Actes"], rows, empty)
+        empty = "Aucun intervenant n’est indiqué sur la fiche de la formation."
+        return TableSection("Intervenants", [*headings, "Actions"], rows, empty)
 
     def versions(self) -> TableSection:
         rows = [
@@ -178,7 +188,7 @@ class CharterInspectView(RecordInspectView):
             ]
             for charter in FundingCharter.objects.filter(course=self.object.course).order_by("-version")
         ]
-        return TableSection("Toutes les versions", ["Version", "Année", "État", "Objet"], rows)
+        return TableSection("Toutes les versions", ["Version", "Année", "Statut", "Objet"], rows)
 
 
 def declaration_label(interest: ProgrammeInterest | None) -> str:
@@ -205,8 +215,8 @@ def get_interest_actions(
     if interest is not None and has_valid_declaration(interest):
         nothing = interest.declaration.nothing_to_declare
         return () if nothing else (("fundingcharter:examine", "Examiner"),)
-    on_paper = (("fundingcharter:paper_declaration", "Sur papier"),) if can_read_declarations else ()
-    return (("fundingcharter:ask", "Écrire"), *on_paper)
+    on_paper = (("fundingcharter:paper_declaration", "Déclaration papier"),) if can_read_declarations else ()
+    return (("fundingcharter:ask", "Demander"), *on_paper)
 
 
 def _render_action_links(actions: Iterable[tuple[str, str]], pk: int) -> str:
@@ -223,7 +233,7 @@ def pdf_link(charter: FundingCharter) -> str:
 
 
 class CharterFilterSet(WagtailFilterSet):
-    state = django_filters.MultipleChoiceFilter(label="État", choices=State, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
     year = django_filters.NumberFilter(label="Année")
 
 
@@ -256,7 +266,7 @@ class CharterViewSet(RecordViewSet):
         Column("version", label="Version", classname="bo-wide"),
         StatusTagColumn(
             "state",
-            label="État",
+            label="Statut",
             accessor="get_state_display",
             sort_key="state",
             primary=lambda charter: charter.state == State.PUBLISHED,
@@ -269,10 +279,10 @@ class CharterViewSet(RecordViewSet):
         ("Formation", "course"),
         ("Année", "year"),
         ("Version", "version"),
-        ("État", "get_state_display"),
+        ("Statut", "get_state_display"),
         ("Budget", "budget"),
         ("Aucun financement industriel", "nothing_received"),
-        ("Signée le", "signed_at"),
+        ("Signé le", "signed_at"),
         ("Valable jusqu’au", "valid_until"),
         ("Empreinte", "checksum"),
     ]
@@ -318,7 +328,9 @@ def charters_to_complete_panel(user: User) -> dashboard.DashboardPanel:
         course=OuterRef("course"), starts_at__gt=timezone.now()
     )
     waiting = FundingCharter.objects.filter(Exists(dated), state=State.DRAFT)
-    return _build_panel("Chartes de formation à compléter", waiting.order_by("opened_at"), state=State.DRAFT)
+    return _build_panel(
+        "Dossiers de financement à compléter", waiting.order_by("opened_at"), state=State.DRAFT
+    )
 
 
 @dashboard.register(permission="charter.review_fundingcharter")
@@ -326,7 +338,9 @@ def charters_to_review_panel(user: User) -> dashboard.DashboardPanel:
     """List the charters awaiting review that someone else prepared."""
     waiting = FundingCharter.objects.filter(state=State.INTERESTS_COMPLETE)
     reviewable = approval.exclude_own_charters(waiting, user)
-    return _build_panel("Chartes de formation à relire", reviewable, "relire", state=State.INTERESTS_COMPLETE)
+    return _build_panel(
+        "Dossiers de financement à relire", reviewable, "relire", state=State.INTERESTS_COMPLETE
+    )
 
 
 @dashboard.register(permission="charter.sign_fundingcharter")
@@ -334,7 +348,7 @@ def charters_to_sign_panel(user: User) -> dashboard.DashboardPanel:
     """List the charters awaiting signature that other people prepared and reviewed."""
     waiting = FundingCharter.objects.filter(state=State.REVIEWED)
     signable = approval.exclude_own_charters(waiting, user).exclude(reviewed_by=user)
-    return _build_panel("Chartes de formation à signer", signable, "signer", state=State.REVIEWED)
+    return _build_panel("Dossiers de financement à signer", signable, "signer", state=State.REVIEWED)
 
 
 @dashboard.register(permission="charter.review_fundingcharter")
@@ -372,7 +386,7 @@ def expiring_charters_panel(user: User) -> dashboard.DashboardPanel:
         state=State.PUBLISHED, valid_until__lte=day + EXPIRY_NOTICE_PERIOD
     )
     panel = _build_panel(
-        "Chartes de formation à renouveler", expiring.order_by("valid_until"), state=State.PUBLISHED
+        "Dossiers de financement à renouveler", expiring.order_by("valid_until"), state=State.PUBLISHED
     )
     panel.pressing = expiring.filter(valid_until__lte=day + EXPIRY_URGENT_PERIOD).exists()
     return panel

@@ -23,36 +23,44 @@ class CharterPart(DetailPart):
             return [Notice(f"Pas en ligne : {self._get_offline_reason()}")]
         until = french_date(self.online.valid_until)
         notices = [
-            Notice(f"En ligne. Sa charte, version {self.online.version}, vaut jusqu’au {until}.", "info")
+            Notice(
+                f"En ligne. Le dossier de financement (version {self.online.version}) est valable jusqu’au "
+                f"{until}.",
+                "info",
+            )
         ]
         if self.latest.state in State.opened():
             reason = self.latest.because.rstrip(".")
             detail = f" ({reason[:1].lower()}{reason[1:]})" if reason else ""
             notices.append(
-                Notice(f"Un avenant est en préparation{detail}. Le site montre ce qui a été signé.")
+                Notice(f"Un avenant est en préparation{detail}. Le site affiche la version signée.")
             )
         return notices
 
     def _get_offline_reason(self) -> str:
         charter = self.latest
         if charter is None:
-            return "sa charte n’est pas ouverte."
+            return "le dossier de financement n’est pas créé."
         if charter.state == State.SIGNED:
-            return "sa charte est signée, il reste à la publier."
+            return "le dossier de financement est signé, il reste à le mettre en ligne."
         if charter.state == State.PUBLISHED:
-            return f"sa charte ne vaut plus depuis le {french_date(charter.valid_until)}."
+            return (
+                f"le dossier de financement n’est plus valable depuis le {french_date(charter.valid_until)}."
+            )
         if charter.state in (State.CLOSED, State.AMENDED):
-            return "sa charte est close."
+            return "le dossier de financement est clôturé."
         if self.lacking:
             missing = format_count(len(self.lacking), "élément")
-            return f"sa charte n’est pas signée. Il manque {missing}, dits ci-dessous."
-        return f"sa charte n’est pas signée. Elle est « {charter.get_state_display().lower()} »."
+            return f"le dossier de financement n’est pas signé. Il manque {missing} (voir ci-dessous)."
+        return f"le dossier de financement n’est pas signé (statut : {charter.get_state_display().lower()})."
 
     def acts(self):
         if self.latest is None or not self.user.has_perm("charter.view_fundingcharter"):
             return []
         url = reverse("fundingcharter:inspect", args=[self.latest.pk])
-        return [{"url": url, "label": "Voir sa charte", "icon": "clipboard-list", "main": True}]
+        return [
+            {"url": url, "label": "Voir le dossier de financement", "icon": "clipboard-list", "main": True}
+        ]
 
     def sections(self) -> list[TableSection]:
         if (
@@ -62,5 +70,5 @@ class CharterPart(DetailPart):
         ):
             return []
         rows = [[render_missing_item_link(item, self.latest)] for item in self.lacking]
-        empty = "Rien : la charte attend sa prochaine étape."
-        return [TableSection("Ce qui manque avant la mise en ligne", ["À faire"], rows, empty)]
+        empty = "Aucun élément manquant : le dossier peut passer à l’étape suivante."
+        return [TableSection("À compléter avant la mise en ligne", ["À faire"], rows, empty)]

@@ -21,20 +21,22 @@ class BudgetForm(forms.Form):
         max_digits=10,
         decimal_places=2,
         required=False,
-        help_text="Tout ce qu’elle coûte dans l’année, dons en nature compris. Il sert à dire la part "
-        "des entreprises.",
+        help_text=(
+            "Coût total sur l’année, dons en nature compris. Il sert à calculer la part des entreprises."
+        ),
     )
     because = forms.CharField(
-        label="Pourquoi le budget change",
+        label="Motif de la modification du budget",
         max_length=300,
         required=False,
-        help_text="« Salle plus grande, 40 participants de plus ». Paraît avec la charte.",
+        help_text="Publié avec le dossier. Exemple : « Salle plus grande, 40 participants de plus ».",
     )
     nothing_received = forms.BooleanField(
         label="Aucun financement industriel",
         required=False,
-        help_text="Aucune entreprise de produits de santé ne paie quoi que ce soit : le réseau le "
-        "déclare et le signe.",
+        help_text=(
+            "Le réseau déclare et signe qu’aucune entreprise de produits de santé ne finance cette formation."
+        ),
     )
     commitments = forms.MultipleChoiceField(
         label="Engagements", required=False, widget=forms.CheckboxSelectMultiple
@@ -55,7 +57,7 @@ class BudgetForm(forms.Form):
 
 class LineForm(forms.ModelForm):
     given_on = DatePickerField(
-        "Accordé le", required=False, help_text="Vide : le jour de la prochaine session."
+        "Accordé le", required=False, help_text="Par défaut : date de la prochaine session."
     )
     agreed_on = DatePickerField("Convention signée le", required=False)
     ends_on = DatePickerField("Convention valable jusqu’au", required=False)
@@ -78,23 +80,27 @@ class LineForm(forms.ModelForm):
 class ExamineForm(forms.Form):
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
     bearing = forms.ChoiceField(
-        label="Ces liens et le sujet de la formation", choices=Bearing, widget=forms.RadioSelect
+        label="Rapport avec le sujet de la formation", choices=Bearing, widget=forms.RadioSelect
     )
     mitigation = forms.ChoiceField(
-        label="Ce qui est fait",
-        choices=[("", "Rien à faire"), *Mitigation.choices],
+        label="Mesure prise",
+        choices=[("", "Aucune mesure"), *Mitigation.choices],
         required=False,
-        help_text="Pour un lien en rapport avec le sujet. Montré sur la page de la formation.",
+        help_text=(
+            "Obligatoire si un lien est en rapport avec le sujet. Affichée sur la page de la formation."
+        ),
     )
-    note = forms.CharField(label="Précision", max_length=200, required=False, help_text="Lue par l’équipe.")
+    note = forms.CharField(
+        label="Précision", max_length=200, required=False, help_text="Visible uniquement par l’équipe."
+    )
 
 
 class ReviewForm(ContentApprovalForm):
     agrees = forms.ChoiceField(
-        label="Après lecture",
+        label="Décision",
         choices=[
-            ("yes", "Tout est exact : la charte peut être signée"),
-            ("no", "Quelque chose est à reprendre"),
+            ("yes", "Tout est exact : le dossier peut être signé"),
+            ("no", "Des corrections sont nécessaires"),
         ],
         widget=forms.RadioSelect,
     )
@@ -105,7 +111,7 @@ class ReviewForm(ContentApprovalForm):
     def clean(self):
         data = super().clean()
         if data.get("agrees") == "no" and not data.get("note", "").strip():
-            self.add_error("note", "Dites ce qu’il faut reprendre.")
+            self.add_error("note", "Indiquez les corrections à apporter.")
         return data
 
 
@@ -113,9 +119,9 @@ class SignForm(ContentApprovalForm):
     signatory = forms.ChoiceField(
         label="Au nom de",
         widget=forms.RadioSelect,
-        help_text="Les personnes dont le mandat en cours porte une fonction au conseil ou au bureau.",
+        help_text="Personnes exerçant actuellement une fonction au conseil ou au bureau.",
     )
-    confirm = forms.BooleanField(label="Cette personne a décidé de signer cette charte")
+    confirm = forms.BooleanField(label="Cette personne a décidé de signer ce dossier")
 
     def __init__(self, *args, signatories, **kwargs):
         """Set the signatory choices from `signatories`, which is {person id: Signatory}."""
@@ -125,34 +131,39 @@ class SignForm(ContentApprovalForm):
 
 class CloseForm(forms.Form):
     note = forms.CharField(
-        label="Bilan ou raison", max_length=300, required=False, widget=forms.Textarea(attrs={"rows": 3})
+        label="Bilan ou motif", max_length=300, required=False, widget=forms.Textarea(attrs={"rows": 3})
     )
 
 
 class ReceivedForm(forms.Form):
     source = forms.CharField(
-        label="D’où viennent ces montants", max_length=300, help_text="« Relevé bancaire du 31 mars »."
+        label="Justificatif des montants",
+        max_length=300,
+        help_text="Exemple : « Relevé bancaire du 31 mars ».",
     )
 
     def __init__(self, *args, lines, **kwargs):
         """Add an amount field for each RegisterLine in `lines`."""
         super().__init__(*args, **kwargs)
         for line in lines:
-            withdrawn = ", retiré depuis" if line.withdrawn else ""
+            withdrawn = ", financement retiré" if line.withdrawn else ""
             self.fields[line.reference] = forms.DecimalField(
                 label=f"Reçu de {line.payer} ({line.category.lower()})",
                 min_value=Decimal(0),
                 max_digits=10,
                 decimal_places=2,
                 required=False,
-                help_text=f"Signé : {euros(line.amount)}{withdrawn}. Vide : pas encore connu.",
+                help_text=(
+                    f"Montant signé : {euros(line.amount)}{withdrawn}. Laissez vide si le montant reçu "
+                    "n’est pas encore connu."
+                ),
             )
 
 
 class ReviewReceivedForm(ContentApprovalForm):
     agrees = forms.ChoiceField(
-        label="Après lecture",
-        choices=[("yes", "Ces montants sont exacts"), ("no", "Ils sont à reprendre")],
+        label="Décision",
+        choices=[("yes", "Ces montants sont exacts"), ("no", "Ces montants sont à corriger")],
         widget=forms.RadioSelect,
     )
 

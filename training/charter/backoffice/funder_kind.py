@@ -18,17 +18,20 @@ class FunderForm(WagtailAdminModelForm):
         if self.instance.pk and funders.has_signed_or_funded(self.instance):
             for name in ("kind", "siren"):
                 self.fields[name].disabled = True
-                self.fields[
-                    name
-                ].help_text = f"Se change par « {RequestKindChangeView.label} », sur sa fiche."
+                self.fields[name].help_text = (
+                    f"Pour la modifier, cliquez sur « {RequestKindChangeView.label} » dans la fiche du "
+                    "financeur."
+                )
 
 
 class RequestKindChangeForm(forms.Form):
     kind = forms.ChoiceField(label="Nature", choices=Funder.Kind, widget=forms.RadioSelect)
     siren = forms.CharField(
-        label="N° SIREN", max_length=20, help_text="Il prouve la nature de l’organisme : 9 chiffres."
+        label="N° SIREN",
+        max_length=20,
+        help_text="9 chiffres. Il permet de vérifier la nature de l’organisme.",
     )
-    because = forms.CharField(label="Pourquoi elle change", max_length=300)
+    because = forms.CharField(label="Motif du changement", max_length=300)
 
     def clean_siren(self):
         try:
@@ -38,13 +41,13 @@ class RequestKindChangeForm(forms.Form):
 
 
 class RequestKindChangeView(TransitionView):
-    slug, label, icon = "nature", "Changer sa nature", "edit"
+    slug, label, icon = "nature", "Modifier la nature", "edit"
     form_class = RequestKindChangeForm
     service, subject = staticmethod(funders.request_kind_change), "funder"
     done_message = "un collègue doit confirmer cette nature."
     outcome = [
-        "Une autre personne que vous confirme la nouvelle nature, d’après le n° SIREN.",
-        "Les financements déjà signés gardent le nom et la nature sous lesquels ils l’ont été.",
+        "Une autre personne devra confirmer la nouvelle nature à partir du n° SIREN.",
+        "Les financements déjà signés conservent le nom et la nature en vigueur à leur signature.",
     ]
 
     def get_initial(self):
@@ -53,14 +56,14 @@ class RequestKindChangeView(TransitionView):
 
 class ReviewKindChangeForm(ContentApprovalForm):
     agrees = forms.ChoiceField(
-        label="Après vérification",
+        label="Décision",
         choices=[("yes", "Le n° SIREN est bien celui d’un organisme de cette nature"), ("no", "Refuser")],
         widget=forms.RadioSelect,
     )
 
 
 class ReviewKindChangeView(ContentApprovalView):
-    slug, label, icon = "confirmer-nature", "Confirmer sa nature", "check"
+    slug, label, icon = "confirmer-nature", "Confirmer la nature", "check"
     permission_required = "review"
     main = True
     form_class = ReviewKindChangeForm

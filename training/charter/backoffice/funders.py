@@ -25,7 +25,9 @@ from training.charter.services import funders as services
 class SignTextForm(forms.Form):
     signed_on = DatePickerField("Signée le", initial=today)
     signatory = forms.CharField(label="Signataire", max_length=150)
-    capacity = forms.CharField(label="En qualité de", max_length=150, help_text="« directrice générale ».")
+    capacity = forms.CharField(
+        label="En qualité de", max_length=150, help_text="Exemple : « directrice générale »."
+    )
     scan = forms.FileField(label="Exemplaire signé", required=False, help_text="PDF ou image.")
 
     def clean_scan(self):
@@ -45,11 +47,11 @@ class SignTextView(TransitionView):
     def consequences(self):
         text = CharterText.objects.in_force()
         if text is None:
-            return ["Aucun texte de la charte n’est adopté : il n’y a rien à signer."]
+            return ["Aucun texte de la charte n’a encore été adopté."]
         return [
             f"Il s’agit de la version {text.version} de la charte, adoptée le "
             f"{french_date(text.adopted_on)}.",
-            "Ce financeur pourra alors être attaché à une formation.",
+            "Ce financeur pourra alors être associé à une formation.",
         ]
 
     def perform(self, data):
@@ -65,12 +67,15 @@ class FunderInspectView(RecordInspectView):
     def get_notices(self):
         notices = []
         if self.object.must_sign and not self.object.signed:
-            message = "N’a pas signé la charte en vigueur : ne peut être attaché à aucune formation."
+            message = (
+                "Ce financeur n’a pas signé la charte en vigueur : il ne peut être associé à aucune "
+                "formation."
+            )
             notices.append(Notice(message))
         if self.object.asked_kind:
             requested_kind = self.object.get_asked_kind_display()
             notices.append(
-                Notice(f"Autre nature demandée : {requested_kind}. Un collègue doit la confirmer.")
+                Notice(f"Nouvelle nature demandée : {requested_kind}. Un collègue doit la confirmer.")
             )
         return notices
 
@@ -87,7 +92,7 @@ class FunderInspectView(RecordInspectView):
             ]
             for signature in self.object.signatures.select_related("text")
         ]
-        headings = ["Charte", "Signée le", "Par", "Exemplaire"]
+        headings = ["Charte", "Signée le", "Signataire", "Exemplaire"]
         return TableSection("Signatures de la charte", headings, rows, "Aucune.")
 
     def get_funding_listing(self) -> TableSection:
@@ -106,7 +111,7 @@ class FunderInspectView(RecordInspectView):
             for line in sorted(latest.values(), key=lambda line: (-line.charter.year, line.pk))
         ]
         return TableSection(
-            "Ce qu’il a financé", ["Formation", "Année", "Objet", "Montant"], rows, "Rien encore."
+            "Financements", ["Formation", "Année", "Objet", "Montant"], rows, "Aucun financement."
         )
 
 
@@ -130,7 +135,7 @@ class FunderViewSet(RecordViewSet):
             FieldPanel("name"),
             FieldRowPanel([FieldPanel("kind"), FieldPanel("siren")]),
             FieldPanel("address"),
-            MultiFieldPanel([FieldPanel("products"), FieldPanel("notes")], heading="Pour l’équipe"),
+            MultiFieldPanel([FieldPanel("products"), FieldPanel("notes")], heading="Informations internes"),
         ],
         base_form_class=FunderForm,
     )

@@ -5,7 +5,8 @@ from training.charter import register
 from training.charter.models import FundingCharter, IndependenceThresholds
 
 HEADINGS = [
-    "Année", "Formation", "Budget", "Entreprises", "Part (%)", "Plus gros financeur", "Sa part (%)",
+    "Année", "Formation", "Budget", "Entreprises", "Part (%)", "Principal financeur",
+    "Part du principal financeur (%)",
 ]  # fmt: skip
 
 

@@ -28,5 +28,5 @@ def describe_legal_route(line: FundingLine, route: RequiredFiling) -> str:
     late = route.is_late(today(), line.filed_on)
     if line.filed_on:
         return f"{label} déposée le {french_date(line.filed_on)}{', hors délai' if late else ''}"
-    passed = " : délai passé" if late else ""
+    passed = " : délai dépassé" if late else ""
     return f"{label} avant le {french_date(route.deadline)}{passed}"

@@ -21,9 +21,9 @@ if TYPE_CHECKING:
 MISSING_ITEM_MESSAGES = {
     CharterRequirement.TEXT: ("Faire adopter un texte de la charte", "text", ""),
     CharterRequirement.THEMES: ("Choisir au moins un thème", "course", "id_themes"),
-    CharterRequirement.OBJECTIVES: ("Écrire les objectifs", "course", "id_objectives"),
-    CharterRequirement.TEAM: ("Nommer les intervenants", "course", "id_team-FORMS"),
-    CharterRequirement.LEAD: ("Nommer un responsable scientifique", "course", "id_team-FORMS"),
+    CharterRequirement.OBJECTIVES: ("Renseigner les objectifs", "course", "id_objectives"),
+    CharterRequirement.TEAM: ("Ajouter les intervenants", "course", "id_team-FORMS"),
+    CharterRequirement.LEAD: ("Désigner un responsable scientifique", "course", "id_team-FORMS"),
     CharterRequirement.TITLE: ("Retirer du titre le nom d’une entreprise : {}", "course", "id_title"),
     CharterRequirement.COMMITMENT: ("Engagement à prendre : {}", "budget", "id_commitments"),
     CharterRequirement.BUDGET: ("Indiquer le budget de la formation", "budget", "id_budget"),
@@ -41,7 +41,11 @@ MISSING_ITEM_MESSAGES = {
     CharterRequirement.AGREEMENT: ("Indiquer la convention signée avec {}", "line", "id_agreement"),
     CharterRequirement.DECLARATION: ("Demander ses liens d’intérêts à {}", "ask", ""),
     CharterRequirement.EXAMINATION: ("Examiner les liens d’intérêts de {}", "examine", "id_bearing"),
-    CharterRequirement.MITIGATION: ("Dire ce qui est fait des liens de {}", "examine", "id_mitigation"),
+    CharterRequirement.MITIGATION: (
+        "Indiquer la mesure prise pour les liens de {}",
+        "examine",
+        "id_mitigation",
+    ),
     CharterRequirement.COURSE_SHARE: ("du budget de cette formation", "line", "id_amount"),
     CharterRequirement.YEAR_SHARE: ("des formations de l’année", "line", "id_amount"),
     CharterRequirement.PAYER_SHARE: ("des formations de l’année", "line", "id_amount"),
@@ -62,12 +66,11 @@ def describe_missing_item(item: UnmetRequirement) -> str:
 
 def _describe_excess(share: Share, total: str) -> str:
     """Describe in French a share that exceeds the board's threshold, and by how many euros to reduce it."""
-    payer = f"{share.payer} paie" if share.payer else "Les entreprises paient"
+    payer = f"{share.payer} finance" if share.payer else "Les entreprises financent"
     possessive = "ses" if share.payer else "leurs"
     return (
-        f"{payer} {format_percent(share.percentage)} {total}, pour "
-        f"{format_percent(share.limit.blocking)} au plus selon le "
-        f"conseil : baisser {possessive} financements de {euros(share.excess)}"
+        f"{payer} {format_percent(share.percentage)} {total}, alors que le conseil a fixé un maximum de "
+        f"{format_percent(share.limit.blocking)} : réduire {possessive} financements de {euros(share.excess)}"
     )
 
 

@@ -38,7 +38,10 @@ def _get_funder_warnings(payers: Mapping[int, Funder]) -> Iterator[str]:
     for key, payer in payers.items():
         now = payer.name, payer.get_kind_display()
         if signed_as.get(key, now) != now:
-            yield f"{payer} ({now[1]}) était signé sous le nom de {signed_as[key][0]} ({signed_as[key][1]})."
+            yield (
+                f"{payer} ({now[1]}) figure dans une version signée sous le nom de {signed_as[key][0]} "
+                f"({signed_as[key][1]})."
+            )
         if payer.kind not in (Funder.Kind.INDUSTRY, Funder.Kind.PUBLIC) and not payer.siren:
             yield f"{payer} ({now[1]}) n’a pas de n° SIREN : vérifiez que ce n’est pas une entreprise."
 

@@ -13,9 +13,9 @@ from training.charter.services import received
 
 
 class RecordReceivedView(TransitionView):
-    slug, label, icon = "recu", "Noter ce qui a été reçu", "edit"
+    slug, label, icon = "recu", "Saisir les montants reçus", "edit"
     form_class = forms.ReceivedForm
-    done_message = "les montants attendent qu’une autre personne les relise."
+    done_message = "les montants doivent maintenant être relus par une autre personne."
 
     @classmethod
     def possible(cls, charter):
@@ -33,10 +33,10 @@ class RecordReceivedView(TransitionView):
 
     def consequences(self):
         if not self.lines:
-            return ["Aucun financement n’est déclaré dans cette charte."]
+            return ["Aucun financement n’est déclaré dans ce dossier."]
         return [
-            "Une autre personne relit ces montants avant qu’ils soient publics.",
-            "Ils comptent alors dans la part des entreprises, à côté de ce qui était prévu.",
+            "Une autre personne devra relire ces montants avant leur publication.",
+            "Ils seront alors pris en compte dans la part des entreprises, avec les montants prévus.",
         ]
 
     def perform(self, data):
@@ -74,7 +74,7 @@ class ReviewReceivedView(ContentApprovalView):
             for reference, amount in charter.received_noted.items()
         ]
         author = charter.received_noted_by or "un compte supprimé"
-        return [*sentences, f"Noté par {author}, d’après : {charter.received_source}"]
+        return [*sentences, f"Saisi par {author}. Justificatif : {charter.received_source}"]
 
     def perform(self, data):
         return received.review_received_amounts(

@@ -38,7 +38,7 @@ class CharterRowActionView(ActionView):
 
     def trail(self):
         label = str(getattr(self.row, self.about))
-        return [{"url": self.back_url(), "label": "Charte"}, {"url": "", "label": label}]
+        return [{"url": self.back_url(), "label": "Dossier de financement"}, {"url": "", "label": label}]
 
 
 class FundingLineActionView(CharterRowActionView):
@@ -52,8 +52,8 @@ class FundingLineActionView(CharterRowActionView):
         if not self.row.charter.sealed:
             return []
         return [
-            "Cette charte est signée : un avenant s’ouvre, à relire et à signer.",
-            "Jusque-là, le site montre les financements tels qu’ils ont été signés.",
+            "Ce dossier est déjà signé : un avenant sera créé, à faire relire et signer.",
+            "Jusque-là, le site affiche les financements tels qu’ils ont été signés.",
         ]
 
 
@@ -86,10 +86,11 @@ class InterestActionView(CharterRowActionView):
 
 
 class RequestDeclarationView(InterestActionView):
-    label, icon = "Écrire à cette personne", "mail"
+    label, icon = "Demander sa déclaration", "mail"
     done_message = "sa déclaration lui est demandée."
     outcome = [
-        "Elle reçoit un lien à elle, où dire ses liens avec des entreprises de santé, ou leur absence."
+        "La personne recevra un lien personnel pour déclarer ses liens avec des entreprises de santé, ou "
+        "leur absence."
     ]
 
     def perform(self, data):
@@ -101,11 +102,12 @@ READ_DECLARATIONS_PERMISSION = "people.read_interestdeclaration"
 
 
 class UsePaperDeclarationView(InterestActionView):
-    label, icon = "Reprendre sa déclaration sur papier", "doc-full-inverse"
+    label, icon = "Utiliser sa déclaration papier", "doc-full-inverse"
     done_message = "sa déclaration est rattachée à cette formation."
     outcome = [
-        "Sa dernière déclaration, saisie sur sa fiche depuis un formulaire signé, vaut pour cette formation.",
-        "La personne a accepté que ces liens paraissent avec le programme.",
+        "Sa dernière déclaration, saisie sur sa fiche depuis un formulaire signé, sera utilisée pour cette "
+        "formation.",
+        "La personne a accepté que ces liens soient publiés avec le programme.",
     ]
 
     def dispatch(self, request, *args, **kwargs):
@@ -134,7 +136,7 @@ class ExamineView(InterestActionView):
             return ["Cette personne déclare n’avoir aucun lien : il n’y a rien à examiner."]
         payers = Funder.objects.filter(lines__charter=self.row.charter).distinct()
         return [
-            f"Déclare : {format_interest(serialize_interest_link(link))}."
+            f"Lien déclaré : {format_interest(serialize_interest_link(link))}."
             + (
                 " Cette entreprise finance aussi la formation."
                 if match_funders_by_name(link.company, payers)

@@ -21,11 +21,11 @@ from training.charter.services import texts
 
 class PrepareView(ActionView):
     model = CharterText
-    label = "Préparer une version"
+    label = "Créer une version"
     permission_required = "add"
     done_message = "la version est prête à être modifiée."
     outcome = [
-        "Elle commence par le texte de la dernière.",
+        "La nouvelle version reprend le texte de la précédente.",
         "Rien ne change pour les formations ni les financeurs tant qu’elle n’est pas adoptée.",
     ]
 
@@ -36,22 +36,22 @@ class PrepareView(ActionView):
 class AdoptForm(forms.Form):
     on = DatePickerField("Adoptée le", initial=today)
     decision = forms.CharField(
-        label="Décision", max_length=200, help_text="« CA du 12 mars 2026, n° 2026-08 »."
+        label="Décision", max_length=200, help_text="Exemple : « CA du 12 mars 2026, n° 2026-08 »."
     )
     read_as = forms.CharField(widget=forms.HiddenInput, required=False, empty_value=None)
 
 
 class AdoptView(TransitionView):
-    slug, label, icon = "adopter", "Noter son adoption", "check"
+    slug, label, icon = "adopter", "Enregistrer l’adoption", "check"
     permission_required = "adopt"
     main = True
     form_class = AdoptForm
     service, subject = staticmethod(texts.adopt), "text"
     done_message = "la version est en vigueur."
     outcome = [
-        "Son texte ne change plus, et le site le montre.",
-        "Les financeurs ont à signer cette version avant tout nouveau financement.",
-        "Les formations en ligne le restent jusqu’au terme de leur charte.",
+        "Le texte sera publié sur le site et ne pourra plus être modifié.",
+        "Les financeurs devront signer cette version avant tout nouveau financement.",
+        "Les formations en ligne le restent jusqu’à l’échéance de leur dossier de financement.",
     ]
 
     @classmethod
@@ -97,7 +97,7 @@ class TextInspectView(RecordInspectView):
             self.facts("Texte", [("Texte", lambda text: RichText(text.body)), "decision"]),
             TableSection("Engagements pris pour chaque formation", ["Engagement"],
                     [[row.sentence] for row in self.object.commitments.all()], "Aucun."),
-            TableSection("Signée par", ["Financeur", "Le"], signature_rows, "Personne pour l’instant."),
+            TableSection("Signée par", ["Financeur", "Date"], signature_rows, "Aucune signature."),
         ]  # fmt: skip
 
 
@@ -110,7 +110,7 @@ class CharterTextViewSet(RecordViewSet):
     icon = "doc-full"
     menu_label = "Texte de la charte"
     menu_order = 800
-    add_label = "Préparer une version"
+    add_label = "Créer une version"
     add_view_class = PrepareView
     edit_view_class = TextEditView
     inspect_view_class = TextInspectView
@@ -123,7 +123,7 @@ class CharterTextViewSet(RecordViewSet):
     list_display = [
         "__str__",
         StatusTagColumn(
-            "state", label="État", accessor=adoption_label, primary=lambda text: bool(text.adopted_on)
+            "state", label="Statut", accessor=adoption_label, primary=lambda text: bool(text.adopted_on)
         ),
         Column("decision", label="Décision", classname="bo-wide"),
     ]
@@ -137,7 +137,7 @@ class ThresholdsViewSet(RecordViewSet):
     model = IndependenceThresholds
     icon = "sliders"
     menu_order = 900
-    add_label = "Noter une décision du conseil"
+    add_label = "Enregistrer une décision du conseil"
     ordering = "-start_on"
     panels = [
         FieldRowPanel(["start_on", "decision"]),

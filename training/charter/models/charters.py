@@ -37,12 +37,12 @@ class FundingCharter(models.Model):
         related_name="charters",
         verbose_name="texte de la charte",
         editable=False,
-        help_text="Celui en vigueur, jusqu’à la signature.",
+        help_text="Texte en vigueur, jusqu’à la signature du dossier.",
     )
-    state = models.CharField("état", max_length=20, choices=State, default=State.DRAFT, editable=False)
+    state = models.CharField("statut", max_length=20, choices=State, default=State.DRAFT, editable=False)
     because = models.CharField("objet de cette version", max_length=200, blank=True, editable=False)
-    opened_by = account_field("ouverte par")
-    opened_at = models.DateTimeField("ouverte le", auto_now_add=True)
+    opened_by = account_field("créé par")
+    opened_at = models.DateTimeField("créé le", auto_now_add=True)
 
     #: {commitment sentence: [ISO date, name of the user who ticked it]}
     commitments = models.JSONField("engagements pris", default=dict, editable=False)
@@ -53,7 +53,7 @@ class FundingCharter(models.Model):
         null=True,
         blank=True,
         validators=[MinValueValidator(0)],
-        help_text="Tout ce qu’elle coûte dans l’année, dons en nature compris.",
+        help_text="Coût total sur l’année, dons en nature compris.",
     )
     #: One [old amount, new amount, reason, ISO date] per correction of the budget in the year. Amounts are
     #: euros, as strings.
@@ -61,17 +61,17 @@ class FundingCharter(models.Model):
     nothing_received = models.BooleanField(
         "aucun financement industriel",
         default=False,
-        help_text="Déclaré et signé : ce n’est pas la même chose que de ne rien dire.",
+        help_text="L’absence de financement industriel doit être déclarée et signée.",
     )
 
-    reviewed_by = account_field("relue par")
-    reviewed_at = models.DateTimeField("relue le", null=True, blank=True, editable=False)
+    reviewed_by = account_field("relu par")
+    reviewed_at = models.DateTimeField("relu le", null=True, blank=True, editable=False)
     review_note = models.TextField("avis du relecteur", max_length=1000, blank=True, editable=False)
     #: Checksum of the content that the reviewer read. Only that exact content can be signed.
     reviewed_print = models.CharField(max_length=64, blank=True, editable=False)
 
-    signed_by = account_field("signée par")
-    signed_at = models.DateTimeField("signée le", null=True, blank=True, editable=False)
+    signed_by = account_field("signé par")
+    signed_at = models.DateTimeField("signé le", null=True, blank=True, editable=False)
     signatory = models.CharField("signataire", max_length=150, blank=True, editable=False)
     capacity = models.CharField("qualité", max_length=150, blank=True, editable=False)
     valid_until = models.DateField("valable jusqu’au", null=True, blank=True, editable=False)
@@ -79,34 +79,34 @@ class FundingCharter(models.Model):
     content = models.JSONField("contenu signé", null=True, blank=True, editable=False)
     checksum = models.CharField("empreinte", max_length=64, blank=True, editable=False)
     document = models.FileField(
-        "charte signée", upload_to="charter/signed/", storage=private_storage, blank=True, editable=False
+        "dossier signé", upload_to="charter/signed/", storage=private_storage, blank=True, editable=False
     )
     document_checksum = models.CharField("empreinte du PDF", max_length=64, blank=True, editable=False)
 
     published_at = models.DateTimeField("en ligne le", null=True, blank=True, editable=False)
-    closed_at = models.DateTimeField("close le", null=True, blank=True, editable=False)
+    closed_at = models.DateTimeField("clôturé le", null=True, blank=True, editable=False)
     closing_note = models.CharField("bilan", max_length=300, blank=True, editable=False)
     #: {funding line reference: euros received, as a string}, once a second user has confirmed the amounts.
     received = models.JSONField("montants reçus", default=dict, editable=False)
     #: Same shape as `received`, for amounts that await confirmation.
     received_noted = models.JSONField("montants reçus à relire", default=dict, editable=False)
     received_source = models.CharField(
-        "d’où viennent ces montants", max_length=300, blank=True, editable=False
+        "justificatif des montants", max_length=300, blank=True, editable=False
     )
-    received_noted_by = account_field("montants reçus notés par")
+    received_noted_by = account_field("montants reçus saisis par")
     received_read_by = account_field("montants reçus relus par")
-    updated_at = models.DateTimeField("modifiée le", auto_now=True)
+    updated_at = models.DateTimeField("modifié le", auto_now=True)
 
     objects = FundingCharterQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "charte de formation"
-        verbose_name_plural = "chartes des formations"
+        verbose_name = "dossier de financement"
+        verbose_name_plural = "dossiers de financement"
         ordering = ["-year", "course__search_text", "-version"]
         default_permissions = ("change", "view")
         permissions = [
-            ("review_fundingcharter", "Relire chartes des formations"),
-            ("sign_fundingcharter", "Signer chartes des formations"),
+            ("review_fundingcharter", "Relire dossiers de financement"),
+            ("sign_fundingcharter", "Signer dossiers de financement"),
         ]
         constraints = [
             models.UniqueConstraint(fields=["course", "version"], name="charter_version_once"),
@@ -149,12 +149,12 @@ class FundingCharter(models.Model):
         indexes = [models.Index(fields=["state", "valid_until"])]
 
     def __str__(self):
-        return f"Charte {self.year} de « {self.course.title} », version {self.version}"
+        return f"Dossier de financement {self.year} de « {self.course.title} », version {self.version}"
 
     def save(self, *args, **kwargs):
         """Save the charter, or raise ValidationError if its signed content does not match its checksum."""
         if self.sealed and not self.matches_signature:
-            raise ValidationError("Le contenu signé ne correspond plus à son empreinte.")
+            raise ValidationError("Le contenu du dossier a été modifié depuis sa signature.")
         super().save(*args, **kwargs)
 
     @property

@@ -39,13 +39,13 @@ class Funder(models.Model):
         "domaines de ses produits",
         max_length=300,
         blank=True,
-        help_text="Localisations et classes : un lien avec le sujet d’une formation se voit mieux.",
+        help_text="Localisations et classes de produits, pour repérer un lien avec le sujet d’une formation.",
     )
     notes = models.TextField("notes internes", blank=True)
     #: The `asked_*` fields hold a requested change of kind until a second user confirms or rejects it.
     asked_kind = models.CharField("nature demandée", max_length=12, choices=Kind, blank=True, editable=False)
     asked_siren = models.CharField("n° SIREN demandé", max_length=9, blank=True, editable=False)
-    asked_because = models.CharField("raison de la demande", max_length=300, blank=True, editable=False)
+    asked_because = models.CharField("motif de la demande", max_length=300, blank=True, editable=False)
     asked_by = account_field("demandée par")
     search_text = models.CharField(max_length=250, editable=False, default="")
     updated_at = models.DateTimeField("modifié le", auto_now=True)

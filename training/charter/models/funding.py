@@ -30,17 +30,23 @@ class FundingLine(models.Model):
         PLANNED = "planned", "Prévu"
         AGREED = "agreed", "Convention signée"
         RECEIVED = "received", "Reçu"
-        RETURNED = "returned", "Rendu"
+        RETURNED = "returned", "Remboursé"
 
     charter = models.ForeignKey(
-        FundingCharter, models.CASCADE, related_name="lines", verbose_name="charte", editable=False
+        FundingCharter,
+        models.CASCADE,
+        related_name="lines",
+        verbose_name="dossier de financement",
+        editable=False,
     )
     origin = models.ForeignKey(
         "self", models.SET_NULL, null=True, editable=False, related_name="+", verbose_name="première version"
     )
     funder = models.ForeignKey(Funder, models.PROTECT, related_name="lines", verbose_name="financeur")
     category = models.CharField("catégorie", max_length=12, choices=Category)
-    in_kind = models.BooleanField("en nature", default=False, help_text="Le montant est alors sa valeur.")
+    in_kind = models.BooleanField(
+        "en nature", default=False, help_text="Indiquez alors sa valeur estimée dans le montant."
+    )
     amount = models.DecimalField(
         "montant ou valeur, en euros TTC",
         max_digits=10,
@@ -48,10 +54,10 @@ class FundingLine(models.Model):
         validators=[MinValueValidator(1)],
     )
     purpose = models.CharField(
-        "objet", max_length=200, help_text="Ce que cela paie : « Location de la salle du 12 mars »."
+        "objet", max_length=200, help_text="Dépense financée. Exemple : « Location de la salle du 12 mars »."
     )
     given_on = models.DateField(
-        "accordé le", null=True, blank=True, help_text="Le jour où l’avantage est reçu, s’il est connu."
+        "accordé le", null=True, blank=True, help_text="Date de réception de l’avantage, si elle est connue."
     )
     agreement = models.CharField("référence de la convention", max_length=80, blank=True)
     agreed_on = models.DateField("signée le", null=True, blank=True)
@@ -76,7 +82,9 @@ class FundingLine(models.Model):
             models.CheckConstraint(
                 condition=Q(ends_on=None) | Q(agreed_on=None) | Q(ends_on__gte=F("agreed_on")),
                 name="funding_agreement_ends_after_it_starts",
-                violation_error_message="La convention finit après avoir été signée.",
+                violation_error_message=(
+                    "La date de fin de la convention doit être postérieure à sa signature."
+                ),
             ),
         ]
 
@@ -85,12 +93,12 @@ class FundingLine(models.Model):
 
     def save(self, *args, **kwargs):
         if self.charter.sealed:
-            raise ValidationError("Une charte signée ne change pas : ouvrez un avenant.")
+            raise ValidationError("Un dossier signé ne peut plus être modifié : créez un avenant.")
         super().save(*args, **kwargs)
 
     def delete(self, *args, **kwargs):
         if self.charter.sealed:
-            raise ValidationError("Une charte signée ne change pas : ouvrez un avenant.")
+            raise ValidationError("Un dossier signé ne peut plus être modifié : créez un avenant.")
         return super().delete(*args, **kwargs)
 
     @property

@@ -30,7 +30,7 @@ class ProgrammeInterest(models.Model):
         REPLACED = "replaced", "Recommandations données par quelqu’un d’autre"
 
     charter = models.ForeignKey(
-        FundingCharter, models.CASCADE, related_name="interests", verbose_name="charte"
+        FundingCharter, models.CASCADE, related_name="interests", verbose_name="dossier de financement"
     )
     person = models.ForeignKey(
         Person, models.PROTECT, related_name="programme_interests", verbose_name="personne"
@@ -38,13 +38,13 @@ class ProgrammeInterest(models.Model):
     declaration = models.ForeignKey(
         InterestDeclaration, models.SET_NULL, null=True, related_name="+", verbose_name="déclaration"
     )
-    address = models.EmailField("écrit à", blank=True)
+    address = models.EmailField("demande envoyée à", blank=True)
     letters = models.PositiveSmallIntegerField("courriers", default=0)
     asked_at = models.DateTimeField("demandé le", null=True)
     answered_at = models.DateTimeField("répondu le", null=True)
 
     bearing = models.CharField("rapport avec le sujet", max_length=10, choices=Bearing, blank=True)
-    mitigation = models.CharField("ce qui est fait", max_length=10, choices=Mitigation, blank=True)
+    mitigation = models.CharField("mesure prise", max_length=10, choices=Mitigation, blank=True)
     note = models.CharField("précision", max_length=200, blank=True)
     examined_by = account_field("examiné par")
     examined_on = models.DateField("examiné le", null=True)

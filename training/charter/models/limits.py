@@ -25,19 +25,23 @@ class IndependenceThresholds(models.Model):
     """The board's limits on industry funding, in force from `start_on` until its next decision."""
 
     start_on = models.DateField("à partir du", unique=True)
-    decision = models.CharField("décision", max_length=200, help_text="« CA du 12 mars 2026, n° 2026-08 ».")
+    decision = models.CharField(
+        "décision", max_length=200, help_text="Exemple : « CA du 12 mars 2026, n° 2026-08 »."
+    )
     course_warning = percentage_field("part d’une formation : alerte (%)")
     course_blocking = percentage_field("part d’une formation : blocage (%)")
     year_warning = percentage_field("part de l’année : alerte (%)")
     year_blocking = percentage_field("part de l’année : blocage (%)")
-    payer_warning = percentage_field("plus gros financeur de l’année : alerte (%)")
-    payer_blocking = percentage_field("plus gros financeur de l’année : blocage (%)")
+    payer_warning = percentage_field("principal financeur de l’année : alerte (%)")
+    payer_blocking = percentage_field("principal financeur de l’année : blocage (%)")
     validity = models.PositiveSmallIntegerField(
-        "validité d’une charte, en mois",
+        "validité d’un dossier de financement, en mois",
         default=12,
         validators=[MinValueValidator(1), MaxValueValidator(12)],
-        help_text="Passé ce délai, une formation quitte le site tant que sa charte n’est pas renouvelée. "
-        "Douze au plus : une déclaration d’intérêts vaut un an.",
+        help_text=(
+            "Passé ce délai, la formation est retirée du site jusqu’au renouvellement de son dossier. "
+            "Douze mois au plus, car une déclaration d’intérêts est valable un an."
+        ),
     )
     updated_at = models.DateTimeField("modifiés le", auto_now=True)
 
@@ -53,7 +57,7 @@ class IndependenceThresholds(models.Model):
                 | Q(**{f"{name}_blocking": None})
                 | Q(**{f"{name}_blocking__gte": F(f"{name}_warning")}),
                 name=f"thresholds_{name}_warns_first",
-                violation_error_message="L’alerte vient avant le blocage.",
+                violation_error_message="Le seuil d’alerte ne doit pas dépasser le seuil de blocage.",
             )
             for name in ("course", "year", "payer")
         ]
@@ -105,6 +109,6 @@ class LegalFigure(ReferenceEntry):
             models.CheckConstraint(
                 condition=Q(end_on=None) | Q(end_on__gt=F("start_on")),
                 name="legal_figure_ends_after_it_starts",
-                violation_error_message="La fin vient après le début.",
+                violation_error_message="La date de fin doit être postérieure à la date de début.",
             )
         ]

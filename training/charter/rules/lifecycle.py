@@ -10,13 +10,13 @@ from django.db.models import TextChoices
 
 class State(TextChoices):
     DRAFT = "draft", "En préparation"
-    FUNDING_DECLARED = "funding_declared", "Financement déclaré"
-    INTERESTS_COMPLETE = "interests_complete", "Liens d’intérêts réunis"
-    REVIEWED = "reviewed", "Relue"
-    SIGNED = "signed", "Signée"
+    FUNDING_DECLARED = "funding_declared", "Financement validé"
+    INTERESTS_COMPLETE = "interests_complete", "Liens d’intérêts validés"
+    REVIEWED = "reviewed", "Relu"
+    SIGNED = "signed", "Signé"
     PUBLISHED = "published", "En ligne"
-    AMENDED = "amended", "Remplacée"
-    CLOSED = "closed", "Close"
+    AMENDED = "amended", "Remplacé"
+    CLOSED = "closed", "Clôturé"
 
     @classmethod
     def prepared(cls) -> frozenset[Self]:
@@ -40,8 +40,8 @@ class State(TextChoices):
 
 
 class CharterAction(TextChoices):
-    DECLARE_FUNDING = "declare_funding", "Déclarer le financement"
-    COMPLETE_INTERESTS = "complete_interests", "Clore les liens d’intérêts"
+    DECLARE_FUNDING = "declare_funding", "Valider le financement"
+    COMPLETE_INTERESTS = "complete_interests", "Valider les liens d’intérêts"
     REVIEW = "review", "Relire"
     SIGN = "sign", "Signer"
     PUBLISH = "publish", "Mettre en ligne"

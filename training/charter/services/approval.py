@@ -53,14 +53,14 @@ PREPARATION_ACTIONS = (
 def get_review_objection(charter: FundingCharter, user: User) -> str:
     """Return why the user may not review this charter, in French, or an empty string if they may."""
     if user.pk in _get_preparer_ids(charter):
-        return "Vous avez préparé cette charte : quelqu’un d’autre la relit."
+        return "Vous avez préparé ce dossier : il doit être relu par une autre personne."
     return _get_trainer_objection(charter, user)
 
 
 def get_signing_objection(charter: FundingCharter, user: User) -> str:
     """Return why the user may not sign this charter, in French, or an empty string if they may."""
     if user.pk in _get_preparer_ids(charter) | {charter.reviewed_by_id}:
-        return "Vous avez préparé ou relu cette charte : une troisième personne la signe."
+        return "Vous avez préparé ou relu ce dossier : il doit être signé par une troisième personne."
     return _get_trainer_objection(charter, user)
 
 
@@ -94,7 +94,10 @@ def exclude_own_charters(charters: QuerySet[FundingCharter], user: User) -> Quer
 
 def _get_trainer_objection(charter: FundingCharter, user: User) -> str:
     if charter.interests.filter(person__user=user).exists():
-        return "Vous intervenez dans cette formation : quelqu’un d’autre relit et signe sa charte."
+        return (
+            "Vous intervenez dans cette formation : son dossier doit être relu et signé par d’autres "
+            "personnes."
+        )
     return ""
 
 
@@ -117,9 +120,7 @@ def get_possible_signatories(charter: FundingCharter) -> dict[int, Signatory]:
 def _check_unchanged(content: dict, seen: str | None) -> None:
     """Raise BusinessRuleError if the content differs from what was shown, whose checksum is `seen`."""
     if seen is not None and checksum(content) != seen:
-        raise BusinessRuleError(
-            "La charte a changé pendant que vous la lisiez : relisez ce qu’elle dit maintenant."
-        )
+        raise BusinessRuleError("Le dossier a été modifié pendant votre lecture : relisez la version à jour.")
 
 
 @transaction.atomic
@@ -157,9 +158,9 @@ def send_back(*, charter: FundingCharter, note: str, user: User) -> FundingChart
     """Reject a charter under review: return it to draft with the reviewer's reason."""
     charter = lock_charter(charter)
     if charter.state not in (State.INTERESTS_COMPLETE, State.REVIEWED):
-        raise BusinessRuleError("Cette charte n’est pas en relecture.")
+        raise BusinessRuleError("Ce dossier n’est pas en cours de relecture.")
     if not note.strip():
-        raise BusinessRuleError("Dites ce qu’il faut reprendre.")
+        raise BusinessRuleError("Indiquez les corrections à apporter.")
     charter.review_note = note.strip()[:1000]
     reset_checks(charter, ChangedPart.FUNDING)
     audit.record(charter, "charter.send_back", user=user)
@@ -189,10 +190,10 @@ def sign(*, charter: FundingCharter, signatory: int, seen: str | None = None, us
     reviewed_content = build_content_to_sign(charter)
     _check_unchanged(reviewed_content, seen)
     if checksum(reviewed_content) != charter.reviewed_print:
-        raise BusinessRuleError("Quelque chose a changé depuis la relecture : faites relire la charte.")
+        raise BusinessRuleError("Le dossier a été modifié depuis la relecture : faites-le relire.")
     signer = get_possible_signatories(charter).get(signatory)
     if signer is None:
-        raise BusinessRuleError("Cette personne n’a pas de mandat qui lui permette de signer cette charte.")
+        raise BusinessRuleError("Cette personne n’a pas de mandat qui lui permette de signer ce dossier.")
     limits = IndependenceThresholds.objects.in_force()
     declaration_expiries = charter.interests.values_list("declaration__valid_until", flat=True)
     valid_until = min(today() + relativedelta(months=limits.validity), *declaration_expiries)
@@ -262,9 +263,11 @@ def publish(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     charter = lock_charter(charter)
     check_action_allowed(charter, CharterAction.PUBLISH)
     if charter.valid_until <= today():
-        raise BusinessRuleError("Cette charte n’est plus valable : ouvrez la suivante.")
+        raise BusinessRuleError("Ce dossier n’est plus valable : créez une nouvelle version.")
     if charter.year > today().year:
-        raise BusinessRuleError(f"Cette charte vaut pour {charter.year} : mettez-la en ligne cette année-là.")
+        raise BusinessRuleError(
+            f"Ce dossier concerne l’année {charter.year} : il ne peut être mis en ligne que cette année-là."
+        )
     if completeness.filter_for_step(completeness.SHARES, get_unmet_requirements(charter)):
         raise BusinessRuleError(
             "Depuis la signature, la part des entreprises dépasse un seuil fixé par le conseil."

@@ -282,7 +282,7 @@ def check_complete(charter: FundingCharter, step: Collection[completeness.Charte
     if missing := completeness.filter_for_step(step, get_unmet_requirements(charter)):
         plural = "s" if len(missing) > 1 else ""
         raise BusinessRuleError(
-            f"Il manque encore {len(missing)} élément{plural} : voyez la fiche de la charte."
+            f"Il manque encore {len(missing)} élément{plural} : consultez le dossier de financement."
         )
 
 

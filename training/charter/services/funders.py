@@ -38,9 +38,11 @@ def sign_text(
     """
     funder = Funder.objects.select_for_update().get(pk=funder.pk)
     if text.adopted_on is None:
-        raise BusinessRuleError("Ce texte n’est pas adopté : il ne se signe pas encore.")
+        raise BusinessRuleError("Ce texte ne peut pas être signé tant qu’il n’est pas adopté.")
     if not text.adopted_on <= signed_on <= timezone.localdate():
-        raise BusinessRuleError("La signature vient après l’adoption du texte, et pas à l’avance.")
+        raise BusinessRuleError(
+            "La date de signature doit être comprise entre l’adoption du texte et aujourd’hui."
+        )
     if funder.signatures.filter(text=text).exists():
         raise BusinessRuleError(f"{funder} a déjà signé cette version.")
     signature = funder.signatures.create(
@@ -78,7 +80,9 @@ def request_kind_change(
     if (kind, siren) == (funder.kind, funder.siren):
         raise BusinessRuleError(f"{funder} a déjà cette nature et ce n° SIREN.")
     if not siren or not because.strip():
-        raise BusinessRuleError("Donnez le n° SIREN qui prouve cette nature, et dites pourquoi elle change.")
+        raise BusinessRuleError(
+            "Indiquez le n° SIREN qui justifie cette nature, ainsi que le motif du changement."
+        )
     if Funder.objects.exclude(pk=funder.pk).filter(siren=siren).exists():
         raise BusinessRuleError("Un autre financeur a ce n° SIREN.")
     funder.asked_kind, funder.asked_siren, funder.asked_by = kind, siren, user
@@ -105,9 +109,11 @@ def decide_kind_change(*, funder: Funder, agrees: bool, seen: str, user: User | 
     """
     funder = Funder.objects.select_for_update().get(pk=funder.pk)
     if not funder.asked_kind:
-        raise BusinessRuleError("Rien n’est demandé pour ce financeur.")
+        raise BusinessRuleError("Aucune demande n’est en attente pour ce financeur.")
     if user is not None and funder.asked_by_id == user.pk:
-        raise BusinessRuleError("Vous avez demandé ce changement : quelqu’un d’autre le confirme.")
+        raise BusinessRuleError(
+            "Vous avez demandé ce changement : il doit être confirmé par une autre personne."
+        )
     if seen != checksum(get_kind_change_request(funder)):
         raise BusinessRuleError("La demande a changé depuis que vous avez ouvert cette page : relisez-la.")
     changes = _get_audit_changes(funder)

@@ -59,7 +59,9 @@ def declare_budget(
         raise BusinessRuleError(_describe_industry_funding_conflict(industry_lines[0]))
     corrected = charter.budget is not None and budget != charter.budget
     if corrected and (budget is None or not because.strip()):
-        raise BusinessRuleError("Le budget était déclaré : dites le nouveau, et pourquoi il change.")
+        raise BusinessRuleError(
+            "Un budget a déjà été déclaré : indiquez le nouveau montant et le motif de la modification."
+        )
     name = str(user) if user else ""
     text = get_applicable_text(charter)
     sentences = [commitment.sentence for commitment in text.commitments.all()] if text else []
@@ -85,10 +87,10 @@ def declare_budget(
 
 def _describe_industry_funding_conflict(line: dict) -> str:
     if not line["withdrawn"]:
-        return "Une entreprise finance cette formation : retirez d’abord sa ligne."
+        return "Une entreprise finance cette formation : retirez d’abord son financement."
     return (
-        f"{line['payer']} a financé cette formation en cours d’année : si rien n’a été versé, notez-le "
-        "d’abord (« Noter ce qui a été reçu »)."
+        f"{line['payer']} a financé cette formation en cours d’année. Si rien n’a été versé, indiquez-le "
+        "d’abord dans « Saisir les montants reçus »."
     )
 
 
@@ -189,8 +191,8 @@ def _check_funder_has_signed(charter: FundingCharter, funder: Funder) -> None:
         raise BusinessRuleError("Aucun texte de la charte n’est adopté : faites-le adopter d’abord.")
     if funder.must_sign and not funder.signatures.filter(text=text).exists():
         raise BusinessRuleError(
-            f"{funder} n’a pas signé la version {text.version} de la charte : sa signature vient "
-            f"avant son financement."
+            f"{funder} n’a pas signé la version {text.version} de la charte : enregistrez sa signature "
+            "avant d’ajouter son financement."
         )
 
 

@@ -87,7 +87,7 @@ def request_declaration(*, interest: ProgrammeInterest, user: User | None = None
     interest = charter.interests.select_related("person").get(pk=interest.pk)
     email = interest.person.preferred_email
     if not email:
-        raise BusinessRuleError(f"{interest.person} n’a pas d’adresse e-mail : notez-en une sur sa fiche.")
+        raise BusinessRuleError(f"{interest.person} n’a pas d’adresse e-mail : ajoutez-en une sur sa fiche.")
     if interest.letters and interest.address != email.lower():
         InterestsLink.revoke(interest)
     interest.address, interest.letters = email.lower(), interest.letters + 1
@@ -175,10 +175,10 @@ def use_paper_declaration(*, interest: ProgrammeInterest, user: User | None = No
         )
     if declaration.source != InterestDeclaration.Source.PAPER:
         raise BusinessRuleError(
-            f"{interest.person} a déclaré ses liens dans son espace, sans accepter qu’ils paraissent "
-            f"avec ce programme : écrivez-lui."
+            f"{interest.person} a déclaré ses liens dans son espace, sans accepter leur publication avec ce "
+            "programme : envoyez-lui une demande de déclaration."
         )
-    reason = f"Reprise dans la charte de la formation « {charter.course} »."
+    reason = f"Reprise dans le dossier de financement de la formation « {charter.course} »."
     log_declaration_access(declaration=declaration, reader=user, reason=reason[:200])
     return _attach_declaration(charter, interest, declaration, user=user)
 
@@ -225,11 +225,13 @@ def examine(
     if row.declaration is None:
         raise BusinessRuleError(f"{row.person} n’a encore rien déclaré.")
     if seen not in (None, row.declaration_id):
-        raise BusinessRuleError(f"{row.person} a déclaré de nouveau depuis : rouvrez cette page, et relisez.")
+        raise BusinessRuleError(
+            f"{row.person} a modifié sa déclaration entre-temps : rechargez la page et relisez-la."
+        )
     if user is not None and row.person.user_id == user.pk:
-        raise BusinessRuleError("Personne n’examine ses propres liens.")
+        raise BusinessRuleError("Vous ne pouvez pas examiner vos propres liens d’intérêts.")
     if bearing == Bearing.RELATED and not mitigation:
-        raise BusinessRuleError("Un lien en rapport avec le sujet demande de dire ce qui est fait.")
+        raise BusinessRuleError("Indiquez la mesure prise pour un lien en rapport avec le sujet.")
     row.bearing, row.note = bearing, note.strip()[:200]
     row.mitigation = mitigation if bearing == Bearing.RELATED else ""
     row.examined_by, row.examined_on = user, today()

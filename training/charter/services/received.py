@@ -41,9 +41,9 @@ def record_received_amounts(
     """
     charter = lock_charter(charter)
     if charter.published_at is None:
-        raise BusinessRuleError("Cette charte n’a jamais été en ligne.")
+        raise BusinessRuleError("Ce dossier n’a jamais été mis en ligne.")
     if not source.strip():
-        raise BusinessRuleError("Dites d’où viennent ces montants.")
+        raise BusinessRuleError("Indiquez le justificatif de ces montants.")
     known = {line.reference: line.received for line in get_year_register_lines(charter)}
     noted = {
         reference: f"{Decimal(amount):.2f}"
@@ -51,7 +51,7 @@ def record_received_amounts(
         if reference in known and amount is not None and amount != known[reference]
     }
     if not noted:
-        raise BusinessRuleError("Aucun montant n’est nouveau.")
+        raise BusinessRuleError("Aucun montant n’a été modifié.")
     charter.received_noted, charter.received_source = noted, source.strip()[:300]
     charter.received_noted_by, charter.received_read_by = user, None
     charter.save()
@@ -74,9 +74,11 @@ def review_received_amounts(
     """
     charter = lock_charter(charter)
     if not charter.received_noted:
-        raise BusinessRuleError("Aucun montant n’attend d’être relu.")
+        raise BusinessRuleError("Aucun montant n’est à relire.")
     if user is not None and charter.received_noted_by_id == user.pk:
-        raise BusinessRuleError("Vous avez noté ces montants : quelqu’un d’autre les relit.")
+        raise BusinessRuleError(
+            "Vous avez saisi ces montants : ils doivent être relus par une autre personne."
+        )
     if seen is not None and seen != checksum(charter.received_noted):
         raise BusinessRuleError("Ces montants ont changé pendant que vous les lisiez : relisez-les.")
     if agrees:

@@ -64,11 +64,11 @@ def adopt(
     if not text.body.strip() or not text.commitments.exists():
         raise BusinessRuleError("Écrivez le texte et au moins un engagement avant de le faire adopter.")
     if not decision.strip():
-        raise BusinessRuleError("Citez la décision qui adopte ce texte.")
+        raise BusinessRuleError("Indiquez la décision qui adopte ce texte.")
     if on > today():
-        raise BusinessRuleError("Une adoption ne se note pas à l’avance.")
+        raise BusinessRuleError("La date d’adoption ne peut pas être dans le futur.")
     if CharterText.objects.filter(adopted_on__gte=on).exists():
-        raise BusinessRuleError("La version en vigueur a été adoptée ce jour-là ou après.")
+        raise BusinessRuleError("La date d’adoption doit être postérieure à celle de la version en vigueur.")
     text.adopted_on, text.decision = on, decision.strip()
     text.save()
     audit.record(text, "charter.adopt_text", user=user, changes={"adopted_on": [None, on]})

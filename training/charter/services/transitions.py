@@ -35,7 +35,7 @@ def lock_unsigned_charter(charter: FundingCharter) -> FundingCharter:
     """Lock and reload the charter, or raise BusinessRuleError if it is signed."""
     charter = lock_charter(charter)
     if charter.sealed:
-        raise BusinessRuleError("Cette charte est signée : elle ne change plus. Ouvrez un avenant.")
+        raise BusinessRuleError("Ce dossier est signé et ne peut plus être modifié. Créez un avenant.")
     return charter
 
 
@@ -44,7 +44,7 @@ def check_action_allowed(charter: FundingCharter, action: CharterAction) -> None
     if next_state(charter.state, action) is None:
         state = State(charter.state).label.lower()
         raise BusinessRuleError(
-            f"Cette charte est « {state} » : « {action.label.lower()} » n’est pas possible."
+            f"L’action « {action.label.lower()} » n’est pas possible pour un dossier au statut « {state} »."
         )
 
 

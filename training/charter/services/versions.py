@@ -65,16 +65,16 @@ def open_version(
     if previous and not previous.sealed:
         if year not in (None, previous.year):
             raise BusinessRuleError(
-                f"La version {previous.version}, de {previous.year}, est en préparation : finissez-la, ou "
+                f"La version {previous.version}, de {previous.year}, est en préparation : terminez-la ou "
                 "abandonnez-la."
             )
         return previous
     year = year or (previous.year if previous else today().year)
     if year < (previous.year if previous else today().year - 1):
-        raise BusinessRuleError("Une charte ne s’ouvre pas pour une année déjà close.")
+        raise BusinessRuleError("Impossible de créer un dossier pour une année déjà clôturée.")
     if previous and previous.state == State.SIGNED:
         apply_charter_action(
-            previous, CharterAction.CLOSE, user=user, closing_note="Remplacée avant d’être en ligne."
+            previous, CharterAction.CLOSE, user=user, closing_note="Version remplacée avant sa mise en ligne."
         )
     charter = FundingCharter.objects.create(
         course=course,
@@ -241,7 +241,7 @@ def abandon(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     lock_course(charter.course)
     charter = FundingCharter.objects.get(pk=charter.pk)
     if charter.sealed or charter.version == 1:
-        raise BusinessRuleError("Cette version ne s’abandonne pas.")
+        raise BusinessRuleError("Cette version ne peut pas être abandonnée.")
     charter.delete()
     previous = latest_charter(charter.course)
     audit.record(previous, "charter.abandon", user=user, data={"version": charter.version})

@@ -9,14 +9,21 @@ from training.quality.national_reference import VERSION
 from training.quality.rules import IndicatorStatus
 from training.quality.session_proofs import get_past_year_proofs
 
-HEADINGS = ["N°", "Indicateur", "Texte du référentiel", "État", "Où est la preuve", "Ce qui manque"]
+HEADINGS = [
+    "N°",
+    "Indicateur",
+    "Texte du référentiel",
+    "Statut",
+    "Emplacement de la preuve",
+    "Éléments manquants",
+]
 
 
 class BoardView(reports.Report):
     """The Qualiopi overview. `?voir=manque` shows only open indicators; `?export=csv|xlsx` exports all."""
 
     model = AddedProof
-    page_title = "Qualiopi : preuves et manques"
+    page_title = "Qualiopi : suivi des indicateurs"
     header_icon = "clipboard-list"
     url_name = "training_quality"
     template_name = "backoffice/quality/board.html"

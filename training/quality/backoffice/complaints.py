@@ -26,7 +26,7 @@ class AnswerForm(forms.Form):
         label="Réponse",
         max_length=3000,
         widget=forms.Textarea(attrs={"rows": 6}),
-        help_text="« Bonjour » et le nom de la personne viennent avant.",
+        help_text="« Bonjour » et le nom de la personne sont ajoutés automatiquement.",
     )
 
 
@@ -44,9 +44,9 @@ class AnswerView(TransitionView):
     def consequences(self):
         person = self.object.person
         if person is None:
-            return ["Aucune personne n’est notée : envoyez votre réponse vous-même."]
+            return ["Aucune personne n’est associée à cette réclamation : envoyez votre réponse vous-même."]
         if person.preferred_email is None:
-            return [f"{person} n’a pas d’adresse e-mail : dites-lui votre réponse autrement."]
+            return [f"{person} n’a pas d’adresse e-mail : transmettez-lui votre réponse par un autre moyen."]
         return [f"{person} reçoit votre réponse par e-mail."]
 
 
@@ -58,7 +58,7 @@ class ComplaintInspectView(RecordInspectView):
         if self.object.answered_on:
             return []
         due = french_date(self.object.due_on)
-        return [Notice(f"À répondre avant le {due}.", "warning" if self.object.is_late else "info")]
+        return [Notice(f"Réponse attendue avant le {due}.", "warning" if self.object.is_late else "info")]
 
     def get_action_buttons(self):
         if not self.request.user.has_perm("quality.add_improvement"):
@@ -66,7 +66,7 @@ class ComplaintInspectView(RecordInspectView):
         url = reverse("improvement:add", query={"reclamation": self.object.pk})
         return [
             *super().get_action_buttons(),
-            BUTTON_DEFAULTS | {"url": url, "label": "Faire mieux la prochaine fois", "icon": "plus"},
+            BUTTON_DEFAULTS | {"url": url, "label": "Ajouter une action d’amélioration", "icon": "plus"},
         ]
 
     def get_sections(self):
@@ -79,16 +79,16 @@ class ComplaintInspectView(RecordInspectView):
             ]
             for improvement in self.object.improvements.select_related("responsible")
         ]
-        headings = ["Action", "Qui s’en charge", "Avant le", "État"]
+        headings = ["Action", "Responsable", "Échéance", "Statut"]
         return [
             *super().get_sections(),
-            TableSection("Ce qui change après elle", headings, rows, "Rien de noté."),
+            TableSection("Actions d’amélioration", headings, rows, "Aucune action."),
         ]
 
 
 class ComplaintFilterSet(WagtailFilterSet):
     kind = django_filters.MultipleChoiceFilter(label="Nature", choices=Complaint.Kind, widget=CHECKBOXES)
-    waiting = checkbox_filter("À répondre", "filter_waiting")
+    waiting = checkbox_filter("À traiter", "filter_waiting")
     session = RelatedRecordsFilter(
         label="Session",
         queryset=lambda request: CourseSession.objects.filter(
@@ -105,7 +105,7 @@ class ComplaintViewSet(RecordViewSet):
     icon = "comment"
     menu_label = "Réclamations"
     menu_order = 20
-    add_label = "Noter une réclamation"
+    add_label = "Ajouter une réclamation"
     inspect_view_class = ComplaintInspectView
     filterset_class = ComplaintFilterSet
     search_fields = ("subject", "details")
@@ -114,7 +114,7 @@ class ComplaintViewSet(RecordViewSet):
     transitions = (AnswerView,)
     panels = [
         MultiFieldPanel(
-            ["subject", FieldRowPanel(["kind", "received_on"]), "details"], heading="Ce qui s’est passé"
+            ["subject", FieldRowPanel(["kind", "received_on"]), "details"], heading="Description"
         ),
         MultiFieldPanel(
             [
@@ -123,7 +123,7 @@ class ComplaintViewSet(RecordViewSet):
                 FieldPanel("organisation", widget=organisation_chooser.widget_class),
                 "session",
             ],
-            heading="De la part de qui, sur quoi",
+            heading="Auteur et session concernée",
         ),
     ]
     list_display = [
@@ -133,7 +133,7 @@ class ComplaintViewSet(RecordViewSet):
         AbsoluteDateColumn("received_on", label="Reçue le", sort_key="received_on"),
         StatusTagColumn(
             "standing",
-            label="État",
+            label="Statut",
             accessor="standing",
             primary=lambda complaint: complaint.answered_on is None,
         ),
@@ -144,13 +144,13 @@ class ComplaintViewSet(RecordViewSet):
         ("De la part de", "get_source_display"),
         ("Reçue le", "received_on"),
         ("Formation", "session"),
-        ("Ce qui s’est passé", "details"),
+        ("Description", "details"),
         ("Réponse", "answer"),
-        ("Répondue le", "answered_on"),
+        ("Date de réponse", "answered_on"),
     ]
     sections = [
-        ("Ce qui s’est passé", ["received_on", "details", "session"]),
-        ("De la part de qui", ["source", "person", "organisation"]),
+        ("Description", ["received_on", "details", "session"]),
+        ("Auteur", ["source", "person", "organisation"]),
         ("Réponse", ["answer", "answered_on", "answered_by"]),
     ]
 

@@ -52,7 +52,7 @@ def complaints_to_answer(user: User) -> dashboard.DashboardPanel:
 def improvements_due(user: User) -> dashboard.DashboardPanel:
     due = list(Improvement.objects.open().filter(due_on__lte=today() + IMPROVEMENT_REMINDER_NOTICE))
     return dashboard.DashboardPanel(
-        "Améliorations à finir",
+        "Actions d’amélioration à réaliser",
         len(due),
         f"{reverse('improvement:index')}?open=yes",
         [(str(improvement), improvement.get_backoffice_url()) for improvement in due[:5]],

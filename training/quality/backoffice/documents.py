@@ -90,7 +90,7 @@ class ProofViewSet(RecordViewSet):
     export = [
         ("Indicateur", "about"),
         ("Preuve", "title"),
-        ("Ce qu’elle montre", "note"),
+        ("Description", "note"),
         ("Page", "link"),
         ("Ajoutée le", "added_on"),
         ("À revoir le", "review_on"),

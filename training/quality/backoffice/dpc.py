@@ -54,7 +54,7 @@ class NumberForm(forms.Form):
     number = forms.CharField(
         label="N° de session",
         max_length=30,
-        help_text="Donné par l’ANDPC quand la session est déclarée.",
+        help_text="Attribué par l’ANDPC lors de la déclaration de la session.",
     )
 
 

@@ -52,19 +52,19 @@ class ImprovementAddView(RecordCreateView):
 
 class FinishForm(forms.Form):
     effect = forms.CharField(
-        label="Ce qu’elle a changé",
+        label="Résultat",
         max_length=1000,
         widget=forms.Textarea(attrs={"rows": 4}),
-        help_text="Un auditeur le demande : « Plus personne ne s’est plaint de la salle ».",
+        help_text="Demandé lors des audits. Exemple : « Plus aucune réclamation sur la salle ».",
     )
 
 
 class FinishView(TransitionView):
-    slug, label, icon = "faite", "C’est fait", "check"
+    slug, label, icon = "faite", "Marquer comme réalisée", "check"
     main = True
     form_class = FinishForm
     service, subject = staticmethod(services.finish_improvement), "improvement"
-    done_message = "l’action est faite."
+    done_message = "l’action est marquée comme réalisée."
 
     @classmethod
     def possible(cls, improvement):
@@ -72,10 +72,10 @@ class FinishView(TransitionView):
 
 
 class ReopenView(TransitionView):
-    slug, label, icon = "rouvrir", "Reprendre", "resubmit"
+    slug, label, icon = "rouvrir", "Rouvrir", "resubmit"
     service, subject = staticmethod(services.reopen_improvement), "improvement"
     done_message = "l’action est de nouveau à faire."
-    outcome = ["Ce qu’elle avait changé s’efface de la fiche, et reste dans son historique."]
+    outcome = ["Le résultat sera retiré de la fiche et conservé dans l’historique."]
 
     @classmethod
     def possible(cls, improvement):
@@ -89,7 +89,7 @@ class ImprovementInspectView(RecordInspectView):
 
 class ImprovementFilterSet(WagtailFilterSet):
     origin = django_filters.MultipleChoiceFilter(
-        label="D’où elle vient", choices=Improvement.Origin, widget=CHECKBOXES
+        label="Origine", choices=Improvement.Origin, widget=CHECKBOXES
     )
     open = checkbox_filter("À faire", "filter_open")
 
@@ -102,7 +102,7 @@ class ImprovementViewSet(RecordViewSet):
     icon = "tasks"
     menu_label = "Améliorations"
     menu_order = 30
-    add_label = "Noter une amélioration"
+    add_label = "Ajouter une amélioration"
     add_view_class = ImprovementAddView
     inspect_view_class = ImprovementInspectView
     filterset_class = ImprovementFilterSet
@@ -121,29 +121,27 @@ class ImprovementViewSet(RecordViewSet):
     )
     list_display = [
         "action",
-        Column(
-            "responsible", label="Qui s’en charge", sort_key="responsible__last_name", classname="bo-wide"
-        ),
-        AbsoluteDateColumn("due_on", label="Avant le", sort_key="due_on"),
+        Column("responsible", label="Responsable", sort_key="responsible__last_name", classname="bo-wide"),
+        AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on"),
         StatusTagColumn(
             "status_display",
-            label="État",
+            label="Statut",
             primary=lambda improvement: improvement.done_on is None,
         ),
     ]
     export = [
         ("Action", "action"),
-        ("D’où elle vient", "get_origin_display"),
+        ("Origine", "get_origin_display"),
         ("Réclamation", "complaint"),
         ("Formation", "course"),
-        ("Qui s’en charge", "responsible"),
-        ("Avant le", "due_on"),
-        ("Faite le", "done_on"),
-        ("Ce qu’elle a changé", "effect"),
+        ("Responsable", "responsible"),
+        ("Échéance", "due_on"),
+        ("Réalisée le", "done_on"),
+        ("Résultat", "effect"),
     ]
     sections = [
-        ("L’action", ["origin", "complaint", "course", "responsible", "due_on"]),
-        ("Ce qu’elle a changé", ["done_on", "effect"]),
+        ("Action", ["origin", "complaint", "course", "responsible", "due_on"]),
+        ("Résultat", ["done_on", "effect"]),
     ]
 
 

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 
 LABEL = "Répondre à la demande d’aménagement"
-HEADINGS = ["Personne", "Session", "Demande", "Réponse", "Répondue le"]
+HEADINGS = ["Personne", "Session", "Demande", "Réponse", "Date de réponse"]
 MAX_DISPLAYED_ROWS = 200
 
 
@@ -72,7 +72,7 @@ class AnswerForm(forms.Form):
         label="Votre réponse",
         max_length=1000,
         widget=forms.Textarea(attrs={"rows": 4}),
-        help_text="« Une interprète en langue des signes sera là toute la journée. »",
+        help_text="Exemple : « Une interprète en langue des signes sera là toute la journée. »",
     )
 
 
@@ -96,9 +96,9 @@ class AnswerView(ActionView):
         person, needs = self.registration.person, self.registration.needs
         if not services.can_answer_needs(self.registration):
             return [services.TOO_LATE_TO_ANSWER_MESSAGE]
-        delivery = "la reçoit par e-mail, et la retrouve sur la page de son inscription"
+        delivery = "recevra votre réponse par e-mail et la retrouvera sur la page de son inscription"
         if person.preferred_email is None:
-            delivery = "n’a pas d’adresse e-mail : dites-lui aussi votre réponse"
+            delivery = "n’a pas d’adresse e-mail : transmettez-lui aussi votre réponse par un autre moyen"
         return [f"Sa demande : « {needs} ».", f"{person.formal_name} {delivery}."]
 
     def perform(self, data):

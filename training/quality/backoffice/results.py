@@ -15,9 +15,9 @@ RESULTS_HEADINGS = [
     "Utile",
     "Objectifs atteints",
     "Accueil",
-    "Chaque objectif, avant et après",
+    "Niveau par objectif (avant et après)",
 ]
-OPINIONS_HEADINGS = ["De la part de", "Session", "Donné le", "Note sur 5", "Ce qu’il faudrait changer"]
+OPINIONS_HEADINGS = ["De la part de", "Session", "Donné le", "Note sur 5", "Suggestions"]
 
 
 class TableReport(reports.Report):
@@ -40,7 +40,7 @@ class ResultsReport(TableReport):
     url_name = "training_results"
     about = (
         "Notes sur 5 de questionnaires anonymes, remplis avant et à la fin des sessions depuis deux ans. "
-        "À partir de cinq réponses, elles paraissent sur la page de la formation."
+        "À partir de cinq réponses, elles sont publiées sur la page de la formation."
     )
 
     def table(self):
@@ -56,7 +56,7 @@ class ResultsReport(TableReport):
             for objective, before, after in results.progress
         ]
         marks = [localize(averages[name]) if name in averages else "–" for name in RATING_FIELDS]
-        return [course.title, results.number, *marks, "\n".join(progress) or "Pas encore cinq réponses"]
+        return [course.title, results.number, *marks, "\n".join(progress) or "Moins de cinq réponses"]
 
 
 class PartnersReport(TableReport):

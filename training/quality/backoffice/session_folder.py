@@ -53,12 +53,12 @@ class ProofsPart(DetailPart):
                 if attachment.kind == proof
             ]
             rows.append([capfirst(proof.label), self.state(proof), display_value([*files, links])])
-        return [TableSection("Ses preuves, pour un audit", ["Pièce", "État", "Où la lire"], rows)]
+        return [TableSection("Preuves pour l’audit", ["Pièce", "Statut", "Documents"], rows)]
 
     def state(self, proof: Proof) -> str:
         if proof not in self.proofs.lacks:
             return COMPLETE
-        return LACKING if self.proofs.lacks[proof] else "Attend les noms"
+        return LACKING if self.proofs.lacks[proof] else "En attente des noms des participants"
 
     def where(self) -> dict[Proof, str | list]:
         """Return the links to the pages and PDFs that show each kind of evidence."""
@@ -69,14 +69,14 @@ class ProofsPart(DetailPart):
         registrations_url = reverse("registration:session", args=url_args)
         upload_url = reverse("registration:keep_paper", args=url_args, query={"nature": Proof.LEVELS.value})
         return {
-            Proof.NAMES: link("Les inscrits", registrations_url),
+            Proof.NAMES: link("Inscrits", registrations_url),
             Proof.CONVOCATIONS: self.pdf("convocations"),
             Proof.AGREEMENT: sales,
-            Proof.ATTENDANCE: [self.pdf("presences"), link("les certificats", registrations_url)],
+            Proof.ATTENDANCE: [self.pdf("presences"), link("Certificats", registrations_url)],
             Proof.INVOICES: sales,
             Proof.LEVELS: [
                 self.pdf("avis", "Auto-évaluations"),
-                link("en joindre d’autres", upload_url),
+                link("Joindre d’autres évaluations", upload_url),
             ],
             Proof.OPINIONS: self.pdf("avis"),
             Proof.TRAINERS: [*self.proofs.trainers, self.pdf("intervenants")],

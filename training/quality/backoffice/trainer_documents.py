@@ -96,7 +96,7 @@ class TrainerDocumentsPart(DetailPart):
         ]
         return [
             TableSection(
-                "CV et diplômes", ["Intitulé", "Nature", "Date", "Fichier"], rows, "Aucun n’est joint."
+                "CV et diplômes", ["Intitulé", "Nature", "Date", "Fichier"], rows, "Aucun document joint."
             )
         ]
 

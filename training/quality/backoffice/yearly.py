@@ -83,7 +83,7 @@ def _line(label: str, total: YearlyTotal | None) -> tuple[str, int, int, None]:
 
 def describe_uncounted(session: CourseSession) -> str:
     """Describe the participants missing from the figures: « 12 places sans nom, 3 présences à clore »."""
-    counts = [(session.taken_elsewhere, "place", "sans nom"), (session.to_close, "présence", "à clore")]
+    counts = [(session.taken_elsewhere, "place", "sans nom"), (session.to_close, "présence", "à clôturer")]
     return ", ".join(f"{format_count(number, noun)} {problem}" for number, noun, problem in counts if number)
 
 
@@ -176,8 +176,8 @@ class StatusesView(ActionView):
     index_url_name = "training_yearly"
     done_message = "les statuts sont enregistrés."
     outcome = [
-        "Le bilan se recompte aussitôt.",
-        "Le secteur d’un employeur se note sur sa fiche : tous ses salariés suivent.",
+        "Le bilan sera recalculé immédiatement.",
+        "Le secteur d’un employeur se renseigne sur sa fiche et s’applique à tous ses salariés.",
     ]
 
     @cached_property

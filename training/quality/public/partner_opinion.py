@@ -20,7 +20,7 @@ class PartnerOpinionForm(QuestionnaireForm):
         max_length=2000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 5}),
-        help_text="Sans donnée sur un patient.",
+        help_text="N’indiquez aucune donnée concernant un patient.",
     )
 
 

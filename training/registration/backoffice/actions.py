@@ -13,10 +13,12 @@ NOTIFIED_MESSAGE = "La personne est prévenue par e-mail."
 NO_EMAIL_MESSAGE = "La personne n’a pas d’adresse e-mail : prévenez-la autrement."
 #: What happens to a freed seat, for each offer mode.
 FREED_SEAT_MESSAGES = {
-    OfferMode.NOBODY: "Personne n’attend sa place : elle redevient libre.",
+    OfferMode.NOBODY: "La liste d’attente est vide : la place sera libérée.",
     OfferMode.FIRST: "Sa place est proposée aussitôt à la première personne de la liste d’attente.",
-    OfferMode.ALL: "La session est proche : sa place est proposée aussitôt à toutes les personnes qui "
-    "attendent. Elle est à la première qui répond.",
+    OfferMode.ALL: (
+        "La session étant proche, sa place est proposée aussitôt à toute la liste d’attente. Elle sera "
+        "attribuée à la première personne qui l’accepte."
+    ),
 }
 
 
@@ -48,20 +50,20 @@ class ApproveView(RegistrationTransitionView):
     def consequences(self):
         is_full = self.object.session.places_left == 0
         waiting_list_message = "La session est complète : la personne passe en liste d’attente."
-        return [waiting_list_message if is_full else "La personne a sa place.", *super().consequences()]
+        return [waiting_list_message if is_full else "L’inscription sera confirmée.", *super().consequences()]
 
 
 class MarkNotifiedView(TransitionView):
-    slug, label, icon = "prevenue", "Noter que la personne est prévenue", "check"
+    slug, label, icon = "prevenue", "Marquer la personne comme prévenue", "check"
     service, subject = staticmethod(changes.mark_as_notified), "registration"
     done_message = "la personne est prévenue."
 
     def consequences(self):
-        state_message = f"Où elle en est : {self.object.get_state_display().lower()}."
+        state_message = f"Statut de l’inscription : {self.object.get_state_display().lower()}."
         return [
             state_message,
             *self.object.session.timetable.lines,
-            "Elle sort de la liste des personnes à prévenir.",
+            "La personne sera retirée de la liste des personnes à prévenir.",
         ]
 
     @classmethod
@@ -71,16 +73,16 @@ class MarkNotifiedView(TransitionView):
 
 class GiveSeatForm(forms.Form):
     one_more = forms.BooleanField(
-        label="Si la session est complète, lui ajouter une place", required=False, initial=True
+        label="Ajouter une place si la session est complète", required=False, initial=True
     )
 
 
 class GiveSeatView(RegistrationTransitionView):
-    slug, label, icon = "placer", "Donner une place", "plus"
+    slug, label, icon = "placer", "Attribuer une place", "plus"
     form_class = GiveSeatForm
     act = RegistrationTransition.PLACE
     service = staticmethod(registering.place)
-    done_message = "la place est donnée."
+    done_message = "la place est attribuée."
     outcome = ["La personne passe avant les autres de la liste d’attente."]
 
 
@@ -90,7 +92,7 @@ class RefuseView(RegistrationTransitionView):
     service = staticmethod(registering.refuse)
     serious = True
     done_message = "la demande est refusée."
-    outcome = ["Sa demande n’est pas retenue. Elle peut écrire au contact de la formation."]
+    outcome = ["La demande ne sera pas retenue. La personne pourra écrire au contact de la formation."]
 
 
 class CancelView(RegistrationTransitionView):
@@ -123,8 +125,8 @@ class ReissueCertificateView(TransitionView):
     service, subject = staticmethod(certificates.reissue_certificate), "registration"
     done_message = "le certificat est délivré de nouveau."
     outcome = [
-        "Le nouveau porte le nom, le titre et l’organisation que le réseau connaît aujourd’hui.",
-        "L’ancien ne vaut plus : son code le dit à qui le vérifie.",
+        "Le nouveau certificat portera le nom, le titre et l’établissement actuellement enregistrés.",
+        "L’ancien certificat sera signalé comme non valable lors de la vérification de son code.",
         NOTIFIED_MESSAGE,
     ]
 

@@ -40,8 +40,8 @@ class SendAttendanceSheetView(CourseSessionActionView):
         ]
         return [
             "Chaque intervenant reçoit un lien personnel, qui ouvre la liste des inscrits sur son téléphone.",
-            "Ouvert une première fois, il marche même sans réseau.",
-            "Il sert jusqu’à une semaine après la session, tant que la personne y intervient.",
+            "Après une première ouverture, le lien fonctionne même sans connexion.",
+            "Il est valable jusqu’à une semaine après la session, tant que la personne y intervient.",
             *(
                 f"{person} n’a pas d’adresse e-mail : faites signer la feuille imprimée."
                 for person in unreachable
@@ -56,11 +56,12 @@ class SendAttendanceSheetView(CourseSessionActionView):
 
 
 class CloseAttendanceView(CourseSessionActionView):
-    label, icon = "Clore les présences", "check"
+    label, icon = "Clôturer les présences", "check"
     outcome = [
-        "Qui est venu reçoit son certificat, et un questionnaire anonyme d’une minute.",
-        "Qui n’est pas venu n’a pas de certificat.",
-        "Une présence se corrige encore ensuite, avec sa raison : le certificat suit.",
+        "Les personnes présentes reçoivent leur certificat et un court questionnaire anonyme.",
+        "Les personnes absentes ne reçoivent pas de certificat.",
+        "Vous pourrez encore corriger une présence en indiquant un motif. Le certificat sera alors mis à "
+        "jour.",
     ]
 
     def perform(self, data):
@@ -123,7 +124,7 @@ def get_pending_session_tasks(session: CourseSession) -> list[tuple[str, str]]:
         return [("Envoyer la feuille de présence aux intervenants", "registration:send_sheet")]
     has_unnamed_seats = session.taken_elsewhere > 0 or not has_participants
     needs_names = has_unnamed_seats and session.course.provider.is_network
-    tasks = [("Nommer les personnes qui sont venues", "registration:walk_in")] * needs_names
+    tasks = [("Saisir les noms des participants", "registration:walk_in")] * needs_names
     return tasks + (get_pending_closing_tasks(session) if has_participants else [])
 
 
@@ -136,15 +137,15 @@ def get_pending_closing_tasks(session: CourseSession) -> list[tuple[str, str]]:
         for registration in attendance.get_expected_registrations(session)
         for slot in slots
     ):
-        tasks.append(("Noter toutes les présences", "registration:roll"))
+        tasks.append(("Saisir toutes les présences", "registration:roll"))
     unsigned = [slot for slot in slots if getattr(slot, "signature", None) is None]
     if unsigned:
         suffix = f" ({unsigned[0]})" if len(unsigned) < len(slots) else ""
-        tasks.append((f"Noter qui a signé les présences{suffix}", "registration:roll"))
+        tasks.append((f"Indiquer le signataire des présences{suffix}", "registration:roll"))
     if is_signed_sheet_missing(session, slots):
         tasks.append(("Joindre la feuille de présence signée", "registration:keep_paper"))
     if not unsigned and session.registrations.filter(state="confirmed").exists():
-        tasks.append(("Clore les présences et délivrer les certificats", "registration:close"))
+        tasks.append(("Clôturer les présences et délivrer les certificats", "registration:close"))
     if fees_to_invoice().filter(registration__session=session).exists():
         tasks.append(("Facturer les places suivies", "paper:session"))
     return tasks

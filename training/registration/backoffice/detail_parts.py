@@ -46,12 +46,15 @@ class RegistrationsPart(DetailPart):
         if self.writes and (stale := self.untold):
             when = french_time(max(get_notification_time(self.record), timezone.now()))
             people_count = format_count(stale, "personne")
-            notices.append(Notice(f"{people_count} à prévenir d’un changement : le message part à {when}."))
+            notices.append(
+                Notice(f"{people_count} à prévenir d’un changement : l’e-mail sera envoyé à {when}.")
+            )
         if called := self.record.registrations.exclude(called_at=None).count() if self.states else 0:
             notices.append(
                 Notice(
-                    f"Une place est libre, et proposée à qui attend ({format_count(called, 'personne')}) : "
-                    "elle est à la première réponse.",
+                    "Une place libre est proposée à la liste d’attente "
+                    f"({format_count(called, 'personne')}). Elle sera attribuée à la première personne qui "
+                    "l’accepte.",
                     "info",
                 )
             )
@@ -65,8 +68,8 @@ class RegistrationsPart(DetailPart):
             verb = "a" if alarming.influenced == 1 else "ont"
             notices.append(
                 Notice(
-                    f"{subject} sur {alarming.number} {verb} senti l’influence d’une entreprise : relisez "
-                    "la charte avant la prochaine session."
+                    f"{subject} sur {alarming.number} {verb} ressenti l’influence d’une entreprise : relisez "
+                    "le dossier de financement avant la prochaine session."
                 )
             )
         return notices
@@ -81,13 +84,13 @@ class RegistrationsPart(DetailPart):
             actions.insert(0, {"url": url, "label": "Voir les inscrits", "icon": "group", "main": True})
         if self.states and self.begun:
             url = reverse("registration:roll", args=url_args)
-            actions.append({"url": url, "label": "Noter les présences", "icon": "check"})
+            actions.append({"url": url, "label": "Saisir les présences", "icon": "check"})
         if self.untold:
             url = reverse("registration:tell", args=url_args)
             actions.append({"url": url, "label": "Prévenir maintenant", "icon": "mail"})
         if self.states or self.begun:
             url = reverse("training_session_folder", args=url_args)
-            actions.append({"url": url, "label": "Tout le dossier (ZIP)", "icon": "download"})
+            actions.append({"url": url, "label": "Dossier complet (ZIP)", "icon": "download"})
         return actions
 
     def get_add_person_actions(self) -> list[dict[str, str]]:
@@ -95,10 +98,10 @@ class RegistrationsPart(DetailPart):
         session, status, screens = self.record, self.record.status(), []
         begun = len(walk_ins.get_started_slots(session))
         if begun:
-            screens.append(("registration:walk_in", "Ajouter quelqu’un qui est venu"))
+            screens.append(("registration:walk_in", "Ajouter un participant non inscrit"))
         open_to_staff = status.takes or status in OPEN_TO_STAFF_ONLY
         if open_to_staff and begun < session.slots.count() and is_online(session):
-            screens.append(("registration:sign_up", "Inscrire quelqu’un"))
+            screens.append(("registration:sign_up", "Inscrire une personne"))
         return [
             {"url": reverse(screen, args=[session.pk]), "label": label, "icon": "plus"}
             for screen, label in screens
@@ -125,7 +128,7 @@ class RegistrationsPart(DetailPart):
         papers = self.get_document_rows(rows) if self.writes else []
         return [
             FieldsSection("Inscrits", rows),
-            FieldsSection("Ses papiers", papers),
+            FieldsSection("Documents", papers),
             *self.get_feedback_sections(),
         ]
 
@@ -136,7 +139,7 @@ class RegistrationsPart(DetailPart):
             sheet = link_to("registration:sheet_paper", self.record, "Feuille à signer (PDF)")
             rows.append(("Émargement", sheet))
         if state_counts and is_attendance_sheet_open(self.record):
-            sent = link_to("registration:send_sheet", self.record, "L’envoyer aux intervenants")
+            sent = link_to("registration:send_sheet", self.record, "Envoyer la feuille aux intervenants")
             rows.append(("Feuille sur téléphone", sent))
         return rows + get_session_document_rows(self.record) if state_counts or self.begun else rows
 
@@ -153,7 +156,7 @@ class RegistrationsPart(DetailPart):
     def get_feedback_sections(self):
         """Return the feedback sections for the stages that have enough answers."""
         return [
-            FieldsSection(f"Leurs avis, {moment.label.lower()}", summary.rows)
+            FieldsSection(f"Avis des participants, {moment.label.lower()}", summary.rows)
             for moment, summary in self.summaries.items()
             if summary.is_shown
         ] + self.get_comment_sections()
@@ -164,7 +167,7 @@ class RegistrationsPart(DetailPart):
         answers = self.record.opinions.filter(moment__in=shown).order_by("pk")
         lines = [[one.comment] for one in answers if one.comment]
         lines += [[f"Influence ressentie : {one.influence_note}"] for one in answers if one.influence_note]
-        return [TableSection("Ce qu’ils en disent", ["Avis"], lines, "")] if lines else []
+        return [TableSection("Commentaires", ["Avis"], lines, "")] if lines else []
 
 
 def link_to(url_name: str, record: Model, label: str) -> str:

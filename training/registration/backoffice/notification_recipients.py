@@ -23,7 +23,7 @@ def describe_notified_registrants(registrations: QuerySet[Registration]) -> str:
         for registration in upcoming.prefetch_related("person__emails")
     )
     if number == 0:
-        return "Personne n’est à prévenir par e-mail."
+        return "Aucune personne à prévenir par e-mail."
     return f"{describe_email_count(number)} aux personnes inscrites ou en attente."
 
 

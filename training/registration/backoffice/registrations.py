@@ -43,7 +43,9 @@ class RegistrationInspectView(RecordInspectView):
     def get_notices(self):
         person = self.object.person
         if person is None:
-            return [Notice("La personne a été effacée : il reste qu’une place a été prise.", "info")]
+            return [
+                Notice("Les données de la personne ont été effacées. Sa place reste comptabilisée.", "info")
+            ]
         if person.preferred_email is None:
             return [Notice("Cette personne n’a pas d’adresse e-mail : prévenez-la autrement.")]
         return []
@@ -53,7 +55,7 @@ class RegistrationInspectView(RecordInspectView):
         replies = self.object.needs_answers.select_related("answered_by")
         return [
             self.facts(
-                "L’inscription",
+                "Inscription",
                 [
                     "session",
                     "person",
@@ -68,7 +70,7 @@ class RegistrationInspectView(RecordInspectView):
                     ("Remplacé par", replaced_by),
                 ],
             ),
-            self.facts("Pour l’accueillir", ["needs", "diet"]),
+            self.facts("Besoins particuliers", ["needs", "diet"]),
             FieldsSection(
                 "Réponses à sa demande",
                 [(reply.given, reply.answer or PURGED_TEXT_PLACEHOLDER) for reply in replies],
@@ -91,10 +93,16 @@ class RegistrationInspectView(RecordInspectView):
             facts.append(("Certificat", self.link("certificate", "Télécharger (PDF)")))
             name = f"Au nom de « {certificate.content['person']} »"
             if is_outdated(certificate):
-                facts.append((name, self.link("certify_again", "Le délivrer de nouveau")))
+                facts.append((name, self.link("certify_again", "Délivrer de nouveau")))
             else:
-                facts.append((name, "Une faute ? Sa fiche corrigée, il se délivre de nouveau ici."))
-        return [FieldsSection("Sa présence", facts)]
+                facts.append(
+                    (
+                        name,
+                        "En cas d’erreur, corrigez la fiche de la personne, puis délivrez de nouveau le "
+                        "certificat ici.",
+                    )
+                )
+        return [FieldsSection("Présence", facts)]
 
     def link(self, url_name: str, label: str) -> str:
         url = reverse(f"registration:{url_name}", args=[self.object.pk])
@@ -102,7 +110,7 @@ class RegistrationInspectView(RecordInspectView):
 
 
 class RegistrationFilterSet(WagtailFilterSet):
-    state = django_filters.MultipleChoiceFilter(label="État", choices=State, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
     when = django_filters.ChoiceFilter(
         label="Session",
         method="filter_when",
@@ -173,7 +181,7 @@ class RegistrationViewSet(RecordViewSet):
         ),
         StatusTagColumn(
             "state",
-            label="État",
+            label="Statut",
             accessor="get_state_display",
             sort_key="state",
             primary=lambda registration: registration.state == State.CONFIRMED,
@@ -193,7 +201,7 @@ class RegistrationViewSet(RecordViewSet):
         ("Aménagement", "needs"),
         ("Régime alimentaire", "diet"),
         ("Réponses", lambda row: [f"{question} {answer}" for question, answer in row.answers]),
-        ("État", "get_state_display"),
+        ("Statut", "get_state_display"),
         ("Demandée le", "asked_at"),
     ]
 

@@ -32,26 +32,28 @@ class RollCallForm(forms.Form):
     log = forms.FileField(
         label="Relevé de connexion",
         required=False,
-        help_text="Le rapport de présence de Teams ou de Zoom (.csv ou .xlsx), tel qu’il est téléchargé. Il "
-        "préremplit la liste, sans rien enregistrer.",
+        help_text=(
+            "Rapport de présence de Teams ou de Zoom (.csv ou .xlsx), sans modification. Il préremplit la "
+            "liste, que vous devez ensuite enregistrer."
+        ),
         widget=forms.FileInput(attrs={"accept": ".csv,.txt,.tsv,.xlsx"}),
     )
     signatory = forms.CharField(
         label="Signée par",
         max_length=150,
         required=False,
-        help_text="L’intervenant qui a signé la feuille, une fois toutes les présences notées.",
+        help_text="L’intervenant qui a signé la feuille. À indiquer une fois toutes les présences saisies.",
     )
     sheet = DocumentField(
-        label="La feuille signée",
+        label="Feuille signée",
         required=False,
-        help_text="Sa photo ou son PDF : c’est elle qui prouve ce que vous recopiez.",
+        help_text="Photo ou PDF de la feuille, qui sert de justificatif.",
     )
     because = forms.CharField(
-        label="Raison de la correction",
+        label="Motif de la correction",
         max_length=200,
         required=False,
-        help_text="Nécessaire pour changer une présence déjà signée.",
+        help_text="Obligatoire pour modifier une présence déjà signée.",
     )
 
     def __init__(self, *args, rows, said, remote, on_site, signable, settled, **kwargs):
@@ -102,7 +104,7 @@ class RollCallForm(forms.Form):
 
 
 class RollCallView(CourseSessionActionView):
-    label, icon = "Noter les présences", "check"
+    label, icon = "Saisir les présences", "check"
     form_class = RollCallForm
     template_name = "backoffice/registration/roll.html"
     log = None
@@ -208,7 +210,7 @@ class RollCallView(CourseSessionActionView):
     @transaction.atomic
     def perform(self, data):
         if not data["said"]:
-            raise BusinessRuleError("Dites pour une personne au moins si elle est venue.")
+            raise BusinessRuleError("Indiquez la présence ou l’absence d’au moins une personne.")
         number = attendance.record_roll_call(
             slot=self.slot,
             entries=data["said"],
@@ -224,9 +226,9 @@ class RollCallView(CourseSessionActionView):
             )
         plural = "s" if number > 1 else ""
         done = {
-            f"{number} présence{plural} notée{plural}": number,
+            f"{number} présence{plural} enregistrée{plural}": number,
             "signature enregistrée": signatory,
             "feuille jointe": sheet,
         }
-        self.done_message = f"{', '.join(filter(done.get, done)) or 'rien n’a changé'}."
+        self.done_message = f"{', '.join(filter(done.get, done)) or 'aucune modification'}."
         return self.session

@@ -13,16 +13,16 @@ from training.registration.services import attendance, replacing, walk_ins
 
 
 class ReplaceForm(forms.Form):
-    person = PersonField("Qui vient à sa place")
+    person = PersonField("Personne remplaçante")
 
 
 class ReplaceView(TransitionView):
     slug, label, icon = "remplacer", "Remplacer par un collègue", "rotate"
     form_class = ReplaceForm
-    done_message = "la place est à cette personne."
+    done_message = "la place est transférée."
     outcome = [
-        "La place va à cette personne, et à personne de la liste d’attente.",
-        "Les deux sont prévenues par e-mail.",
+        "La place sera attribuée à cette personne, sans passer par la liste d’attente.",
+        "Les deux personnes seront prévenues par e-mail.",
     ]
 
     @classmethod
@@ -40,17 +40,17 @@ MAX_WALK_INS_PER_FORM = 10
 class WalkInForm(forms.Form):
     """A form for up to ten walk-ins, in the fields `person` and `person_2` to `person_10`."""
 
-    person = PersonField("Qui est venu")
+    person = PersonField("Personne présente")
     slots = forms.ModelMultipleChoiceField(
         label="Demi-journées suivies",
         queryset=SessionSlot.objects.none(),
         widget=forms.CheckboxSelectMultiple,
-        error_messages={"required": "Dites à quelle demi-journée la personne est venue."},
+        error_messages={"required": "Cochez au moins une demi-journée suivie."},
     )
     because = forms.CharField(
-        label="Ce qui le prouve",
+        label="Justificatif",
         max_length=200,
-        help_text="Sa signature sur la feuille, le relevé de connexion, la parole de l’intervenant…",
+        help_text="Signature sur la feuille, relevé de connexion, confirmation de l’intervenant…",
     )
 
     def __init__(self, *args, begun, **kwargs):
@@ -76,7 +76,7 @@ class WalkInView(CourseSessionActionView):
     """The action that adds walk-ins during or after a session, for certificates and annual figures."""
 
     permission_required = "add"
-    label, icon = "Ajouter quelqu’un qui est venu", "plus"
+    label, icon = "Ajouter un participant non inscrit", "plus"
     form_class = WalkInForm
     template_name = "backoffice/registration/walk_in.html"
 
@@ -86,19 +86,21 @@ class WalkInView(CourseSessionActionView):
     def consequences(self):
         if not walk_ins.get_started_slots(self.session):
             return ["Cette session n’a pas commencé : inscrivez la personne."]
-        sentences = ["La personne est notée présente aux demi-journées cochées, et absente aux autres."]
+        sentences = [
+            "La personne sera enregistrée comme présente aux demi-journées cochées, et absente aux autres."
+        ]
         anonymous_seats = self.session.taken_elsewhere
         if anonymous_seats and self.session.status() == SessionStatus.PAST:
             sentences.append(
-                f"{format_count(anonymous_seats, 'place')} sans nom : chaque personne nommée en prend une."
+                f"{format_count(anonymous_seats, 'place')} sans nom : chaque personne ajoutée en occupe une."
             )
         elif self.session.places_left == 0:
-            sentences.append("La session est complète : elle a une place de plus.")
+            sentences.append("La session est complète : une place sera ajoutée.")
         if attendance.is_closed(self.session):
-            return [*sentences, "Les présences sont closes : son certificat est délivré aussitôt."]
+            return [*sentences, "Les présences sont clôturées : son certificat est délivré aussitôt."]
         return [
             *sentences,
-            "Son certificat est délivré avec ceux des autres, quand vous clorez les présences.",
+            "Son certificat sera délivré avec les autres, à la clôture des présences.",
         ]
 
     @transaction.atomic
@@ -110,8 +112,8 @@ class WalkInView(CourseSessionActionView):
             )
             for person in people
         ]
-        self.done_message = "sa présence est notée."
+        self.done_message = "sa présence est enregistrée."
         if len(registrations) > 1:
-            self.done_message = f"{len(registrations)} présences sont notées."
+            self.done_message = f"{len(registrations)} présences sont enregistrées."
             return self.session
         return registrations[0]

@@ -30,7 +30,7 @@ def attendance_to_close_panel(user):
     """List the sessions with attendance to close, oldest first because people await their certificates."""
     sessions = CourseSession.objects.to_conclude().order_by("ends_at")
     return dashboard.DashboardPanel(
-        "Présences à clore",
+        "Présences à clôturer",
         sessions.count(),
         reverse("coursesession:index", query={"when": "to_conclude"}),
         [
@@ -60,7 +60,7 @@ def _build_entry(session):
 def _get_preparation_tasks(session: CourseSession) -> list[tuple[str, str]]:
     """Return the tasks that prepare a session, as (label, URL name)."""
     if not session.taken:
-        return [("Personne ne vient : l’annuler", "coursesession:annuler")]
+        return [("Annuler la session (aucun inscrit)", "coursesession:annuler")]
     if session.starts_at <= timezone.now():
-        return [("Noter les présences", "registration:roll")]
+        return [("Saisir les présences", "registration:roll")]
     return [("Imprimer la feuille à signer (PDF)", "registration:sheet_paper")] * session.has_on_site_slot

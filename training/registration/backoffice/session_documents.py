@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 class SessionDocumentForm(forms.Form):
     kind = forms.ChoiceField(label="Nature", choices=SignedDocumentKind, widget=forms.RadioSelect)
     file = DocumentField(
-        label="Fichier", help_text="Un PDF, ou une photo nette (JPEG ou PNG), de 20 Mo au plus."
+        label="Fichier", help_text="Fichier PDF ou photo lisible (JPEG ou PNG), de 20 Mo au plus."
     )
 
 
@@ -36,7 +36,8 @@ class UploadSessionDocumentView(CourseSessionActionView):
     form_class = SessionDocumentForm
     done_message = "le document est joint."
     outcome = [
-        "Il est gardé avec la session, et dans son dossier. L’équipe des formations seule peut le lire."
+        "Le document est conservé dans le dossier de la session. Seule l’équipe des formations peut le "
+        "consulter."
     ]
 
     def get_initial(self):
@@ -48,10 +49,10 @@ class UploadSessionDocumentView(CourseSessionActionView):
 
 
 class RemoveSessionDocumentView(CourseSessionActionView):
-    label, icon = "Retirer ce document", "bin"
+    label, icon = "Supprimer ce document", "bin"
     serious = True
-    done_message = "le document est retiré."
-    outcome = ["Le fichier est effacé, et ne se retrouve plus. La session reste telle quelle."]
+    done_message = "le document est supprimé."
+    outcome = ["Le fichier sera définitivement supprimé. La session n’est pas modifiée."]
 
     @cached_property
     def paper(self):
@@ -87,7 +88,7 @@ def get_session_document_rows(session: CourseSession) -> list[tuple[str, str]]:
         (
             document.get_kind_display(),
             format_html(
-                '<a href="{}">Télécharger</a> · <a href="{}">Retirer</a>',
+                '<a href="{}">Télécharger</a> · <a href="{}">Supprimer</a>',
                 reverse("registration:paper_file", args=[document.pk]),
                 reverse("registration:remove_paper", args=[document.pk]),
             ),
@@ -97,5 +98,5 @@ def get_session_document_rows(session: CourseSession) -> list[tuple[str, str]]:
     upload_url = reverse("registration:keep_paper", args=[session.pk])
     return [
         *rows,
-        ("Signé sur papier", format_html('<a href="{}">{}</a>', upload_url, UploadSessionDocumentView.label)),
+        ("Documents signés", format_html('<a href="{}">{}</a>', upload_url, UploadSessionDocumentView.label)),
     ]

@@ -53,14 +53,14 @@ class RegistrationBulkActionForm(forms.Form):
         widget=forms.CheckboxSelectMultiple,
         error_messages={"required": "Cochez au moins une personne."},
     )
-    act = forms.ChoiceField(label="Ce qu’il faut faire", choices=BulkAction, widget=forms.RadioSelect)
-    subject = forms.CharField(label="Objet du message", max_length=150, required=False)
+    act = forms.ChoiceField(label="Action", choices=BulkAction, widget=forms.RadioSelect)
+    subject = forms.CharField(label="Objet de l’e-mail", max_length=150, required=False)
     text = forms.CharField(
         label="Message",
         max_length=5000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 6}),
-        help_text="« Bonjour » et le nom de chacun viennent avant.",
+        help_text="« Bonjour » et le nom de chaque personne sont ajoutés automatiquement.",
     )
 
     def __init__(self, *args, rows, **kwargs):
@@ -72,7 +72,7 @@ class RegistrationBulkActionForm(forms.Form):
         if data.get("act") == BulkAction.WRITE and not (
             data.get("subject", "").strip() and data.get("text", "").strip()
         ):
-            raise forms.ValidationError("Un message a un objet et un texte.")
+            raise forms.ValidationError("Saisissez l’objet et le texte de l’e-mail.")
         return data
 
 
@@ -83,7 +83,7 @@ class SessionRegistrationsView(CourseSessionActionView):
     button_label = "Appliquer aux personnes cochées"
     template_name = "backoffice/registration/session.html"
     form_class = RegistrationBulkActionForm
-    done_message = "c’est fait."
+    done_message = "l’action a été appliquée."
 
     @property
     def rows(self):
@@ -125,14 +125,14 @@ class StaffRegistrationView(CourseSessionActionView):
     """The action that registers a person who called or wrote, even outside the registration period."""
 
     permission_required = "add"
-    label, icon = "Inscrire quelqu’un", "plus"
+    label, icon = "Inscrire une personne", "plus"
     form_class = StaffRegistrationForm
 
     def consequences(self):
         left = self.session.places_left
         if left == 0:
-            return ["La session est complète : la personne ira en liste d’attente, et sera prévenue."]
-        return ["La personne reçoit la confirmation et le rendez-vous pour son agenda."]
+            return ["La session est complète : la personne sera placée en liste d’attente et prévenue."]
+        return ["La personne reçoit la confirmation et une invitation pour son agenda."]
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"price": self.session.course.price}
@@ -143,7 +143,7 @@ class StaffRegistrationView(CourseSessionActionView):
             session=self.session, person=person, fee=self.form.fee(), user=self.request.user
         )
         if not created:
-            raise BusinessRuleError(f"{person} est déjà inscrit à cette session.")
+            raise BusinessRuleError(f"{person} a déjà une inscription à cette session.")
         self.done_message = f"{registration.get_state_display().lower()}."
         if needs_phone_call(person):
             self.done_message += " Sans adresse e-mail, la personne est à prévenir par téléphone."
@@ -158,7 +158,7 @@ class NotifyChangesView(CourseSessionActionView):
     def consequences(self):
         changed = changes.get_unnotified_changes(self.session)
         news = dict.fromkeys(sentence for _, sentences in changed for sentence in sentences)
-        return [f"{describe_email_count(len(changed))}, avec le nouveau rendez-vous pour l’agenda.", *news]
+        return [f"{describe_email_count(len(changed))}, avec la nouvelle invitation pour l’agenda.", *news]
 
     def perform(self, data):
         self.done_message = (

@@ -8,10 +8,10 @@ from training.registration.models import SignUpTerms
 
 PANELS = [
     FieldPanel("course", widget=course_chooser.widget_class),
-    MultiFieldPanel(["moderated", "asks_diet", "reminders"], heading="L’inscription"),
+    MultiFieldPanel(["moderated", "asks_diet", "reminders"], heading="Inscription"),
     MultiFieldPanel(
         ["priority", FieldRowPanel(["offer_hours", "calls_until"])],
-        heading="La liste d’attente",
+        heading="Liste d’attente",
     ),
     "cancels_until",
     InlinePanel(
@@ -28,7 +28,7 @@ class TermsViewSet(RecordViewSet):
     icon = "cog"
     menu_label = "Conditions d’inscription"
     menu_order = 260
-    add_label = "Changer les conditions d’une formation"
+    add_label = "Modifier les conditions d’une formation"
     add_view_class = CreateForCourseView
     panels = PANELS
     select_related = ("course",)
@@ -38,16 +38,16 @@ class TermsViewSet(RecordViewSet):
     export = [
         ("Formation : référence", "course.reference"),
         ("Formation", "course"),
-        ("Chaque inscription est validée", "moderated"),
+        ("Validation manuelle des inscriptions", "moderated"),
         ("Liste d’attente", "get_priority_display"),
-        ("Réponse à une place proposée (heures)", "offer_hours"),
+        ("Délai de réponse à une place proposée (heures)", "offer_hours"),
         ("Places proposées à tous (jours avant)", "calls_until"),
         ("Annulation en ligne (jours avant)", "cancels_until"),
         ("Rappels (jours avant)", "reminders"),
     ]
     sections = (
-        ("L’inscription", ["course", "moderated", "asks_diet", "reminders", "cancels_until"]),
-        ("La liste d’attente", ["priority", "offer_hours", "calls_until"]),
+        ("Inscription", ["course", "moderated", "asks_diet", "reminders", "cancels_until"]),
+        ("Liste d’attente", ["priority", "offer_hours", "calls_until"]),
         ("Questions", [("Questions posées", lambda terms: [one.label for one in terms.questions.all()])]),
     )
 

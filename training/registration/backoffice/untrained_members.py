@@ -63,11 +63,12 @@ class UntrainedReport(reports.Report):
         ]
         offer = [[link_to_record(course)] for course in Course.objects.online().order_by("title")]
         sections = [
-            CollapsedTableSection(
-                "Les formations à leur proposer", ["Au catalogue"], offer, "Aucune n’est en ligne."
-            ),
+            CollapsedTableSection("Formations à proposer", ["Au catalogue"], offer, "Aucune n’est en ligne."),
             TableSection(
-                format_count(len(rows), "membre"), HEADINGS, rows, "Chaque membre a eu quelqu’un de formé."
+                format_count(len(rows), "membre"),
+                HEADINGS,
+                rows,
+                "Tous les membres ont au moins une personne formée.",
             ),
         ]
         return super().get_context_data(**kwargs) | {"sections": sections, "years": YEARS}

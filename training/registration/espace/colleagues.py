@@ -29,9 +29,9 @@ MAX_PEOPLE_PER_REQUEST = 30
 class ColleaguesForm(PayerFields, ColleagueOrKnownForm):
     known = "people"
 
-    organisation = forms.ModelChoiceField(label="Pour", queryset=None, empty_label=None)
+    organisation = forms.ModelChoiceField(label="Établissement", queryset=None, empty_label=None)
     people = forms.ModelMultipleChoiceField(
-        label="Ses professionnels", queryset=None, required=False, widget=forms.CheckboxSelectMultiple
+        label="Professionnels à inscrire", queryset=None, required=False, widget=forms.CheckboxSelectMultiple
     )
 
     def __init__(self, *args, organisations, people, shown, **kwargs):

@@ -22,8 +22,10 @@ from training.registration.services.seats import is_online
 from training.registration.services.terms import get_sign_up_terms
 
 SUCCESS_MESSAGES = {
-    State.PENDING: "Votre demande est reçue. Vous serez prévenu dès qu’elle est validée.",
-    State.CONFIRMED: "Votre place est réservée. Un message part avec le rendez-vous pour votre agenda.",
+    State.PENDING: "Votre demande a bien été reçue. Vous recevrez un e-mail dès sa validation.",
+    State.CONFIRMED: (
+        "Votre place est réservée. Vous allez recevoir un e-mail avec une invitation pour votre agenda."
+    ),
     State.WAITING: "La session est complète : vous êtes sur la liste d’attente.",
 }
 
@@ -81,5 +83,7 @@ class RegisterView(PersonalAreaMixin, FormView):
         if created:
             messages.success(self.request, SUCCESS_MESSAGES[registration.state])
         else:
-            messages.info(self.request, "Vous étiez déjà inscrit à cette session : rien n’a changé.")
+            messages.info(
+                self.request, "Vous avez déjà une inscription à cette session. Elle n’a pas été modifiée."
+            )
         return redirect("espace_registration", pk=registration.pk)

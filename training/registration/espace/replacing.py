@@ -76,5 +76,5 @@ class ReplaceView(PersonalAreaMixin, FormView):
         except BusinessRuleError as error:
             form.add_error(None, str(error))
             return self.form_invalid(form)
-        messages.success(self.request, f"La place est à {replacement.person}.")
+        messages.success(self.request, f"La place a été transférée à {replacement.person}.")
         return redirect(self.get_back_url())

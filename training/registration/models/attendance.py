@@ -29,7 +29,7 @@ class AttendanceMark(AppendOnlyModel):
     """
 
     class How(models.TextChoices):
-        BADGE = "badge", "Code de la personne lu par le formateur"
+        BADGE = "badge", "QR code scanné par le formateur"
         LIST = "list", "Liste du formateur"
         PAPER = "paper", "Feuille signée"
         CONNECTION = "connection", "Relevé de connexion"
@@ -41,10 +41,10 @@ class AttendanceMark(AppendOnlyModel):
     present = models.BooleanField("présent")
     how = models.CharField("preuve", max_length=10, choices=How)
     minutes = models.PositiveSmallIntegerField("minutes de connexion", null=True, blank=True)
-    because = models.CharField("raison de la correction", max_length=200, blank=True)
-    marked_at = models.DateTimeField("noté le", auto_now_add=True)
+    because = models.CharField("motif de la correction", max_length=200, blank=True)
+    marked_at = models.DateTimeField("enregistré le", auto_now_add=True)
     marked_by = models.ForeignKey(
-        settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="noté par"
+        settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="enregistré par"
     )
 
     class Meta:

@@ -20,7 +20,7 @@ class Certificate(models.Model):
     checksum = models.CharField("empreinte SHA-256", max_length=64)
     issued_at = models.DateTimeField("délivré le", auto_now_add=True)
     revoked_at = models.DateTimeField("retiré le", null=True)
-    revoked_because = models.CharField("raison du retrait", max_length=200, blank=True)
+    revoked_because = models.CharField("motif du retrait", max_length=200, blank=True)
 
     class Meta:
         verbose_name = "certificat"

@@ -31,11 +31,11 @@ class Registration(models.Model):
         PERSONAL = "personal", "Empêchement personnel"
         OTHER_DATE = "other_date", "Une autre date convient mieux"
         MISTAKE = "mistake", "Inscription par erreur"
-        DECLINED = "declined", "Place proposée, non retenue"
+        DECLINED = "declined", "Place proposée refusée"
         UNANSWERED = "unanswered", "Places proposées, sans réponse"
         SESSION = "session", "Session annulée"
         STAFF = "staff", "Annulée par le réseau"
-        REPLACED = "replaced", "Place donnée à un collègue"
+        REPLACED = "replaced", "Place transférée à un collègue"
 
     session = models.ForeignKey(
         CourseSession, models.PROTECT, related_name="registrations", verbose_name="session"
@@ -54,7 +54,7 @@ class Registration(models.Model):
         related_name="registrations",
         verbose_name="organisation",
     )
-    state = models.CharField("état", max_length=10, choices=State, editable=False)
+    state = models.CharField("statut", max_length=10, choices=State, editable=False)
     #: The number of the seat held, starting at 1.
     seat = models.PositiveSmallIntegerField("place", null=True, editable=False)
     #: Registrations with a higher priority come first on the waiting list.
@@ -91,7 +91,7 @@ class Registration(models.Model):
     answers = models.JSONField("réponses", default=list, blank=True, editable=False)
     needs = models.CharField("aménagement demandé", max_length=300, blank=True, editable=False)
     diet = models.CharField("régime alimentaire", max_length=120, blank=True, editable=False)
-    shares_name = models.BooleanField("nom montré aux autres inscrits", default=False, editable=False)
+    shares_name = models.BooleanField("nom visible par les autres inscrits", default=False, editable=False)
 
     #: A change counter. It is part of the deduplication key of e-mails, so each change is notified once.
     moves = models.PositiveSmallIntegerField(default=0, editable=False)
@@ -101,7 +101,7 @@ class Registration(models.Model):
     #: The session details last sent to the person: see get_session_snapshot() in services/notifications.py.
     told = models.JSONField(default=dict, blank=True, editable=False)
     #: True if the session changed after the person registered, which lets them cancel until it starts.
-    cancels_freely = models.BooleanField("annule librement", default=False, editable=False)
+    cancels_freely = models.BooleanField("annulation libre", default=False, editable=False)
     reminded_at = models.DateTimeField(null=True, editable=False)
     #: When the person was first sent the confirmation, place and dates (the « convocation »). It is stored
     #: here because e-mails are kept for only a year and auditors ask for older evidence.

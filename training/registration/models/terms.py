@@ -20,7 +20,7 @@ def reminders_typed(text: str) -> None:
         day.isdecimal() and 0 < int(day[:4]) <= MAX_DAYS_BEFORE_SESSION for day in days
     ):
         raise ValidationError(
-            "Donnez au plus quatre nombres de jours, de 1 à "
+            "Indiquez au plus quatre nombres de jours, de 1 à "
             f"{MAX_DAYS_BEFORE_SESSION}, séparés par des virgules : 7, 1."
         )
 
@@ -37,19 +37,19 @@ class SignUpTerms(ClusterableModel):
         Course, models.CASCADE, related_name="sign_up_terms", verbose_name="formation"
     )
     moderated = models.BooleanField(
-        "chaque inscription est validée",
+        "validation manuelle des inscriptions",
         default=False,
-        help_text="La place est donnée quand vous validez, pas avant.",
+        help_text="La place n’est attribuée qu’après votre validation.",
     )
     priority = models.CharField(
         "liste d’attente",
         max_length=10,
         choices=Priority,
         default=Priority.ARRIVAL,
-        help_text="La règle est dite à qui attend.",
+        help_text="Cette règle est indiquée aux personnes en liste d’attente.",
     )
     offer_hours = models.PositiveSmallIntegerField(
-        "réponse à une place proposée (heures)",
+        "délai de réponse à une place proposée (heures)",
         default=48,
         validators=[MinValueValidator(1), MaxValueValidator(240)],
         help_text="Les week-ends et les jours fériés ne comptent pas.",
@@ -58,7 +58,7 @@ class SignUpTerms(ClusterableModel):
         "places proposées à tous à la fois (jours avant)",
         default=2,
         validators=[MaxValueValidator(MAX_DAYS_BEFORE_SESSION)],
-        help_text="Une place libérée est alors à la première personne en attente qui répond.",
+        help_text="Une place libérée est alors attribuée à la première personne en attente qui l’accepte.",
     )
     cancels_until = models.PositiveSmallIntegerField(
         "annulation en ligne (jours avant)",
@@ -71,7 +71,7 @@ class SignUpTerms(ClusterableModel):
         default="7, 1",
         blank=True,
         validators=[reminders_typed],
-        help_text="Séparés par des virgules. Vide : aucun.",
+        help_text="Séparés par des virgules. Laissez vide pour n’envoyer aucun rappel.",
     )
     asks_diet = models.BooleanField("demander le régime alimentaire", default=False)
 
@@ -124,4 +124,4 @@ class Question(Orderable):
     def clean(self):
         super().clean()
         if self.kind in (self.Kind.ONE, self.Kind.MANY) and len(self.offered) < 2:
-            raise ValidationError({"choices": "Donnez au moins deux choix, un par ligne."})
+            raise ValidationError({"choices": "Indiquez au moins deux choix, un par ligne."})

@@ -54,7 +54,9 @@ def parse_tap(line: str) -> Tap:
     """Parse a tap sent by a phone, or raise BusinessRuleError if it is malformed."""
     match = TAP_PATTERN.fullmatch(line)
     if match is None:
-        raise BusinessRuleError("Ce téléphone a envoyé une présence illisible : vérifiez la liste.")
+        raise BusinessRuleError(
+            "Une présence envoyée par ce téléphone n’a pas pu être lue : vérifiez la liste."
+        )
     slot, registration, word, seen, ago = match.groups()
     return Tap(int(slot), int(registration), word == "present", int(seen), timedelta(seconds=int(ago)))
 
@@ -213,7 +215,7 @@ class BadgeView(TemplateView):
         except BusinessRuleError as error:
             messages.error(request, str(error))
         else:
-            messages.success(request, f"{self.registration.person.formal_name} : présence notée.")
+            messages.success(request, f"{self.registration.person.formal_name} : présence enregistrée.")
         return redirect("training_sheet", token=self.sheet_token)
 
 

@@ -12,7 +12,7 @@ from training.registration.services.feedback import OpinionLink
 
 class OpinionForm(QuestionnaireForm):
     influence = forms.TypedChoiceField(
-        label="Avez-vous senti l’influence d’une entreprise dans le contenu ?",
+        label="Avez-vous ressenti l’influence d’une entreprise dans le contenu ?",
         choices=[("non", "Non"), ("oui", "Oui")],
         widget=forms.RadioSelect,
         coerce=lambda value: value == "oui",
@@ -23,7 +23,7 @@ class OpinionForm(QuestionnaireForm):
         max_length=1000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 4}),
-        help_text="Sans nom ni donnée sur un patient.",
+        help_text="N’indiquez ni nom ni donnée concernant un patient.",
     )
 
     def __init__(self, *args, moment, objectives, **kwargs):

@@ -9,7 +9,7 @@ from cms.core.cleaners import normalize_multiline
 from cms.core.errors import BusinessRuleError
 from cms.links.views import PersonalLinkMixin
 
-RATING_CHOICES = [("1", "1, pas du tout"), ("2", "2"), ("3", "3"), ("4", "4"), ("5", "5, tout à fait")]
+RATING_CHOICES = [("1", "1 : pas du tout"), ("2", "2"), ("3", "3"), ("4", "4"), ("5", "5 : tout à fait")]
 
 
 class QuestionnaireForm(forms.Form):

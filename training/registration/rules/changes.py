@@ -69,9 +69,9 @@ def _make_describer(label: str, format_value: Callable[..., str] = str) -> Calla
 
 
 CHANGE_DESCRIBERS = {
-    "half_days": _make_describer("Quand", format_session_days),
-    "where": _make_describer("Où"),
-    "modality": _make_describer("Comment"),
+    "half_days": _make_describer("Dates", format_session_days),
+    "where": _make_describer("Lieu"),
+    "modality": _make_describer("Modalité"),
     "link": lambda before, now: (
         f"Le {'nouveau ' * bool(before)}lien de la visioconférence est sur votre page d’inscription."
         if now

@@ -53,7 +53,7 @@ class FeedbackSummary:
         marks = [
             (STATEMENTS[name], f"{mark} sur 5".replace(".", ",")) for name, mark in self.averages.items()
         ]
-        influence = ("Ont senti l’influence d’une entreprise", f"{self.influenced} sur {self.number}")
+        influence = ("Ont ressenti l’influence d’une entreprise", f"{self.influenced} sur {self.number}")
         return [*marks, influence] if self.is_shown else []
 
 

@@ -39,7 +39,7 @@ class RegistrationTransition(TextChoices):
     OFFER = "offer", "Proposer une place"
     ACCEPT = "accept", "Accepter la place"
     EXPIRE = "expire", "Offre sans réponse"
-    PLACE = "place", "Donner une place"
+    PLACE = "place", "Attribuer une place"
     CANCEL = "cancel", "Annuler l’inscription"
     REPLACE = "replace", "Remplacer par un collègue"
     ATTEND = "attend", "Présence constatée"

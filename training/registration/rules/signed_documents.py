@@ -9,7 +9,7 @@ class SignedDocumentKind(TextChoices):
     ATTENDANCE = "attendance", "Feuille de présence signée"
     AGREEMENT = "agreement", "Conventions signées de tous les payeurs"
     CONVOCATIONS = "convened", "Convocations envoyées hors du site"
-    INVOICES = "invoices", "Factures de toutes les places, faites hors du site"
+    INVOICES = "invoices", "Factures de toutes les places, établies hors du site"
     LEVELS = "levels", "Évaluations des acquis, sur papier"
     OPINIONS = "opinions", "Questionnaires d’avis, sur papier"
     OTHER = "other", "Autre document"

@@ -128,7 +128,8 @@ def record_attendance(
         raise BusinessRuleError("Cette personne n’est pas inscrite à cette session.")
     if user is None and not is_check_in_open(slot.starts_at, slot.ends_at, made_at or timezone.now()):
         raise BusinessRuleError(
-            "La présence se note pendant la demi-journée : demandez au réseau de la corriger."
+            "La saisie des présences n’est possible que pendant la demi-journée. Contactez le réseau pour "
+            "une correction."
         )
     if not has_begun(slot):
         raise BusinessRuleError("Cette demi-journée n’a pas commencé.")
@@ -139,7 +140,7 @@ def record_attendance(
     if is_correction and user is None:
         raise BusinessRuleError("Cette demi-journée est signée : demandez au réseau de la corriger.")
     if is_correction and not because.strip():
-        raise BusinessRuleError("Cette demi-journée est signée : dites pourquoi la présence est corrigée.")
+        raise BusinessRuleError("Cette demi-journée est signée : indiquez le motif de la correction.")
     mark = AttendanceMark.objects.create(
         registration=registration,
         slot=slot,
@@ -179,9 +180,9 @@ def _find_equivalent_mark(
     recorded_label, rejected_label = ("présent", "absent") if newer_mark.present else ("absent", "présent")
     where = "par le réseau" if newer_mark.marked_by_id else "sur la feuille des intervenants"
     raise BusinessRuleError(
-        f"{registration.person.formal_name} : « {recorded_label} » a été noté entre-temps {where}, à "
-        f"{french_time(newer_mark.marked_at)}. Votre « {rejected_label} » n’est pas enregistré : notez-le de "
-        "nouveau s’il est juste."
+        f"{registration.person.formal_name} : « {recorded_label} » a été enregistré entre-temps {where}, à "
+        f"{french_time(newer_mark.marked_at)}. Votre saisie « {rejected_label} » n’a pas été prise en "
+        "compte : recommencez si elle est exacte."
     )
 
 
@@ -189,7 +190,7 @@ def _describe_offline_mark(slot: SessionSlot, made_at: datetime | None) -> str:
     """Return the remark stored with an offline mark received after check-in closed, or an empty string."""
     if made_at is None or is_check_in_open(slot.starts_at, slot.ends_at, timezone.now()):
         return ""
-    return f"Notée sans réseau le {french_date(made_at, 'j F Y à H:i')}"
+    return f"Saisie hors connexion le {french_date(made_at, 'j F Y à H:i')}"
 
 
 @transaction.atomic
@@ -247,10 +248,10 @@ def sign(*, slot: SessionSlot, signatory: str, user: User | None = None) -> Slot
     if existing:
         return existing
     if not signatory.strip():
-        raise BusinessRuleError("Écrivez votre nom.")
+        raise BusinessRuleError("Saisissez votre nom.")
     if timezone.now() < slot.ends_at:
         raise BusinessRuleError(
-            f"Cette demi-journée finit à {french_time(slot.ends_at)} : elle se signe ensuite."
+            f"Cette demi-journée se termine à {french_time(slot.ends_at)} : vous pourrez la signer ensuite."
         )
     presence_by_registration = {
         registration_id: present
@@ -260,7 +261,8 @@ def sign(*, slot: SessionSlot, signatory: str, user: User | None = None) -> Slot
     missing = get_expected_registrations(session).exclude(pk__in=presence_by_registration).count()
     if missing:
         raise BusinessRuleError(
-            f"Il reste {missing} personne{'s' if missing > 1 else ''} à noter, présente ou absente."
+            f"Il reste {missing} personne{'s' if missing > 1 else ''} dont la présence ou l’absence est à "
+            "saisir."
         )
     audit.record(session, "registration.sign", user=user, data={"slot": slot.pk})
     text = json.dumps(sorted(presence_by_registration.items()))
@@ -284,7 +286,7 @@ def close(*, session: CourseSession, user: User | None = None) -> int:
     """
     session = seats.lock_session(session.pk)
     if session.ends_at is None or session.ends_at > timezone.now():
-        raise BusinessRuleError("Cette session n’est pas finie.")
+        raise BusinessRuleError("Cette session n’est pas terminée.")
     unsigned = session.slots.filter(signature=None).count()
     if unsigned:
         raise BusinessRuleError(f"Il manque la signature de {format_count(unsigned, 'demi-journée')}.")

@@ -24,10 +24,10 @@ if TYPE_CHECKING:
 
 class BulkAction(TextChoices):
     APPROVE = "approve", "Valider"
-    PLACE = "place", "Donner une place"
+    PLACE = "place", "Attribuer une place"
     REFUSE = "refuse", "Refuser"
     CANCEL = "cancel", "Annuler l’inscription"
-    WRITE = "write", "Écrire"
+    WRITE = "write", "Envoyer un e-mail"
 
 
 @dataclass
@@ -40,7 +40,7 @@ class BulkResult:
         """Summarize the result: « 3 personnes. Pas possible pour Anne Martin : … »."""
         message = f"{self.number} personne{'s' if self.number > 1 else ''}."
         for person, reason in self.refused:
-            message += f" Pas possible pour {person} : {reason[:1].lower()}{reason[1:]}"
+            message += f" Action impossible pour {person} : {reason[:1].lower()}{reason[1:]}"
         return message
 
 

@@ -50,11 +50,12 @@ def cancel(
     check_transition_allowed(registration, RegistrationTransition.CANCEL)
     if registration.marks.exists():
         raise BusinessRuleError(
-            "Sa présence est déjà notée : notez plutôt son absence aux autres demi-journées."
+            "Une présence est déjà enregistrée pour cette personne : saisissez plutôt son absence aux "
+            "autres demi-journées."
         )
     if not by_staff and not can_cancel_online(registration):
         raise BusinessRuleError(
-            "Il est trop tard pour annuler en ligne : écrivez au contact de la formation."
+            "Le délai d’annulation en ligne est dépassé : écrivez au contact de la formation."
         )
     # No cancellation e-mail is sent for a session that has ended.
     notify = session.status() != SessionStatus.PAST

@@ -75,7 +75,7 @@ def reissue_certificate(*, registration: Registration, user: User | None = None)
     _, registration = lock_and_reload(registration)
     current = get_valid_certificate(registration)
     if current is None or not is_outdated(current):
-        raise BusinessRuleError("Le certificat porte déjà le nom et l’organisation que le réseau connaît.")
+        raise BusinessRuleError("Le certificat porte déjà le nom et l’organisation actuellement enregistrés.")
     if not (slots := registration.get_attended_slots()):
         raise BusinessRuleError(
             "Aucune présence n’est enregistrée pour cette personne. Complétez d’abord l’émargement."

@@ -119,7 +119,8 @@ def check_daily_limits(user: User | None, number: int, newcomers: bool, giving: 
         newcomers and new_people.count() >= MAX_NEW_PEOPLE_PER_DAY
     ):
         raise BusinessRuleError(
-            "Vous avez inscrit beaucoup de monde aujourd’hui : continuez demain, ou écrivez au réseau."
+            "Vous avez atteint le nombre maximal d’inscriptions par jour. Continuez demain ou contactez le "
+            "réseau."
         )
 
 

@@ -51,7 +51,7 @@ def record_offline_taps(*, session: CourseSession, taps: Sequence[Tap]) -> list[
         key = tap.registration, tap.slot
         if tap.slot not in slots or tap.registration not in registrations:
             raise BusinessRuleError(
-                "Une présence notée sur ce téléphone n’a plus sa place dans cette session."
+                "Une présence saisie sur ce téléphone ne correspond plus à cette session."
             )
         mark = attendance.record_attendance(
             registration=registrations[tap.registration],

@@ -39,11 +39,12 @@ CLOSED_SESSION_MESSAGES = {
     SessionStatus.OPENS_LATER: "Les inscriptions à cette session ne sont pas encore ouvertes.",
 }
 SEAT_TAKEN_MESSAGE = (
-    "Cette place vient d’être prise : vous restez sur la liste, et serez prévenu de la prochaine."
+    "Cette place vient d’être attribuée. Vous restez sur la liste d’attente et recevrez un e-mail si une "
+    "autre se libère."
 )
 SAME_MAILBOX_MESSAGE = (
-    "Quelqu’un est déjà inscrit à cette session avec la même boîte aux lettres. Si ce n’est pas vous, "
-    "écrivez au réseau : il vous inscrira."
+    "Une inscription à cette session existe déjà avec la même adresse e-mail. S’il s’agit d’une autre "
+    "personne, contactez le réseau pour vous inscrire."
 )
 #: With these statuses, nobody can take a seat, even one that was offered.
 STARTED_OR_CANCELLED = (SessionStatus.CANCELLED, SessionStatus.UNDER_WAY, SessionStatus.PAST)
@@ -79,7 +80,9 @@ def register(
     if person.has_departed(session.starts_at and timezone.localdate(session.starts_at)):
         raise BusinessRuleError(person.departure_message)
     if not seats.is_online(session):
-        raise BusinessRuleError("Cette formation n’est pas ouverte : sa charte n’est pas signée.")
+        raise BusinessRuleError(
+            "Cette formation n’est pas ouverte : son dossier de financement n’est pas signé."
+        )
     course, terms = session.course, get_sign_up_terms(session.course)
     # A self-declared employer gives no priority until staff verify the person or the employer registers them.
     is_self_declared = person.needs_staff_confirmation and user is not None and user.pk == person.user_id

@@ -60,7 +60,8 @@ def blockers(effects: Sequence[ImportEffect]) -> list[str]:
     registrations = Registration.objects.filter(pk__in=[effect.object_id for effect in effects])
     with_marks = registrations.exclude(marks=None).distinct().in_bulk()
     return [
-        f"Ligne {effect.row.line} : la présence de {with_marks[effect.object_id].person} est notée."
+        f"Ligne {effect.row.line} : la présence de {with_marks[effect.object_id].person} est déjà "
+        "enregistrée."
         for effect in effects
         if effect.object_id in with_marks
     ]

@@ -75,7 +75,9 @@ def replace(
     session, registration = lock_and_reload(registration)
     check_transition_allowed(registration, RegistrationTransition.REPLACE)
     if not can_be_replaced(registration):
-        raise BusinessRuleError("La session commence : ajoutez plutôt la personne qui est venue.")
+        raise BusinessRuleError(
+            "La session commence : utilisez plutôt « Ajouter un participant non inscrit »."
+        )
     if person.pk == registration.person_id:
         raise BusinessRuleError(f"{person} a déjà cette place.")
     if person.has_departed(session.starts_at and timezone.localdate(session.starts_at)):
@@ -116,11 +118,13 @@ def replace_by_colleague(
     if not (
         can_employer_transfer_seat(registration, user) if vouched else can_transfer_own_seat(registration)
     ):
-        raise BusinessRuleError("Cette place ne se donne pas en ligne : écrivez au contact de la formation.")
+        raise BusinessRuleError(
+            "Cette place ne peut pas être transférée en ligne : écrivez au contact de la formation."
+        )
     earlier_transfers = registration.session.registrations.filter(replaces__person=registration.person)
     if not vouched and earlier_transfers.exists():
         raise BusinessRuleError(
-            "Vous avez déjà donné une place à cette session : écrivez au contact de la formation."
+            "Vous avez déjà transféré une place à cette session : écrivez au contact de la formation."
         )
     colleagues.check_daily_limits(user, 1, newcomers=person is None, giving=registration.person)
     if person is None:

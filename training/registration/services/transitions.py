@@ -29,10 +29,10 @@ STATE_DESCRIPTIONS = {
     State.REFUSED: "a été refusée",
     State.CONFIRMED: "est confirmée",
     State.WAITING: "est en liste d’attente",
-    State.PENDING: "attend d’être validée",
+    State.PENDING: "est en attente de validation",
     State.OFFERED: "attend une réponse",
-    State.ATTENDED: "est celle d’une session qui a eu lieu",
-    State.ABSENT: "est celle d’une session qui a eu lieu",
+    State.ATTENDED: "concerne une session terminée",
+    State.ABSENT: "concerne une session terminée",
 }
 
 
