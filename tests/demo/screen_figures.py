@@ -92,7 +92,7 @@ class Screens:
         network_references = {course.reference for course in Course.objects.filter(provider__is_network=True)}
         return [
             row
-            for row in self.rows("coursesession", "Début", État="Passée")
+            for row in self.rows("coursesession", "Début", Statut="Passée")
             if row["Référence de la formation"] in network_references
         ]
 

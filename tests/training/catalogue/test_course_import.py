@@ -124,7 +124,10 @@ def test_same_title_with_other_reference_needs_manual_decision(institute):
     batch = staged(line(**{"Référence de l’organisme": "2028-ONC-12"}))
     row = batch.rows.get()
     assert (row.state, row.included) == ("new", False)
-    assert f"a déjà « {course} » ({course.reference}), sous la référence « ONC-12 »" in join_row_messages(row)
+    assert (
+        f"a déjà la formation « {course} » ({course.reference}), sous la référence « ONC-12 »"
+        in join_row_messages(row)
+    )
     with pytest.raises(BusinessRuleError, match="rien à importer"):
         confirm(batch=batch, user=None)
     set_included(batch=batch, line=2, included=True)

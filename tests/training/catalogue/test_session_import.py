@@ -217,7 +217,7 @@ def test_preview_warns_of_unusual_values(course):
         (line(course, "01/05/2027 9:00-12:00"), "samedi 1er mai 2027 est férié"),
         (line(course, **{"Places dans la salle": "12"}), "dépasse la capacité de la salle"),
         (line(course, Places="2", **{"Places réservées hors du site": "3"}), "places réservées dépasse"),
-        (line(course, "", **{"Référence de la session": "S1"}), "L’import ne la rétablit pas"),
+        (line(course, "", **{"Référence de la session": "S1"}), "est annulée. L’import ne la rétablit pas"),
     ):
         row = staged(cells).rows.get()
         assert row.warned or "annulée" in expected_text, "nothing is asked of a session that stays cancelled"

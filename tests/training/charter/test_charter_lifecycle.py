@@ -165,7 +165,7 @@ def test_signed_version_is_immutable():
     making.online(course, payers=[making.funder()])
     line = FundingLine.objects.get()
     line.amount = 1
-    with pytest.raises(Exception, match="réez un avenant"):
+    with pytest.raises(Exception, match="[Cc]réez un avenant"):
         line.save()
 
 

@@ -152,12 +152,12 @@ TRIED = {
     ),
     "write another amount on a signed line": (
         lambda scene: setattr(scene.line, "amount", 1) or scene.line.save(),
-        "réez un avenant",
+        "Créez un avenant",
     ),
     "change an amount while the reviewer reads": (changed_while_read, "a été modifié pendant"),
     "use the link of a speaker once it is signed": (
         lambda scene: interests.answer_by_link(interest=scene.interest, nothing_to_declare=True),
-        "est signée",
+        "est signé",
     ),
     "rename the company, and call it a foundation": (renamed, ""),
     "sign in the name of somebody invented": (lambda scene: signed_by(scene, signatory=-1), "pas de mandat"),
@@ -256,7 +256,7 @@ def test_no_manipulation_hides_company_funding():
 def test_charter_signed_on_behalf_is_emailed_to_signatory():
     making.signed(making.course(), payers=[making.funder()])
     [message] = mailed("presidente@exemple.invalid")
-    assert "Signée en votre nom" in message.subject
+    assert "signé en votre nom" in message.subject
     assert message.kind in kinds.get_warning_codes(), "nobody cancels it"
     assert (
         "Laboratoire Exemple" in message.text and "Vous n’avez pas autorisé cette signature" in message.text

@@ -118,7 +118,7 @@ def test_charter_author_or_preparer_cannot_review_it():
     making.ready(course, by=author)
     for user in (opener, author, colleague):
         assert not approval.exclude_own_charters(FundingCharter.objects, user).exists()
-        with pytest.raises(BusinessRuleError, match="quelqu’un d’autre"):
+        with pytest.raises(BusinessRuleError, match="une autre personne"):
             approval.review(charter=latest_charter(course), user=user)
     assert approval.exclude_own_charters(FundingCharter.objects, UserFactory()).exists()
 

@@ -89,7 +89,7 @@ def test_reviewer_sees_changes_and_items_to_check(line, client, secretary):
     making.ready_again(charter.course)
     client.force_login(secretary)
     detail_html = client.get(reverse("fundingcharter:inspect", args=[charter.pk])).text
-    assert f"Ce dossier doit être relue. Personnes habilitées : {secretary}." in detail_html
+    assert f"Ce dossier doit être relu. Personnes habilitées : {secretary}." in detail_html
     text = client.get(reverse("fundingcharter:relire", args=[charter.pk])).text
     for expected_text in (
         "Laboratoire Exemple, objet : Location de la salle devient Repas.",

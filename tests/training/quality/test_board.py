@@ -60,7 +60,7 @@ def test_manual_evidence_counts_until_its_review_date(manager, site, course):
     url = reverse("addedproof:add", query={"indicateur": 23})
     assert '<option value="23" selected>' in manager.get(url).text
     form_data = {"indicator": 23, "title": "Veille de mars", "added_on": "2026-03-02", "link": "", "note": ""}
-    assert "Écrivez description" in manager.post(url, form_data).text
+    assert "Ajoutez une description" in manager.post(url, form_data).text
     invalid_data = form_data | {"file": SimpleUploadedFile("veille.pdf", b"MZ not a PDF")}
     assert "Ce fichier n’est ni un PDF" in manager.post(url, invalid_data).text
     manager.post(url, form_data | {"file": SimpleUploadedFile("veille.pdf", b"%PDF-1.4 veille")})

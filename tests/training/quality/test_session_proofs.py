@@ -73,19 +73,19 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     assert "0 session sur 1" in text and missing[:-1] == ["Aucun nom de participant n’est renseigné"], (
         "then a CV"
     )
-    assert "Nommer les personnes" in manager.get(forgotten.get_backoffice_url()).text
+    assert "Saisir les noms des participants" in manager.get(forgotten.get_backoffice_url()).text
 
     first, second = professional(1), professional(2)
     walk_in_data = {"person": first.pk, "person_2": second.pk, "slots": [slot.pk for slot in slots]}
     url = reverse("registration:walk_in", args=url_args)
     page = manager.post(url, walk_in_data | {"because": "Leur signature sur la feuille"}, follow=True)
-    assert "2 présences sont notées" in page.text
+    assert "2 présences sont enregistrées" in page.text
     forgotten.refresh_from_db()
     assert (forgotten.taken_elsewhere, forgotten.registered, forgotten.taken) == (1, 2, 3), "counted once"
     type(forgotten).objects.update(taken_elsewhere=0)
     assert board()[1] == [
         "Convocations à joindre : aucune n’a été envoyée depuis le site",
-        "Convention à faire pour 2 personnes",
+        "Convention à établir pour 2 personnes",
         "Présences à signer pour 2 demi-journées",
         "Acquis non évalués, avant ou après",
         "Aucun avis de participant",
@@ -119,7 +119,7 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     assert "2 places à facturer" in board()[1]
     manager.post(reverse("registration:keep_paper", args=url_args), {"kind": "invoices", "file": pdf()})
     billing_page = manager.get(reverse("paper:session", args=url_args))
-    assert "une seconde fois" in billing_page.text and not billing_page.context["form"].initial, (
+    assert "seront en double" in billing_page.text and not billing_page.context["form"].initial, (
         "made elsewhere"
     )
     assert "Facturer" not in manager.get(forgotten.get_backoffice_url()).text
@@ -221,4 +221,4 @@ def test_half_days_not_matching_announced_hours_are_reported(staff_client, forgo
     manager = staff_client(Role.TRAINING_MANAGER)
     assert "le programme annonce" not in manager.get(forgotten.get_backoffice_url()).text
     forgotten.slots.last().delete()
-    assert "font 3,5 h" in manager.get(forgotten.get_backoffice_url()).text
+    assert "totalisent 3,5 h" in manager.get(forgotten.get_backoffice_url()).text

@@ -156,7 +156,10 @@ def test_half_day_is_signed_only_when_attendance_is_complete(client, session):
             in client.post(get_attendance_sheet_url(session), sign_data).text
         )
     with at_the_end(session):
-        assert "Il reste 1 personne à noter" in client.post(get_attendance_sheet_url(session), sign_data).text
+        assert (
+            "Il reste 1 personne dont la présence"
+            in client.post(get_attendance_sheet_url(session), sign_data).text
+        )
         client.post(get_attendance_sheet_url(session), {"absent": second.pk} | morning)
         assert "Je certifie" in client.get(get_attendance_sheet_url(session), morning).text
         assert (

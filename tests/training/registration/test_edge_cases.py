@@ -97,7 +97,7 @@ def test_unknown_people_named_by_member_are_limited_per_day(session, monkeypatch
 
     sign_up(1)
     sign_up(2)
-    with pytest.raises(BusinessRuleError, match="continuez demain"):
+    with pytest.raises(BusinessRuleError, match="Continuez demain"):
         sign_up(3)
 
 
@@ -116,7 +116,7 @@ def test_seat_transfers_by_email_link_are_limited_per_day(session, monkeypatch):
     with pytest.raises(BusinessRuleError, match="déjà transféré une place"):
         give_to(2, session)
     give_to(2, making.session(session.course))
-    with pytest.raises(BusinessRuleError, match="continuez demain"):
+    with pytest.raises(BusinessRuleError, match="Continuez demain"):
         give_to(3, making.session(session.course))
 
 

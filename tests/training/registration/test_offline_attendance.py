@@ -80,7 +80,7 @@ def test_conflicting_entry_by_someone_else_is_reported_and_kept(client, session,
 def test_invalid_tap_records_nothing(client, session, sheet):
     stranger = signed_up(making.session(session.course, days=31), professional(3))[0]
     with morning(session, minutes=5):
-        assert "illisible" in client.post(sheet, {"tap": ["1 2 peut-être 0 0"]}).text
+        assert "n’a pas pu être lue" in client.post(sheet, {"tap": ["1 2 peut-être 0 0"]}).text
         assert (
             "ne correspond plus à cette session"
             in client.post(sheet, {"tap": [tap(stranger, "present")]}).text

@@ -98,7 +98,7 @@ def test_change_is_notified_automatically_and_allows_late_cancellation(site, cou
     assert changes.notify_all_session_changes(later()) == 1
     assert changes.notify_all_session_changes(later()) == 0
     text = last_mail(1).text.replace("\u00a0", " ")
-    for expected_text in ("Quand : ", "au lieu de ", "Salle Garonne", "3,5 heures", "Le lien de la visio"):
+    for expected_text in ("Dates : ", "au lieu de ", "Salle Garonne", "3,5 heures", "Le lien de la visio"):
         assert expected_text in text
     link = link_in(last_mail(1), "/inscription/")
     assert "vous pouvez annuler jusqu’à son début" in client.get(link).text

@@ -119,7 +119,7 @@ def test_half_day_with_attendance_cannot_be_changed(manager, session):
     data = edit_data(manager, url, taken_elsewhere=0, **half_days(session))
     assert manager.post(url, data).status_code == 302
     page = manager.post(url, data | {"slots-0-end": "11:00"})
-    assert "est enregistrée" in page.text
+    assert "des présences y sont enregistrées" in page.text
     assert manager.post(url, data | {"slots-1-end": "16:30"}).status_code == 302
 
 

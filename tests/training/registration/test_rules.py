@@ -85,7 +85,7 @@ def test_change_description_includes_previous_value():
         for sentence in describe_session_changes(before, now | {"link": "https"})
     ]
     assert descriptions == [
-        "Quand : vendredi 5 février 2027, de 9 h à 12 h 30, au lieu de jeudi 28 janvier 2027, de 9 h à 17 h.",
+        "Dates : vendredi 5 février 2027, de 9 h à 12 h 30, au lieu de jeudi 28 janvier 2027, de 9 h à 17 h.",
         "Prix : 390,00 €, au lieu de 320,00 €.",
         "Durée : 7 heures, au lieu de 14 heures.",
     ]

@@ -100,7 +100,7 @@ def test_participant_transfers_seat_to_colleague(client, session, committed):
         page = client.post(link, build_form_data("noe@exemple.invalid") | {"act": "replace"}, follow=True)
     assert "Votre place a été transférée à Noé Petit" in page.text
     assert states(session) == [("cancelled", None), ("waiting", None), ("confirmed", 1)]
-    assert "donnée à Noé Petit" in mailed("pro1@exemple.invalid")[-1].text
+    assert "attribuée à Noé Petit" in mailed("pro1@exemple.invalid")[-1].text
     assert "Vous y remplacez" in mailed("noe@exemple.invalid")[0].text
     new = session.registrations.get(state="confirmed")
     assert str(new.organisation) == "CH d’essai"

@@ -36,7 +36,7 @@ def sign_up(client, session, person, **answers):
 def test_sign_up_gives_seat_and_calendar_event_and_is_idempotent(client, session):
     person = professional()
     assert "Votre place est réservée" in sign_up(client, session, person).text
-    assert "aucune modification" in sign_up(client, session, person).text
+    assert "n’a pas été modifiée" in sign_up(client, session, person).text
     assert Registration.objects.count() == 1
     [message] = mailed("pro1@exemple.invalid")
     assert "Votre place est réservée" in message.subject
