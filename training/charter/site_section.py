@@ -8,8 +8,10 @@ site_sections.register(
         FundingRegisterPage,
         title="Financement des formations",
         slug="financement-formations",
-        description="Qui paie les formations, ligne par ligne, et la charte qui l’encadre : elle se "
-        "tient à jour seule.",
+        description=(
+            "Le registre des financements des formations et la charte qui les encadre. Cette page est mise "
+            "à jour automatiquement."
+        ),
         order=21,
         in_menus=True,
     )

@@ -13,8 +13,8 @@ from training.quality.models import AddedProof, Complaint, NeedsAnswer, TrainerD
 declare_table(
     "quality.Complaint",
     "Réclamations sur les formations, et les réponses données",
-    purpose="Répondre, et faire mieux ensuite",
-    retention="Cinq ans ; sans le nom après l’effacement",
+    purpose="Répondre aux réclamations et améliorer les formations",
+    retention="Cinq ans ; anonymisation en cas d’effacement de la personne",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     texts=("subject", "details", "answer"),
@@ -24,8 +24,8 @@ declare_table(
 declare_table(
     "quality.Improvement",
     "Actions d’amélioration des formations, qui citent la personne",
-    purpose="Dire qui fait quoi, et ce qui a changé",
-    retention="Sans limite, sans le nom après l’effacement",
+    purpose="Suivre les actions d’amélioration et leurs résultats",
+    retention="Sans limite de durée ; anonymisation en cas d’effacement de la personne",
     erasure=Erasure.ANONYMISE,
     account=("responsible",),
     texts=("action", "effect"),
@@ -35,8 +35,8 @@ declare_table(
 declare_table(
     "quality.NeedsAnswer",
     "Réponses aux aménagements demandés pour une formation",
-    purpose="Accueillir chacun",
-    retention="Un mois après la session ; il reste qu’une réponse a été donnée",
+    purpose="Adapter l’accueil des participants",
+    retention="Un mois après la session ; seule l’existence d’une réponse est conservée ensuite",
     erasure=Erasure.DELETE,
     person=("registration__person",),
     hidden=("answered_by",),
@@ -44,24 +44,24 @@ declare_table(
 declare_table(
     "quality.AddedProof",
     "Preuves de la qualité des formations, qui citent la personne",
-    purpose="Montrer à un auditeur ce que fait le réseau",
-    retention="Aussi longtemps que la preuve vaut",
+    purpose="Justifier de la démarche qualité lors d’un audit",
+    retention="Tant que la preuve est valable",
     erasure=Erasure.ANONYMISE,
     texts=("title", "note"),
 )
 declare_table(
     "quality.TrainerDocument",
     "CV et diplômes des intervenants",
-    purpose="Prouver la compétence de qui forme",
-    retention="Aussi longtemps que l’intervenant est connu",
+    purpose="Justifier des compétences des intervenants",
+    retention="Aussi longtemps que la fiche de l’intervenant",
     erasure=Erasure.DELETE,
     person=("trainer__person",),
 )
 declare_table(
     "quality.PartnerOpinion",
     "Avis d’intervenants et d’employeurs sur une session",
-    purpose="Faire mieux ensuite",
-    retention="Aussi longtemps que la session, sans le nom après l’effacement",
+    purpose="Améliorer les formations",
+    retention="Aussi longtemps que la session ; anonymisation en cas d’effacement de la personne",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     texts=("comment",),

@@ -35,7 +35,7 @@ class Proof(TextChoices):
     (training/registration/rules/signed_documents.py).
     """
 
-    NAMES = "names", "participants nommés"
+    NAMES = "names", "liste des participants"
     CONVOCATIONS = "convened", "convocations"
     AGREEMENT = "agreement", "convention signée"
     ATTENDANCE = "attendance", "présences signées, certificats"
@@ -118,20 +118,20 @@ def find_missing_proofs(evidence: SessionEvidence) -> dict[Proof, str]:
     missing = {proof: message for proof, message in messages.items() if message and proof not in uploaded}
     if not evidence.named_participants:
         missing |= {proof: "" for proof in Proof if proof not in INDEPENDENT_OF_PARTICIPANTS}
-        missing[Proof.NAMES] = "Aucun participant n’est nommé"
+        missing[Proof.NAMES] = "Aucun nom de participant n’est renseigné"
     return {proof: missing[proof] for proof in Proof if proof in missing}
 
 
 def _check_convocations(evidence: SessionEvidence) -> str:
     if not evidence.convened:
-        return "Convocations à joindre : aucune n’est partie du site"
+        return "Convocations à joindre : aucune n’a été envoyée depuis le site"
     people = format_count(evidence.unconvened, "personne")
     return f"Convocation à joindre pour {people}" if evidence.unconvened else ""
 
 
 def _check_agreement(evidence: SessionEvidence) -> str:
     if evidence.without_agreement:
-        return f"Convention à faire pour {format_count(evidence.without_agreement, 'personne')}"
+        return f"Convention à établir pour {format_count(evidence.without_agreement, 'personne')}"
     people = format_count(evidence.with_unsigned_agreement, "personne")
     return f"Convention à faire signer pour {people}" if evidence.with_unsigned_agreement else ""
 
@@ -140,7 +140,7 @@ def _check_attendance(evidence: SessionEvidence) -> str:
     if evidence.unsigned_slots:
         return f"Présences à signer pour {format_count(evidence.unsigned_slots, 'demi-journée')}"
     if evidence.open_attendances:
-        return f"Présences à clore pour {format_count(evidence.open_attendances, 'personne')}"
+        return f"Présences à clôturer pour {format_count(evidence.open_attendances, 'personne')}"
     is_upload_missing = evidence.transcribed_slots and Proof.ATTENDANCE not in evidence.uploaded_kinds
     return "Feuille de présence signée à joindre" if is_upload_missing else ""
 
@@ -151,8 +151,8 @@ def _check_attendance(evidence: SessionEvidence) -> str:
 class IndicatorStatus(TextChoices):
     LACKING = "lacking", "À compléter"
     TO_DOCUMENT = "to_document", "À documenter"
-    PROVED = "proved", "Prouvé"
-    ASIDE = "aside", "Ne vous concerne pas"
+    PROVED = "proved", "Justifié"
+    ASIDE = "aside", "Non applicable"
 
 
 def get_indicator_status(

@@ -39,7 +39,7 @@ def merge_registrations(sides):
         )
         steps += [
             Change(to_cancel, {"state": State.CANCELLED.value, **dict.fromkeys(SEAT_FIELDS)}),
-            ConflictNotice(f"Deux inscriptions à « {row.session} » : une seule reste."),
+            ConflictNotice(f"Deux inscriptions à « {row.session} » : une seule est conservée."),
         ]
         moved.append(row)
     return steps + ([Move(moved)] if moved else [])

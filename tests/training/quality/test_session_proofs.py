@@ -72,28 +72,30 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
         return text, [sentence for sentence, _ in past_session.todo_links]
 
     text, missing = board()
-    assert "0 session sur 1" in text and missing[:-1] == ["Aucun participant n’est nommé"], "then a CV"
-    assert "Nommer les personnes" in manager.get(forgotten.get_backoffice_url()).text
+    assert "0 session sur 1" in text and missing[:-1] == ["Aucun nom de participant n’est renseigné"], (
+        "then a CV"
+    )
+    assert "Saisir les noms des participants" in manager.get(forgotten.get_backoffice_url()).text
 
     first, second = professional(1), professional(2)
     walk_in_data = {"person": first.pk, "person_2": second.pk, "slots": [slot.pk for slot in slots]}
     url = reverse("registration:walk_in", args=url_args)
     page = manager.post(url, walk_in_data | {"reason": "Leur signature sur la feuille"}, follow=True)
-    assert "2 présences sont notées" in page.text
+    assert "2 présences sont enregistrées" in page.text
     forgotten.refresh_from_db()
     assert (forgotten.external_seats_taken, forgotten.registered_seats, forgotten.taken) == (1, 2, 3), (
         "counted once"
     )
     type(forgotten).objects.update(external_seats_taken=0)
     assert board()[1] == [
-        "Convocations à joindre : aucune n’est partie du site",
-        "Convention à faire pour 2 personnes",
+        "Convocations à joindre : aucune n’a été envoyée depuis le site",
+        "Convention à établir pour 2 personnes",
         "Présences à signer pour 2 demi-journées",
         "Acquis non évalués, avant ou après",
         "Aucun avis de participant",
         f"CV ou diplôme à joindre pour {Trainer.objects.get()}",
     ]
-    assert "Clore les présences" not in manager.get(forgotten.get_backoffice_url()).text, "not signed yet"
+    assert "Clôturer les présences" not in manager.get(forgotten.get_backoffice_url()).text, "not signed yet"
 
     form_data = {f"came_{row.pk}": "oui" for row in forgotten.registrations.all()} | {
         "signatory": "Dr Anne Martin"
@@ -123,7 +125,7 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     assert "2 places à facturer" in board()[1]
     manager.post(reverse("registration:add_document", args=url_args), {"kind": "invoices", "file": pdf()})
     billing_page = manager.get(reverse("billingdocument:session", args=url_args))
-    assert "une seconde fois" in billing_page.text and not billing_page.context["form"].initial, (
+    assert "seront en double" in billing_page.text and not billing_page.context["form"].initial, (
         "made elsewhere"
     )
     assert "Facturer" not in manager.get(forgotten.get_backoffice_url()).text
@@ -225,4 +227,4 @@ def test_half_days_not_matching_announced_hours_are_reported(staff_client, forgo
     manager = staff_client(Role.TRAINING_MANAGER)
     assert "le programme annonce" not in manager.get(forgotten.get_backoffice_url()).text
     forgotten.slots.last().delete()
-    assert "font 3,5 h" in manager.get(forgotten.get_backoffice_url()).text
+    assert "totalisent 3,5 h" in manager.get(forgotten.get_backoffice_url()).text

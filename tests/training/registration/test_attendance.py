@@ -89,7 +89,7 @@ def test_trainer_phone_scans_badge_and_records_attendance(client, session):
         client.get(get_attendance_sheet_url(session))
         assert str(registration.person) in client.get(badge(registration)).text
         page = client.post(badge(registration), follow=True)
-        assert "présence notée" in page.text
+        assert "présence enregistrée" in page.text
         client.post(badge(registration))
     assert AttendanceMark.objects.get().registration == registration
     assert AuditEntry.objects.get(action="registration.note_by_link").data["link"]
@@ -119,7 +119,7 @@ def test_attendance_sheet_is_closed_to_former_trainer(client, session):
     )
     with during(session):
         client.get(url)
-        assert "Noter sa présence" in client.get(badge(registration)).text
+        assert "Enregistrer sa présence" in client.get(badge(registration)).text
         session.course.team.all().delete()
         assert "Montrez ce code" in client.get(badge(registration)).text
         assert client.get(url).status_code == 404
@@ -141,7 +141,7 @@ def test_history_records_whose_link_signed_half_day(client, session):
 def test_trainer_records_attendance_only_during_half_day(client, session):
     registration = attendance.get_expected_registrations(session)[0]
     page = client.post(get_attendance_sheet_url(session), {"present": registration.pk})
-    assert "se note pendant la demi-journée" in page.text
+    assert "n’est possible que pendant la demi-journée" in page.text
     assert not AttendanceMark.objects.exists()
 
 
@@ -154,11 +154,14 @@ def test_half_day_is_signed_only_when_attendance_is_complete(client, session):
         page = client.get(get_attendance_sheet_url(session)).text
         assert "à partir de 12 h 30" in page and "Je certifie" not in page
         assert (
-            "Cette demi-journée finit à 12 h 30"
+            "Cette demi-journée se termine à 12 h 30"
             in client.post(get_attendance_sheet_url(session), sign_data).text
         )
     with at_the_end(session):
-        assert "Il reste 1 personne à noter" in client.post(get_attendance_sheet_url(session), sign_data).text
+        assert (
+            "Il reste 1 personne dont la présence"
+            in client.post(get_attendance_sheet_url(session), sign_data).text
+        )
         client.post(get_attendance_sheet_url(session), {"absent": second.pk} | morning)
         assert "Je certifie" in client.get(get_attendance_sheet_url(session), morning).text
         assert (
@@ -172,7 +175,7 @@ def test_correction_after_signature_requires_reason(session):
         complete_session(session, True, True)
         row, slot = attendance.get_expected_registrations(session)[0], session.slots.first()
         user = factories.UserFactory()
-        with pytest.raises(BusinessRuleError, match="dites pourquoi"):
+        with pytest.raises(BusinessRuleError, match="indiquez le motif"):
             attendance.record_attendance(
                 registration=row, slot=slot, present=False, method="paper", user=user
             )
@@ -312,7 +315,7 @@ def test_session_archive_has_all_evidence_and_matching_checksums(session):
         assert hashlib.sha256(archive.read(name)).hexdigest() == checksum
     assert {
         "Feuille de présence.pdf",
-        "Charte de financement.pdf",
+        "Dossier de financement.pdf",
         "Avis et évaluations.pdf",
     } <= checksums.keys()
     assert archive.read(f"Documents signés/{document.get_kind_display()}.pdf") == b"%PDF-1.4 signed"
@@ -333,9 +336,9 @@ def test_attended_session_cannot_be_cancelled(session):
         attendance.record_attendance(
             registration=registration, slot=session.slots.first(), present=True, method="paper"
         )
-        with pytest.raises(BusinessRuleError, match="présences y sont déjà notées"):
+        with pytest.raises(BusinessRuleError, match="présences y sont enregistrées"):
             cancel_session(session=session, reason="Salle indisponible")
-        with pytest.raises(BusinessRuleError, match="présence est déjà notée"):
+        with pytest.raises(BusinessRuleError, match="présence est déjà enregistrée"):
             cancelling.cancel(registration=registration, reason="staff", by_staff=True)
 
 

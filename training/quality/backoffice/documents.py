@@ -94,7 +94,7 @@ class ProofViewSet(RecordViewSet):
     export = [
         ("Indicateur", "indicator_details"),
         ("Preuve", "title"),
-        ("Ce qu’elle montre", "note"),
+        ("Description", "note"),
         ("Page", "link"),
         ("Ajoutée le", "added_on"),
         ("À revoir le", "review_on"),

@@ -8,10 +8,10 @@ from training.registration.models import SignUpTerms
 
 PANELS = [
     FieldPanel("course", widget=course_chooser.widget_class),
-    MultiFieldPanel(["is_moderated", "asks_diet", "reminders"], heading="L’inscription"),
+    MultiFieldPanel(["is_moderated", "asks_diet", "reminders"], heading="Inscription"),
     MultiFieldPanel(
         ["priority", FieldRowPanel(["offer_hours", "offer_to_all_days"])],
-        heading="La liste d’attente",
+        heading="Liste d’attente",
     ),
     "cancellation_notice_days",
     InlinePanel(
@@ -28,7 +28,7 @@ class TermsViewSet(RecordViewSet):
     icon = "cog"
     menu_label = "Conditions d’inscription"
     menu_order = 260
-    add_label = "Changer les conditions d’une formation"
+    add_label = "Modifier les conditions d’une formation"
     add_view_class = CreateForCourseView
     panels = PANELS
     select_related = ("course",)
@@ -38,16 +38,16 @@ class TermsViewSet(RecordViewSet):
     export = [
         ("Formation : référence", "course.reference"),
         ("Formation", "course"),
-        ("Chaque inscription est validée", "is_moderated"),
+        ("Validation manuelle des inscriptions", "is_moderated"),
         ("Liste d’attente", "get_priority_display"),
-        ("Réponse à une place proposée (heures)", "offer_hours"),
+        ("Délai de réponse à une place proposée (heures)", "offer_hours"),
         ("Places proposées à tous (jours avant)", "offer_to_all_days"),
         ("Annulation en ligne (jours avant)", "cancellation_notice_days"),
         ("Rappels (jours avant)", "reminders"),
     ]
     sections = (
-        ("L’inscription", ["course", "is_moderated", "asks_diet", "reminders", "cancellation_notice_days"]),
-        ("La liste d’attente", ["priority", "offer_hours", "offer_to_all_days"]),
+        ("Inscription", ["course", "is_moderated", "asks_diet", "reminders", "cancellation_notice_days"]),
+        ("Liste d’attente", ["priority", "offer_hours", "offer_to_all_days"]),
         (
             "Questions",
             [("Questions posées", lambda terms: [question.label for question in terms.questions.all()])],
