@@ -39,7 +39,7 @@ CHANGE_BOARD_PERMISSION = "care.change_tumorboard"
 
 class GapsReport(reports.Report):
     model = TumorBoard
-    page_title = "Ce qui manque aux annuaires"
+    page_title = "Annuaires à compléter"
     header_icon = "warning"
     url_name = "care_gaps"
     template_name = "backoffice/care/gaps.html"
@@ -50,7 +50,7 @@ class GapsReport(reports.Report):
 
     def table(self):
         rows = [[gap.title, str(record), detail] for gap in self.gaps.all() for record, detail in gap.rows]
-        return f"{self.page_title} {today():%Y-%m-%d}", ["Ce qui manque", "Où", "Précision"], rows
+        return f"{self.page_title} {today():%Y-%m-%d}", ["Information manquante", "Fiche", "Précision"], rows
 
     def get_context_data(self, **kwargs):
         parts = [
@@ -58,7 +58,7 @@ class GapsReport(reports.Report):
                 slugify(gap.title),
                 TableSection(
                     f"{gap.title} ({len(gap.rows)})",
-                    ["Où", "Précision"],
+                    ["Fiche", "Précision"],
                     [[link_to_record(record), detail] for record, detail in gap.rows],
                     "Rien à signaler.",
                 ),
@@ -66,7 +66,7 @@ class GapsReport(reports.Report):
             for gap in self.gaps.all()
         ]
         return super().get_context_data(**kwargs) | {
-            "figures": FieldsSection("Les RCP publiées", self.gaps.figures()),
+            "figures": FieldsSection("RCP publiées", self.gaps.figures()),
             "parts": parts,
         }
 
@@ -134,7 +134,7 @@ def authority_validation_panel(user: User) -> dashboard.DashboardPanel:
     waiting = batches.get_next_batch_lines().select_related("entry__organisation")
     lines = [(str(line), line.entry.get_backoffice_url()) for line in waiting[:MAX_PANEL_LINES]]
     return dashboard.DashboardPanel(
-        "Lignes à soumettre à l’autorité", waiting.count(), reverse("validationbatch:add"), lines
+        "Modifications à soumettre à l’autorité", waiting.count(), reverse("validationbatch:add"), lines
     )
 
 
@@ -153,7 +153,7 @@ def directory_gaps_panel(user: User) -> dashboard.DashboardPanel | None:
         return None
     url, gaps = reverse("care_gaps"), [gap for gap in Gaps().all() if gap.rows]
     lines = [(f"{gap.title} ({len(gap.rows)})", f"{url}#{slugify(gap.title)}") for gap in gaps]
-    return dashboard.DashboardPanel("Ce qui manque aux annuaires", len(gaps), url, lines)
+    return dashboard.DashboardPanel("Annuaires à compléter", len(gaps), url, lines)
 
 
 @sections.register
@@ -164,7 +164,7 @@ def organisation_boards_section(organisation: Organisation, user: User) -> Table
         TumorBoard.objects.involving(organisation).select_related("organisation").prefetch_related("changes")
     )
     rows = [[link_to_record(board), board.schedule, get_entry_status(board)] for board in boards]
-    return TableSection("RCP", ["RCP", "Rythme", "État"], rows) if rows else None
+    return TableSection("RCP", ["RCP", "Rythme", "Statut"], rows) if rows else None
 
 
 @sections.register
@@ -176,4 +176,4 @@ def organisation_services_section(organisation: Organisation, user: User) -> Tab
         [link_to_record(service, service.title), service.get_kind_display(), get_entry_status(service)]
         for service in services.prefetch_related("changes")
     ]
-    return TableSection("Offres de soins", ["Offre", "Nature", "État"], rows) if rows else None
+    return TableSection("Offres de soins", ["Offre", "Nature", "Statut"], rows) if rows else None

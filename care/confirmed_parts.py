@@ -28,7 +28,7 @@ def confirm_boards(organisation: Organisation) -> None:
 
 @register_confirmed_part(
     "Ses RCP",
-    advice="Une RCP se corrige dans Mon espace, rubrique « Mes RCP », ou en écrivant au réseau.",
+    advice="Pour corriger une RCP, ouvrez « Mes RCP » dans Mon espace ou contactez le réseau.",
     confirmed=confirm_boards,
 )
 def describe_boards(organisation: Organisation) -> list[str]:
@@ -59,8 +59,8 @@ def get_organisation_services(organisation: Organisation) -> QuerySet[CareServic
 
 @register_confirmed_part(
     "Ses soins de support et autres offres",
-    advice="Une offre se corrige par son lien (« Tenir ma fiche à jour », sur sa page), ou en "
-    "écrivant au réseau.",
+    advice="Pour corriger une offre, cliquez sur « Mettre à jour ma fiche » sur sa page ou contactez le "
+    "réseau.",
     confirmed=lambda organisation: confirm_entries(
         entries=get_organisation_services(organisation).confirmable(), method=EntryConfirmation.Method.YEARLY
     ),

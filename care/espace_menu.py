@@ -47,7 +47,7 @@ def board_panels(request: HttpRequest) -> list[EspacePanel] | None:
         panels.append(
             EspacePanel(
                 f"{unconfirmed_count} RCP à confirmer",
-                "Un clic suffit si tout est exact.",
+                "Si les informations sont exactes, confirmez-les en un clic.",
                 url,
                 "Voir et confirmer",
             )
@@ -59,7 +59,7 @@ def board_panels(request: HttpRequest) -> list[EspacePanel] | None:
 
 
 register_entry(
-    "Ce qui nous manque",
+    "Demandes au réseau",
     "espace_need",
     order=45,
     shown=lambda request: is_representative(request) or can_manage_boards(request),

@@ -67,7 +67,7 @@ class Gaps:
             ),
             self._build_board_gap("Statuts de recours à revoir", _describe_overdue_recourse),
             Gap("Localisations sans RCP de recours", self.sites_without_recourse()),
-            Gap("RCP peut-être en double", self.duplicates()),
+            Gap("Doublons possibles de RCP", self.duplicates()),
             *self.get_service_gaps(),
         ]
 
@@ -80,8 +80,8 @@ class Gaps:
         calls = [
             (
                 service,
-                f"{service.professional_phone or service.telephone or 'Pas de numéro'}. Rien depuis le "
-                f"{french_date(service.known_on)}.",
+                f"{service.professional_phone or service.telephone or 'Pas de numéro'}. Aucune "
+                f"confirmation depuis le {french_date(service.known_on)}.",
             )
             for service in services
             if service.validated_on
@@ -119,8 +119,8 @@ class Gaps:
         rows = [
             (
                 board,
-                f"{_get_centre_name(board)}. {_describe_phone_number(board)} "
-                f"Rien depuis le {french_date(board.known_on)}.",
+                f"{_get_centre_name(board)}. {_describe_phone_number(board)} Aucune confirmation depuis le "
+                f"{french_date(board.known_on)}.",
             )
             for board in sorted(due, key=_get_centre_name)
         ]

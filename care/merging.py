@@ -5,7 +5,7 @@ from association.merging.registry import Relation
 from association.merging.steps import Obstacle, Sides, drop_duplicates, get_period_steps, merge_periods
 
 CONTACT_LABELS = {"singular": "accès aux RCP", "plural": "accès aux RCP"}
-DCC_KEPT_MESSAGE = "Les deux fiches ont un suivi du DCC : celui de la fiche gardée reste."
+DCC_KEPT_MESSAGE = "Les deux fiches ont un suivi du DCC : seul celui de la fiche conservée est gardé."
 ATTACHMENT_LABELS = {"singular": "rattachement à un 3C", "plural": "rattachements à un 3C"}
 
 

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 PURPOSE = "Tenir les annuaires de l’offre de soins de la région"
 ENTRY_POLICY = {
     "why": PURPOSE,
-    "kept": "Aussi longtemps que la fiche d’annuaire",
+    "kept": "Tant que la fiche d’annuaire existe",
     "erasure": Erasure.ANONYMISE,
 }
 ENTRY_TEXT_FIELDS = ("title", "place", "access", "cost", "suspension_reason", "notes")
@@ -85,13 +85,13 @@ def erase_from_services(rows: QuerySet[CareService], subject: Subject) -> None:
 
 declare_table(
     "care.CareService",
-    "Offres de soins que la personne tient, ou qui la citent",
+    "Offres de soins que la personne gère, ou qui la citent",
     **ENTRY_POLICY,
     texts=(*SERVICE_TEXT_FIELDS, "contact_email", "rpps"),
     erase=erase_from_services,
     describe={
         "Offre": "title",
-        "Tenue par": "contact_email",
+        "Responsable": "contact_email",
         "RPPS": "rpps",
         "Rue": "street",
         "Commune": "city",
@@ -99,7 +99,7 @@ declare_table(
 )
 declare_table(
     "care.ContactLink",
-    "Lien par lequel la personne tient des fiches d’annuaire",
+    "Lien par lequel la personne gère des fiches d’annuaire",
     why=PURPOSE,
     kept="Trois mois après son dernier envoi",
     erasure=Erasure.DELETE,
@@ -109,7 +109,7 @@ declare_table(
 declare_table(
     "care.RegionalNeed",
     "Demandes faites par la personne, ou qui la citent",
-    why="Dire à l’autorité de tutelle ce qui manque à la région",
+    why="Signaler les besoins de la région à l’autorité de tutelle",
     kept="Sans limite : archives de l’association",
     erasure=Erasure.ANONYMISE,
     account=("requested_by",),
@@ -118,7 +118,7 @@ declare_table(
 )
 declare_table(
     "care.DirectoryContact",
-    "3C et établissements dont la personne tient les RCP",
+    "3C et établissements dont la personne gère les RCP",
     why=PURPOSE,
     kept="Aussi longtemps que la fiche de la personne",
     erasure=Erasure.DELETE,
@@ -154,11 +154,11 @@ declare_table(
     **ENTRY_POLICY,
     account=("noted_by",),
     cleared={"noted_by": None},
-    describe={"Fiche": "entry__title", "Le": "on"},
+    describe={"Fiche": "entry__title", "Date": "on"},
 )
 declare_table(
     "care.YearlyReview",
-    "Bilans de RCP donnés par la personne, ou qui la citent",
+    "Bilans de RCP transmis par la personne, ou qui la citent",
     **ENTRY_POLICY,
     account=("answered_by",),
     texts=("guidelines", "difficulties"),
@@ -166,12 +166,12 @@ declare_table(
 )
 declare_table(
     "care.ValidationBatch",
-    "Lots de validation envoyés à la personne, signés ou notés par elle",
+    "Lots de validation envoyés à la personne, signés ou enregistrés par elle",
     why=PURPOSE,
     kept="Sans limite : archives de l’association",
     erasure=Erasure.KEEP,
-    reason="La validation par l’autorité de tutelle dit qui l’a donnée : c’est la preuve du droit "
-    "de publier.",
+    reason="Le nom du signataire de la validation est conservé : il prouve l’autorisation de publier "
+    "donnée par l’autorité de tutelle.",
     account=("created_by", "recorded_by"),
     address=("sent_to",),
     texts=("signatory",),

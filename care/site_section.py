@@ -8,7 +8,8 @@ register(
         BoardsPage,
         title="Trouver une RCP",
         slug="rcp",
-        about="L’annuaire des RCP validées, leurs prochaines séances, et celle qui prend encore un dossier.",
+        about="L’annuaire des RCP validées, avec leurs prochaines séances et les dates limites "
+        "d’inscription.",
         rank=12,
     )
 )
@@ -17,7 +18,8 @@ register(
         FacilitiesPage,
         title="Établissements autorisés",
         slug="etablissements",
-        about="Qui est autorisé à traiter quel cancer, d’après les autorisations importées, et les 3C.",
+        about="Les établissements autorisés par type de cancer, d’après les autorisations importées, et "
+        "les 3C.",
         rank=14,
     )
 )

@@ -9,10 +9,12 @@ from care.models import CareService, TumorBoard
 from care.sharing.services import check_printed_leaflets
 from cms.ops.jobs.registry import periodic
 
-periodic("care.follow_attachments", label="Donner les RCP à leur nouveau 3C", cron="5 0 * * *")(
+periodic("care.follow_attachments", label="Rattacher les RCP à leur nouveau 3C", cron="5 0 * * *")(
     update_board_centres
 )
-periodic("care.plan_sessions", label="Prévoir un an de séances de RCP", cron="10 0 * * *")(plan_all_sessions)
+periodic("care.plan_sessions", label="Planifier un an de séances de RCP", cron="10 0 * * *")(
+    plan_all_sessions
+)
 periodic("care.ask_about_week_53", label="Signaler la semaine 53 aux secrétariats de RCP", cron="0 8 * * *")(
     ask_about_week_53
 )
@@ -25,9 +27,9 @@ periodic("care.forget_requests", label="Effacer les demandes d’annuaire sans s
 periodic(
     "care.check_printed_leaflets", label="Comparer les dépliants imprimés aux annuaires", cron="0 8 * * *"
 )(check_printed_leaflets)
-periodic("care.show_confirmations", label="Montrer les confirmations des annuaires", cron="*/15 * * * *")(
-    confirmations.publish_confirmations
-)
+periodic(
+    "care.show_confirmations", label="Actualiser les dates de confirmation des annuaires", cron="*/15 * * * *"
+)(confirmations.publish_confirmations)
 
 
 @periodic("care.remind_contacts", label="Rappeler les fiches d’annuaire à confirmer", cron="0 8 * * *")

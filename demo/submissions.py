@@ -74,7 +74,7 @@ def make(staff, years):
     )
     services.add_definition(
         indicator=indicators["support.acces"], from_year=years[1], adopted_at=meeting,
-        source="Données rendues par les 3C",
+        source="Données transmises par les 3C",
         numerator="Patients dont les besoins ont été évalués avec la grille régionale",
         denominator="Nouveaux patients",
     )  # fmt: skip

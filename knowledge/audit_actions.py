@@ -5,13 +5,13 @@ from cms.core import audit
 GUIDELINES = {
     "knowledge.submit": "Soumis à la relecture",
     "knowledge.ask_review": "Relecture demandée",
-    "knowledge.answer_review": "Avis d’un relecteur noté",
-    "knowledge.write_to_reviewer": "Nouveau message à un relecteur",
+    "knowledge.answer_review": "Avis d’un relecteur enregistré",
+    "knowledge.write_to_reviewer": "Nouveau e-mail à un relecteur",
     "knowledge.withdraw_review_request": "Demande de relecture retirée",
     "knowledge.answer_by_link": "Avis donné par le lien d’un relecteur",
     "knowledge.pass_review": "Relecture interne close",
     "knowledge.close_reviews": "Relecture externe close",
-    "knowledge.send_back": "Rendu aux auteurs",
+    "knowledge.send_back": "Renvoyé aux auteurs",
     "knowledge.validate": "Validation",
     "knowledge.publish": "Publication d’une version",
     "knowledge.revise": "Révision ouverte",
@@ -19,6 +19,6 @@ GUIDELINES = {
     "knowledge.dispatch": "Diffusion",
     "knowledge.handle_feedback": "Avis d’un lecteur traité",
 }
-FIELDS = {"state": "état", "reason": "motif"}
+FIELDS = {"state": "statut", "reason": "motif"}
 
 audit.register(GUIDELINES, fields=FIELDS)

@@ -107,7 +107,9 @@ class ContactBlock(blocks.StructBlock):
     It does not name a person, because staff change and their names should not be public.
     """
 
-    label = blocks.CharBlock(label="service", max_length=120, help_text="Une fonction, pas une personne.")
+    label = blocks.CharBlock(
+        label="service", max_length=120, help_text="Indiquez une fonction plutôt qu’un nom."
+    )
     place = blocks.CharBlock(label="lieu", required=False, max_length=120)
     phone = blocks.CharBlock(label="téléphone", required=False, max_length=30)
     email = blocks.EmailBlock(label="adresse e-mail", required=False)
@@ -117,7 +119,7 @@ class ContactBlock(blocks.StructBlock):
         label = "Contact"
         icon = "mail"
         template = "knowledge/blocks/contact.html"
-        description = "Un service à appeler ou à qui écrire."
+        description = "Les coordonnées d’un service."
         preview_value = {
             "label": "Infirmière de coordination",
             "place": "Consultations, rez-de-chaussée",
@@ -129,7 +131,7 @@ class ContactBlock(blocks.StructBlock):
     def clean(self, value):
         value = super().clean(value)
         if not value["phone"] and not value["email"]:
-            message = "Donnez un téléphone ou une adresse : l’un des deux au moins."
+            message = "Indiquez au moins un numéro de téléphone ou une adresse e-mail."
             raise StructBlockValidationError({"phone": ErrorList([ValidationError(message)])})
         return value
 

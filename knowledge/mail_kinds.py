@@ -9,5 +9,5 @@ kinds.register("knowledge.drug_sheet_not_published", "Fiche médicament planifi�
 kinds.register(
     "knowledge.review_request",
     "Demande de relecture d’un référentiel",
-    instead="Écrivez de nouveau au relecteur, depuis le suivi du référentiel.",
+    instead="Relancez le relecteur depuis le suivi du référentiel.",
 )

@@ -20,7 +20,7 @@ def merge_authors(sides):
     duplicates = [row for row in sides.absorbed_rows if row.page_id in page_ids]
     moved = [row for row in sides.absorbed_rows if row.page_id not in page_ids]
     collisions = [
-        Collision(f"« {row.page.title} » : les deux fiches en sont auteurs, une seule reste.")
+        Collision(f"« {row.page.title} » : les deux fiches en sont auteurs, une seule mention est conservée.")
         for row in duplicates
     ]
     steps = [*(Drop(row) for row in duplicates), *([Move(moved)] if moved else []), *collisions]

@@ -14,7 +14,7 @@ from knowledge.models import GuidelineFeedback
 
 GUIDELINE_LIFETIME = "Aussi longtemps que le référentiel"
 GUIDELINE_POLICY = {
-    "why": "Élaborer les référentiels et dire qui en répond",
+    "why": "Élaborer les référentiels et identifier leurs auteurs",
     "kept": GUIDELINE_LIFETIME,
     "erasure": Erasure.ANONYMISE,
 }
@@ -46,7 +46,7 @@ declare_table(
     person=("person",),
     # Authors stay linked to the network for as long as the guideline exists.
     tie=lambda cutoff: Q(),
-    describe={"Référentiel": "page__title", "Rôle": "role", "Titre montré": "function"},
+    describe={"Référentiel": "page__title", "Rôle": "role", "Fonction affichée": "function"},
     erase=erase_authors,
 )
 declare_table(
@@ -60,8 +60,8 @@ declare_table(
         "Référentiel": "page__title",
         "Relecture": "stage",
         "Demandée le": "asked_on",
-        "Écrit à": "address",
-        "Dernier message": "sent_at",
+        "Envoyée à": "address",
+        "Dernier e-mail": "sent_at",
         "Avis": "answer",
         "Remarques": "comment",
     },
@@ -71,7 +71,7 @@ declare_table(
 declare_table(
     "knowledge.GuidelineVersion",
     "Versions publiées d’un référentiel qui citent la personne",
-    why="Savoir ce que disait un référentiel à une date donnée",
+    why="Retrouver le contenu d’un référentiel à une date donnée",
     kept=GUIDELINE_LIFETIME,
     erasure=Erasure.ANONYMISE,
     texts=("content",),

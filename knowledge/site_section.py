@@ -8,7 +8,7 @@ for section in (
         GuidelineIndexPage,
         title="Référentiels",
         slug="referentiels",
-        about="Les référentiels du réseau, par localisation, avec leur état et leurs versions.",
+        about="Les référentiels du réseau, par localisation, avec leur statut et leurs versions.",
         rank=40,
         in_menus=True,
     ),

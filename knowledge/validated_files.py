@@ -32,8 +32,8 @@ def get_file_lock_reason(file: Model, user: User) -> str:
     """Return the French reason why a user may not replace or delete a file; empty if they may."""
     if text := _get_signed_text(file):
         return (
-            f"« {text} » est ce document, que des adhérents signent : il reste ce qu’ils ont "
-            "lu. Pour une nouvelle version, ajoutez un autre document."
+            f"Ce document est signé par des adhérents (« {text} ») et ne peut pas être modifié. Pour une "
+            "nouvelle version, ajoutez un autre document."
         )
     page_ids = [
         int(key) for key in ReferenceIndex.get_references_to(file).values_list("object_id", flat=True)
@@ -52,8 +52,8 @@ def get_file_lock_reason(file: Model, user: User) -> str:
     if locking_page is None:
         return ""
     return (
-        f"« {locking_page} », relu ou validé, montre ce fichier : il reste ce qui a été lu. "
-        "Ajoutez un autre fichier, et mettez-le dans la prochaine version."
+        f"Ce fichier est utilisé dans « {locking_page} », déjà relu ou validé, et ne peut pas être "
+        "modifié. Ajoutez un autre fichier pour la prochaine version."
     )
 
 

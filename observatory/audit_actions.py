@@ -4,8 +4,8 @@ from cms.core import audit
 
 audit.register(
     {
-        "observatory.deposit": "Comptes déposés",
-        "observatory.withdraw": "Dépôt annulé",
+        "observatory.deposit": "Activité des RCP transmise",
+        "observatory.withdraw": "Import annulé",
         "observatory.explain": "Alerte expliquée",
         "observatory.forward": "Transmission à une autorité",
         "observatory.open_cycle": "Sentinelles interrogées",
@@ -17,7 +17,7 @@ audit.register(
         "observatory.target": "Cible fixée",
         "observatory.open_collection": "Collecte ouverte",
         "observatory.close_collection": "Collecte close",
-        "observatory.submit": "Données rendues",
+        "observatory.submit": "Données transmises",
         "observatory.save_return": "Brouillon enregistré",
         "observatory.take_back_return": "Données reprises pour correction",
         "observatory.validate": "Données validées",
@@ -26,11 +26,11 @@ audit.register(
         "observatory.write": "Chapitre écrit",
         "observatory.attach": "Annexe jointe",
         "observatory.detach": "Annexe retirée",
-        "observatory.freeze": "Édition arrêtée",
-        "observatory.approve": "Vote lié",
-        "observatory.publish_edition": "Édition publiée",
-        "observatory.withdraw_edition": "Édition retirée du site",
-        "observatory.send_edition": "Édition envoyée",
+        "observatory.freeze": "Version définitive validée",
+        "observatory.approve": "Délibération associée",
+        "observatory.publish_edition": "Version publiée",
+        "observatory.withdraw_edition": "Version retirée du site",
+        "observatory.send_edition": "Version envoyée",
     },
     fields={"target": "cible", "text": "texte"},
 )

@@ -20,29 +20,30 @@ def bounded_integer_field(
 @register_setting(icon="crosshairs")
 class ObservatorySettings(BaseGenericSetting):
     class Cadence(models.TextChoices):
-        PAUSED = "asleep", "En sommeil"
+        PAUSED = "asleep", "Jamais"
         MONTHLY = "monthly", "Chaque mois"
         FORTNIGHTLY = "fortnightly", "Tous les 15 jours"
 
-    delivery_days = bounded_integer_field("dépôts attendus, en jours après la quinzaine", 7, 1, 28)
-    publishing_days = bounded_integer_field("publication, en jours après la quinzaine", 10, 1, 42)
+    delivery_days = bounded_integer_field("délai de transmission, en jours après la quinzaine", 7, 1, 28)
+    publishing_days = bounded_integer_field("délai de publication, en jours après la quinzaine", 10, 1, 42)
     settling_days = bounded_integer_field(
-        "chiffres provisoires pendant, en jours", 28, 0, 56,
-        "Le temps que les dernières fiches soient saisies. Aucune alerte n’est levée avant.",
+        "durée des chiffres provisoires, en jours", 28, 0, 56,
+        "Délai laissé pour saisir les dernières fiches. Aucune alerte n’est déclenchée avant.",
     )  # fmt: skip
-    watch_percent = bounded_integer_field("vigilance : baisse d’au moins, en %", 10, 1, 90)
-    alert_percent = bounded_integer_field("alerte : baisse d’au moins, en %", 20, 1, 90)
+    watch_percent = bounded_integer_field("seuil de vigilance, en % de baisse", 10, 1, 90)
+    alert_percent = bounded_integer_field("seuil d’alerte, en % de baisse", 20, 1, 90)
     cadence = models.CharField(
-        "hors crise, les sentinelles sont interrogées",
+        "fréquence de l’enquête sentinelles, hors crise",
         max_length=12,
         choices=Cadence,
         default=Cadence.PAUSED,
         help_text="Pendant une crise : dès son annonce, puis tous les 15 jours.",
     )
     coordinator_email = models.EmailField(
-        "adresse du médecin coordonnateur",
+        "adresse e-mail du médecin coordonnateur",
         blank=True,
-        help_text="Prévenu aussitôt d’une difficulté grave, comme l’équipe de l’observatoire.",
+        help_text="Toute difficulté grave est signalée immédiatement à cette adresse et à l’équipe de "
+        "l’observatoire.",
     )
 
     panels = [

@@ -35,7 +35,7 @@ def late_deliveries(user: User) -> DashboardPanel:
     due, url = services.get_due_fortnight(), reverse("observatory_quality")
     names = services.list_submitter_names(services.get_late_boards(due))
     return DashboardPanel(
-        f"Comptes attendus {rules.format_fortnight(due)}",
+        f"Chiffres attendus {rules.format_fortnight(due)}",
         len(names),
         url,
         [(name, url) for name in names[:MAX_PANEL_LINES]],
@@ -69,7 +69,7 @@ def severe_difficulties(user: User) -> DashboardPanel:
 def sentinels_to_replace(user: User) -> DashboardPanel:
     with_successor = Sentinel.objects.exclude(successor_name="").select_related("person", "organisation")
     return build_panel(
-        "Sentinelles parties, relais à nommer",
+        "Sentinelles à remplacer",
         with_successor,
         reverse("sentinel:index", query={"handed": "yes"}),
     )
@@ -77,7 +77,7 @@ def sentinels_to_replace(user: User) -> DashboardPanel:
 
 @dashboard.register(permission="observatory.change_lesson")
 def overdue_lessons(user: User) -> DashboardPanel:
-    return build_panel("Suites en retard", Lesson.objects.overdue(), reverse("lesson:index"))
+    return build_panel("Actions en retard", Lesson.objects.overdue(), reverse("lesson:index"))
 
 
 @dashboard.register(permission="observatory.change_collection")
@@ -86,7 +86,7 @@ def submissions_to_validate(user: User) -> DashboardPanel:
         "organisation", "collection"
     )
     return build_panel(
-        "Données rendues, à valider", waiting.defer("cells", "comment"), reverse("collection:index")
+        "Données transmises à valider", waiting.defer("cells", "comment"), reverse("collection:index")
     )
 
 
@@ -95,4 +95,4 @@ def editions_with_changed_figures(user: User) -> DashboardPanel:
     changed = Edition.objects.filter(
         changed_figure_count__gt=0, frozen_on__gte=today() - timedelta(days=90)
     ).defer("content")
-    return build_panel("Éditions dont des chiffres ont changé", changed, reverse("edition:index"))
+    return build_panel("Rapports validés dont les chiffres ont changé", changed, reverse("edition:index"))

@@ -34,9 +34,9 @@ def counts_to_deposit(request: HttpRequest) -> EspacePanel | None:
     due, boards = get_due_fortnight(), TumorBoard.objects.visible_to(request.user)
     if get_late_boards(due, boards):
         delivered = list(get_submission_status(due, boards).values())
-        text = f"Ils manquent pour {delivered.count(False)} RCP sur {len(delivered)}."
-        title = f"Comptes {rules.format_fortnight(due)}"
-        return EspacePanel(title, text, reverse("espace_deposit"), "Déposer")
+        text = f"Les chiffres manquent pour {delivered.count(False)} RCP sur {len(delivered)}."
+        title = f"Activité des RCP {rules.format_fortnight(due)}"
+        return EspacePanel(title, text, reverse("espace_deposit"), "Transmettre")
     return None
 
 

@@ -2,19 +2,23 @@
 
 from cms.mail import kinds
 
-kinds.register("observatory.delivery", "Comptes de RCP à déposer")
-kinds.register("observatory.late", "Comptes de RCP en retard")
+kinds.register("observatory.delivery", "Activité des RCP à transmettre")
+kinds.register("observatory.late", "Activité des RCP non transmise")
 kinds.register("observatory.alerts", "Alerte sur l’activité des RCP")
 kinds.register("observatory.forward", "Transmission à l’ARS ou à l’INCa")
 kinds.register("observatory.welcome", "Nomination d’une sentinelle")
-kinds.register("observatory.ask", "Demande à une sentinelle", instead="Notez sa réponse par téléphone.")
+kinds.register(
+    "observatory.ask", "Demande à une sentinelle", instead="Appelez la sentinelle et saisissez sa réponse."
+)
 kinds.register("observatory.severe", "Difficulté grave signalée", permission="observatory.view_difficulty")
 kinds.register("observatory.calls", "Sentinelles à appeler")
 kinds.register("observatory.synthesis", "Synthèse des sentinelles à publier")
 kinds.register("observatory.published", "Synthèse des sentinelles publiée")
 kinds.register("observatory.left", "Départ d’une sentinelle")
-kinds.register("observatory.lesson", "Suite d’un retour d’expérience")
-kinds.register("observatory.submission", "Données à rendre", instead="Renvoyez le lien depuis la collecte.")
+kinds.register("observatory.lesson", "Action issue d’un retour d’expérience")
+kinds.register(
+    "observatory.submission", "Données à transmettre", instead="Renvoyez le lien depuis la collecte."
+)
 kinds.register("observatory.chapter", "Chapitre du rapport d’activité à écrire")
 kinds.register(
     "observatory.edition",
@@ -22,4 +26,4 @@ kinds.register(
     instead="Le membre retrouve sa page dans Mon espace.",
 )
 kinds.register("observatory.requested", "Rapport demandé sur le site", unproven=True)
-kinds.register("observatory.moved", "Chiffres changés depuis une édition")
+kinds.register("observatory.moved", "Chiffres modifiés depuis la validation d’un rapport")

@@ -33,7 +33,9 @@ def merge_answers(sides):
             steps.append(Drop(duplicate, into=row))
             moved.append(row)
         else:
-            return [Obstacle(f"Les deux fiches ont signalé des difficultés au {str(row.cycle).lower()}.")]
+            return [
+                Obstacle(f"Les deux fiches ont signalé des difficultés lors de l’{str(row.cycle).lower()}.")
+            ]
     return steps + ([Move(moved)] if moved else [])
 
 
@@ -46,7 +48,7 @@ def merge_submissions(sides):
     for row in sides.absorbed_rows:
         duplicate = kept_by_collection.get(row.collection_id)
         if duplicate and duplicate.submitted_on and row.submitted_on:
-            return [Obstacle(f"Les deux fiches ont rendu leurs données (« {row.collection} »).")]
+            return [Obstacle(f"Les deux fiches ont transmis leurs données (« {row.collection} »).")]
         if duplicate and not row.submitted_on:
             steps.append(Drop(row, into=duplicate))
         else:
@@ -69,8 +71,8 @@ def merge_indicator_values(sides):
     if periods(sides.kept_rows) & periods(sides.absorbed_rows):
         return [
             Obstacle(
-                "Les deux fiches ont une valeur du même indicateur pour la même période : retirez "
-                "d’abord l’une."
+                "Les deux fiches ont une valeur du même indicateur pour la même période : retirez d’abord "
+                "l’une des deux."
             )
         ]
     return move_all_rows(sides)
@@ -79,7 +81,7 @@ def merge_indicator_values(sides):
 registry.register_relations(
     "people.Person",
     Relation("observatory.Sentinel", "person", **SENTINEL_LABELS),
-    Relation("observatory.Lesson", "responsible", singular="suite confiée", plural="suites confiées"),
+    Relation("observatory.Lesson", "responsible", singular="action confiée", plural="actions confiées"),
 )
 registry.register_relations(
     "organisations.Organisation",

@@ -12,7 +12,7 @@ class ObservatoryEnding(DepartureHandler):
         lessons = Lesson.objects.open().filter(responsible=person)
         return [
             *(f"Sentinelle de « {duty.organisation} »" for duty in sentinels),
-            *(f"Suite de « {duty} »" for duty in lessons),
+            *(f"Action liée à « {duty} »" for duty in lessons),
         ]
 
 

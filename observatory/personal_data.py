@@ -22,9 +22,9 @@ def declare_account_table(model, what, column, describe, **others):
 
 declare_account_table(
     "observatory.Extract",
-    "Comptes de RCP déposés par la personne",
+    "Chiffres d’activité des RCP transmis par la personne",
     "received_by",
-    {"Déposé le": "received_on"},
+    {"Transmis le": "received_on"},
 )
 declare_account_table(
     "observatory.Bulletin",
@@ -34,7 +34,7 @@ declare_account_table(
 )
 declare_account_table(
     "observatory.BoardAlias",
-    "Noms de RCP notés par la personne, ou qui la citent",
+    "Noms de RCP enregistrés par la personne, ou qui la citent",
     "noted_by",
     {"Nom": "name"},
     texts=("name",),
@@ -43,21 +43,21 @@ declare_account_table(
     "observatory.RejectedUpload",
     "Fichiers de la personne qui ont été refusés",
     "sent_by",
-    {"Le": "at", "Motif": "rule"},
+    {"Date": "at", "Motif": "rule"},
     kept="Un an",
 )
 declare_account_table(
     "observatory.Alert", "Alertes expliquées par la personne, ou qui la citent", "explained_by",
-    {"Où": "label", "Explication": "explanation"}, texts=("explanation", "public_note"),
+    {"Lieu": "label", "Explication": "explanation"}, texts=("explanation", "public_note"),
 )  # fmt: skip
 declare_account_table(
     "observatory.Cycle", "Synthèses des sentinelles publiées par la personne, ou qui la citent",
     "published_by",
-    {"Point du": "opened_on", "Synthèse": "text"}, texts=("text",),
+    {"Enquête du": "opened_on", "Synthèse": "text"}, texts=("text",),
 )  # fmt: skip
 declare_table(
     "observatory.Answer",
-    "Réponses de sentinelle données ou notées par la personne",
+    "Réponses de sentinelle données ou saisies par la personne",
     **ARCHIVED,
     person=("sentinel__person",),
     account=("noted_by",),
@@ -82,7 +82,7 @@ def erase_sentinels(rows, subject):
 
 declare_table(
     "observatory.Sentinel",
-    "Structures dont la personne est la sentinelle, ou le relais proposé",
+    "Structures dont la personne est la sentinelle, ou le remplaçant proposé",
     why=ARCHIVED["why"],
     kept="Aussi longtemps que la fiche de la personne",
     erasure=Erasure.DELETE,
@@ -101,7 +101,7 @@ declare_table(
     address=("address",),
     texts=("text",),
     cleared={"address": ""},
-    describe={"Le": "on", "À": "authority", "Message": "text"},
+    describe={"Date": "on", "À": "authority", "Message": "text"},
 )
 declare_table(
     "observatory.Lesson",
@@ -111,10 +111,10 @@ declare_table(
     texts=("title", "finding", "action", "outcome"),
     cleared={"responsible": None},
     tie=active_until("done_on"),
-    describe={"Constat": "title", "Suite": "action", "Pour le": "due_on"},
+    describe={"Constat": "title", "Action": "action", "Échéance": "due_on"},
 )
 declare_account_table(
-    "observatory.IndicatorValue", "Valeurs d’indicateurs notées par la personne, ou qui la citent",
+    "observatory.IndicatorValue", "Valeurs d’indicateurs saisies par la personne, ou qui la citent",
     "recorded_by",
     {"Indicateur": "indicator__label", "Année": "year", "Commentaire": "comment"}, texts=("source",
     "comment"),
@@ -142,7 +142,7 @@ def erase_from_submissions(rows, subject):
 
 declare_table(
     "observatory.Submission",
-    "Données rendues par une structure : envoyées à la personne, relues par elle, ou qui la citent",
+    "Données transmises par une structure : envoyées à la personne, relues par elle, ou qui la citent",
     **ARCHIVED,
     account=("decided_by",),
     handled=True,
@@ -176,12 +176,12 @@ declare_table(
 )
 declare_table(
     "observatory.Edition",
-    "Rapports et tableaux de bord arrêtés par la personne, ou qui la citent",
+    "Rapports et tableaux de bord validés par la personne, ou qui la citent",
     **ARCHIVED | {"erasure": Erasure.KEEP},
-    reason="Le rapport d’activité est un document que le réseau doit garder tel qu’il l’a rendu.",
+    reason="Le réseau doit conserver le rapport d’activité tel qu’il a été remis.",
     account=("frozen_by",),
     texts=("content", "reason"),
-    describe={"Nature": "kind", "Année": "year", "Arrêtée le": "frozen_on"},
+    describe={"Nature": "kind", "Année": "year", "Validée le": "frozen_on"},
 )
 declare_table(
     "observatory.EditionDelivery",
@@ -190,11 +190,11 @@ declare_table(
     address=("address",),
     texts=("name",),
     cleared={"address": "", "name": ""},
-    describe={"Année": "edition__year", "Adresse": "address", "Nom": "name", "Le": "asked_on"},
+    describe={"Année": "edition__year", "Adresse": "address", "Nom": "name", "Date": "asked_on"},
 )
 declare_retention(
     "observatory.requests",
-    "Qui a demandé un rapport (le jour de la demande reste)",
+    "Auteurs des demandes de rapport (la date de la demande est conservée)",
     months=12,
     basis="Le temps de prouver la remise (RGPD, art. 5.1.e)",
     due=lambda cutoff: EditionDelivery.objects.filter(
@@ -213,7 +213,7 @@ declare_no_personal_data(
 
 declare_retention(
     "observatory.refused_files",
-    "Traces des fichiers de comptes refusés",
+    "Traces des fichiers d’activité refusés",
     months=12,
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
     due=lambda cutoff: RejectedUpload.objects.filter(at__lt=cutoff),

@@ -36,7 +36,7 @@ def get_decimal_cells(row: dict, names: Iterable[str]) -> list[Decimal | None]:
 
 
 class ObservatoryPage(RoutablePageMixin, IntroducedPage):
-    OFFLINE = "La page « Observatoire » n’est pas encore en ligne : voyez « Rubriques du site »."
+    OFFLINE = "La page « Observatoire » n’est pas encore en ligne : activez-la dans « Rubriques du site »."
 
     template = "observatory/bulletin.html"
     shared_query = ("page",)
@@ -130,12 +130,12 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
     @path("methode/", name="method")
     def method(self, request):
         context = {"rules": ObservatorySettings.current(), "excluded": ExcludedPeriod.with_lockdown()}
-        return self.render_subpage(request, "method", "Comment ces chiffres sont faits", context)
+        return self.render_subpage(request, "method", "Méthode de calcul", context)
 
     @path("sentinelles/", name="syntheses")
     def syntheses(self, request):
         page = paginate(Cycle.objects.published(), request.GET.get("page"), PER_PAGE)
-        return self.render_subpage(request, "syntheses", "Ce que disent les sentinelles", {"page_obj": page})
+        return self.render_subpage(request, "syntheses", "Enquêtes sentinelles", {"page_obj": page})
 
     @path("sentinelles/<int:pk>/", name="synthesis")
     def synthesis(self, request, pk):

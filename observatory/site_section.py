@@ -8,8 +8,8 @@ register(
         ObservatoryPage,
         title="Observatoire",
         slug="observatoire",
-        about="L’activité des RCP, publiée d’elle-même chaque quinzaine, les synthèses des sentinelles, les "
-        "rapports d’activité.",
+        about="L’activité des RCP, publiée automatiquement chaque quinzaine, les synthèses des "
+        "sentinelles, les rapports d’activité.",
         rank=15,
     )
 )

@@ -10,7 +10,7 @@ from observatory.sentinels.services import run_survey_schedule
 from observatory.submissions import services as returns_services
 
 
-@periodic("observatory.activity", label="Juger et publier l’activité des RCP", cron="0 */6 * * *")
+@periodic("observatory.activity", label="Analyser et publier l’activité des RCP", cron="0 */6 * * *")
 def monitor_activity() -> None:
     if Extract.objects.exists():
         services.raise_alerts()
@@ -24,23 +24,23 @@ def run_sentinel_surveys() -> None:
         run_survey_schedule()
 
 
-@periodic("observatory.lessons", label="Rappeler les suites en retard", cron="0 8 * * *")
+@periodic("observatory.lessons", label="Rappeler les actions en retard", cron="0 8 * * *")
 def send_lesson_reminders() -> None:
     send_overdue_reminders(Lesson.objects.all())
 
 
-periodic("observatory.submissions", label="Rappeler les données à rendre", cron="0 8,14 * * *")(
+periodic("observatory.submissions", label="Rappeler les données à transmettre", cron="0 8,14 * * *")(
     returns_services.send_reminders
 )
 periodic("observatory.chapters", label="Rappeler les chapitres à écrire", cron="0 8 * * *")(
     reports_services.remind_chapter_owners
 )
-periodic("observatory.editions", label="Comparer les éditions aux chiffres du jour", cron="0 8 * * *")(
-    reports_services.update_changed_figure_counts
-)
-periodic("observatory.edition_deliveries", label="Noter les rapports remis", cron="0 * * * *")(
+periodic(
+    "observatory.editions", label="Comparer les rapports validés aux chiffres actuels", cron="0 8 * * *"
+)(reports_services.update_changed_figure_counts)
+periodic("observatory.edition_deliveries", label="Enregistrer la remise des rapports", cron="0 * * * *")(
     reports_services.update_edition_deliveries
 )
-periodic("observatory.year_end", label="Garder les chiffres de fin d’année", cron="10 0 * * *")(
+periodic("observatory.year_end", label="Archiver les chiffres de fin d’année", cron="10 0 * * *")(
     snapshot_year_end_values
 )

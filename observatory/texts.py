@@ -10,8 +10,8 @@ def validate_no_patient_data(text: str) -> None:
     """Raise ValidationError if a text seems to identify a patient."""
     if hint := find_patient_identifier(text):
         raise ValidationError(
-            f"Ce texte semble contenir {hint}. Décrivez la difficulté sans parler d’une personne : rien "
-            "n’est enregistré.",
+            f"Ce texte semble contenir {hint}. Il n’a pas été enregistré. Reformulez-le sans information "
+            "sur une personne.",
             code="patient",
         )
 

@@ -18,15 +18,20 @@ class Attachment(models.Model):
     call = optional_foreign_key("steering.Call", "appel à projets", models.CASCADE, "attachments")
     title = models.CharField("titre", max_length=160)
     file = models.FileField(
-        "fichier", storage=private_storage, upload_to="pilotage", help_text="Rien sur un patient."
+        "fichier",
+        storage=private_storage,
+        upload_to="pilotage",
+        help_text="N’indiquez aucune information sur un patient.",
     )
     public = models.BooleanField(
-        "sur le site", default=False, help_text="Tout le monde le télécharge, tant que la fiche est publique."
+        "sur le site",
+        default=False,
+        help_text="Le document est téléchargeable par tous tant que la fiche est publique.",
     )
     added_on = models.DateField("joint le", default=today, editable=False)
 
     class Meta:
-        verbose_name = "pièce"
+        verbose_name = "document"
         ordering = ["pk"]
         default_permissions = ()
         constraints = [

@@ -19,7 +19,7 @@ def agreements_to_renew_panel(user):
 @dashboard.register(permission="steering.change_call")
 def closing_calls_panel(user):
     soon = Call.objects.to_answer().filter(closes_on__lte=today() + timedelta(days=30)).order_by("closes_on")
-    return build_panel("Appels à projets qui ferment", soon, reverse("call:index"))
+    return build_panel("Appels à projets bientôt clos", soon, reverse("call:index"))
 
 
 @dashboard.register(permission="steering.change_project")
@@ -28,9 +28,7 @@ def overdue_steps_panel(user):
     lines = [
         (f"{step.project} : {step}", step.project.get_backoffice_url()) for step in late[:MAX_PANEL_LINES]
     ]
-    return dashboard.DashboardPanel(
-        "Projets : ce qui est en retard", len(late), reverse("project:index"), lines
-    )
+    return dashboard.DashboardPanel("Projets : étapes en retard", len(late), reverse("project:index"), lines)
 
 
 @dashboard.register(permission="steering.change_publicationschedule")

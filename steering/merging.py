@@ -14,5 +14,10 @@ registry.register_relations(
 registry.register_relations(
     "organisations.Organisation",
     Relation("steering.Agreement", "organisation", singular="convention", plural="conventions"),
-    Relation("steering.Partner", "organisation", singular="part à un projet", plural="parts à des projets"),
+    Relation(
+        "steering.Partner",
+        "organisation",
+        singular="participation à un projet",
+        plural="participations à des projets",
+    ),
 )

@@ -42,7 +42,7 @@ declare_table(
     texts=("title", "outcome"),
     cleared={"responsible": None},
     tie=active_until("done_on"),
-    describe={"Projet": "project__title", "Quoi": "title", "Pour le": "due_on", "Suite": "outcome"},
+    describe={"Projet": "project__title", "Intitulé": "title", "Échéance": "due_on", "Résultat": "outcome"},
 )
 declare_table(
     "steering.Partner",
@@ -53,17 +53,17 @@ declare_table(
 )
 declare_table(
     "steering.Attachment",
-    "Pièces dont le titre cite la personne",
+    "Documents dont le titre cite la personne",
     **ARCHIVED,
     texts=("title",),
-    describe={"Titre": "title", "Jointe le": "added_on"},
+    describe={"Titre": "title", "Ajouté le": "added_on"},
 )
 declare_table(
     "steering.Disclosure",
     "Transmissions de données qui citent la personne",
     **ARCHIVED | {"why": "Savoir quelles données ont quitté le réseau"},
     texts=("recipient", "data_description", "purpose", "basis"),
-    describe={"Le": "on", "À qui": "recipient", "Quelles données": "data_description"},
+    describe={"Date": "on", "À qui": "recipient", "Données concernées": "data_description"},
 )
 declare_table(
     "steering.Participant",
@@ -77,7 +77,7 @@ declare_table(
 declare_table(
     "steering.Acknowledgement",
     "Textes que la personne a dû lire",
-    why="Prouver que les procédures sont connues de qui doit les suivre",
+    why="Prouver que les procédures sont connues des personnes concernées",
     **DELETED_WITH_PERSON,
     person=("person",),
     account=("account",),

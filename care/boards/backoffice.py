@@ -36,7 +36,7 @@ class StaffBoardForm(BoardForm):
         """Let staff choose among all organisations and people."""
         self.fields["organisation"].widget = organisation_chooser.widget_class()
         self.fields["coordinator"].widget = person_chooser.widget_class()
-        self.fields["centre"].help_text = "Vide : celui auquel l’établissement est rattaché."
+        self.fields["centre"].help_text = "Par défaut, le 3C de rattachement de l’établissement."
         for name in ("co_organisers", "sites"):
             self.fields[name].widget = SearchableCheckboxSelect(choices=self.fields[name].choices)
         attached = Organisation.objects.filter(pk__in=CentreAttachment.objects.active().values("facility"))
@@ -97,7 +97,7 @@ class BoardDetailView(EntryDetailView):
             ]
             for record in sessions
         ]
-        headings = ["Séance", "Remarque", "Relais"]
+        headings = ["Séance", "Remarque", "RCP de remplacement"]
         reviews = [
             [
                 link_to_record(record, str(record.year)),
@@ -135,7 +135,7 @@ class BoardViewSet(EntryViewSet):
         "title",
         Column("organisation", label="Établissement", sort_key="organisation__search_text"),
         Column("schedule", label="Rythme"),
-        Column("status", label="État", accessor=get_entry_status),
+        Column("status", label="Statut", accessor=get_entry_status),
         AbsoluteDateColumn("confirmed_on", label="Confirmée le", sort_key="confirmed_on"),
     ]
     export = [
@@ -149,7 +149,7 @@ class BoardViewSet(EntryViewSet):
         ("Modalité", "get_modality_display"),
         ("Quorum", "quorum_display"),
         ("DCC", "uses_dcc"),
-        ("État", get_entry_status),
+        ("Statut", get_entry_status),
         ("Modifiée le", "changed_on"),
         ("Confirmée le", "confirmed_on"),
         ("Validée le", "validated_on"),
@@ -159,7 +159,7 @@ class BoardViewSet(EntryViewSet):
             "Offre, validée par l’autorité",
             [
                 "organisation",
-                ("Avec", lambda board: list(board.co_organisers.all())),
+                ("Co-organisateurs", lambda board: list(board.co_organisers.all())),
                 "centre",
                 "kind",
                 "recourse_until",
@@ -169,7 +169,7 @@ class BoardViewSet(EntryViewSet):
             ],
         ),
         (
-            "Quand et comment",
+            "Horaires et modalités",
             [
                 "schedule",
                 "modality",
@@ -223,8 +223,8 @@ class RequestReviewsView(ActionView):
         unreviewed_count = reviews.filter_unreviewed(TumorBoard.objects.all()).count()
         return [
             f"Sans bilan de {reviews.reviewed_year()} : {unreviewed_count} RCP.",
-            "Qui les tient reçoit un e-mail, et répond dans Mon espace ; leurs coordonnateurs le "
-            "peuvent aussi.",
+            "Les responsables de ces RCP reçoivent un e-mail et répondent dans Mon espace. Les "
+            "coordonnateurs peuvent aussi répondre.",
         ]
 
     def perform(self, data):

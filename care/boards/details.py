@@ -36,7 +36,7 @@ def get_board_details(board: TumorBoard, *, professional: bool) -> list[tuple[st
     )
     details = [
         ("Rythme", capfirst(board.schedule), ""),
-        ("Où", "\n".join(filter(None, (board.get_modality_display(), board.place, postal_address))), ""),
+        ("Lieu", "\n".join(filter(None, (board.get_modality_display(), board.place, postal_address))), ""),
         ("Inscription", "\n".join(filter(None, (format_cutoff(board.cutoff_hours), board.access))), ""),
         ("Pièces à joindre", board.required_documents, ""),
         ("Coût", board.cost, ""),

@@ -66,7 +66,9 @@ class ConfirmBoardsView(PersonalAreaMixin, View):
         confirm_entries(entries=boards, method=EntryConfirmation.Method.ESPACE, user=request.user)
         if boards:
             messages.success(
-                request, "Merci, c’est confirmé. Le site montrera cette date d’ici un quart d’heure."
+                request,
+                "Merci, votre confirmation est enregistrée. Sa date apparaîtra sur le site d’ici un quart "
+                "d’heure.",
             )
         return redirect("espace_boards")
 
@@ -140,7 +142,7 @@ class CancelChangeRequestView(ManagedBoardPage, View):
 
 
 def _get_action_label(label: str, session: BoardSession) -> str:
-    return "Passer le relais" if label == "Annuler" and not session.is_held else label
+    return "Rediriger" if label == "Annuler" and not session.is_held else label
 
 
 class ServiceFormView(FormView):
@@ -184,8 +186,8 @@ class ChangeBoardView(ManagedBoardPage, ServiceFormView):
     def perform(self, form: BoardForm) -> str:
         self.board = form.save()
         if self.board.changes.filter(state=Change.State.PROPOSED).exists():
-            return "c’est transmis au réseau."
-        return "rien n’attend le réseau."
+            return "votre demande est transmise au réseau."
+        return "aucune modification n’est en attente de vérification."
 
 
 class NewBoardView(ChangeBoardView):
@@ -238,8 +240,8 @@ class YearlyReviewView(ManagedBoardPage, ServiceFormView):
 
     def get_context_data(self, **kwargs):
         lead = (
-            f"{self.board}. À remplir avec son médecin coordonnateur. Il n’est pas public : "
-            "l’équipe du réseau le lit, ainsi que ceux qui tiennent la fiche de cette RCP."
+            f"{self.board}. À remplir avec le médecin coordonnateur. Ce bilan est visible uniquement par "
+            "l’équipe du réseau et les responsables de cette RCP."
         )
         return super().get_context_data(**kwargs) | {
             "page_title": f"Bilan de {reviews.reviewed_year()}",

@@ -23,7 +23,8 @@ QUORUM_SLOT_CHOICES = [
     (f"1 {WRITTEN}", "Avis écrit"),
 ]
 FUTURE_SCHEDULE_HELP = (
-    "Pour changer plus tard : « jeudi, 17 h 30, jusqu’au 31/08/2027 ; mardi, 8 h, à partir du 01/09/2027 »."
+    "Pour un changement à venir : « jeudi, 17 h 30, jusqu’au 31/08/2027 ; mardi, 8 h, à partir du "
+    "01/09/2027 »."
 )
 DEFAULT_QUORUM = [
     [specialty, 1, PRESENT] for specialty in (Specialty.ONCOLOGY, Specialty.RADIOTHERAPY, Specialty.SURGERY)
@@ -56,18 +57,18 @@ class BoardForm(EntryForm):
             "Nom, établissements, type et localisations",
             ("title", "organisation", "centre", "co_organisers", "kind", "recourse_until", "code", "sites"),
         ),
-        ("Quand et où", ("schedule", "modality", "place")),
+        ("Horaires et lieu", ("schedule", "modality", "place")),
         ("Présenter un dossier", ("cutoff_hours", "access", "required_documents", "cost", "uses_dcc")),
         ("Contacts", ("secretariat", *CONTACTS, "coordinator")),
         ("Quorum", tuple(f"quorum_{specialty}" for specialty in Specialty.values)),
         ("Charte", ("charter_version", "charter_signed_on")),
         SUSPENSION_FIELDS,
         ("Fermeture", ("closed_on",)),
-        ("Pour l’équipe du réseau", ("notes",)),
+        ("Informations internes", ("notes",)),
     )
 
     #: The fieldsets that are expanded when an existing board is edited.
-    frequently_changed_fields = ("Quand et où", "Contacts")
+    frequently_changed_fields = ("Horaires et lieu", "Contacts")
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
@@ -77,7 +78,7 @@ class BoardForm(EntryForm):
             )
         slots = self.requested_values["quorum"] if self.entry else DEFAULT_QUORUM
         self.initial |= {f"quorum_{specialty}": f"{count} {mode}" for specialty, count, mode in slots}
-        self.fields["access"].help_text = "Comment un médecin inscrit un dossier."
+        self.fields["access"].help_text = "Indiquez comment un médecin inscrit un dossier."
         if self.entry:
             self.fields["schedule"].help_text += f" {FUTURE_SCHEDULE_HELP}"
         self.fields["modality"].choices = [
@@ -97,7 +98,7 @@ class BoardForm(EntryForm):
         self._offer("co_organisers", organisers.exclude(type__code=CENTRE_TYPE_CODE))
         affiliations = Affiliation.objects.active().filter(organisation__in=organisers.values("pk"))
         self._offer("coordinator", Person.objects.filter(pk__in=affiliations.values("person"), to_confirm=""))
-        self.fields["coordinator"].help_text += " Absent de la liste ? Donnez son nom au réseau."
+        self.fields["coordinator"].help_text += " Si son nom n’est pas dans la liste, signalez-le au réseau."
         self.fields["code"].required = not self.entry or bool(self.requested_values["code"])
         del self.fields["centre"], self.fields["recourse_until"]
 

@@ -59,7 +59,7 @@ class BoardResource(resources.Resource):
     entry = Column(
         "Référence",
         widget=EntryReference("R"),
-        help="R00012 ; à défaut, son nom et son établissement la retrouvent.",
+        help="Exemple : R00012. Sans référence, la RCP est identifiée par son nom et son établissement.",
     )
     title = Column(
         "Nom",
@@ -76,7 +76,7 @@ class BoardResource(resources.Resource):
             ("code", "label"),
             missing="« {} » n’est pas un code de RCP (table TRE_R211).",
         ),
-        help="Celui du répertoire national (ROR), ou son libellé.",
+        help="Code du répertoire national (ROR), ou son libellé.",
         example="202",
         aliases=("code", "code ror"),
     )
@@ -90,13 +90,13 @@ class BoardResource(resources.Resource):
     kind = Column(
         "Type",
         widget=ChoiceCellWidget(TumorBoard.Kind, asks=True),
-        help="Standard, sauf mention.",
+        help="« Standard » par défaut.",
         example="Standard",
     )
     schedule = Column(
         "Rythme",
         widget=TextCellWidget(200),
-        help="Le jour, et l’heure si elle n’a pas sa colonne.",
+        help="Jour de la séance, suivi de l’heure si le fichier n’a pas de colonne « Heure ».",
         example="1er et 3e mardi, 17 h 30",
         aliases=("jour", "jour et heure", "périodicité", "fréquence"),
     )
@@ -108,7 +108,7 @@ class BoardResource(resources.Resource):
     cutoff_hours = Column(
         "Clôture des inscriptions",
         widget=HoursWidget(),
-        help="Avant la séance ; 48 h, sauf mention.",
+        help="Délai avant la séance : 48 h par défaut.",
         example="48 h",
     )
     access = Column("Comment inscrire un dossier", widget=MultilineTextCellWidget(1000))
@@ -147,8 +147,8 @@ class BoardsFormat(EntriesFormat):
     name = "boards"
     label = "RCP (tableur d’un 3C)"
     description = (
-        "Une RCP par ligne. Son établissement doit déjà être enregistré ; son 3C est celui auquel "
-        "il est rattaché. Les nouvelles RCP, et ce qui change l’offre, attendent la validation de l’autorité."
+        "Une RCP par ligne. Son établissement doit déjà être enregistré ; son 3C de rattachement est "
+        "repris. Les nouvelles RCP et les modifications de l’offre sont soumises à l’autorité de tutelle."
     )
     icon = "group"
     model, resource_class = TumorBoard, BoardResource

@@ -50,7 +50,7 @@ class BoardCode(ReferenceEntry):
         """The French error message if the code has been retired, otherwise an empty string."""
         if not self.ended_on or self.ended_on > today():
             return ""
-        suggestion = f" : prenez « {self.successor} »" if self.successor else ""
+        suggestion = f" : choisissez « {self.successor} »" if self.successor else ""
         return f"Le code {self.code} n’existe plus depuis le {french_date(self.ended_on)}{suggestion}."
 
 
@@ -101,10 +101,13 @@ class TumorBoard(Entry):
         blank=True,
         related_name="coordinated_boards",
         verbose_name="médecin coordonnateur",
-        help_text="Son nom ne paraît que si sa fiche publique montre ses lieux d’exercice.",
+        help_text="Son nom est affiché uniquement si sa fiche publique indique ses lieux d’exercice.",
     )
     secretariat = models.CharField(
-        "secrétariat", max_length=120, blank=True, help_text="Le service et ses heures, sans nom de personne."
+        "secrétariat",
+        max_length=120,
+        blank=True,
+        help_text="Nom et horaires du service, sans nom de personne.",
     )
     charter_version = models.CharField("version de la charte", max_length=40, blank=True)
     charter_signed_on = optional_date_field("charte signée le")
@@ -155,8 +158,8 @@ class TumorBoard(Entry):
         """
         requires_specialties = code and values["kind"] in (cls.Kind.STANDARD, cls.Kind.RECOURSE)
         errors = {
-            "code": code.retirement_error if code else "Le code officiel manque.",
-            "sites": "" if values["sites"] else "La localisation manque.",
+            "code": code.retirement_error if code else "Le code officiel est obligatoire.",
+            "sites": "" if values["sites"] else "La localisation est obligatoire.",
             "quorum": quorum.get_quorum_error(
                 values["quorum"], code.required.split() if requires_specialties else ()
             ),
@@ -178,16 +181,16 @@ class BoardSession(models.Model):
     starts_at = models.DateTimeField("début")
     ends_at = models.DateTimeField("fin")
     closes_at = models.DateTimeField("inscriptions jusqu’au")
-    state = models.CharField("état", max_length=10, choices=State, default=State.PLANNED)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.PLANNED)
     #: True if the board is suspended or closed on that day.
     is_suspended = models.BooleanField("suspendue", default=False)
-    is_manual = models.BooleanField("modifiée à la main", default=False)
+    is_manual = models.BooleanField("modifiée manuellement", default=False)
     substitute_board = models.ForeignKey(
         TumorBoard,
         models.SET_NULL,
         null=True,
         related_name="substituted_sessions",
-        verbose_name="relais pris par",
+        verbose_name="RCP de remplacement",
     )
     updated_at = models.DateTimeField(default=timezone.now)
 
@@ -256,7 +259,7 @@ class YearlyReview(models.Model):
         "difficultés, attentes envers le réseau",
         max_length=2000,
         blank=True,
-        help_text="Rien sur un patient.",
+        help_text="N’indiquez aucune information sur un patient.",
     )
     answered_on = models.DateField("répondu le", default=today)
     answered_by = account_field("répondu par")

@@ -17,7 +17,8 @@ if TYPE_CHECKING:
 
 
 PUBLISHED_AT_ONCE_NOTICE = (
-    "Le site et les agendas abonnés le montrent aussitôt. Les participants ne reçoivent pas de message."
+    "Le site et les agendas abonnés sont mis à jour immédiatement. Les participants ne reçoivent pas "
+    "d’e-mail."
 )
 
 
@@ -42,7 +43,9 @@ class SessionForm(forms.Form):
     session = SessionField(
         BoardSession.objects.none(),
         label="Séance",
-        error_messages={"invalid_choice": "Cette séance a changé depuis : choisissez-la dans la liste."},
+        error_messages={
+            "invalid_choice": "Cette séance a été modifiée entre-temps : sélectionnez-la dans la liste."
+        },
     )
 
     def __init__(self, *args, board: TumorBoard, **kwargs) -> None:
@@ -57,7 +60,7 @@ class SessionForm(forms.Form):
 
 class MoveSessionForm(SessionForm):
     slug, label = "deplacer", "Déplacer une séance"
-    day = native_date_field("Nouveau jour")
+    day = native_date_field("Nouvelle date")
     hour = forms.TimeField(label="Heure", widget=forms.TimeInput({"type": "time"}, "%H:%M"))
 
     @staticmethod
@@ -72,7 +75,7 @@ class MoveSessionForm(SessionForm):
 class AddSessionForm(MoveSessionForm):
     slug, label = "ajouter", "Ajouter une séance"
     session = None
-    day = native_date_field("Jour")
+    day = native_date_field("Date")
     field_order = ("day", "hour")
 
     def perform(self, user: User) -> str:
@@ -81,19 +84,19 @@ class AddSessionForm(MoveSessionForm):
 
 
 class CancelSessionsForm(SessionForm):
-    slug, label = "annuler", "Annuler ou passer le relais"
+    slug, label = "annuler", "Annuler ou rediriger"
     outcome = (
         PUBLISHED_AT_ONCE_NOTICE,
-        "Le secrétariat de la RCP qui prend le relais, s’il y en a une, est prévenu par e-mail.",
+        "Si vous choisissez une RCP de remplacement, son secrétariat est prévenu par e-mail.",
     )
-    until = native_date_field("Et les suivantes jusqu’au", required=False, help_text="Ce jour compris.")
+    until = native_date_field("Et les suivantes jusqu’au", required=False, help_text="Date incluse.")
     substitute_board = forms.ModelChoiceField(
         TumorBoard.objects.none(),
-        label="RCP qui prend le relais",
+        label="RCP de remplacement",
         to_field_name="id",
         required=False,
         empty_label="Aucune",
-        help_text="Convenez-en d’abord avec elle : le site lui enverra vos dossiers.",
+        help_text="Demandez d’abord son accord : le site orientera vos dossiers vers cette RCP.",
     )
 
     def __init__(self, *args, **kwargs):
@@ -123,9 +126,9 @@ class CancelSessionsForm(SessionForm):
 
 class RestoreSessionsForm(SessionForm):
     slug, label = "retablir", "Rétablir une séance"
-    until = native_date_field("Et les suivantes jusqu’au", required=False, help_text="Ce jour compris.")
+    until = native_date_field("Et les suivantes jusqu’au", required=False, help_text="Date incluse.")
     outcome = (
-        "Elle reprend le jour et l’heure du rythme ; une séance ajoutée disparaît.",
+        "La séance retrouve son jour et son heure habituels. Une séance ajoutée est supprimée.",
         PUBLISHED_AT_ONCE_NOTICE,
     )
 

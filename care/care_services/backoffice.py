@@ -43,14 +43,18 @@ CRISIS_ACTION_LABEL, CHANGE_SERVICE_PERMISSION = "Ouvrir un annuaire de crise", 
 
 class CrisisDirectoryForm(forms.Form):
     note = forms.CharField(
-        label="Ce qu’il faut savoir", max_length=300, required=False, help_text="Lu avant la liste."
+        label="Informations importantes",
+        max_length=300,
+        required=False,
+        help_text="Affichées au-dessus de la liste.",
     )
     services = RelatedRecordsField(
-        label="Lignes confirmées aujourd’hui",
+        label="Fiches confirmées aujourd’hui",
         queryset=None,
         required=False,
         widget=forms.CheckboxSelectMultiple,
-        help_text="Décochez celles que vous n’avez pas pu joindre : elles gardent leur date.",
+        help_text="Décochez les structures que vous n’avez pas pu joindre : leur date de confirmation ne "
+        "change pas.",
     )
 
     def __init__(self, *args, lines: QuerySet[CareService], **kwargs) -> None:
@@ -106,19 +110,19 @@ class CrisisDirectoryView(ActionView):
 
     def consequences(self):
         return [
-            "La page de la crise mène à cet annuaire, qui montre l’« accès en temps de crise » "
-            "de chaque ligne.",
-            "Les lignes cochées disent aussitôt « confirmée » à la date du jour.",
-            "Cochée, une ligne pas encore publiée paraît aussitôt, marquée comme telle ; l’autorité "
-            "la reçoit dans le prochain lot, et son refus la retire.",
+            "La page de crise renvoie vers cet annuaire, qui affiche l’« accès en temps de crise » de "
+            "chaque fiche.",
+            "Les fiches cochées sont immédiatement marquées « confirmée » à la date du jour.",
+            "Une fiche cochée non publiée est mise en ligne immédiatement, avec une mention. Elle est "
+            "soumise à l’autorité de tutelle dans le prochain lot et retirée en cas de refus.",
         ]
 
     def perform(self, data):
         if "close" in self.request.POST:
-            self.done_message = "la page de la crise ne mène plus à cet annuaire."
+            self.done_message = "cet annuaire est retiré de la page de crise."
             return crises.close_directory(kind=self.kind.code)
         self.done_message = (
-            f"l’annuaire est ouvert : {format_count(len(data['services']), 'ligne confirmée')}."
+            f"l’annuaire est ouvert : {format_count(len(data['services']), 'fiche confirmée')}."
         )
         return crises.open_directory(kind=self.kind.code, user=self.request.user, **data)
 
@@ -170,7 +174,7 @@ class StaffServiceForm(ServiceForm):
         (legend, names), *others = super().get_parts(entry)
         is_private_practice = entry and entry.is_private_practice
         staff_part = (
-            "Pour l’équipe du réseau",
+            "Informations internes",
             ("contact_email", *(["rpps"] if is_private_practice else []), "notes"),
         )
         return [(legend, names if is_private_practice else ("organisation", *names)), *others, staff_part]
@@ -197,8 +201,10 @@ class AddServiceView(CreateEntryView):
 class RequestConfirmationView(TransitionView):
     slug, label, icon = "ecrire", "Demander une confirmation", "mail"
     service, subject = staticmethod(service_contacts.ask_to_confirm), "service"
-    done_message = "le message est écrit."
-    outcome = ("Qui tient la fiche reçoit un lien pour la confirmer ou la corriger, sans compte.",)
+    done_message = "l’e-mail est en cours d’envoi."
+    outcome = (
+        "Le responsable de la fiche reçoit un lien pour la confirmer ou la corriger, sans créer de compte.",
+    )
 
     @classmethod
     def possible(cls, service: CareService) -> bool:
@@ -206,12 +212,13 @@ class RequestConfirmationView(TransitionView):
 
 
 class RecordWithdrawalView(TransitionView):
-    slug, label, icon, serious = "retirer", "Noter son retrait", "cross", True
+    slug, label, icon, serious = "retirer", "Retirer de l’annuaire", "cross", True
     service, subject = staticmethod(service_contacts.withdraw), "service"
     done_message = "la fiche est retirée."
     outcome = (
-        "La fiche quitte aussitôt le site, la recherche, les données ouvertes et les prochains dépliants.",
-        "Son nom et ses coordonnées sont effacés pour de bon : seule la date du retrait reste.",
+        "La fiche est immédiatement retirée du site, de la recherche, des données ouvertes et des "
+        "prochains dépliants.",
+        "Le nom et les coordonnées sont définitivement effacés. Seule la date du retrait est conservée.",
     )
 
     @classmethod
@@ -227,7 +234,7 @@ class ServiceDetailView(EntryDetailView):
         details = [] if self.object.withdrawn_on else get_service_details(self.object, professional=True)
         return [
             FieldsSection(
-                "Ce que lit un professionnel", [(label, display_value(text)) for label, text, _ in details]
+                "Aperçu pour les professionnels", [(label, display_value(text)) for label, text, _ in details]
             )
         ]
 
@@ -249,7 +256,7 @@ class ServiceViewSet(EntryViewSet):
         "title",
         Column("organisation", label="Établissement", sort_key="organisation__search_text"),
         Column("get_kind_display", label="Nature", sort_key="kind"),
-        Column("status", label="État", accessor=get_entry_status),
+        Column("status", label="Statut", accessor=get_entry_status),
         AbsoluteDateColumn("confirmed_on", label="Confirmée le", sort_key="confirmed_on"),
     ]
     export = [
@@ -260,7 +267,7 @@ class ServiceViewSet(EntryViewSet):
         ("Commune", "town"),
         ("Téléphone", "telephone"),
         ("Prix", "get_price_display"),
-        ("État", get_entry_status),
+        ("Statut", get_entry_status),
         ("Confirmée le", "confirmed_on"),
         ("Validée le", "validated_on"),
     ]
@@ -277,7 +284,7 @@ class ServiceViewSet(EntryViewSet):
                 "closed_on",
             ],
         ),
-        ("Pour l’équipe du réseau", ["contact_email", "rpps", "withdrawn_on", "notes"]),
+        ("Informations internes", ["contact_email", "rpps", "withdrawn_on", "notes"]),
     ]
     transitions = (*EntryViewSet.transitions, RequestConfirmationView, RecordWithdrawalView)
     screens = (("crise/", CrisisDirectoryView, "crisis"),)

@@ -75,7 +75,7 @@ def get_service_details(service: CareService, *, professional: bool) -> list[tup
     """
     location = (service.get_modality_display(), service.place, format_postal_address(service))
     details = [
-        ("Où", "\n".join(filter(None, location)), ""),
+        ("Lieu", "\n".join(filter(None, location)), ""),
         ("Jours et heures", service.hours, ""),
         ("Prix", " : ".join(filter(None, (service.get_price_display(), service.cost))), ""),
         ("Marche à suivre", service.access, ""),

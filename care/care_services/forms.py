@@ -42,7 +42,7 @@ class ServiceForm(EntryForm):
         if not entry and self.kind.code == HOME_CARE:
             self.initial["modality"] = CareService.Modality.AT_HOME
         if entry.organisation_id if entry else self.staff:
-            self.fields["phone"].help_text = "Vide : le site donne le standard de l’établissement."
+            self.fields["phone"].help_text = "Par défaut, le site affiche le standard de l’établissement."
         for name in self.kind.required:
             self.fields[name].required = not self.staff
         self.fields["cost"].label = "Tarif, conditions"
@@ -55,7 +55,7 @@ class ServiceForm(EntryForm):
         return [
             ("En bref", ("title", "summary", "price", "cost")),
             (self.kind.label, tuple(self.kind.fields)),
-            ("Où et quand", ("modality", "place", *ADDRESS_FIELDS, "hours", "access", "crisis_access")),
+            ("Lieu et horaires", ("modality", "place", *ADDRESS_FIELDS, "hours", "access", "crisis_access")),
             ("Contacts", ("phone", "email", "website")),
             ("Pour les professionnels", ("referral", "professional_phone", "professional_email")),
             *(part for part in ending if part is SUSPENSION_FIELDS or not entry.is_private_practice),
@@ -85,8 +85,11 @@ class PractitionerApplicationForm(HoneypotForm, ServiceForm):
             self.fields[name].required = True
         texts = {
             "title": ("Votre nom et votre profession", "« Claire Martin, psychologue »."),
-            "contact_email": ("Votre adresse e-mail", "Jamais publiée. Vous y recevez votre lien."),
-            "rpps": ("Numéro RPPS", "Jamais publié. Il aide le réseau à vérifier votre demande."),
+            "contact_email": (
+                "Votre adresse e-mail",
+                "Elle n’est pas publiée et sert à vous envoyer votre lien personnel.",
+            ),
+            "rpps": ("Numéro RPPS", "Il n’est pas publié et permet au réseau de vérifier votre demande."),
             "street": ("Rue", ""),
         }
         for name, (label, help_text) in texts.items():
@@ -100,9 +103,9 @@ class PractitionerApplicationForm(HoneypotForm, ServiceForm):
 
     def get_parts(self, entry):
         return [
-            ("Vous", ("title", "contact_email", "rpps")),
-            ("Ce que vous proposez", ("care_types", "summary", "price", "cost", "for_relatives")),
-            ("Où vous joindre", ("modality", *ADDRESS_FIELDS, "phone", "hours")),
+            ("Votre identité", ("title", "contact_email", "rpps")),
+            ("Votre offre", ("care_types", "summary", "price", "cost", "for_relatives")),
+            ("Vos coordonnées", ("modality", *ADDRESS_FIELDS, "phone", "hours")),
             ("Votre accord", ("agrees",)),
         ]
 

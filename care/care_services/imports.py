@@ -100,7 +100,7 @@ COLUMNS = {
     "entry": Column(
         "Référence",
         widget=EntryReference("S"),
-        help="S00012 ; à défaut, son nom et son établissement la retrouvent.",
+        help="Exemple : S00012. Sans référence, l’offre est identifiée par son nom et son établissement.",
     ),
     "title": Column(
         "Nom",
@@ -166,7 +166,7 @@ class ServiceReader(EntryReader):
         kind = KINDS.get(requested["kind"] or cells.get("kind"))
         if kind is None or (cells.get("kind") or kind.code) != kind.code:
             finding.refuse(
-                "La nature d’une offre ne change pas." if kind else "Indiquez sa nature.",
+                "La nature d’une offre ne peut pas être modifiée." if kind else "Indiquez sa nature.",
                 self.heading("kind"),
             )
             return

@@ -43,7 +43,7 @@ KINDS = {
                 "care_types": "",
                 **TREATMENT_STAGE_FIELDS,
                 **AUDIENCE_FIELDS,
-                "towns_served": "communes où l’on vient à domicile",
+                "towns_served": "communes desservies à domicile",
             },
             required=("care_types", "price"),
             is_measured=False,
@@ -51,7 +51,7 @@ KINDS = {
         ServiceKind(
             HOME_CARE,
             "Hospitalisation à domicile",
-            "Des soins d’hôpital, donnés chez vous sur la demande de votre médecin.",
+            "Des soins hospitaliers réalisés chez vous, à la demande de votre médecin.",
             {
                 "towns_served": "",
                 "care_types": "",
@@ -104,8 +104,8 @@ KINDS = {
         ServiceKind(
             TRIAL,
             "Essais cliniques",
-            "Un essai évalue un nouveau traitement. Y participer se décide avec votre médecin, et reste "
-            "toujours votre choix.",
+            "Un essai évalue un nouveau traitement. Parlez-en avec votre médecin : vous êtes toujours "
+            "libre d’y participer ou non.",
             dict.fromkeys(("trial_number", "trial_phase", "sites", "is_recruiting", "criteria"), ""),
             required=("trial_number", "sites", "summary"),
             schema_type="MedicalTrial",
@@ -138,8 +138,8 @@ KINDS = {
         ServiceKind(
             "information",
             "Lieux d’information",
-            "Espaces de rencontre et d’information (ERI), kiosques, comités de la Ligue : on y est "
-            "écouté et renseigné, sans être soigné.",
+            "Espaces de rencontre et d’information (ERI), kiosques, comités de la Ligue : des lieux "
+            "d’écoute et d’information, qui ne dispensent pas de soins.",
             {**AUDIENCE_FIELDS, "languages": ""},
             schema_type="Organization",
         ),

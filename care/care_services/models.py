@@ -61,18 +61,23 @@ class CareService(Entry):
     PROFESSIONAL_FIELDS = (*Entry.PROFESSIONAL_FIELDS, "referral", "chemo_trained_on")
 
     kind = models.CharField("nature", max_length=30, choices=kind_choices)
-    summary = models.TextField("en deux phrases", max_length=400, blank=True, help_text="Pour un patient.")
+    summary = models.TextField(
+        "en deux phrases", max_length=400, blank=True, help_text="Deux phrases, rédigées pour les patients."
+    )
     price = _optional_char_field("prix", 10, choices=Price)
     hours = _optional_char_field("jours et heures")
-    street = _optional_char_field("rue", 120, help_text="Adresse vide : celle de l’établissement.")
+    street = _optional_char_field("rue", 120, help_text="Par défaut, l’adresse de l’établissement.")
     postcode = CleanedField("code postal", cleaner=clean_postcode, max_length=5, blank=True)
     city = _optional_char_field("commune", 80)
     website = CleanedField("site web", cleaner=clean_website, max_length=200, blank=True)
     referral = models.TextField(
-        "pour adresser un patient", max_length=1000, blank=True, help_text="Lu des seuls professionnels."
+        "pour adresser un patient",
+        max_length=1000,
+        blank=True,
+        help_text="Visible uniquement par les professionnels.",
     )
     crisis_access = _optional_char_field(
-        "accès en temps de crise", 300, help_text="Ne paraît que pendant une crise."
+        "accès en temps de crise", 300, help_text="Affiché uniquement pendant une crise."
     )
 
     care_types = models.ManyToManyField(
@@ -100,7 +105,7 @@ class CareService(Entry):
     waiting_time = _optional_char_field("délai", 120)
     criteria = models.TextField("pour qui, à quelles conditions", max_length=1000, blank=True)
     trial_number = _optional_char_field(
-        "numéro de l’essai", 40, help_text="Celui d’un registre public (NCT, EU CT)."
+        "numéro de l’essai", 40, help_text="Numéro dans un registre public (NCT, EU CT)."
     )
     trial_phase = _optional_char_field(
         "phase", 10, choices=[(phase, phase) for phase in ("I", "I/II", "II", "II/III", "III", "IV")]
@@ -114,14 +119,14 @@ class CareService(Entry):
     languages = _optional_char_field("langues parlées", 120)
 
     contact_email = models.EmailField(
-        "adresse e-mail de qui tient la fiche",
+        "adresse e-mail du responsable de la fiche",
         blank=True,
-        help_text="Jamais publiée. Elle reçoit le lien pour confirmer et corriger. Vide : le "
-        "représentant de l’établissement.",
+        help_text="Non publiée, elle reçoit le lien de mise à jour. Par défaut, celle du représentant de "
+        "l’établissement.",
     )
     rpps = CleanedField("numéro RPPS", cleaner=clean_rpps, max_length=11, blank=True)
     #: True while somebody who applied to be listed has not yet opened the link sent to `contact_email`.
-    awaits_email_verification = models.BooleanField("adresse e-mail à prouver", default=False)
+    awaits_email_verification = models.BooleanField("adresse e-mail à vérifier", default=False)
     withdrawn_on = models.DateField("retrait demandé le", null=True, editable=False)
 
     objects = EntryQuerySet.as_manager()
@@ -208,17 +213,22 @@ class CareService(Entry):
         labels = {
             name: kind.fields.get(name) or cls._meta.get_field(name).verbose_name for name in kind.required
         }
-        errors = {name: f"Il manque « {label} »." for name, label in labels.items() if not values[name]}
+        errors = {
+            name: f"Le champ « {label} » est obligatoire."
+            for name, label in labels.items()
+            if not values[name]
+        }
         is_private_practice = values["organisation"] is None
         if (is_private_practice or values["postcode"] or values["city"]) and not (
             values["postcode"] and find_town(values["postcode"], values["city"])
         ):
             errors["city"] = "Cette commune n’est pas reconnue avec ce code postal."
         if is_private_practice and not values["phone"]:
-            errors["phone"] = "Il manque un téléphone."
+            errors["phone"] = "Indiquez un numéro de téléphone."
         if is_private_practice and not values["contact_email"]:
             errors["contact_email"] = (
-                "Un professionnel de ville a une adresse e-mail : c’est par elle qu’il se retire."
+                "L’adresse e-mail est obligatoire pour un professionnel de ville : elle lui permet de se "
+                "retirer de l’annuaire."
             )
         if values["awaits_email_verification"]:
             errors["awaits_email_verification"] = (
@@ -247,7 +257,7 @@ class CrisisDirectory(models.Model):
 
     crisis = models.ForeignKey(Crisis, models.CASCADE, related_name="directories", verbose_name="crise")
     kind = models.CharField("annuaire", max_length=30, choices=kind_choices)
-    note = _optional_char_field("ce qu’il faut savoir", 300)
+    note = _optional_char_field("informations importantes", 300)
 
     class Meta:
         verbose_name = "annuaire de crise"

@@ -1,4 +1,4 @@
-"""Back-office views of the coverage report (« Ce qui manque à la région ») and the register of needs."""
+"""Back-office views of the coverage report (« Besoins de la région ») and the register of needs."""
 
 from django import forms
 from django.urls import reverse
@@ -33,7 +33,7 @@ from cms.core.french import format_count
 
 class CoverageReport(reports.Report):
     model = RegionalNeed
-    page_title = "Ce qui manque à la région"
+    page_title = "Besoins de la région"
     header_icon = "site"
     url_name = "care_coverage"
     template_name = "backoffice/care/coverage.html"
@@ -67,9 +67,9 @@ class CoverageReport(reports.Report):
             (
                 measure.label,
                 finding,
-                link_to_record(needs_by_title[measure.label], "Au registre")
+                link_to_record(needs_by_title[measure.label], "Voir le besoin")
                 if measure.label in needs_by_title
-                else link("Inscrire au registre", f"{add_url}?manque={measure.code}"),
+                else link("Ajouter aux besoins", f"{add_url}?manque={measure.code}"),
             )
             for measure in self.coverage.measures
             if (finding := self.coverage.finding(measure))
@@ -110,7 +110,7 @@ class CreateNeedView(RecordCreateView):
 class SendForm(forms.Form):
     to = forms.EmailField(label="Adresse e-mail de votre correspondant à l’autorité", max_length=254)
     cover_note = forms.CharField(
-        label="Un mot", max_length=1000, required=False, widget=forms.Textarea({"rows": 3})
+        label="Message", max_length=1000, required=False, widget=forms.Textarea({"rows": 3})
     )
 
 
@@ -119,7 +119,7 @@ class SendView(ActionView):
     permission_required = "change"
     form_class = SendForm
     template_name = "backoffice/care/send_needs.html"
-    done_message = "le message à l’autorité est écrit."
+    done_message = "l’e-mail à l’autorité de tutelle est en cours d’envoi."
 
     @cached_property
     def count(self):
@@ -132,8 +132,9 @@ class SendView(ActionView):
         if not self.count:
             return [NO_OPEN_NEEDS_MESSAGE]
         return [
-            f"Elle reçoit {format_count(self.count, 'besoin ouvert')}, en PDF et en tableur.",
-            "Le PDF donne aussi le bilan par année, et la part des habitants loin de chaque soin.",
+            f"L’autorité de tutelle reçoit {format_count(self.count, 'besoin ouvert')}, en PDF et en "
+            "tableur.",
+            "Le PDF contient aussi le bilan par année, et la part des habitants loin de chaque soin.",
         ]
 
     def perform(self, data):
@@ -150,7 +151,9 @@ class NeedsPdfView(PermissionCheckedMixin, View):
 
 
 class AnswerForm(forms.Form):
-    state = forms.ChoiceField(label="État", choices=RegionalNeed.State.choices[1:], widget=forms.RadioSelect)
+    state = forms.ChoiceField(
+        label="Statut", choices=RegionalNeed.State.choices[1:], widget=forms.RadioSelect
+    )
     outcome = forms.CharField(label="Votre réponse", max_length=1000, widget=forms.Textarea({"rows": 4}))
 
 
@@ -162,12 +165,14 @@ class AnswerView(TransitionView):
 
     def consequences(self):
         if not self.object.organisation:
-            return ["Le réseau l’a noté lui-même : personne n’est prévenu."]
+            return ["Ce besoin a été saisi par le réseau : aucun e-mail n’est envoyé."]
         email = get_requester_email(self.object)
         email_notice = (
-            f"Un e-mail part à {email}." if email else "Il n’a pas d’adresse : aucun e-mail ne part."
+            f"Un e-mail est envoyé à {email}."
+            if email
+            else "Le demandeur n’a pas d’adresse e-mail : il ne sera pas prévenu."
         )
-        return ["Le membre lit l’état et votre réponse dans Mon espace.", email_notice]
+        return ["Le membre voit le statut et votre réponse dans Mon espace.", email_notice]
 
 
 class ForwardNeedForm(SendForm):
@@ -178,7 +183,7 @@ class ForwardNeedView(TransitionView):
     slug, label, icon = "transmettre", "Transmettre à l’INCa", "mail"
     service, subject = staticmethod(forward_need_to_inca), "need"
     form_class = ForwardNeedForm
-    outcome = ["Le message donne le besoin, ses précisions et le nom du membre qui le demande."]
+    outcome = ["L’e-mail contient le besoin, ses précisions et le nom du membre demandeur."]
 
     @classmethod
     def possible(cls, need):
@@ -206,7 +211,7 @@ class NeedViewSet(RecordViewSet):
     model = RegionalNeed
     icon = "clipboard-list"
     menu_label = "Demandes et besoins"
-    add_label = "Noter un besoin"
+    add_label = "Ajouter un besoin"
     index_view_class, add_view_class = NeedIndexView, CreateNeedView
     edit_handler = ObjectList(
         list(map(FieldPanel, ("topic", "title", "description", "organisation", "noted_on"))),
@@ -220,7 +225,7 @@ class NeedViewSet(RecordViewSet):
         "title",
         Column("get_topic_display", label="Sujet"),
         Column("organisation", label="Demandé par"),
-        Column("get_state_display", label="État", sort_key="state"),
+        Column("get_state_display", label="Statut", sort_key="state"),
         AbsoluteDateColumn("sent_on", label="Transmis le", sort_key="sent_on", classname="bo-wide"),
     ]
     export = [
@@ -228,15 +233,15 @@ class NeedViewSet(RecordViewSet):
         ("Besoin", "title"),
         ("Précisions", "description"),
         ("Demandé par", "organisation"),
-        ("Noté le", "noted_on"),
-        ("État", "get_state_display"),
+        ("Enregistré le", "noted_on"),
+        ("Statut", "get_state_display"),
         ("Envoyé le", "sent_on"),
         ("Clos le", "closed_on"),
         ("Suite donnée", "outcome"),
     ]
     sections = [
         ("Besoin", ["topic", "description", "organisation", "requested_by", "noted_on"]),
-        ("Suite", ["state", "sent_on", "closed_on", "outcome"]),
+        ("Suivi", ["state", "sent_on", "closed_on", "outcome"]),
     ]
     screens = (("envoyer/", SendView, "send"), ("document/", NeedsPdfView, "paper"))
 

@@ -15,7 +15,7 @@ from cms.core.french import french_date
 from cms.documents import exports, pdf
 from cms.mail.services import AttachmentFile
 
-HEADINGS = ["Sujet", "Besoin", "Précisions", "Demandé par", "Noté le"]
+HEADINGS = ["Sujet", "Besoin", "Précisions", "Demandé par", "Enregistré le"]
 METHOD = (
     "À vol d’oiseau depuis le centre de chaque commune, d’après les annuaires du réseau. Une offre d’une "
     "région voisine ne compte que si elle y est inscrite. Population : INSEE."
@@ -51,12 +51,12 @@ def build_pdf(needs: Iterable[RegionalNeed]) -> AttachmentFile:
     headings, rows = Coverage().distances()
     parts = [
         ("Besoins recensés", "", HEADINGS, [[*row[:-1], french_date(row[-1])] for row in _rows(needs)]),
-        ("Bilan par année", "", ["Année", "Sujet", "Notés", "Clos depuis"], count_needs_by_year()),
+        ("Bilan par année", "", ["Année", "Sujet", "Enregistrés", "Clos depuis"], count_needs_by_year()),
         ("Part des habitants loin de chaque soin", METHOD, headings, rows),
     ]
     content = {
-        "title": "Ce qui manque à la région",
-        "about": f"Arrêté le {french_date(today())}",
+        "title": "Besoins de la région",
+        "about": f"Situation au {french_date(today())}",
         "parts": [dict(zip(("heading", "text", "headings", "rows"), part, strict=True)) for part in parts],
     }
     return AttachmentFile(f"besoins-{today()}.pdf", "application/pdf", pdf.compile("tables", content))

@@ -19,7 +19,7 @@ class NeedForm(forms.ModelForm):
     class Meta:
         model = RegionalNeed
         fields = ["organisation", "topic", "title", "description"]
-        labels = {"organisation": "Pour"}
+        labels = {"organisation": "Établissement"}
         widgets = {"description": forms.Textarea({"rows": 4})}
 
     def __init__(self, *args, organisations, **kwargs):
@@ -29,7 +29,7 @@ class NeedForm(forms.ModelForm):
 
 
 class NeedView(PersonalAreaMixin, FormView):
-    title = "Ce qui nous manque"
+    title = "Demandes au réseau"
     template_name = "care/espace/need.html"
     form_class = NeedForm
 
@@ -63,7 +63,9 @@ class NeedView(PersonalAreaMixin, FormView):
         if is_rate_limited(self.request, "regional_need"):
             return too_many_requests(self.request)
         submit_need(user=self.request.user, **form.cleaned_data)
-        messages.success(self.request, "C’est transmis au réseau. Sa réponse vous viendra par e-mail.")
+        messages.success(
+            self.request, "Votre demande est transmise au réseau. Vous recevrez sa réponse par e-mail."
+        )
         return super().form_valid(form)
 
 

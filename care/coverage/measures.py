@@ -109,7 +109,9 @@ class Coverage:
             if 2 * (people := measure.population_beyond[FAR_KM][department.code])
             > (population := self.population[department.code])
         ]
-        predicate = "ne sont pas desservis" if measure.at_home else f"n’ont rien à moins de {FAR_KM} km"
+        predicate = (
+            "ne sont pas desservis" if measure.at_home else f"n’ont aucune offre à moins de {FAR_KM} km"
+        )
         if far and len(far) == len(self.departments):
             return f"Dans tous les départements, la plupart des habitants {predicate}."
         return f"La plupart des habitants {predicate} : {format_list(far)}." if far else ""

@@ -18,7 +18,7 @@ class RegionalNeed(models.Model):
         PLACE = "lieu", "Ouvrir un lieu d’information"
         BOARD = "rcp", "Créer une RCP"
         DCC = "dcc", "Accès au DCC"
-        NATIONAL = "national", "Recommandation nationale qui manque"
+        NATIONAL = "national", "Recommandation nationale manquante"
         SUPPORT = "appui", "Autre appui"
 
     class State(models.TextChoices):
@@ -35,14 +35,14 @@ class RegionalNeed(models.Model):
     topic = models.CharField("sujet", max_length=10, choices=Topic)
     title = models.CharField("besoin", max_length=160)
     description = models.TextField(
-        "précisions", max_length=2000, blank=True, help_text="Rien sur un patient."
+        "précisions", max_length=2000, blank=True, help_text="N’indiquez aucune information sur un patient."
     )
     organisation = models.ForeignKey(
         Organisation, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="demandé par"
     )
-    noted_on = models.DateField("noté le", default=today, validators=[validate_plausible_date])
+    noted_on = models.DateField("enregistré le", default=today, validators=[validate_plausible_date])
     requested_by = account_field("demandé depuis le compte de")
-    state = models.CharField("état", max_length=10, choices=State, default=State.RECEIVED, editable=False)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.RECEIVED, editable=False)
     sent_on = models.DateField("transmis le", null=True, editable=False)
     closed_on = models.DateField("clos le", null=True, editable=False)
     outcome = models.TextField("dernière réponse", max_length=1000, blank=True, editable=False)

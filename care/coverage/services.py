@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-NO_OPEN_NEEDS_MESSAGE = "Le registre n’a aucun besoin ouvert."
+NO_OPEN_NEEDS_MESSAGE = "Aucun besoin n’est en cours."
 
 
 def submit_need(

@@ -113,9 +113,11 @@ class EntryForm(forms.Form):
     def _check_suspension(self, data):
         begins, ends = data.get("suspended_from"), data.get("suspended_until")
         if begins and not data.get("suspension_reason"):
-            self.add_error("suspension_reason", "Dites pourquoi : le public le lira.")
+            self.add_error("suspension_reason", "Indiquez le motif. Il sera affiché sur le site.")
         if ends and not (begins and begins < ends):
-            self.add_error("suspended_until", "La reprise vient après le début de la suspension.")
+            self.add_error(
+                "suspended_until", "La date de reprise doit être postérieure au début de la suspension."
+            )
 
     def _check_completeness(self, values: dict[str, object]) -> None:
         """Add a form error for each problem that would prevent submitting the entry to the authority.

@@ -37,7 +37,7 @@ class EntryReference(CellWidget):
 
     def clean(self, value, row=None, **kwargs):
         if not re.fullmatch(f"{self.prefix}[0-9]{{1,9}}", value.upper()):
-            raise ValueError(f"Cette référence s’écrit {self.prefix}00012.")
+            raise ValueError(f"La référence doit être au format {self.prefix}00012.")
         return int(value[1:])
 
     def render(self, value, obj=None, **kwargs):
@@ -185,7 +185,8 @@ class EntryReader(LineReader):
                 finding.refuse(f"Cet établissement est fermé depuis le {owner.closed_on:%d/%m/%Y}.")
             if entry and entry.organisation_id != owner.pk:
                 finding.refuse(
-                    f"Cette fiche est celle de {entry.organisation} : changez-la d’établissement à l’écran."
+                    f"Cette fiche appartient à « {entry.organisation} ». Pour changer d’établissement, "
+                    "modifiez-la directement."
                 )
             self.compare_one(
                 finding, cells, owner, entry or by_title[owner.pk].get(normalize_for_search(title))
@@ -214,7 +215,8 @@ class EntryReader(LineReader):
         }
         for name in proposed_fields & finding.changes.keys():
             finding.refuse(
-                "Qui tient la fiche demande à changer cela : vérifiez d’abord sa demande.",
+                "Le responsable de la fiche a demandé à modifier cette information : vérifiez d’abord sa "
+                "demande.",
                 self.heading(name),
             )
 
@@ -230,9 +232,9 @@ class EntryReader(LineReader):
             for name in lacking.keys() & finding.changes.keys():
                 finding.refuse(lacking[name], self.heading(name))
             if supply := [self.heading(name) for name in finding.changes if name in entry.SUPPLY_FIELDS]:
-                finding.say(INFO, f"Attendra la validation de l’autorité : {', '.join(supply)}.")
+                finding.say(INFO, f"Soumis à la validation de l’autorité : {', '.join(supply)}.")
         elif lacking:
-            finding.warn(f"À compléter avant d’aller à l’autorité. {' '.join(lacking.values())}")
+            finding.warn(f"À compléter avant l’envoi à l’autorité. {' '.join(lacking.values())}")
 
     def heading(self, name):
         return self.columns[name].column_name

@@ -34,8 +34,8 @@ class ErrorForm(HoneypotForm, forms.ModelForm):
             "email": forms.EmailInput({"autocomplete": "email"}),
         }
         help_texts = {
-            "message": "Rien sur votre santé, ni sur celle d’un patient.",
-            "email": "Pour savoir ce que devient votre signalement. Elle est effacée dès notre réponse.",
+            "message": "N’indiquez aucune information sur votre santé ou celle d’un patient.",
+            "email": "Pour recevoir notre réponse. Votre adresse e-mail est ensuite effacée.",
         }
 
     def clean_message(self):
@@ -84,7 +84,7 @@ class ErrorSentView(ErrorView):
 
 
 class AnswerForm(ChangeReviewForm):
-    signatory = forms.CharField(label="Nom et fonction de qui valide", max_length=200)
+    signatory = forms.CharField(label="Nom et fonction du signataire", max_length=200)
 
     def clean_signatory(self):
         return normalize_line(self.cleaned_data["signatory"])

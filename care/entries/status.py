@@ -39,11 +39,14 @@ def get_unpublished_reasons(entry: Entry) -> list[str]:
     if entry.validated_on:
         return []
     if entry.changes.filter(field=Change.OPENING, state__in=Change.PENDING_STATES).exists():
-        return ["Pas encore publiée : le réseau la vérifie, puis l’autorité de tutelle la valide."]
+        return [
+            "Pas encore publiée : en attente de vérification par le réseau, puis de validation par "
+            "l’autorité de tutelle."
+        ]
     problems = entry.get_submission_errors(get_entry_values(entry)).values()
     return [
         "Pas encore publiée.",
-        *(problems or ["Son ouverture a été refusée : corrigez-la pour la redemander."]),
+        *(problems or ["Sa publication a été refusée : corrigez la fiche pour la soumettre à nouveau."]),
     ]
 
 

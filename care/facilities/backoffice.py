@@ -15,10 +15,10 @@ from cms.backoffice.viewsets import RecordViewSet
 class AssociatedSiteForm(EntryForm):
     model = AssociatedSite
     parts = (
-        ("L’association", ("title", "organisation", "partner", "agreed_on", "closed_on")),
+        ("Convention", ("title", "organisation", "partner", "agreed_on", "closed_on")),
         ("Sur place", ("place", "access", *CONTACTS)),
         SUSPENSION_FIELDS,
-        ("Pour l’équipe du réseau", ("notes",)),
+        ("Informations internes", ("notes",)),
     )
 
     def __init__(self, *args, **kwargs):
@@ -38,13 +38,13 @@ class AssociatedSiteViewSet(EntryViewSet):
         "organisation",
         Column("partner", label="Établissement autorisé"),
         AbsoluteDateColumn("agreed_on", label="Convention du", sort_key="agreed_on"),
-        Column("status", label="État", accessor=get_entry_status),
+        Column("status", label="Statut", accessor=get_entry_status),
     ]
     export = [
         ("Site associé", "organisation"),
         ("Établissement autorisé", "partner"),
         ("Convention du", "agreed_on"),
-        ("État", get_entry_status),
+        ("Statut", get_entry_status),
     ]
     sections = AssociatedSiteForm.parts
     transitions = (ChangeView, ConfirmView)
@@ -59,14 +59,14 @@ class DeclaredActivityViewSet(RecordViewSet):
     model = DeclaredActivity
     icon = "table"
     menu_label = "Activité déclarée"
-    add_label = "Noter une activité"
+    add_label = "Ajouter une activité"
     list_filter = ("year",)
     search_fields = ("organisation__search_text", "activity__label")
     select_related = ("organisation", "activity")
     panels = [
         FieldPanel(
             "organisation",
-            help_text="Ces chiffres restent dans le back-office : ni publiés, ni exportés.",
+            help_text="Ces chiffres sont à usage interne : ils ne sont ni publiés ni exportés.",
         ),
         FieldPanel("activity"),
         FieldRowPanel([FieldPanel("year"), FieldPanel("count"), FieldPanel("custom_minimum")]),

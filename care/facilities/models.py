@@ -66,8 +66,8 @@ class AssociatedSite(Entry):
     @classmethod
     def get_submission_errors(cls, values):
         if values["partner"] == values["organisation"]:
-            return {"partner": "Un établissement ne s’associe pas à lui-même."}
-        return {} if values["agreed_on"] else {"agreed_on": "La date de la convention manque."}
+            return {"partner": "Un établissement ne peut pas être associé à lui-même."}
+        return {} if values["agreed_on"] else {"agreed_on": "Indiquez la date de la convention."}
 
 
 class DeclaredActivity(models.Model):
@@ -88,7 +88,7 @@ class DeclaredActivity(models.Model):
         "seuil annuel",
         null=True,
         blank=True,
-        help_text="Vide : celui de l’arrêté, si le site le connaît.",
+        help_text="Par défaut, le seuil fixé par l’arrêté, s’il est connu.",
     )
     visited_on = optional_date_field("visite de conformité le")
 
@@ -134,7 +134,7 @@ class DccDeployment(models.Model):
         PLANNED = "prevu", "Prévu"
         TRAINING = "formation", "Équipes en formation"
         IN_USE = "en-service", "En service"
-        DECLINED = "refuse", "Ne le déploie pas"
+        DECLINED = "refuse", "Non prévu"
 
     organisation = models.ForeignKey(
         Organisation, models.PROTECT, related_name="+", verbose_name="établissement"
@@ -152,7 +152,7 @@ class DccDeployment(models.Model):
             models.UniqueConstraint(
                 fields=["organisation"],
                 name="dcc_deployment_one_per_facility",
-                violation_error_message="Cet établissement a déjà sa ligne : modifiez-la.",
+                violation_error_message="Cet établissement figure déjà dans la liste : modifiez sa fiche.",
             )
         ]
 

@@ -15,16 +15,18 @@ from cms.backoffice.viewsets import RecordViewSet
 
 class PrintForm(forms.Form):
     name = forms.ChoiceField(label="Dépliant", choices=lambda: leaflets.get_leaflet_titles().items())
-    distribution_note = forms.CharField(label="Exemplaires, et où ils sont", max_length=200, required=False)
+    distribution_note = forms.CharField(
+        label="Nombre d’exemplaires et lieux de diffusion", max_length=200, required=False
+    )
 
 
 class RecordPrintView(ActionView):
-    label, button_label = "Noter un tirage", "Noter ce tirage"
+    label, button_label = "Ajouter un tirage", "Enregistrer le tirage"
     permission_required = "add"
     form_class = PrintForm
     outcome = (
-        "Le site retient ce que le dépliant dit aujourd’hui.",
-        "Il compare chaque jour, et vous prévient sur la page d’accueil dès qu’une ligne a changé.",
+        "Le contenu actuel du dépliant est enregistré.",
+        "Il est comparé chaque jour à l’annuaire. Toute différence est signalée sur la page d’accueil.",
     )
 
     def perform(self, data):
@@ -32,7 +34,7 @@ class RecordPrintView(ActionView):
 
 
 class RecordReprintView(TransitionView):
-    slug, label, icon, main = "reimprime", "Noter un nouveau tirage", "doc-full", True
+    slug, label, icon, main = "reimprime", "Ajouter un nouveau tirage", "doc-full", True
     outcome = RecordPrintView.outcome
 
     def perform(self, data):
@@ -50,7 +52,7 @@ class PrintDetailView(RecordInspectView):
         rows = [[link_to_record(services[key]) if key in services else key, status] for key, status in lines]
         return [
             *super().get_sections(),
-            TableSection("Ce qui a changé depuis", ["Ligne", "État"], rows, "Rien."),
+            TableSection("Modifications depuis l’impression", ["Ligne", "Statut"], rows, "Rien."),
         ]
 
 
@@ -64,7 +66,7 @@ class PrintViewSet(RecordViewSet):
     list_display = [
         "title",
         AbsoluteDateColumn("printed_on", label="Imprimé le", sort_key="printed_on"),
-        Column("changes", label="Ce qui a changé depuis"),
+        Column("changes", label="Modifications depuis l’impression"),
     ]
     sections = [
         (
@@ -73,7 +75,7 @@ class PrintViewSet(RecordViewSet):
                 "printed_on",
                 "distribution_note",
                 (
-                    "Aujourd’hui",
+                    "Version actuelle",
                     lambda leaflet_print: link(
                         "Télécharger le PDF", reverse("care_leaflet", args=[leaflet_print.name])
                     ),

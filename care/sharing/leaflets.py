@@ -119,12 +119,12 @@ def _build_information_document(name: str, page: HelpPage, url: str) -> Leaflet:
     bodies = Body.objects.filter(published=True, in_use=True)
     groups = WorkingGroup.objects.filter(published=True).running() if name == "professionnels" else ()
     parts = [
-        ("Ce qu’est le réseau", page.missions),
-        ("Ce que vous devez savoir", page.for_users)
+        ("Présentation du réseau", page.missions),
+        ("Informations utiles", page.for_users)
         if name == "usagers"
-        else ("Ce que vous y trouvez", page.for_professionals),
+        else ("Services proposés", page.for_professionals),
         (
-            "Comment il fonctionne",
+            "Son fonctionnement",
             "\n".join(" : ".join(filter(None, (body.name, body.mission))) for body in bodies),
         ),
         ("Ses groupes de travail", " · ".join(group.name for group in groups)),
@@ -198,7 +198,7 @@ def _build_poster(slug: str, services: list[CareService], address: str) -> Leafl
         [*(result.service for result in rank_services(own)), *(result.service for result in near)], own
     )
     query = urlencode({"commune": f"{town.name} {town.postcode}"}) if town else ""
-    title = f"De l’aide, ici et alentour : {_truncate(str(own[0].organisation), 70)}"
+    title = f"Trouver de l’aide à proximité : {_truncate(str(own[0].organisation), 70)}"
     return Leaflet(title, f"{address}?{query}".rstrip("?"), lines=lines)
 
 

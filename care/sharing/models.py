@@ -16,9 +16,13 @@ class LeafletPrint(models.Model):
     name = models.CharField(max_length=250, unique=True, editable=False)
     title = models.CharField("dépliant", max_length=300, editable=False)
     printed_on = models.DateField("imprimé le", default=today)
-    distribution_note = models.CharField("exemplaires, et où ils sont", max_length=200, blank=True)
+    distribution_note = models.CharField(
+        "nombre d’exemplaires et lieux de diffusion", max_length=200, blank=True
+    )
     content_hashes = models.JSONField(default=dict, editable=False)
-    changes = models.CharField("ce qui a changé depuis", max_length=200, blank=True, editable=False)
+    changes = models.CharField(
+        "modifications depuis l’impression", max_length=200, blank=True, editable=False
+    )
 
     class Meta:
         verbose_name = "dépliant imprimé"

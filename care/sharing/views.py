@@ -109,7 +109,7 @@ def feed(request):
     directory_url = get_directory_urls()["careservice"]
     if not directory_url:
         raise Http404
-    title = clean_xml_text(f"{NetworkSettings.current().name} – Ce qui a changé dans les annuaires")
+    title = clean_xml_text(f"{NetworkSettings.current().name} – Mises à jour des annuaires")
     rss = Rss201rev2Feed(title=title, link=f"{directory_url}nouveautes/", description=title, language="fr")
     for news, url in get_news_with_urls(today() - FEED_MAX_AGE)[:MAX_FEED_ITEMS]:
         rss.add_item(

@@ -5,11 +5,11 @@ from datetime import date
 
 DRUG_REQUIRED = "Choisissez le médicament."
 TEXT_REQUIRED = "La fiche est vide : écrivez une rubrique, ou joignez le fichier à télécharger."
-PHONE_REQUIRED = "Dites qui appeler en cas de toxicité, avec un numéro de téléphone."
-VALIDATOR_REQUIRED = "Dites quel groupe ou quelle instance l’a validée."
-VALIDATION_DATE_REQUIRED = "Dites quel jour elle a été validée."
-VALIDATION_DATE_IN_FUTURE = "Une validation ne se date pas dans le futur."
-REVIEW_DATE_REQUIRED = "Dites avant quand la relire : un jour qui suit sa validation."
+PHONE_REQUIRED = "Indiquez qui appeler en cas de toxicité, avec un numéro de téléphone."
+VALIDATOR_REQUIRED = "Indiquez le groupe ou l’instance qui a validé la fiche."
+VALIDATION_DATE_REQUIRED = "Indiquez la date de validation."
+VALIDATION_DATE_IN_FUTURE = "La date de validation ne peut pas être dans le futur."
+REVIEW_DATE_REQUIRED = "Indiquez une date de révision postérieure à la validation."
 
 
 def check_publishable(

@@ -51,15 +51,15 @@ class DecisionTreeBlock(blocks.StructBlock):
     title = blocks.CharBlock(label="titre", max_length=160)
     image = ImageChooserBlock(label="image", required=False)
     text = blocks.RichTextBlock(
-        label="le même arbre, en texte",
+        label="description textuelle de l’arbre",
         features=["bold", "italic", "ul", "ol"],
         required=False,
-        help_text="Indispensable : c’est ce que lit une personne qui ne voit pas l’image.",
+        help_text="Obligatoire pour les personnes qui ne peuvent pas voir l’image.",
     )
 
     class Meta:
         label = "Arbre décisionnel"
-        description = "Une image et le même arbre en texte, pour qui ne la voit pas."
+        description = "Une image et sa description textuelle."
         icon = "site"
 
 
@@ -68,11 +68,11 @@ class CriterionBlock(blocks.StructBlock):
     target = blocks.CharBlock(
         label="cible", max_length=60, required=False, help_text="« 95 % », « 30 jours »."
     )
-    source = blocks.CharBlock(label="où le relever", max_length=160, required=False)
+    source = blocks.CharBlock(label="source des données", max_length=160, required=False)
 
     class Meta:
-        label = "Critère d’adhésion"
-        description = "Ce qui se mesure pour savoir si le référentiel est suivi."
+        label = "Indicateur de suivi"
+        description = "Une mesure de l’application du référentiel."
         icon = "check"
 
 

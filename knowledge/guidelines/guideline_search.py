@@ -46,7 +46,7 @@ FACETS = {
         lambda row: {row.localisation.slug: row.localisation.name} if row.localisation else {},
     ),
     "theme": ("Thème", lambda row: {theme.slug: theme.name for theme in row.themes.all()}),
-    "etat": ("État", lambda row: {row.public_status.value: row.public_status.label}),
+    "etat": ("Statut", lambda row: {row.public_status.value: row.public_status.label}),
     "public": ("Public", lambda row: {row.audience: Audience(row.audience).label}),
 }
 

@@ -31,7 +31,7 @@ class FeedbackForm(HoneypotForm, forms.ModelForm):
             "name": forms.TextInput(attrs={"autocomplete": "name"}),
             "email": forms.EmailInput(attrs={"autocomplete": "email"}),
         }
-        help_texts = {"message": "Sans le nom ni l’histoire d’un patient."}
+        help_texts = {"message": "N’indiquez aucune information sur un patient."}
 
     def clean_message(self):
         return normalize_multiline(self.cleaned_data["message"])
@@ -95,8 +95,8 @@ class ReviewerForm(forms.Form):
         required=False,
         max_length=MAX_COMMENT_LENGTH,
         widget=forms.Textarea(attrs={"rows": 8, "maxlength": MAX_COMMENT_LENGTH}),
-        help_text="Ce qu’il faut reprendre, pour les auteurs et l’équipe du réseau. Sans le nom ni "
-        "l’histoire d’un patient.",
+        help_text="Corrections à apporter, transmises aux auteurs et à l’équipe du réseau. N’indiquez "
+        "aucune information sur un patient.",
     )
 
     def clean_comment(self):
@@ -106,7 +106,7 @@ class ReviewerForm(forms.Form):
         data = super().clean()
         needs_comment = (Answer.REMARKS, Answer.UNFAVOURABLE)
         if data.get("answer") in needs_comment and not data.get("comment") and not self.has_error("comment"):
-            self.add_error("comment", "Dites ce qu’il faut reprendre.")
+            self.add_error("comment", "Indiquez les corrections à apporter.")
         return data
 
 

@@ -129,7 +129,7 @@ class GuidelineAction(TextChoices):
 
     SUBMIT = "submit", "Soumettre à la relecture"
     PASS = "pass", "Passer à la relecture externe"
-    SEND_BACK = "send_back", "Rendre aux auteurs"
+    SEND_BACK = "send_back", "Renvoyer aux auteurs"
     VALIDATE = "validate", "Valider"
     PUBLISH = "publish", "Publier"
     REVISE = "revise", "Ouvrir une révision"

@@ -12,9 +12,9 @@ class ReviewedTextLock(BaseLock):
     def get_message(self, user):
         state = self.object.lifecycle.get_state_display().lower()
         return (
-            f"Ce référentiel est « {state} » : son texte ne change plus. Pour le modifier, "
-            "rendez-le aux auteurs ou ouvrez une révision, depuis son suivi."
+            f"Ce référentiel est « {state} » : son texte est verrouillé. Pour le modifier, renvoyez-le aux "
+            "auteurs ou ouvrez une révision, depuis son suivi."
         )
 
     def get_description(self, user):
-        return "Le texte relu, validé ou publié ne change pas."
+        return "Un texte relu, validé ou publié ne peut pas être modifié."

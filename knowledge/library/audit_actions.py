@@ -5,6 +5,6 @@ from cms.core import audit
 audit.register(
     {
         "knowledge.replacement": "Fichier remplacé",
-        "knowledge.restoration": "Version remise en place",
+        "knowledge.restoration": "Version restaurée",
     }
 )

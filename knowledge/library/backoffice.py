@@ -55,15 +55,15 @@ class VersionFilterSet(WagtailFilterSet):
 
 class RestoreVersionView(TransitionView):
     slug = "remettre"
-    label = "Remettre en place"
+    label = "Restaurer"
     icon = "redirect"
     permission_required = "restore"
-    done_message = "c’est le fichier que le public télécharge maintenant."
+    done_message = "cette version est restaurée."
 
     def consequences(self):
         return [
             f"L’adresse {self.object.document.url} donnera le fichier de la version {self.object.number}.",
-            "Le fichier d’aujourd’hui est gardé parmi les versions : rien n’est perdu.",
+            "Le fichier actuel est conservé dans l’historique des versions.",
         ]
 
     def perform(self, data):
@@ -94,15 +94,15 @@ class VersionViewSet(RecordViewSet):
         Column("number", label="Version"),
         Column("filename", label="Fichier"),
         DateColumn("replaced_at", label="Remplacé", sort_key="replaced_at"),
-        Column("note", label="Raison"),
+        Column("note", label="Motif"),
     ]
     export = [
         ("Document", "document.title"),
         ("Version", "number"),
         ("Fichier", "filename"),
-        ("Poids en octets", "size"),
+        ("Taille en octets", "size"),
         ("Remplacé le", "replaced_at"),
-        ("Raison", "note"),
+        ("Motif", "note"),
     ]
     sections = [
         (
@@ -111,7 +111,7 @@ class VersionViewSet(RecordViewSet):
                 "document",
                 "number",
                 ("Fichier", version_download_link),
-                ("Poids", lambda version: filesizeformat(version.size)),
+                ("Taille", lambda version: filesizeformat(version.size)),
                 "replaced_at",
                 "replaced_by",
                 "note",
@@ -135,7 +135,7 @@ def get_versions_section(document: AbstractDocument) -> TableSection:
         for version in document.versions.select_related("document")
     ]
     return TableSection(
-        "Fichiers remplacés", ["Version", "Fichier", "Remplacé le", "Raison"], rows, "Aucun jusqu’ici."
+        "Fichiers remplacés", ["Version", "Fichier", "Remplacé le", "Motif"], rows, "Aucun fichier remplacé."
     )
 
 
@@ -173,7 +173,9 @@ class ResourceInspectView(RecordInspectView):
     def get_notices(self):
         if not get_public_documents().filter(pk=self.object.document_id).exists():
             return [
-                Notice("Ce document est dans une collection réservée : la bibliothèque ne le montre pas.")
+                Notice(
+                    "Ce document est dans une collection réservée : il n’apparaît pas dans la bibliothèque."
+                )
             ]
         return []
 

@@ -12,16 +12,14 @@ from knowledge.library.services import archive_current_file, delete_file_on_comm
 from knowledge.library.upload_validation import check_document_file, get_upload_help_text
 from knowledge.validated_files import ValidatedFileFormMixin
 
-REPLACEMENT_NOTE_HELP = (
-    "Gardée avec le fichier remplacé, si vous en envoyez un autre. L’adresse du document ne change pas."
-)
+REPLACEMENT_NOTE_HELP = "À remplir si vous remplacez le fichier. L’adresse du document ne change pas."
 
 
 class DocumentForm(ValidatedFileFormMixin, BaseDocumentForm):
     """The WAGTAILDOCS_DOCUMENT_FORM_BASE form, which archives a replaced file that Wagtail would delete."""
 
     replacement_note = forms.CharField(
-        label="Raison du remplacement", max_length=200, required=False, help_text=REPLACEMENT_NOTE_HELP
+        label="Motif du remplacement", max_length=200, required=False, help_text=REPLACEMENT_NOTE_HELP
     )
 
     def __init__(self, *args, **kwargs):
@@ -39,7 +37,7 @@ class DocumentForm(ValidatedFileFormMixin, BaseDocumentForm):
         title = self.cleaned_data["title"]
         if is_file_name(title):
             raise ValidationError(
-                f"« {title} » est le nom d’un fichier. Donnez au document le titre que liront ses lecteurs."
+                f"« {title} » est le nom d’un fichier. Saisissez un titre compréhensible par les lecteurs."
             )
         return title
 

@@ -23,7 +23,7 @@ declare_table(
     erasure=Erasure.ANONYMISE,
     account=("replaced_by",),
     texts=("filename", "note"),
-    describe={"Fichier": "filename", "Remplacé le": "replaced_at", "Raison": "note"},
+    describe={"Fichier": "filename", "Remplacé le": "replaced_at", "Motif": "note"},
     # Only the note is blanked. The file keeps the name under which it was published.
     erase=lambda rows, subject: Mentions(subject).blank(rows, "note"),
     history=True,

@@ -24,7 +24,9 @@ if TYPE_CHECKING:
     from wagtail.documents.models import AbstractDocument
 
 
-REPLACEMENT_HELP = "Un nouveau fichier prend la place de l’ancien, qui est gardé ; l’adresse ne change pas."
+REPLACEMENT_HELP = (
+    "Le nouveau fichier remplace l’ancien, qui reste dans l’historique. L’adresse ne change pas."
+)
 
 
 class ResourceForm(WagtailAdminModelForm):
@@ -34,11 +36,11 @@ class ResourceForm(WagtailAdminModelForm):
     file = WagtailDocumentField(label="Fichier", required=False)
     existing = forms.ModelChoiceField(
         get_document_model().objects.filter(resource=None),
-        label="ou document déjà présent",
+        label="ou document existant",
         required=False,
         widget=AdminDocumentChooser,
     )
-    note = forms.CharField(label="Raison du remplacement", max_length=200, required=False)
+    note = forms.CharField(label="Motif du remplacement", max_length=200, required=False)
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
@@ -50,7 +52,7 @@ class ResourceForm(WagtailAdminModelForm):
             self.fields["file"].help_text = f"{REPLACEMENT_HELP} {get_upload_help_text()}"
         else:
             self.fields["file"].help_text = get_upload_help_text()
-            self.fields["title"].help_text = "Sans titre : le nom du fichier."
+            self.fields["title"].help_text = "Par défaut, le nom du fichier."
             del self.fields["note"]
 
     def clean_file(self):
@@ -60,7 +62,7 @@ class ResourceForm(WagtailAdminModelForm):
         cleaned = super().clean()
         if not self.instance.pk and bool(cleaned.get("file")) == bool(cleaned.get("existing")):
             if "file" not in self.errors:
-                self.add_error("file", "Envoyez un fichier, ou choisissez un document déjà présent.")
+                self.add_error("file", "Envoyez un fichier, ou choisissez un document existant.")
         elif cleaned.get("file") and not self._has_document_permission(
             "change" if self.instance.pk else "add"
         ):

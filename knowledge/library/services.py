@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-FILE_MISSING_MESSAGE = "Le fichier n’est plus là : il n’y a rien à garder ni à remettre."
+FILE_MISSING_MESSAGE = "Le fichier est introuvable : il ne peut être ni archivé ni restauré."
 
 
 @transaction.atomic
@@ -121,7 +121,7 @@ def restore_version(*, version: DocumentVersion, user: User) -> AbstractDocument
     if reason := get_file_lock_reason(document, user):
         raise BusinessRuleError(reason)
     if document.get_file_hash() == version.sha1:
-        raise BusinessRuleError("Ce fichier est déjà celui que le public télécharge.")
+        raise BusinessRuleError("Ce fichier est déjà la version en ligne.")
     try:
         source = version.file.open("rb")
     except FileNotFoundError:

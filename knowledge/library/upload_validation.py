@@ -25,9 +25,9 @@ def get_upload_help_text() -> str:
     """Return the help text that gives the size limits and says when an uploaded file becomes public."""
     max_video_megabytes = settings.WAGTAILDOCS_MAX_UPLOAD_SIZE // MEGABYTE
     return (
-        f"{MAX_DOCUMENT_BYTES // MEGABYTE} Mo au plus ; un film MP4 ou WebM, {max_video_megabytes} Mo, "
-        "soit une vingtaine de minutes à 2 Mbit/s. Hors d’une collection réservée, il est public dès "
-        "qu’il est envoyé, même si la page qui le montre est un brouillon."
+        f"{MAX_DOCUMENT_BYTES // MEGABYTE} Mo au plus ; une vidéo MP4 ou WebM, {max_video_megabytes} Mo, "
+        "soit une vingtaine de minutes à 2 Mbit/s. Hors d’une collection réservée, il est public dès qu’il "
+        "est envoyé, même si la page qui l’affiche est un brouillon."
     )
 
 
@@ -44,7 +44,8 @@ def check_document_file(upload: File | None) -> File | None:
     extension = PurePath(upload.name).suffix.lower().lstrip(".")
     if upload.size > MAX_DOCUMENT_BYTES and extension not in VIDEO_MIME_TYPES:
         raise ValidationError(
-            f"Ce fichier dépasse {MAX_DOCUMENT_BYTES // MEGABYTE} Mo : allégez-le, ou faites-en plusieurs."
+            f"Ce fichier dépasse {MAX_DOCUMENT_BYTES // MEGABYTE} Mo : compressez-le ou divisez-le en "
+            "plusieurs fichiers."
         )
     if extension in settings.WAGTAILDOCS_EXTENSIONS and not content_matches_extension(upload):
         macros = " sans macro" if extension in OFFICE_CONTENT_TYPES else ""

@@ -8,16 +8,18 @@ MAX_SUMMARY_LENGTH = 300
 
 
 class OtherNetwork(models.Model):
-    name = models.CharField("nom", max_length=120, help_text="Celui que vous citerez en le reprenant.")
+    name = models.CharField(
+        "nom", max_length=120, help_text="Ce nom est cité comme source des contenus repris."
+    )
     url = models.URLField(
         "adresse",
         max_length=500,
         unique=True,
-        help_text="Celle de son site, ou d’un de ses flux (RSS, Atom, JSON Feed).",
+        help_text="Adresse de son site, ou d’un de ses flux (RSS, Atom, JSON Feed).",
     )
-    due_at = models.DateTimeField("à lire le", default=timezone.now, editable=False)
-    read_at = models.DateTimeField("lu le", null=True, editable=False)
-    last_error = models.CharField("constat", max_length=200, blank=True, editable=False)
+    due_at = models.DateTimeField("prochaine lecture", default=timezone.now, editable=False)
+    read_at = models.DateTimeField("dernière lecture", null=True, editable=False)
+    last_error = models.CharField("résultat", max_length=200, blank=True, editable=False)
 
     class Meta:
         verbose_name = "réseau suivi"
@@ -52,7 +54,7 @@ class SharedItem(models.Model):
     found_at = models.DateTimeField("relevé le", auto_now_add=True)
     is_seen = models.BooleanField("vu", default=False)
     page = models.ForeignKey(
-        "wagtailcore.Page", models.SET_NULL, null=True, related_name="+", verbose_name="page qui le reprend"
+        "wagtailcore.Page", models.SET_NULL, null=True, related_name="+", verbose_name="repris dans"
     )
 
     class Meta:

@@ -38,7 +38,7 @@ MAX_RESPONSE_BYTES = 5_000_000
 #: imported.
 ITEM_RETENTION = timedelta(days=365)
 NO_FEED_MESSAGE = (
-    "Ce site n’annonce aucun flux. Cherchez sur ses pages un lien « RSS », et donnez son adresse."
+    "Ce site ne déclare aucun flux. Cherchez un lien « RSS » sur ses pages et saisissez son adresse."
 )
 Kind = SharedItem.Kind
 REFRESHED_FIELDS = ("kind", "title", "summary", "text", "published_on", "credit", "licence", "warning")
@@ -106,7 +106,7 @@ def _fetch_api_listing(kind: SharedItem.Kind, url: str) -> list[Item]:
         _, content = external_links.fetch_content(urljoin(url, listing_url), MAX_RESPONSE_BYTES)
         batch = maillage_api.parse_api_response(kind, content, url)
         if batch is None:
-            raise UnreachableURLError("Le site répond autre chose que ses publications.")
+            raise UnreachableURLError("La réponse du site ne contient pas de publications lisibles.")
         items += batch
         if len(batch) < maillage_api.API_PAGE_SIZE:
             break
@@ -173,13 +173,15 @@ def import_as_draft(*, item: SharedItem, user: User) -> SharedItem:
     """
     item = SharedItem.objects.select_for_update().get(pk=item.pk)
     if item.page_id:
-        raise BusinessRuleError("Une page la reprend déjà.")
+        raise BusinessRuleError("Cette publication est déjà reprise dans une page.")
     if item.warning:
         raise BusinessRuleError(item.warning)
     is_guideline = item.kind == SharedItem.Kind.GUIDELINE
     index = (GuidelineIndexPage if is_guideline else NewsIndexPage).objects.first()
     if index is None or not index.permissions_for_user(user).can_add_subpage():
-        raise BusinessRuleError("Le site n’a pas la rubrique où l’écrire, ou votre rôle n’y écrit pas.")
+        raise BusinessRuleError(
+            "La rubrique correspondante n’existe pas, ou vous n’avez pas le droit d’y ajouter une page."
+        )
     page = _build_guideline_page(item) if is_guideline else _build_news_page(item)
     page.live, page.owner = False, user
     index.add_child(instance=page)

@@ -47,12 +47,13 @@ if TYPE_CHECKING:
 class ExplainForm(forms.Form):
     cause = forms.ChoiceField(label="Cause", choices=Alert.Cause, widget=forms.RadioSelect)
     explanation = make_patient_free_text_field(
-        "Ce que vous avez appris", 2000, help_text="Pour l’équipe. Rien sur un patient."
+        "Explication interne",
+        2000,
+        help_text="Visible uniquement par l’équipe. N’indiquez aucune information sur un patient.",
     )
     public_note = make_patient_free_text_field(
-        "Phrase pour le site", 300, required=False, rows=2,
-        help_text="Publiée aussitôt sous la courbe, avec le lieu et la quinzaine. Vide : le site n’en "
-        "dit rien.",
+        "Explication publique", 300, required=False, rows=2,
+        help_text="Facultative. Publiée immédiatement sous la courbe, avec le lieu et la quinzaine.",
     )  # fmt: skip
 
 
@@ -61,7 +62,7 @@ class ExplainView(TransitionView):
     button_label = "Enregistrer l’explication"
     form_class = ExplainForm
     service, subject = staticmethod(explain_alert), "alert"
-    outcome = ["L’alerte pourra ensuite être transmise à l’ARS ou à l’INCa. Rien ne leur part maintenant."]
+    outcome = ["L’alerte pourra ensuite être transmise à l’ARS ou à l’INCa. Rien n’est envoyé à cette étape."]
 
     def get_initial(self):
         return {name: getattr(self.object, name) for name in ExplainForm.base_fields}
@@ -88,7 +89,10 @@ class AlertDetailView(RecordInspectView):
         if self.object.cause:
             return []
         return [
-            Notice("Personne n’en sait rien hors de l’équipe. Appelez les RCP concernées, puis expliquez.")
+            Notice(
+                "Cette alerte est visible uniquement par l’équipe. Appelez les RCP concernées, puis "
+                "saisissez l’explication."
+            )
         ]
 
     def get_sections(self):
@@ -109,7 +113,7 @@ def build_boards_to_call_section(alert: Alert) -> TableSection:
             board = series.boards[key]
             phone = board.professional_phone or board.phone or board.organisation.phone
             rows.append([str(board), now[key], before[key], phone.replace(" ", "\u00a0")])
-    return TableSection("Qui appeler", ["RCP", "Dossiers", "Référence", "Téléphone"], rows)
+    return TableSection("Contact", ["RCP", "Dossiers", "Référence", "Téléphone"], rows)
 
 
 def render_chart_link(alert: Alert) -> str:
@@ -134,7 +138,7 @@ class AlertViewSet(RecordViewSet):
         Column("cause", label="Cause", accessor=lambda alert: alert.get_cause_display() or "À expliquer"),
     ]
     export = [
-        ("Où", "label"),
+        ("Lieu", "label"),
         ("Quinzaine", "period"),
         ("Dossiers comptés", "observed"),
         ("Dossiers attendus", "expected"),
@@ -151,7 +155,7 @@ class ExcludedPeriodViewSet(RecordViewSet):
     model = ExcludedPeriod
     icon = "calendar"
     menu_label = "Périodes écartées"
-    add_label = "Écarter une période"
+    add_label = "Exclure une période"
     delete_enabled = True
     form_fields = ("reason", "first_on", "last_on")
     list_display = [
@@ -159,7 +163,12 @@ class ExcludedPeriodViewSet(RecordViewSet):
         AbsoluteDateColumn("first_on", label="Du"),
         AbsoluteDateColumn("last_on", label="Au"),
     ]
-    sections = [("L’année suivante est comparée à l’année d’avant", ["reason", "first_on", "last_on"])]
+    sections = [
+        (
+            "L’année suivante sera comparée à celle qui précède cette période",
+            ["reason", "first_on", "last_on"],
+        )
+    ]
 
     def saved(self, period, user):
         raise_alerts()
@@ -243,7 +252,7 @@ class ActivityDashboardView(reports.Report):
             for assessment in series.get_assessments(scope)
             if (comparison := assessment.comparison).boards
         ]
-        return f"{self.page_title} {today():%Y-%m-%d}", [*headings, "Attendu", "Verdict"], rows
+        return f"{self.page_title} {today():%Y-%m-%d}", [*headings, "Attendu", "État de l’activité"], rows
 
     def cells(self, verdict: rules.Assessment) -> list[str]:
         """Return the table cells for a fortnight's total and its change over a year."""
@@ -276,14 +285,25 @@ class ActivityDashboardView(reports.Report):
                     else "",
                 ]
             )
-        headings = ["Quinzaine", "Verdict", capfirst(self.series.unit), "Sur un an", "Sur deux ans", "Cause"]
+        headings = [
+            "Quinzaine",
+            "État de l’activité",
+            capfirst(self.series.unit),
+            "Sur un an",
+            "Sur deux ans",
+            "Cause",
+        ]
         return TableSection("Les dernières quinzaines, à périmètre constant", headings, rows)
 
     def parts(self) -> list[CollapsedTableSection]:
         """Build one table per kind of scope, with the latest figures and the last settled level."""
         series = self.series
         settled = min(series.settled_until, series.last)
-        headings = [capfirst(series.unit), "Sur un an", f"Verdict {rules.format_fortnight(settled)}"]
+        headings = [
+            capfirst(series.unit),
+            "Sur un an",
+            f"État de l’activité {rules.format_fortnight(settled)}",
+        ]
         return [
             CollapsedTableSection(
                 heading,
@@ -362,8 +382,8 @@ class PublishBulletinView(ActionView):
     def consequences(self):
         headline = self.bulletin.headline
         consequences = [
-            f"Le site dira, pour la quinzaine {headline['period']} : {headline['sentence']}",
-            "Les bulletins précédents restent lisibles, tels qu’ils ont paru.",
+            f"Texte publié pour la quinzaine {headline['period']} : {headline['sentence']}",
+            "Les bulletins précédents restent consultables, sans modification.",
         ]
         return consequences if ObservatoryPage.address() else [*consequences, ObservatoryPage.OFFLINE]
 

@@ -25,14 +25,14 @@ class ExcludedPeriod(models.Model):
     last_on = models.DateField("au", validators=[validate_plausible_date])
 
     class Meta:
-        verbose_name = "période écartée des comparaisons"
-        verbose_name_plural = "périodes écartées"
+        verbose_name = "période exclue des comparaisons"
+        verbose_name_plural = "périodes exclues"
         ordering = ["-first_on"]
         constraints = [
             models.CheckConstraint(
                 condition=Q(last_on__gte=F("first_on")),
                 name="excluded_period_in_order",
-                violation_error_message="La fin vient après le début.",
+                violation_error_message="La date de fin doit être postérieure à la date de début.",
             )
         ]
 
@@ -57,14 +57,14 @@ class Alert(models.Model):
 
     #: `scope` and `label` are the key and the label of a Scope (series.py).
     scope = models.CharField("périmètre", max_length=60, editable=False)
-    label = models.CharField("où", max_length=250, editable=False)
+    label = models.CharField("lieu", max_length=250, editable=False)
     fortnight = models.SmallIntegerField("quinzaine", editable=False)
     observed = models.PositiveIntegerField("dossiers comptés", editable=False)
     expected = models.PositiveIntegerField("dossiers attendus", editable=False)
-    raised_on = models.DateField("levée le", default=today, editable=False)
+    raised_on = models.DateField("déclenchée le", default=today, editable=False)
     cause = models.CharField("cause", max_length=10, choices=Cause, blank=True)
-    explanation = models.TextField("ce que vous avez appris", max_length=2000, blank=True)
-    public_note = models.CharField("phrase pour le site", max_length=300, blank=True)
+    explanation = models.TextField("explication interne", max_length=2000, blank=True)
+    public_note = models.CharField("explication publique", max_length=300, blank=True)
     explained_on = models.DateField("expliquée le", null=True, editable=False)
     explained_by = account_field("expliquée par")
 

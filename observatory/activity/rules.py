@@ -151,11 +151,11 @@ MAD_SCALE = 1.4826
 
 
 class Level(TextChoices):
-    NO_DATA = "no_data", "Rien de déposé"
+    NO_DATA = "no_data", "Aucune donnée"
     NO_REFERENCE = "no_reference", "Sans comparaison"
     MISSING = "missing", "Données manquantes"
     PROVISIONAL = "provisional", "Provisoire"
-    TOO_FEW = "too_few", "Trop peu pour juger"
+    TOO_FEW = "too_few", "Effectif insuffisant"
     NORMAL = "normal", "Pas de baisse anormale"
     WATCH = "watch", "Vigilance"
     ALERT = "alert", "Alerte"
@@ -433,14 +433,19 @@ def describe_assessment(assessment: Assessment) -> str:
         )
         if assessment.level != gap.level:
             message += " La baisse dure depuis deux quinzaines au moins."
-        return message + ("" if comparison.common_total else " Aucune séance, ou aucune donnée ?")
+        return message + (
+            ""
+            if comparison.common_total
+            else " Vérifiez si les séances ont eu lieu et si leurs chiffres ont été transmis."
+        )
     if assessment.level == Level.MISSING:
         return (
-            f"Pas de verdict : à la quinzaine de référence, les RCP qui ont déposé comptaient pour "
-            f"{format_figure(comparison.common_total_before)} "
-            f"sur {format_figure(comparison.common_total_before + comparison.missing_total_before)}."
+            "Analyse impossible : à la quinzaine de référence, les RCP qui ont transmis leurs chiffres "
+            f"comptaient pour {format_figure(comparison.common_total_before)} sur "
+            f"{format_figure(comparison.common_total_before + comparison.missing_total_before)}."
         )
     return {
-        Level.PROVISIONAL: "Pas encore de verdict : des fiches arrivent encore.",
-        Level.TOO_FEW: "Pas de verdict : sur de si petits nombres, le hasard suffit à faire un écart.",
+        Level.PROVISIONAL: "Données en cours de consolidation.",
+        Level.TOO_FEW: "Analyse impossible : les effectifs sont trop faibles pour que l’écart soit "
+        "significatif.",
     }.get(assessment.level, "")

@@ -220,7 +220,7 @@ class Series:
     def headline(self, scope: Scope, comparison: Comparison) -> str:
         """Return the sentence that states the total of a fortnight and the number of boards it covers."""
         if not comparison.boards:
-            return "Aucun chiffre n’est déposé."
+            return "Aucun chiffre n’a été transmis."
         listed = self.count_listed(comparison.fortnight, comparison.boards) if scope.key == REGION else None
         return rules.describe_total(comparison.total, self.unit, len(comparison.boards), listed)
 
@@ -229,12 +229,12 @@ class Series:
         evolution = self.get_evolution(comparison)
         remarks = [f"Évolution : {evolution}." if evolution else "", rules.describe_working_days(comparison)]
         if late := self.get_submitter_names(comparison.missing):
-            remarks.append(f"Chiffres non déposés pour {len(comparison.missing)} RCP : {', '.join(late)}.")
+            remarks.append(f"Chiffres non transmis pour {len(comparison.missing)} RCP : {', '.join(late)}.")
         if estimate := self.estimate(comparison):
             remarks.append(
-                f"L’estimation ajoute les fiches saisies d’ordinaire en retard : "
-                f"{rules.format_figure(comparison.common_total)} connus, "
-                f"environ {rules.format_figure(estimate)} à terme."
+                "L’estimation ajoute les fiches habituellement saisies en retard : "
+                f"{rules.format_figure(comparison.common_total)} connus, environ "
+                f"{rules.format_figure(estimate)} à terme."
             )
         return [remark for remark in remarks if remark]
 

@@ -109,8 +109,8 @@ def explain_alert(
 
 # Content and publication of bulletins.
 
-NO_DATA_MESSAGE = "Aucune quinzaine entière n’est encore déposée."
-UNCHANGED_MESSAGE = "Le site montre déjà ces chiffres."
+NO_DATA_MESSAGE = "Aucune quinzaine complète n’a encore été transmise."
+UNCHANGED_MESSAGE = "Ces chiffres sont déjà publiés."
 
 
 def build_bulletin_figures(series: Series) -> dict:

@@ -23,12 +23,12 @@ class StartAuditForm(forms.Form):
 
 
 class StartAuditView(ActionView):
-    label = "Commencer un audit"
+    label = "Créer un audit"
     permission_required = "add"
     form_class = StartAuditForm
     outcome = [
-        "Chaque critère d’adhésion du référentiel devient une mesure. Vous pourrez en ajouter, puis noter "
-        "les résultats."
+        "Chaque indicateur de suivi du référentiel devient une mesure. Vous pourrez en ajouter, puis "
+        "saisir les résultats."
     ]
 
     def perform(self, data):
@@ -42,7 +42,7 @@ class AuditDetailView(RecordInspectView):
     def get_notices(self):
         missed = sum(measure.is_missed for measure in self.object.measures.all())
         if missed and not self.object.lessons.exists():
-            return [Notice(f"{format_count(missed, 'critère')} sous la cible, et aucune suite n’est notée.")]
+            return [Notice(f"{format_count(missed, 'critère')} sous la cible, sans action prévue.")]
         return []
 
     def get_sections(self):

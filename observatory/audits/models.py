@@ -30,12 +30,12 @@ class PracticeAudit(ClusterableModel):
     )
     method = models.TextField(
         "échantillon et méthode", max_length=2000, blank=True, validators=[validate_no_patient_data],
-        help_text="Quels établissements, quelle période, comment les dossiers sont tirés. Rien sur un "
-        "patient.",
+        help_text="Établissements, période et mode de tirage des dossiers. N’indiquez aucune information "
+        "sur un patient.",
     )  # fmt: skip
     ended_on = models.DateField(
         "terminé le", null=True, blank=True, validators=[validate_plausible_date],
-        help_text="Ses résultats entrent alors dans le rapport de cette année-là.",
+        help_text="Les résultats figureront dans le rapport d’activité de l’année correspondante.",
     )  # fmt: skip
 
     class Meta:
@@ -74,8 +74,8 @@ class PracticeMeasure(Orderable):
                     compliant_count__lte=F("sample"),
                 ),
                 name="measure_within_its_sample",
-                violation_error_message="Donnez les deux nombres : les dossiers conformes sont parmi "
-                "les dossiers examinés.",
+                violation_error_message="Indiquez les deux nombres. Les dossiers conformes ne peuvent pas "
+                "être plus nombreux que les dossiers examinés.",
             )
         ]
 

@@ -19,15 +19,20 @@ class ForwardForm(forms.Form):
         label="Adresse e-mail",
         max_length=254,
         required=False,
-        help_text="Laissez vide si vous avez déjà téléphoné ou écrit : rien ne part, c’est seulement noté.",
+        help_text="Laissez vide si vous avez déjà téléphoné ou écrit : la transmission sera enregistrée "
+        "sans envoi d’e-mail.",
     )
-    on = DatePickerField("Le", initial=today)
+    on = DatePickerField("Date", initial=today)
     text = make_patient_free_text_field("Message", 2000, rows=9)
 
     def clean(self):
         on = self.cleaned_data.get("on")
         if on and (on > today() or (self.cleaned_data.get("address") and on != today())):
-            self.add_error("on", "Un e-mail part aujourd’hui ; ce qui a été dit autrement l’a déjà été.")
+            self.add_error(
+                "on",
+                "Indiquez la date du jour pour un envoi par e-mail. Sinon, la date ne peut pas être dans "
+                "le futur.",
+            )
 
 
 class ForwardView(TransitionView):
@@ -37,9 +42,10 @@ class ForwardView(TransitionView):
     button_label = "Transmettre"
     form_class = ForwardForm
     service = staticmethod(forward)
-    done_message = "la transmission est notée."
+    done_message = "la transmission est enregistrée."
     outcome = [
-        "Avec une adresse, ce message part tel quel, et la réponse vous revient. Il est noté sur la fiche."
+        "Si vous indiquez une adresse e-mail, ce message est envoyé tel quel et vous recevrez la réponse. "
+        "Il est conservé sur la fiche."
     ]
 
     def get_initial(self):
@@ -52,7 +58,7 @@ class ForwardView(TransitionView):
 
     def perform(self, data):
         if data["address"]:
-            self.done_message = "le message est écrit, et la transmission notée."
+            self.done_message = "la transmission est enregistrée et l’e-mail est en cours d’envoi."
         return super().perform(data)
 
 
@@ -67,4 +73,4 @@ def get_forwarding_sections(record: Model) -> list[TableSection]:
         ]
         for forwarding in record.forwardings.select_related("by")
     ]
-    return [TableSection("Transmissions", ["Le", "À", "Par", "Message"], rows)] if rows else []
+    return [TableSection("Transmissions", ["Date", "À", "Par", "Message"], rows)] if rows else []

@@ -16,11 +16,11 @@ class Forwarding(models.Model):
     difficulty = models.ForeignKey(
         "observatory.Difficulty", models.CASCADE, null=True, related_name="forwardings"
     )
-    authority = models.CharField("à", max_length=5, choices=Authority)
+    authority = models.CharField("destinataire", max_length=5, choices=Authority)
     #: Empty when the authority was informed by other means, such as by phone.
     address = models.EmailField("adresse e-mail", blank=True)
-    text = models.TextField("ce qui a été dit", max_length=2000)
-    on = models.DateField("le", default=today)
+    text = models.TextField("message", max_length=2000)
+    on = models.DateField("date", default=today)
     by = account_field("par")
 
     class Meta:

@@ -36,7 +36,7 @@ def forward(
     if subject:
         subject = type(subject).objects.select_for_update(of=("self",)).filter(pk=subject.pk).first()
     if subject is None or (isinstance(subject, Alert) and not subject.cause):
-        raise BusinessRuleError("Cela ne peut plus être transmis : rouvrez la fiche.")
+        raise BusinessRuleError("Cet élément ne peut plus être transmis. Actualisez la page.")
     fields = {
         "alert": alert,
         "difficulty": difficulty,

@@ -150,7 +150,7 @@ class YearMeasurements:
         source = SOURCES.get(indicator.code)
         value = as_value(source.read(self.year)) if source else None
         if value is None:
-            return self._pool_submissions(indicator, lines, "Données rendues" if source else source_name)
+            return self._pool_submissions(indicator, lines, "Données transmises" if source else source_name)
         coverage = source.coverage(self.year) if source.coverage else Coverage()
         if source.by_centre and (
             submitted := {

@@ -88,7 +88,8 @@ def parse_grid(file: UploadedFile) -> list[dict]:
         or len(table.lines) > MAX_GRID_ROWS
     ):
         raise BusinessRuleError(
-            f"La grille a {MAX_GRID_ROWS} lignes au plus, et ces colonnes : {', '.join(COLUMNS)}."
+            f"La grille doit comporter au plus {MAX_GRID_ROWS} lignes et les colonnes suivantes : "
+            f"{', '.join(COLUMNS)}."
         )
     rows_by_code = {}
     for line in table.lines:
@@ -100,7 +101,7 @@ def parse_grid(file: UploadedFile) -> list[dict]:
         except ValidationError as error:
             raise BusinessRuleError(f"Ligne {line.number} : {' '.join(error.messages)}") from None
         if rows_by_code.setdefault(row["code"], row) is not row:
-            raise BusinessRuleError(f"Ligne {line.number} : ce code est déjà plus haut.")
+            raise BusinessRuleError(f"Ligne {line.number} : ce code est en double.")
     return list(rows_by_code.values())
 
 
@@ -110,7 +111,7 @@ def _parse_row(cells: Mapping[str, str]) -> dict:
         normalize_for_search(cells["unite"])
     )
     if unit is None:
-        raise ValidationError(f"l’unité est l’une de celles-ci : {', '.join(Unit.values)}.")
+        raise ValidationError(f"l’unité doit être l’une des suivantes : {', '.join(Unit.values)}.")
     if unit in RATIO_UNITS and not cells["denominateur"]:
         raise ValidationError("il manque le dénominateur.")
     if Indicator.objects.filter(code=code).exclude(unit=unit).exists():

@@ -66,22 +66,24 @@ class Indicator(models.Model):
         "code", max_length=40, unique=True,
         validators=[RegexValidator(r"\A[a-z0-9_]+(\.[a-z0-9_]+)?\Z",
         "Minuscules, chiffres et un point au plus.")],
-        help_text="Comme « rcp.dossiers ». Les textes du rapport le citent : il ne change "
-        "plus.",
+        help_text="Exemple : « rcp.dossiers ». Ce code est utilisé dans les textes du rapport et ne pourra "
+        "plus être modifié.",
     )  # fmt: skip
     label = models.CharField("nom", max_length=160)
     unit = models.CharField("unité", max_length=12, choices=Unit, default=Unit.COUNT)
     topic = models.CharField("chapitre du rapport", max_length=15, choices=Topic, default=Topic.EVALUATION)
     domain = models.CharField("domaine d’évaluation", max_length=15, choices=Domain, default=Domain.PRACTICE)
     requested_from = models.CharField("demandé chaque année", max_length=15, choices=Respondents, blank=True)
-    lower_is_better = models.BooleanField("plus c’est bas, mieux c’est", default=False)
+    lower_is_better = models.BooleanField("une valeur basse est préférable", default=False)
     counts_patients = models.BooleanField(
-        "compte des patients", default=False, help_text="Moins de 5 n’est jamais publié."
+        "porte sur des patients",
+        default=False,
+        help_text="Les valeurs inférieures à 5 ne sont jamais publiées.",
     )
-    headline = models.BooleanField("parmi les chiffres de l’année", default=False)
+    headline = models.BooleanField("parmi les chiffres clés de l’année", default=False)
     in_grid = models.BooleanField("dans la grille de l’INCa", default=False)
     public = models.BooleanField(
-        "publié", default=True, help_text="Sinon, il reste hors du rapport et du tableau de bord publiés."
+        "publié", default=True, help_text="Décochez pour l’exclure du rapport et du tableau de bord publiés."
     )
     in_use = models.BooleanField("suivi", default=True)
 
@@ -119,9 +121,9 @@ class Definition(models.Model):
     )
     version = models.PositiveSmallIntegerField("version")
     from_year = year_field("à partir de l’année")
-    numerator = models.CharField("ce qui est compté", max_length=300)
-    denominator = models.CharField("rapporté à", max_length=300, blank=True)
-    details = models.TextField("ce qui est inclus ou exclu", max_length=1000, blank=True)
+    numerator = models.CharField("élément compté (numérateur)", max_length=300)
+    denominator = models.CharField("dénominateur", max_length=300, blank=True)
+    details = models.TextField("critères d’inclusion et d’exclusion", max_length=1000, blank=True)
     source = models.CharField("source", max_length=200)
     partnership = models.ForeignKey(
         Partnership,
@@ -180,14 +182,14 @@ class IndicatorValue(models.Model):
     )
     year = year_field()
     quarter = models.PositiveSmallIntegerField("période", choices=Quarter, default=Quarter.YEAR)
-    status = models.CharField("état", max_length=15, choices=Status, default=Status.KNOWN)
+    status = models.CharField("statut", max_length=15, choices=Status, default=Status.KNOWN)
     numerator = amount_field("numérateur", null=True)
     denominator = amount_field("dénominateur", null=True)
     source = models.CharField("source", max_length=200)
     comment = models.CharField("commentaire", max_length=500, blank=True)
     corrects = models.OneToOneField("self", models.PROTECT, null=True, related_name="correction")
-    recorded_at = models.DateTimeField("noté le", auto_now_add=True)
-    recorded_by = account_field("noté par")
+    recorded_at = models.DateTimeField("enregistré le", auto_now_add=True)
+    recorded_by = account_field("enregistré par")
 
     objects = ValueQuerySet.as_manager()
 

@@ -59,10 +59,10 @@ def add_definition(*, indicator: Indicator, user: User | None = None, **fields: 
     """
     _lock(indicator)
     if indicator.unit in RATIO_UNITS and not fields.get("denominator"):
-        raise BusinessRuleError("Dites à quoi ce nombre est rapporté.")
+        raise BusinessRuleError("Indiquez le dénominateur.")
     last = Definition.objects.filter(indicator=indicator).order_by("-version").first()
     if last and all(getattr(last, name) == value for name, value in fields.items()):
-        raise BusinessRuleError("C’est déjà la dernière définition.")
+        raise BusinessRuleError("Cette définition est identique à la précédente.")
     Definition.objects.create(indicator=indicator, version=last.version + 1 if last else 1, **fields)
     audit.record(indicator, "observatory.define", user=user)
 

@@ -83,7 +83,7 @@ def clean_indicator_value(
     if indicator.unit not in RATIO_UNITS:
         return Value(first)
     if first is None or not second:
-        raise ValidationError("Il faut les deux nombres, et le second ne peut pas être zéro.")
+        raise ValidationError("Indiquez les deux nombres. Le second doit être supérieur à zéro.")
     if indicator.unit == Unit.PERCENT and first > second:
         raise ValidationError("Le premier nombre ne peut pas dépasser le second.")
     return Value((first * second).quantize(CENT) if is_mean(indicator) else first, second)

@@ -40,7 +40,7 @@ class LessonViewSet(RecordViewSet):
     model = Lesson
     icon = "clipboard-list"
     menu_label = "Retours d’expérience"
-    add_label = "Noter un constat"
+    add_label = "Ajouter un constat"
     add_view_class = LessonCreateView
     delete_enabled = True
     select_related = ("crisis", "audit", "indicator", "responsible")
@@ -61,29 +61,29 @@ class LessonViewSet(RecordViewSet):
                 FieldRowPanel(["due_on", "done_on"]),
                 "outcome",
             ],
-            heading="Suite",
+            heading="Action",
         ),
     ]
     list_display = [
         "title",
-        Column("responsible", label="Qui s’en charge"),
-        AbsoluteDateColumn("due_on", label="Pour le", sort_key="due_on"),
-        Column("status_display", label="État"),
+        Column("responsible", label="Responsable"),
+        AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on"),
+        Column("status_display", label="Statut"),
     ]
     export = [
         ("À propos de", lambda lesson: lesson.crisis or lesson.audit or lesson.indicator),
         ("Constat", "get_kind_display"),
-        ("En une ligne", "title"),
-        ("Ce qui s’est passé", "finding"),
-        ("Ce qui s’ensuit", "action"),
-        ("Qui s’en charge", "responsible"),
-        ("Pour le", "due_on"),
+        ("Titre", "title"),
+        ("Description", "finding"),
+        ("Action à mener", "action"),
+        ("Responsable", "responsible"),
+        ("Échéance", "due_on"),
         ("Fait le", "done_on"),
         ("Résultat", "outcome"),
     ]
     sections = [
         ("Constat", ["crisis", "audit", "indicator", "kind", "finding"]),
-        ("Suite", ["action", "responsible", "due_on", "done_on", "outcome"]),
+        ("Action", ["action", "responsible", "due_on", "done_on", "outcome"]),
     ]
 
     def saved(self, lesson, user):
@@ -106,8 +106,10 @@ def build_lessons_section(record: PracticeAudit | Indicator, name: str) -> Table
         ]
         for lesson in record.lessons.select_related("responsible")
     ]
-    add = link("Noter un constat et sa suite", reverse("lesson:add", query={name: record.pk}))
-    return TableSection("Suites", ["Constat", "Qui", "Pour le", "État"], [*rows, [add, "", "", ""]])
+    add = link("Ajouter un constat et une action", reverse("lesson:add", query={name: record.pk}))
+    return TableSection(
+        "Actions à mener", ["Constat", "Responsable", "Échéance", "Statut"], [*rows, [add, "", "", ""]]
+    )
 
 
 @detail_buttons.register

@@ -33,8 +33,8 @@ def patient_free_text_field(name: str, **options) -> models.TextField:
 
 class Lesson(FollowUpTask):
     class Kind(models.TextChoices):
-        FAILED = "failed", "Ce qui a manqué"
-        WORKED = "worked", "Ce qui a marché"
+        FAILED = "failed", "Point à améliorer"
+        WORKED = "worked", "Point fort"
 
     crisis = models.ForeignKey(
         Crisis, models.PROTECT, null=True, blank=True, related_name="lessons", verbose_name="crise",
@@ -56,18 +56,20 @@ class Lesson(FollowUpTask):
         related_name="lessons",
         verbose_name="indicateur",
     )
-    noted_on = models.DateField("noté le", default=today, editable=False)
+    noted_on = models.DateField("enregistré le", default=today, editable=False)
     kind = models.CharField("constat", max_length=10, choices=Kind, default=Kind.FAILED)
-    title = models.CharField("en une ligne", max_length=160, validators=[validate_no_patient_data])
-    finding = patient_free_text_field("ce qui s’est passé", help_text="Rien sur un patient.")
+    title = models.CharField("titre", max_length=160, validators=[validate_no_patient_data])
+    finding = patient_free_text_field(
+        "description", help_text="N’indiquez aucune information sur un patient."
+    )
     action = patient_free_text_field(
-        "ce qui s’ensuit",
+        "action à mener",
         blank=True,
-        help_text="Dites aussi qui et pour quand. Après un audit ou un indicateur, le rapport d’activité la "
-        "publie.",
+        help_text="Indiquez aussi un responsable et une échéance. Une action liée à un audit ou à un "
+        "indicateur est publiée dans le rapport d’activité.",
     )
     responsible = models.ForeignKey(
-        Person, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="qui s’en charge",
+        Person, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="responsable",
         help_text="Cette personne est prévenue par e-mail, et relancée à l’échéance.",
     )  # fmt: skip
     outcome = patient_free_text_field("résultat", blank=True)
@@ -84,11 +86,11 @@ class Lesson(FollowUpTask):
 
     def clean(self):
         if not self.action and (self.responsible_id or self.due_on):
-            raise ValidationError({"action": "Dites ce qui est à faire."})
+            raise ValidationError({"action": "Indiquez l’action à mener."})
         if self.action and not self.done_on:
             required = {"responsible": self.responsible_id, "due_on": self.due_on}
             if errors := {
-                name: "Une suite a son responsable et sa date."
+                name: "Une action doit avoir un responsable et une échéance."
                 for name, value in required.items()
                 if not value
             }:

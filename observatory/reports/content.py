@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 MASKED = "masqué"
 MAX_HEADLINES = 10
 #: The fields of a published figure that are checked for changes, each with the suffix added to its label.
-COMPARED_FIELDS = {"value": "", "before": ", an passé", "change": ", évolution", "target": ", cible"}
+COMPARED_FIELDS = {"value": "", "before": ", année précédente", "change": ", évolution", "target": ", cible"}
 #: These chapters need a text. The law requires activities, a self-evaluation, finances and accounts.
 TOPICS_REQUIRING_TEXT = (Topic.FOREWORD, Topic.EVALUATION)
 
@@ -208,7 +208,7 @@ class EditionContent:
                 ["Indicateur", "Cible", "Résultat", "Bilan", "Validée par"],
                 targets,
             ),
-            ("Ce que le réseau en fait", ["À propos de", "Action", "Pour le", "État"], actions),
+            ("Plan d’actions", ["À propos de", "Action", "Échéance", "Statut"], actions),
         ]
 
     def _serialize_domains(self) -> list[dict]:
@@ -266,9 +266,9 @@ class EditionContent:
         ]
         lacking = {
             "Aucun chiffre n’est connu pour cette année.": not self._known(self.public),
-            "Le bilan financier manque : la loi le demande.": self.report
+            "Le bilan financier manque : il est obligatoire.": self.report
             and not self.report.finances.exists(),
-            "Les documents comptables ne sont pas joints : la loi les demande.": self.report
+            "Les documents comptables ne sont pas joints : ils sont obligatoires.": self.report
             and not self.report.annexes.filter(withdrawn=False).exists(),
         }
         problems += [(None, reports_rules.TextProblem(text)) for text, lacks in lacking.items() if lacks]
@@ -277,7 +277,7 @@ class EditionContent:
                 (
                     None,
                     reports_rules.TextProblem(
-                        f"Chiffres encore provisoires, et imprimés comme tels : {provisional}."
+                        f"Chiffres encore provisoires, et signalés comme tels : {provisional}."
                     ),
                 )
             )
@@ -296,7 +296,7 @@ def get_changes_since(edition: Edition) -> list[tuple[str, str, str]]:
         if before == after:
             continue
         if key[0] == "table":
-            changes.append((key[1], "tableau", "tableau changé"))
+            changes.append((key[1], "tableau", "tableau modifié"))
             continue
         name = next(
             (name for name in COMPARED_FIELDS if not (before and after) or before[name] != after[name]), None

@@ -17,7 +17,7 @@ from training.quality.yearly_figures import get_trainee_rows
 EMPTY_TEXT_BY_TABLE_TITLE = {
     "Vos professionnels dans les groupes de travail": "Personne cette année.",
     "Les formations suivies": "Aucune cette année : le catalogue est sur le site du réseau.",
-    "Votre voix dans les instances": "Aucune séance ne vous concernait cette année.",
+    "Votre participation aux instances": "Aucune séance ne vous concernait cette année.",
     "Les RCP de votre 3C": "",
 }
 
@@ -35,7 +35,7 @@ class MemberSummaries:
             (["Groupe", "Personnes", "Présences en réunion"], self._get_group_rows()),
             (["Formation", "Participations", "Heures"], self._get_training_rows()),
             (["Séance", "Votre structure", "Scrutins"], self._get_vote_rows()),
-            (["RCP", "Séances", "Dossiers", "Quinzaines déposées"], self._get_tumour_board_rows()),
+            (["RCP", "Séances", "Dossiers", "Quinzaines transmises"], self._get_tumour_board_rows()),
         )
 
     def for_member(self, organisation: int) -> list[dict]:

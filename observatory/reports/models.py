@@ -59,7 +59,7 @@ class Chapter(models.Model):
         related_name="+",
         verbose_name="confié à",
     )
-    due_on = models.DateField("pour le", null=True, blank=True, validators=[validate_plausible_date])
+    due_on = models.DateField("échéance", null=True, blank=True, validators=[validate_plausible_date])
     written_at = models.DateTimeField("écrit le", null=True, editable=False)
     written_by = account_field("écrit par")
 
@@ -85,9 +85,9 @@ class Highlight(models.Model):
 
     year = models.PositiveSmallIntegerField("année", editable=False)
     topic = models.CharField("chapitre", max_length=15, choices=Topic)
-    title = models.CharField("en une ligne", max_length=300)
-    on = models.DateField("le", validators=[validate_plausible_date])
-    url = models.URLField("adresse où le lire", max_length=300, blank=True)
+    title = models.CharField("titre", max_length=300)
+    on = models.DateField("date", validators=[validate_plausible_date])
+    url = models.URLField("lien", max_length=300, blank=True)
     #: The kind and primary key of the starred record, such as "actualite-12". Empty for a highlight entered
     #: by hand.
     source_key = models.CharField(max_length=40, blank=True, editable=False)
@@ -183,26 +183,28 @@ class Edition(models.Model):
 
     kind = models.CharField("nature", max_length=10, choices=Kind)
     year = year_field()
-    number = models.PositiveSmallIntegerField("édition")
-    reason = models.CharField("ce qui est corrigé", max_length=300, blank=True)
+    number = models.PositiveSmallIntegerField("version")
+    reason = models.CharField("corrections apportées", max_length=300, blank=True)
     #: The texts, figures and tables, in the format built by content.py.
     content = models.JSONField("contenu")
     file = models.FileField("fichier", storage=private_storage, upload_to="observatory/")
     sha256 = models.CharField("empreinte (SHA-256)", max_length=64)
-    frozen_on = models.DateField("arrêtée le", default=today)
-    frozen_by = account_field("arrêtée par")
+    frozen_on = models.DateField("validée le", default=today)
+    frozen_by = account_field("validée par")
     resolution = models.ForeignKey(
         Resolution, models.PROTECT, null=True, related_name="+", verbose_name="approuvée par le vote"
     )
     published_on = models.DateField("publiée le", null=True)
     #: The number of figures and tables that would be different if the edition were frozen today.
-    changed_figure_count = models.PositiveSmallIntegerField("chiffres changés depuis", default=0)
+    changed_figure_count = models.PositiveSmallIntegerField(
+        "chiffres modifiés depuis la validation", default=0
+    )
 
     objects = EditionQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "édition"
-        verbose_name_plural = "éditions"
+        verbose_name = "version de rapport"
+        verbose_name_plural = "versions des rapports"
         ordering = ["-year", "kind", "-number"]
         default_permissions = ("add", "change", "view")
         constraints = [
@@ -211,7 +213,7 @@ class Edition(models.Model):
 
     def __str__(self):
         return f"{self.get_kind_display()} {self.year}" + (
-            f", édition {self.number}" if self.number > 1 else ""
+            f", version {self.number}" if self.number > 1 else ""
         )
 
     def get_later_editions(self) -> EditionQuerySet:
@@ -239,8 +241,8 @@ class EditionDelivery(models.Model):
         AUTHORITY = "authority", "ARS ou INCa"
         REQUEST = "request", "Demande"
 
-    edition = models.ForeignKey(Edition, models.PROTECT, related_name="deliveries", verbose_name="édition")
-    to = models.CharField("à", max_length=10, choices=RecipientType)
+    edition = models.ForeignKey(Edition, models.PROTECT, related_name="deliveries", verbose_name="version")
+    to = models.CharField("destinataire", max_length=10, choices=RecipientType)
     organisation = models.ForeignKey(
         Organisation, models.PROTECT, null=True, related_name="+", verbose_name="membre"
     )
@@ -252,11 +254,11 @@ class EditionDelivery(models.Model):
     is_queued = models.BooleanField("écrit", default=False)
     message = models.ForeignKey(Message, models.SET_NULL, null=True, related_name="+")
     #: The date is copied from the e-mail, because e-mails are deleted sooner than this record.
-    delivered_on = models.DateField("remis au serveur de courrier le", null=True)
+    delivered_on = models.DateField("envoyé le", null=True)
 
     class Meta:
-        verbose_name = "envoi d’une édition"
-        verbose_name_plural = "envois des éditions"
+        verbose_name = "envoi d’un rapport"
+        verbose_name_plural = "envois des rapports"
         ordering = ["pk"]
         default_permissions = ()
 

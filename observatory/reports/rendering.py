@@ -17,7 +17,7 @@ HEADINGS = [
     "Année",
     "Valeur",
     "Unité",
-    "An passé",
+    "Année précédente",
     "Évolution",
     "Cible",
     "Provisoire",

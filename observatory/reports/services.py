@@ -94,18 +94,18 @@ def freeze_edition(
         "Un texte cite un chiffre qui n’existe pas : corrigez-le d’abord.": any(
             problem.is_blocking for problem in problems
         ),
-        "Rien n’a changé depuis la dernière édition.": last
+        "Rien n’a changé depuis la dernière version.": last
         and get_content_digest(last.content) == get_content_digest(content),
         "Un texte ou un chiffre vient de changer : relisez, puis recommencez.": displayed_version
         not in (None, get_content_digest(content)),
-        "Corrigez ce qui est signalé, ou cochez que vous l’avez lu.": problems and not accepted,
-        "Une édition est déjà publiée : dites ce que celle-ci corrige.": not reason
+        "Corrigez les points signalés, ou cochez la case pour valider quand même.": problems and not accepted,
+        "Une version est déjà publiée : indiquez les corrections apportées.": not reason
         and earlier.published().exists(),
     }
     if error := next((text for text, has_failed in checks.items() if has_failed), None):
         raise BusinessRuleError(error)
     number = last.number + 1 if last else 1
-    pdf = rendering.render_edition_pdf(content, f"Édition {number}" + (f" : {reason}" if reason else ""))
+    pdf = rendering.render_edition_pdf(content, f"Version {number}" + (f" : {reason}" if reason else ""))
     edition = Edition.objects.create(
         kind=kind, year=year, number=number, reason=reason, content=content, frozen_by=user,
         file=ContentFile(pdf, f"{uuid.uuid4().hex}.pdf"), sha256=compute_edition_checksum(content, pdf),
@@ -260,7 +260,8 @@ def send_edition(
     edition = Edition.objects.select_for_update(of=("self",), no_key=True).get(pk=edition.pk)
     if not (edition.published_on and ObservatoryPage.address()):
         raise BusinessRuleError(
-            "Publiez d’abord cette édition, et la page « Observatoire » : le message y mène."
+            "Publiez d’abord cette version et la page « Observatoire » : l’e-mail contient un lien vers le "
+            "site."
         )
     already_sent = set(
         edition.deliveries.filter(to=RecipientType.AUTHORITY).values_list("address", flat=True)
@@ -283,7 +284,7 @@ def send_edition(
             for member_id, recipient in pending.items()
         ]
     if not deliveries:
-        raise BusinessRuleError("Tous l’ont déjà reçue.")
+        raise BusinessRuleError("Tous les destinataires ont déjà reçu cette version.")
     EditionDelivery.objects.bulk_create(deliveries)
     audit.record(edition, "observatory.send_edition", user=user)
     transaction.on_commit(lambda: write_later.enqueue(edition.pk))
@@ -431,8 +432,9 @@ def save_chapter(
     if text != chapter.text:
         if displayed_version not in (None, get_chapter_digest(chapter)):
             raise BusinessRuleError(
-                f"{chapter.written_by or 'Quelqu’un'} a changé ce texte entre-temps : il est plus bas, "
-                "dans l’aperçu. Le vôtre n’est pas enregistré ; enregistrez à nouveau pour le garder."
+                f"{chapter.written_by or 'Quelqu’un'} a modifié ce texte entre-temps (voir l’aperçu "
+                "ci-dessous). Votre texte n’est pas enregistré : enregistrez à nouveau pour remplacer le "
+                "sien."
             )
         audit.record(chapter.report, "observatory.write", changes={"text": [chapter.text, text]}, user=user)
         chapter.text, chapter.written_at, chapter.written_by = text, timezone.now(), user

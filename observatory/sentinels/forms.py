@@ -25,19 +25,20 @@ class AnswerForm(forms.Form):
         for theme in Difficulty.Theme.values:
             earlier, current = self.before.get(theme), reported.get(theme)
             self.fields[theme] = forms.TypedChoiceField(
-                label="Toujours d’actualité ?" if earlier else "Quelle gravité ?",
-                choices=Severity.choices if earlier else [*Severity.choices[1:], ("", "Rien sur ce thème")],
+                label="Toujours d’actualité ?" if earlier else "Gravité",
+                choices=Severity.choices if earlier else [*Severity.choices[1:], ("", "Aucune difficulté")],
                 coerce=int,
                 empty_value=None,
                 initial=current.severity if current and (earlier or current.severity) else None,
                 required=bool(earlier) and not self.has_nothing_to_report,
-                error_messages={"required": "Dites si c’est résolu, ou ce qu’il en est."},
+                error_messages={"required": "Indiquez si cette difficulté est résolue ou toujours présente."},
                 widget=forms.RadioSelect,
             )
             last = current or earlier
             self.fields[f"{theme}_text"] = make_patient_free_text_field(
-                "En quelques mots", 500, rows=3, required=False, initial=last.text if last else "",
-                help_text="Rien qui désigne un patient : ni nom, ni âge, ni date de naissance.",
+                "Précisions", 500, rows=3, required=False, initial=last.text if last else "",
+                help_text="N’indiquez aucune information sur un patient : ni nom, ni âge, ni date de "
+                "naissance.",
             )  # fmt: skip
 
     def _get_theme_context(self, theme: Difficulty.Theme) -> dict:
@@ -76,10 +77,10 @@ class AnswerForm(forms.Form):
 
 class HandOverForm(forms.Form):
     name = forms.CharField(
-        label="Qui prend le relais ?", max_length=160, required=False, help_text="Prénom et nom."
+        label="Personne qui vous remplace", max_length=160, required=False, help_text="Prénom et nom."
     )
     email = forms.EmailField(label="Son adresse e-mail professionnelle", max_length=254, required=False)
 
     def clean(self):
         if self.cleaned_data.get("email") and not self.cleaned_data.get("name"):
-            self.add_error("name", "Donnez aussi son nom.")
+            self.add_error("name", "Indiquez aussi son nom.")

@@ -80,7 +80,8 @@ class SentinelHandOverView(BaseSentinelLinkView):
     def form_valid(self, form):
         services.hand_over(sentinel=self.sentinel, **form.cleaned_data)
         messages.success(
-            self.request, "C’est noté, merci pour votre aide. Vous ne recevrez plus ces demandes."
+            self.request,
+            "Votre départ est enregistré. Merci pour votre aide. Vous ne recevrez plus ces demandes.",
         )
         return redirect("/")
 

@@ -36,7 +36,7 @@ class Sentinel(Dated):
     person = models.ForeignKey(Person, models.PROTECT, related_name="+", verbose_name="personne")
     role = models.CharField("rôle", max_length=10, choices=Role, default=Role.CORRESPONDENT)
     #: The successor proposed by a departing sentinel, kept until staff appoint or decline that person.
-    successor_name = models.CharField("relais proposé", max_length=160, blank=True, editable=False)
+    successor_name = models.CharField("remplaçant proposé", max_length=160, blank=True, editable=False)
     successor_email = models.EmailField("son adresse e-mail", blank=True, editable=False)
 
     objects = SentinelQuerySet.as_manager()
@@ -76,23 +76,23 @@ class CycleQuerySet(models.QuerySet):
 class Cycle(models.Model):
     """One survey of the sentinels, with its public synthesis."""
 
-    opened_on = models.DateField("ouvert le", default=today, unique=True)
+    opened_on = models.DateField("ouverte le", default=today, unique=True)
     text = models.TextField("synthèse", max_length=4000, blank=True)
     #: The result of services.get_cycle_figures(), frozen at the first publication.
     figures = models.JSONField("chiffres", default=dict)
-    published_on = models.DateField("publié le", null=True)
-    published_by = account_field("publié par")
+    published_on = models.DateField("publiée le", null=True)
+    published_by = account_field("publiée par")
 
     objects = CycleQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "point des sentinelles"
-        verbose_name_plural = "points des sentinelles"
+        verbose_name = "enquête sentinelles"
+        verbose_name_plural = "enquêtes sentinelles"
         ordering = ["-opened_on"]
         default_permissions = ("add", "change", "view")
 
     def __str__(self):
-        return f"Point du {french_date(self.opened_on)}"
+        return f"Enquête du {french_date(self.opened_on)}"
 
     @property
     def closes_on(self) -> date:
@@ -113,7 +113,7 @@ class Answer(models.Model):
     organisation = models.ForeignKey(Organisation, models.PROTECT, related_name="+", verbose_name="structure")
     answered_at = models.DateTimeField("répondu le", null=True)
     sentinel = models.ForeignKey(Sentinel, models.SET_NULL, null=True, related_name="+", verbose_name="par")
-    noted_by = account_field("noté par")
+    noted_by = account_field("enregistré par")
     called_on = models.DateField("appelé sans réponse le", null=True)
 
     class Meta:
@@ -149,7 +149,7 @@ class Difficulty(models.Model):
     theme = models.CharField("thème", max_length=15, choices=Theme)
     severity = models.PositiveSmallIntegerField("gravité", choices=Severity)
     is_ongoing = models.BooleanField("déjà signalée", default=False)
-    was_severe = models.BooleanField("dite grave", default=False)
+    was_severe = models.BooleanField("signalée comme grave", default=False)
     text = models.TextField("précisions", max_length=500, blank=True)
 
     class Meta:

@@ -111,7 +111,7 @@ def describe_participation(figures: dict) -> str:
     if not troubled:
         return f"{prefix}aucune difficulté n’est signalée."
     return (
-        f"{prefix}{answers - troubled} sans rien à signaler, {troubled} avec une difficulté au moins "
+        f"{prefix}{answers - troubled} sans difficulté, {troubled} avec une difficulté au moins "
         f"({format_percent(troubled, answers)} des réponses)."
     )
 
@@ -120,11 +120,13 @@ def draft_synthesis(figures: dict) -> str:
     """Return a first draft of the synthesis, in French, for staff to edit."""
     themes = figures["themes"]
     parts = {
-        "Ce qui revient le plus": [(theme["name"], theme["count"]) for theme in themes if theme["count"]][:3],
-        "Ce qui dure depuis le point précédent": [
+        "Difficultés les plus fréquentes": [
+            (theme["name"], theme["count"]) for theme in themes if theme["count"]
+        ][:3],
+        "Difficultés persistantes depuis l’enquête précédente": [
             (theme["name"], theme["lasting"]) for theme in themes if theme["lasting"]
         ],
-        "Ce qui est résolu": [(theme["name"], theme["solved"]) for theme in themes if theme["solved"]],
+        "Difficultés résolues": [(theme["name"], theme["solved"]) for theme in themes if theme["solved"]],
     }
     paragraphs = [
         f"{title} : {format_list([_format_theme(*theme) for theme in counts])}."

@@ -75,8 +75,8 @@ def get_opening_error(on: date | None = None) -> str:
     on, latest = on or today(), Cycle.objects.first()
     if latest and (latest.opened_on >= on or (not latest.figures and on <= latest.closes_on)):
         return (
-            f"Le {str(latest).lower()} "
-            f"{'date d’aujourd’hui' if latest.figures else 'attend encore ses réponses'}."
+            f"L’{str(latest).lower()} "
+            f"{('date d’aujourd’hui' if latest.figures else 'attend encore ses réponses')}."
         )
     return "" if Sentinel.objects.in_office(on).exists() else NO_SENTINEL_MESSAGE
 
@@ -166,7 +166,7 @@ def run_survey_schedule(on: date | None = None) -> None:
 
 # Answers, given through the link or by telephone.
 
-CYCLE_CLOSED_MESSAGE = "Ce point est terminé : rien n’est enregistré."
+CYCLE_CLOSED_MESSAGE = "Cette enquête est terminée : votre réponse n’a pas été enregistrée."
 Severity = Difficulty.Severity
 
 
@@ -309,8 +309,8 @@ def clear_successor(*, sentinel: Sentinel, user: User | None = None) -> None:
 # The synthesis of a cycle: figures, anonymity checks, publication and withdrawal.
 
 TOO_FEW_ANSWERS_MESSAGE = (
-    f"Avec moins de {rules.MIN_ANSWERS_TO_PUBLISH} réponses, "
-    "une structure pourrait être reconnue : rien ne se publie."
+    f"Avec moins de {rules.MIN_ANSWERS_TO_PUBLISH} réponses, une structure pourrait être reconnue : la "
+    "synthèse ne peut pas être publiée."
 )
 ANSWERS_CHANGED_MESSAGE = (
     "Une réponse vient d’arriver ou de changer : relisez les chiffres et votre texte, puis publiez."
@@ -352,14 +352,14 @@ def get_anonymity_error(cycle: Cycle, text: str) -> str:
         if any(
             f" {normalize_for_search(name.partition('(')[0])} " in words for name in names if len(name) > 2
         ):
-            return f"Ce texte nomme « {answer.organisation} » : la synthèse ne nomme aucune structure."
+            return f"Ce texte cite « {answer.organisation} ». La synthèse ne doit citer aucune structure."
     for answer_text in Difficulty.objects.filter(answer__cycle=cycle).values_list("text", flat=True):
         answer_words = normalize_for_search(answer_text).split()
         if any(
             f" {' '.join(answer_words[start : start + MIN_QUOTATION_WORDS])} " in words
             for start in range(len(answer_words) - MIN_QUOTATION_WORDS + 1)
         ):
-            return "Ce texte reprend mot pour mot une réponse : dites-le autrement."
+            return "Ce texte reprend mot pour mot une réponse : reformulez-le."
     return ""
 
 

@@ -53,17 +53,17 @@ class IndicatorsField(forms.ModelMultipleChoiceField):
 class OpenCollectionForm(forms.Form):
     title = forms.CharField(label="Nom", max_length=120, initial="Données annuelles")
     year = year_field("Données de l’année")
-    due_on = DatePickerField("À rendre pour le", initial=lambda: today() + timedelta(days=45))
+    due_on = DatePickerField("Date limite", initial=lambda: today() + timedelta(days=45))
     indicators = IndicatorsField(
         Indicator.objects.filter(in_use=True).exclude(requested_from=""),
-        label="Ce qui est demandé",
+        label="Indicateurs demandés",
         widget=forms.CheckboxSelectMultiple,
-        help_text="Un indicateur est proposé ici quand sa fiche dit à qui le demander.",
+        help_text="Seuls les indicateurs dont le champ « Demandé chaque année » est renseigné sont proposés.",
     )
 
     def clean_due_on(self):
         if self.cleaned_data["due_on"] <= today():
-            raise forms.ValidationError("Choisissez un jour à venir.")
+            raise forms.ValidationError("Choisissez une date future.")
         return self.cleaned_data["due_on"]
 
 
@@ -87,15 +87,17 @@ class OpenCollectionView(ActionView):
         centres, facilities = (
             services.get_expected_organisations(kind).count() for kind in Indicator.Respondents
         )
-        expected = f"Sont attendus, selon ce que vous demandez : {centres} 3C et {facilities} établissements."
+        expected = (
+            f"Destinataires, selon les indicateurs choisis : {centres} 3C et {facilities} établissements."
+        )
         if "autoevaluation" in self.request.GET:
             expected = (
                 f"{facilities} établissements examinent chacun un échantillon de dossiers, sur six critères."
             )
         return [
-            f"{expected} Cette liste ne changera plus.",
-            "Chacun reçoit son lien aussitôt, puis un rappel 15 jours avant la date, le jour même et une "
-            "semaine après.",
+            f"{expected} Cette liste ne pourra plus être modifiée.",
+            "Chaque structure reçoit son lien immédiatement, puis un rappel 15 jours avant la date limite, "
+            "le jour même et une semaine après.",
         ]
 
     def perform(self, data):
@@ -105,8 +107,8 @@ class OpenCollectionView(ActionView):
 class CloseView(TransitionView):
     slug, label, icon = "clore", "Clore la collecte", "lock"
     outcome = [
-        "Plus personne ne peut répondre, ni n’est relancé. Les totaux ne sont plus provisoires.",
-        "Ce qui est rendu peut encore être validé.",
+        "Les réponses et les relances sont arrêtées. Les totaux deviennent définitifs.",
+        "Les données déjà transmises peuvent encore être validées.",
     ]
 
     @classmethod
@@ -148,7 +150,7 @@ class CollectionDetailView(RecordInspectView):
     def get_summary(self):
         submitted_count = sum(submission.submitted_on is not None for submission in self.rows)
         return (
-            f"{submitted_count} reçus au moins une fois sur {len(self.rows)} attendus. Validés : "
+            f"Réponses reçues au moins une fois : {submitted_count} sur {len(self.rows)}. Validées : "
             f"{describe_completeness(self.rows)}."
         )
 
@@ -158,7 +160,7 @@ class CollectionDetailView(RecordInspectView):
             Notice(
                 f"Close le {french_date(collection.closed_on)}."
                 if collection.closed_on
-                else f"À rendre pour le {french_date(collection.due_on)}.",
+                else f"Date limite : le {french_date(collection.due_on)}.",
                 "info",
             )
         ]
@@ -189,7 +191,7 @@ class CollectionDetailView(RecordInspectView):
                 [
                     TableSection(
                         f"{state.label} ({len(rows)})",
-                        ["Structure", "Rendu le", "Écrit à", "Téléphone"],
+                        ["Structure", "Transmis le", "Destinataire", "Téléphone"],
                         rows,
                     )
                 ]
@@ -201,13 +203,17 @@ class CollectionDetailView(RecordInspectView):
 
 class SubmissionReviewForm(forms.Form):
     requested_corrections = make_patient_free_text_field(
-        "Ce qui est à corriger", 1000, rows=3, required=False, help_text="Envoyé tel quel à la structure."
+        "Corrections demandées",
+        1000,
+        rows=3,
+        required=False,
+        help_text="Ce texte est envoyé tel quel à la structure.",
     )
     address = forms.EmailField(
         label="Envoyer le lien à une autre adresse",
         max_length=254,
         required=False,
-        help_text="Les liens déjà envoyés se ferment.",
+        help_text="Les liens déjà envoyés seront désactivés.",
     )
     revision = forms.IntegerField(widget=forms.HiddenInput)
 
@@ -238,7 +244,7 @@ class StaffSubmissionFormView(SubmissionMixin, PermissionCheckedMixin, BaseSubmi
 class SubmissionReviewView(SubmissionMixin, ActionView):
     """The review page of a submission: its figures, and the actions that its state allows."""
 
-    label = "Données rendues"
+    label = "Données transmises"
     form_class = SubmissionReviewForm
     template_name = "backoffice/observatory/submission.html"
 
@@ -263,7 +269,7 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
             "Chiffres",
             ["Indicateur", str(year), str(year - 1), "Médiane", "Explication"],
             rows,
-            "Rien n’est rendu pour l’instant.",
+            "Aucune donnée transmise pour l’instant.",
         )
         return super().get_context_data(**kwargs) | {"submission": submission, "section": section}
 
@@ -282,8 +288,8 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
             services.send_link_to_address(address=data["address"], **arguments)
         else:
             raise BusinessRuleError(
-                "Pour renvoyer, dites ce qui est à corriger ; pour valider, laissez ce texte "
-                "vide ; pour écrire ailleurs, donnez l’adresse."
+                "Pour renvoyer les données, indiquez les corrections demandées. Pour les valider, laissez "
+                "ce champ vide. Pour envoyer le lien, indiquez une adresse e-mail."
             )
 
 
@@ -309,9 +315,11 @@ class CollectionViewSet(RecordViewSet):
     list_display = [
         "__str__",
         Column(
-            "sent", label="Rendus", accessor=lambda collection: f"{collection.sent} sur {collection.expected}"
+            "sent",
+            label="Réponses",
+            accessor=lambda collection: f"{collection.sent} sur {collection.expected}",
         ),
-        AbsoluteDateColumn("due_on", label="Pour le"),
+        AbsoluteDateColumn("due_on", label="Échéance"),
         AbsoluteDateColumn("closed_on", label="Close le"),
     ]
     screens = (
@@ -339,7 +347,7 @@ def get_submissions_section(organisation: Organisation, user: User) -> TableSect
         .select_related("collection")
         .order_by("-pk")
     ]
-    return TableSection("Données rendues", ["Collecte", "État", "Rendu le"], rows) if rows else None
+    return TableSection("Données transmises", ["Collecte", "Statut", "Transmis le"], rows) if rows else None
 
 
 collection_viewset = CollectionViewSet()

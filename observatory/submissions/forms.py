@@ -31,9 +31,8 @@ class SubmissionForm(forms.Form):
 
     revision = forms.IntegerField(widget=forms.HiddenInput)
     comment = make_patient_free_text_field(
-        "Votre année, en quelques lignes", 6000, rows=6, required=False,
-        help_text="Ce que les chiffres ne disent pas : réussites, difficultés, attentes. Rien sur un "
-        "patient.",
+        "Commentaire sur l’année", 6000, rows=6, required=False,
+        help_text="Réussites, difficultés, attentes. N’indiquez aucune information sur un patient.",
     )  # fmt: skip
 
     def __init__(
@@ -50,7 +49,7 @@ class SubmissionForm(forms.Form):
             fields = (
                 *value_fields.make_value_fields(line.indicator, line.year),
                 forms.ChoiceField(
-                    label="Pas de chiffre ?", choices=[("", "—"), *NO_VALUE_REASONS], required=False
+                    label="Motif si le chiffre manque", choices=[("", "—"), *NO_VALUE_REASONS], required=False
                 ),
                 forms.CharField(
                     label="Explication", max_length=500, required=False, validators=[validate_no_patient_data]
@@ -112,7 +111,7 @@ class SubmissionForm(forms.Form):
         if reason:
             if (first, second) != (None, None):
                 self.add_error(
-                    get_line_field_name(line, "reason"), "Gardez le chiffre, ou ce motif : pas les deux."
+                    get_line_field_name(line, "reason"), "Indiquez soit un chiffre, soit un motif."
                 )
             return
         try:
@@ -123,12 +122,12 @@ class SubmissionForm(forms.Form):
         if value is None:
             self.add_error(
                 get_line_field_name(line, "first"),
-                "Donnez un chiffre, même zéro, ou dites pourquoi il n’y en a pas.",
+                "Indiquez un chiffre, même zéro, ou choisissez un motif.",
             )
         elif line.is_large_change(value) and not explanation:
             message = (
-                f"De {line.before} à {line.describe_choice(value)} : plus de 30 % d’écart. Dites pourquoi "
-                "en une phrase."
+                f"De {line.before} à {line.describe_choice(value)} : plus de 30 % d’écart. Expliquez cet "
+                "écart en une phrase."
             )
             self.add_error(get_line_field_name(line, "why"), message)
 

@@ -15,7 +15,7 @@ class Collection(models.Model):
     title = models.CharField("nom", max_length=120)
     year = year_field("données de l’année")
     opened_on = models.DateField("ouverte le", default=today)
-    due_on = models.DateField("à rendre pour le")
+    due_on = models.DateField("date limite")
     closed_on = models.DateField("close le", null=True)
 
     class Meta:
@@ -57,13 +57,13 @@ class Submission(models.Model):
     indicator_ids = models.JSONField("demandé", default=list)
     #: The number of cases that its tumour boards reviewed the year before, or None if unknown.
     weight = models.PositiveIntegerField("poids", null=True)
-    state = models.CharField("état", max_length=10, choices=State, default=State.TO_FILL)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.TO_FILL)
     #: The entered values as strings, by indicator code: {code: {"first", "second", "reason", "why"}}.
     cells = models.JSONField("réponses", default=dict)
-    comment = models.TextField("votre année", max_length=6000, blank=True)
+    comment = models.TextField("commentaire sur l’année", max_length=6000, blank=True)
     #: Incremented on each save, so that two people editing at once do not silently overwrite each other.
     revision = models.PositiveIntegerField(default=0)
-    submitted_on = models.DateField("rendu le", null=True)
+    submitted_on = models.DateField("transmis le", null=True)
     requested_corrections = models.TextField("à corriger", max_length=1000, blank=True)
     decided_by = account_field("relu par")
     #: An e-mail address chosen by staff, which replaces the usual recipients.
@@ -72,8 +72,8 @@ class Submission(models.Model):
     objects = SubmissionQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "données rendues"
-        verbose_name_plural = "données rendues"
+        verbose_name = "données transmises"
+        verbose_name_plural = "données transmises"
         default_permissions = ()
         constraints = [
             models.UniqueConstraint(

@@ -198,7 +198,7 @@ def set_closed(*, collection: Collection, closed: bool, user: User | None = None
 
 State = Submission.State
 SUBMISSION_CLOSED_MESSAGE = (
-    "Ces données étaient déjà envoyées, ou la collecte close : ce que vous venez de saisir n’est pas gardé."
+    "Ces données ont déjà été envoyées, ou la collecte est close. Votre saisie n’a pas été enregistrée."
 )
 EDIT_CONFLICT_MESSAGE = (
     "Quelqu’un d’autre a enregistré ce formulaire entre-temps. Vos chiffres sont ci-dessous, pas encore "
@@ -234,7 +234,7 @@ def save_submission(
     """
     address, submission = submission.address, _lock_submission(submission)
     if address != submission.address:
-        raise BusinessRuleError("Ce lien vient d’être remplacé.")
+        raise BusinessRuleError("Ce lien a été remplacé par un lien plus récent.")
     if not submission.is_open:
         raise BusinessRuleError(SUBMISSION_CLOSED_MESSAGE)
     if revision != submission.revision and (cells, comment) != (submission.cells, submission.comment):
@@ -263,7 +263,7 @@ def validate_submission(*, submission: Submission, revision: int, user: User | N
     """
     submission = _lock_submission(submission)
     if (submission.state, submission.revision) != (State.SUBMITTED, revision):
-        raise BusinessRuleError("Ces données ont changé, ou sont déjà relues : rouvrez-les.")
+        raise BusinessRuleError("Ces données ont été modifiées ou déjà vérifiées. Actualisez la page.")
     for line in get_submission_lines(submission):
         if line.indicator.code in SOURCES and line.value and line.value == line.known:
             # No value is stored, so that the computed value keeps following the uploaded tumour board data.
@@ -295,7 +295,9 @@ def request_correction(
     """
     submission = _lock_submission(submission)
     if submission.state in Submission.OPEN_STATES or submission.collection.closed_on:
-        raise BusinessRuleError("Ces données sont déjà chez leur structure, ou la collecte est close.")
+        raise BusinessRuleError(
+            "Ces données sont déjà en cours de saisie par la structure, ou la collecte est close."
+        )
     submission.state, submission.requested_corrections, submission.decided_by = (
         State.SENT_BACK,
         requested_corrections,

@@ -95,7 +95,10 @@ class BaseSubmissionFormView(TemplateView):
             form.data["revision"] = self.submission.revision
             return self.show(form, str(error))
         if not form.is_submitting:
-            messages.success(request, "Le brouillon est gardé : ce même lien y ramène. Il reste à l’envoyer.")
+            messages.success(
+                request,
+                "Le brouillon est enregistré, mais pas encore envoyé. Vous le retrouverez avec le même lien.",
+            )
         return redirect(request.path)
 
     def fill(self, request: HttpRequest, action: str) -> HttpResponse:
@@ -123,7 +126,7 @@ class SubmissionLinkView(PersonalLinkMixin, BaseSubmissionFormView):
 # and only the expected cells are used.
 
 INPUT_HEADINGS = ("Nombre ou moyenne", "Sur combien", "Non concerné ou non disponible", "Explication")
-HEADINGS = ["Code", "Indicateur", "Ce qu’il faut", "An passé", *INPUT_HEADINGS]
+HEADINGS = ["Code", "Indicateur", "Donnée attendue", "Année précédente", *INPUT_HEADINGS]
 #: The limits are low because a submission has one row per indicator and is parsed during the request.
 MAX_ROWS, MAX_TEXT_LENGTH = 500, 500_000
 
@@ -156,7 +159,7 @@ def fill_from_workbook(data: QueryDict, lines: list[SubmissionLine], file: Uploa
         BusinessRuleError: The file is missing, too large, or not the workbook exported from this page.
     """
     if file is None or file.size > MAX_UPLOAD_BYTES:
-        raise BusinessRuleError("Choisissez le tableur téléchargé ici, une fois rempli.")
+        raise BusinessRuleError("Choisissez le tableur téléchargé sur cette page, une fois rempli.")
     content = file.read()
     kind = check_file(file.name, content, PUBLIC_UPLOAD_LIMITS).kind
     try:
@@ -173,7 +176,9 @@ def fill_from_workbook(data: QueryDict, lines: list[SubmissionLine], file: Uploa
         (line, row) for line in lines if set(INPUT_HEADINGS) <= set(row := rows.get(line.indicator.code, ()))
     ]
     if not matches:
-        raise BusinessRuleError("Ce n’est pas le tableur téléchargé ici : rien n’en est gardé.")
+        raise BusinessRuleError(
+            "Ce fichier n’est pas le tableur téléchargé sur cette page. Il n’a pas été importé."
+        )
     for line, row in matches:
         cells = {prefix: row[heading] for prefix, heading in zip(LINE_FIELDS, INPUT_HEADINGS, strict=True)}
         # A mark such as a cross means that there is no figure, but gives no reason. The last reason is

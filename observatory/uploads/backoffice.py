@@ -41,12 +41,12 @@ class StaffUploadPageMixin(StaffUploadMixin, WagtailAdminTemplateMixin):
     header_icon = "upload"
 
     def get_breadcrumbs_items(self):
-        index = {"url": reverse("extract:index"), "label": "Dépôts de comptes"}
+        index = {"url": reverse("extract:index"), "label": "Imports d’activité"}
         return [*self.breadcrumbs_items, index, {"url": "", "label": self.page_title}]
 
 
 class UploadCountsView(StaffUploadPageMixin, views.UploadCountsView):
-    page_title = "Déposer des comptes"
+    page_title = "Transmettre l’activité des RCP"
     template_name = "backoffice/observatory/upload.html"
 
 
@@ -60,12 +60,12 @@ class CounterView(StaffUploadMixin, views.CounterView):
 
 
 class WithdrawView(TransitionView):
-    slug, label, icon, serious = "annuler", "Annuler ce dépôt", "rotate", True
+    slug, label, icon, serious = "annuler", "Annuler cet import", "rotate", True
     permission_required = "add"
     service, subject = staticmethod(services.withdraw), "extract"
-    done_message = "le dépôt est annulé."
+    done_message = "l’import est annulé."
     outcome = [
-        "Ses comptes sont retirés, et ceux qu’il remplaçait reviennent.",
+        "Les chiffres de cet import sont supprimés et les précédents sont restaurés.",
         "Les bulletins déjà publiés ne changent pas.",
     ]
 
@@ -113,11 +113,11 @@ class ExtractViewSet(RecordViewSet):
         "__str__",
         Column("board_count", label="RCP"),
         Column("cases", label="Dossiers"),
-        AbsoluteDateColumn("received_on", label="Déposé le", sort_key="received_on"),
+        AbsoluteDateColumn("received_on", label="Importé le", sort_key="received_on"),
         Column("received_by", label="Par"),
         AbsoluteDateColumn("withdrawn_on", label="Annulé le"),
     ]
-    sections = [("Dépôt", ["meetings", "cases", "received_on", "received_by", "sha256", "withdrawn_on"])]
+    sections = [("Import", ["meetings", "cases", "received_on", "received_by", "sha256", "withdrawn_on"])]
     screens = (
         ("deposer/", UploadCountsView, "deposit"),
         ("noms/", AliasesView, "aliases"),
@@ -135,7 +135,7 @@ class ExtractViewSet(RecordViewSet):
 
 class QualityReport(reports.Report):
     model = Extract
-    page_title = "Qualité des dépôts"
+    page_title = "Qualité des données"
     header_icon = "tasks"
     url_name = "observatory_quality"
     template_name = "backoffice/observatory/quality.html"
@@ -163,10 +163,10 @@ class QualityReport(reports.Report):
             for rejection in RejectedUpload.objects.select_related("sent_by")[:30]
         ]
         sections = [
-            TableSection(capfirst(period), *self.table()[1:], "Aucun dépôt."),
+            TableSection(capfirst(period), *self.table()[1:], "Aucun import."),
             TableSection(
-                "Derniers fichiers refusés : rien d’autre n’en est gardé",
-                ["Le", "Par", "Motif"],
+                "Derniers fichiers refusés (contenu non conservé)",
+                ["Date", "Par", "Motif"],
                 refused,
                 "Aucun.",
             ),

@@ -73,12 +73,12 @@ class ActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
         except BusinessRuleError as error:
             messages.warning(request, str(error))
         else:
-            messages.success(request, "Le dépôt est annulé : les comptes qu’il remplaçait sont revenus.")
+            messages.success(request, "L’import est annulé. Les chiffres précédents sont restaurés.")
         return redirect(request.path)
 
 
 class UploadCountsView(BoardContactPage, views.UploadCountsView):
-    title = "Déposer des comptes"
+    title = "Transmettre l’activité des RCP"
     template_name = "observatory/espace/upload.html"
 
 

@@ -33,8 +33,9 @@ MAX_BOARD_QUESTIONS = 120
 
 class FileForm(forms.Form):
     counts_file = forms.FileField(  # The name must equal upload.FIELD.
-        label="Fichier de comptes",
-        help_text="CSV ou XLSX, une ligne par séance. Jamais l’export brut, qui contient des patients.",
+        label="Fichier d’activité",
+        help_text="CSV ou XLSX, une ligne par séance. N’envoyez jamais l’export brut : il contient des "
+        "données de patients.",
         widget=forms.FileInput({"accept": ".csv,.xlsx,.txt,.tsv"}),
         error_messages={"required": "Choisissez un fichier.", "max_length": "Ce nom est trop long."},
     )
@@ -67,7 +68,7 @@ class ImportOptionsForm(forms.Form):
         ]
         boards = [
             ("", "À choisir"),
-            (IGNORE_CHOICE, "Laisser ces lignes de côté"),
+            (IGNORE_CHOICE, "Ignorer ces lignes"),
             *get_board_choices(directory),
         ]
         for label in self.asked:
@@ -75,7 +76,7 @@ class ImportOptionsForm(forms.Form):
                 label=f"« {label} »",
                 choices=boards,
                 initial=self.matches_by_label[label][0] or "",
-                error_messages={"required": "Choisissez sa RCP, ou laissez-la de côté."},
+                error_messages={"required": "Choisissez la RCP correspondante, ou ignorez ces lignes."},
             )
         self.known_layout = Extract.objects.filter(
             layout=draft.layout, received_by=directory.user, withdrawn_on=None
@@ -94,9 +95,9 @@ class ImportOptionsForm(forms.Form):
             make_date_field("Au", last_on),
         )
         self.fields["idle_board_ids"] = forms.BooleanField(
-            label="Elles ne se sont pas réunies à ces dates",
+            label="Ces RCP ne se sont pas réunies à ces dates",
             required=False,
-            help_text="Laissez vide si leurs comptes viendront à part.",
+            help_text="Laissez la case décochée si leurs chiffres seront transmis séparément.",
         )
         # A file with few boards, or with unmatched names, is no evidence that the other boards did not meet.
         self.fields["idle_board_ids"].initial = not (self.is_bound or self.asked) and len(
@@ -163,10 +164,13 @@ class ImportOptionsForm(forms.Form):
             return
         first_on, last_on = self.cleaned_data["first_on"], self.cleaned_data["last_on"]
         if not date(FIRST_YEAR, 1, 1) <= first_on <= last_on <= today():
-            self.add_error("last_on", f"Indiquez deux jours dans l’ordre, entre {FIRST_YEAR} et aujourd’hui.")
+            self.add_error(
+                "last_on",
+                f"Indiquez une date de début et une date de fin, entre {FIRST_YEAR} et aujourd’hui.",
+            )
         column_types = [meaning for meaning in self._get_column_types() if meaning]
         if len(set(column_types)) < len(column_types):
-            self.add_error(None, "Deux colonnes comptent la même chose : gardez-en une.")
+            self.add_error(None, "Deux colonnes correspondent à la même donnée : gardez-en une seule.")
 
     def answers(self) -> dict[str, int]:
         """Map each label that the form asked about to the selected board id, omitting ignored labels."""
@@ -215,7 +219,7 @@ class ImportOptionsForm(forms.Form):
 
 class AliasForm(forms.Form):
     name = forms.CharField(
-        label="Nom dans votre fichier", max_length=200, help_text="Jamais le nom d’une personne."
+        label="Nom dans votre fichier", max_length=200, help_text="N’indiquez jamais le nom d’une personne."
     )
     board = forms.TypedChoiceField(label="RCP de l’annuaire", coerce=int)
 

@@ -20,9 +20,9 @@ from observatory.uploads.rules.rejections import Rule
 class Extract(models.Model):
     """An accepted file. It is the complete record of its boards from `first_on` to `last_on` inclusive."""
 
-    received_on = models.DateField("déposé le", default=today)
-    received_by = account_field("déposé par")
-    by_directory_contact = models.BooleanField("déposé dans Mon espace", default=False)
+    received_on = models.DateField("importé le", default=today)
+    received_by = account_field("importé par")
+    by_directory_contact = models.BooleanField("importé depuis Mon espace", default=False)
     first_on = models.DateField("du")
     last_on = models.DateField("au")
     boards = models.ManyToManyField(TumorBoard, related_name="+", verbose_name="RCP")
@@ -36,13 +36,13 @@ class Extract(models.Model):
     withdrawn_on = models.DateField("annulé le", null=True)
 
     class Meta:
-        verbose_name = "dépôt de comptes"
-        verbose_name_plural = "dépôts de comptes"
+        verbose_name = "import d’activité"
+        verbose_name_plural = "imports d’activité"
         ordering = ["-pk"]
         default_permissions = ("add", "view")
 
     def __str__(self):
-        return f"Comptes {format_period(self.first_on, self.last_on)}"
+        return f"Activité {format_period(self.first_on, self.last_on)}"
 
     def get_backoffice_url(self) -> str:
         return reverse("extract:inspect", args=[self.pk])
@@ -67,7 +67,7 @@ class CountsBase(models.Model):
     board = models.ForeignKey(
         TumorBoard, models.PROTECT, related_name="+", db_index=False, verbose_name="RCP"
     )
-    extract = models.ForeignKey(Extract, models.PROTECT, related_name="+", verbose_name="dépôt")
+    extract = models.ForeignKey(Extract, models.PROTECT, related_name="+", verbose_name="import")
     replaced_by = models.ForeignKey(Extract, models.PROTECT, null=True, related_name="+", db_index=False)
     meetings = count_field("séances tenues")
     cases = count_field("dossiers")
@@ -95,8 +95,8 @@ class MeetingCount(CountsBase):
     objects = CountsQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "comptes d’une séance"
-        verbose_name_plural = "comptes des séances"
+        verbose_name = "chiffres d’une séance"
+        verbose_name_plural = "chiffres des séances"
         default_permissions = ()
         constraints = [
             models.UniqueConstraint(
@@ -143,7 +143,7 @@ class BoardAlias(models.Model):
 
     name = models.CharField("nom dans le fichier", max_length=250)
     board = models.ForeignKey(TumorBoard, models.CASCADE, related_name="+", verbose_name="RCP")
-    noted_by = account_field("noté par")
+    noted_by = account_field("enregistré par")
     #: The upload during which the alias was created. Withdrawing that upload deletes the alias.
     extract = models.ForeignKey(Extract, models.CASCADE, null=True, related_name="aliases")
 

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from observatory.uploads.rules.allowed_words import WordAllowList
 
 
-TOO_LARGE_MESSAGE = "plus de 2 Mo : un fichier de comptes pèse bien moins, est-ce l’export brut ?"
+TOO_LARGE_MESSAGE = "plus de 2 Mo : vérifiez qu’il ne s’agit pas de l’export brut"
 
 #: The limit applies to all distinct cells together. Ten years of dates and 500 board names make 60,000.
 MAX_FILE_CHARACTERS = 300_000
@@ -64,7 +64,7 @@ def _parse(is_workbook: bool, content: bytes, allow_list: WordAllowList, today: 
         cells = set().union(*values)
         characters += sum(len(cell) for cell in cells if isinstance(cell, str))
         if characters > MAX_FILE_CHARACTERS:
-            raise FileRejectedError(Rule.FREE_TEXT, "trop de texte pour un fichier de comptes")
+            raise FileRejectedError(Rule.FREE_TEXT, "trop de texte pour un fichier d’activité")
         texts = {cell: normalize_date_input(cell_to_text(cell)) for cell in cells}
         rows = [[texts[cell] for cell in row] for row in values]
         in_cells.update(texts)
@@ -86,7 +86,7 @@ def _merge_tables(tables: list[Table]) -> Table:
     for other in others:
         if other.columns != table.columns:
             raise FileRejectedError(
-                Rule.UNREADABLE, "ses feuilles n’ont pas les mêmes colonnes : déposez-les une à une"
+                Rule.UNREADABLE, "ses feuilles n’ont pas les mêmes colonnes : importez-les une à une"
             )
         table.lines += other.lines
         table.totals += other.totals

@@ -75,9 +75,9 @@ class ImportPlan:
         for line in self.draft.table.lines:
             board = choices.boards.get(line.label)
             if board is None:
-                self.row_warnings["RCP laissée de côté"].append(line.number)
+                self.row_warnings["RCP ignorée"].append(line.number)
             elif not choices.first_on <= line.day <= (line.until or line.day) <= choices.last_on:
-                self.row_warnings["hors des dates du dépôt, non compté"].append(line.number)
+                self.row_warnings["hors de la période choisie, non compté"].append(line.number)
             elif (board, line.day, line.values) in seen:
                 self.row_warnings["en double, compté une fois"].append(line.number)
             elif ranks[board, line.day] >= MAX_DAILY_MEETINGS:
@@ -108,7 +108,7 @@ class ImportPlan:
         rows = rows.values_list("pk", "board", "on", "rank", *Counts._fields)[: MAX_COMPARED_MEETINGS + 1]
         if len(rows) > MAX_COMPARED_MEETINGS:
             raise BusinessRuleError(
-                "Ces dates couvrent trop de séances déjà connues : déposez une année à la fois."
+                "Ces dates couvrent trop de séances déjà enregistrées : importez une année à la fois."
             )
         return {(board, day, rank): (pk, Counts(*counts)) for pk, board, day, rank, *counts in rows}
 
@@ -218,7 +218,7 @@ class ImportPlan:
         """Return French sentences that summarise the file and how it differs from the stored counts."""
         if not self.has_changes:
             return [
-                "Rien de nouveau : ces comptes sont déjà enregistrés." if self.meetings else NO_ROWS_MESSAGE
+                "Aucun changement : ces chiffres sont déjà enregistrés." if self.meetings else NO_ROWS_MESSAGE
             ]
         period = rules.format_period(self.choices.first_on, self.choices.last_on)
         held = (
@@ -236,8 +236,8 @@ class ImportPlan:
             added = len(self.written) - corrected
             known = sum(counts.cases or 0 for _, counts in self.before.values())
             sentences.append(
-                f"Il remplace les {format_thousands(known)} dossiers connus pour ces RCP à ces dates : "
-                f"{format_count_with_noun(added, 'ligne nouvelle', 'lignes nouvelles')}, "
+                f"Ce fichier remplace les {format_thousands(known)} dossiers enregistrés pour ces RCP à "
+                f"ces dates : {format_count_with_noun(added, 'ligne nouvelle', 'lignes nouvelles')}, "
                 f"{format_count_with_noun(corrected, 'corrigée', 'corrigées')}, "
                 f"{format_count_with_noun(len(self.removed), 'retirée', 'retirées')}."
             )
@@ -249,8 +249,8 @@ class ImportPlan:
             }
         )
         return sentences + [
-            f"La quinzaine {rules.format_fortnight(number)} n’est pas couverte en entier : elle attendra "
-            "un autre dépôt."
+            f"La quinzaine {rules.format_fortnight(number)} est incomplète : elle sera prise en compte "
+            "après un prochain import."
             for number in partial[-2:]
         ]
 
@@ -265,18 +265,17 @@ class ImportPlan:
         ]
         if totals := self.draft.table.totals:
             remarks.append(
-                f"{format_count_with_noun(totals, 'ligne de total laissée', 'lignes de total laissées')} "
-                "de côté."
+                f"{format_count_with_noun(totals, 'ligne de total ignorée', 'lignes de total ignorées')}."
             )
         if days := [line.until or line.day for line in self.draft.table.lines]:
             gaps = [(a, b) for a, b in pairwise(sorted(set(days))) if b - a > timedelta(weeks=6)]
             remarks += [
-                f"Aucune ligne entre le {a:%d/%m/%Y} et le {b:%d/%m/%Y} : une date est-elle fausse ?"
+                f"Aucune ligne entre le {a:%d/%m/%Y} et le {b:%d/%m/%Y} : vérifiez les dates."
                 for a, b in gaps[:2]
             ]
             empty = max((min(days) - self.choices.first_on).days, (self.choices.last_on - max(days)).days)
             if empty > rules.FORTNIGHT_DAYS:
                 remarks.append(
-                    f"Les dates du dépôt dépassent celles du fichier de {empty} jours, comptés sans séance."
+                    f"La période choisie dépasse celle du fichier de {empty} jours, comptés sans séance."
                 )
         return remarks

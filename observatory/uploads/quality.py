@@ -15,7 +15,7 @@ from observatory.models import FortnightTotal, ObservatorySettings
 
 DETAILS = {"first_presentations": "premières présentations", "physicians": "médecins", "quorums": "quorum"}
 HEADINGS = [
-    "Quinzaines déposées",
+    "Quinzaines transmises",
     "Dont à temps",
     "Séances tenues sur prévues",
     "Quorum atteint",

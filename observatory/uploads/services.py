@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 
 
 BATCH = 900
-STALE_PREVIEW_MESSAGE = "Un autre dépôt vient de changer ces comptes : relisez ce qui va se passer."
+STALE_PREVIEW_MESSAGE = "Un autre import vient de modifier ces chiffres : vérifiez à nouveau l’aperçu."
 
 
 def validate_upload(*, file_name: str, content: bytes, directory: BoardDirectory) -> Draft:
@@ -117,7 +117,7 @@ def _mark_replaced(model: type[MeetingCount | FortnightTotal], keys: list[int], 
 def get_withdrawal_error(extract: Extract) -> str:
     """Return the French reason why an extract cannot be withdrawn, or "" if it can."""
     if extract.withdrawn_on:
-        return "Ce dépôt est déjà annulé."
+        return "Cet import est déjà annulé."
     span = rules.get_overlapping_fortnights(extract.first_on, extract.last_on)
     later = Extract.objects.filter(
         pk__gt=extract.pk,
@@ -128,8 +128,8 @@ def get_withdrawal_error(extract: Extract) -> str:
     ).first()
     if later:
         return (
-            f"Un dépôt plus récent porte sur les mêmes RCP (« {later} ») : annulez-le "
-            "d’abord, ou déposez un fichier corrigé."
+            f"Un import plus récent porte sur les mêmes RCP (« {later} ») : annulez-le d’abord, ou "
+            "importez un fichier corrigé."
         )
     return ""
 

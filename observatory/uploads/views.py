@@ -151,7 +151,7 @@ class UploadCountsView(UploadViewMixin, TemplateView):
 
     def preview(self, form: ImportOptionsForm, packed: str, changed: bool = False) -> HttpResponse:
         if self.by_directory_contact and len(form.draft.table.lines) > MAX_CONTACT_UPLOAD_ROWS:
-            return self.render_upload_form("Ce fichier a trop de séances : déposez une année à la fois.")
+            return self.render_upload_form("Ce fichier a trop de séances : importez une année à la fois.")
         plan = None if form.errors else ImportPlan(form.draft, form.choices())
         boards = self.directory.boards
         recognised = [
@@ -171,7 +171,7 @@ class UploadCountsView(UploadViewMixin, TemplateView):
         if draft is None:
             messages.warning(
                 request,
-                "Cet aperçu est trop ancien : rien n’est enregistré, déposez le fichier à nouveau.",
+                "Cet aperçu a expiré et rien n’a été enregistré. Importez à nouveau le fichier.",
             )
             return redirect(self.urls["deposit"])
         form = ImportOptionsForm(request.POST, draft=draft, directory=self.directory)
@@ -183,7 +183,7 @@ class UploadCountsView(UploadViewMixin, TemplateView):
             extract = self.record(form)
         except BusinessRuleError:
             return self.preview(form, token, changed=True)
-        messages.success(request, f"{extract} : c’est enregistré.")
+        messages.success(request, f"{extract} : les chiffres sont enregistrés.")
         return redirect(self.urls["done"])
 
     @transaction.atomic
@@ -214,17 +214,19 @@ class AliasesView(UploadViewMixin, TemplateView):
         if "oublier" in request.POST:
             aliases = BoardAlias.objects.filter(board__in=self.directory.allowed())
             aliases.filter(pk=parse_pk(request.POST["oublier"])).delete()
-            messages.success(request, "Ce nom est oublié. Les comptes déjà déposés ne changent pas.")
+            messages.success(request, "Ce nom est supprimé. Les chiffres déjà transmis ne changent pas.")
             return redirect(request.path)
         form = AliasForm(request.POST, directory=self.directory)
         if form.is_valid() and len(self.directory.aliases) >= MAX_ALIASES:
-            form.add_error(None, "Il y a déjà trop de noms : oubliez ceux qui ne servent plus.")
+            form.add_error(
+                None, "Le nombre maximal de noms est atteint : supprimez ceux qui ne servent plus."
+            )
         if form.errors:
             return self.render_to_response(self.get_context_data(form=form))
         services.save_aliases(
             boards={form.cleaned_data["name"]: form.cleaned_data["board"]}, user=request.user
         )
-        messages.success(request, "Ce nom est noté : vous pouvez déposer votre fichier.")
+        messages.success(request, "Ce nom est enregistré. Vous pouvez importer votre fichier.")
         return redirect(request.path)
 
 
@@ -303,7 +305,9 @@ class ManualEntryForm(forms.Form):
                 ),
                 make_date_field("Date", None),
                 forms.IntegerField(label="Dossiers", min_value=0, max_value=MAX_CELL_VALUE),
-                forms.IntegerField(label="Dont premières fois", min_value=0, max_value=MAX_CELL_VALUE),
+                forms.IntegerField(
+                    label="Dont premières présentations", min_value=0, max_value=MAX_CELL_VALUE
+                ),
             )
             for name, field in zip(MANUAL_ENTRY_FIELDS, fields, strict=True):
                 field.required = False
@@ -334,7 +338,7 @@ class ManualEntryForm(forms.Form):
                     None, f"Il manque la RCP, la date ou le nombre de dossiers de la séance {rank + 1}."
                 )
             elif day > today() or day.year < FIRST_YEAR:
-                self.add_error(f"day_{rank}", "Indiquez le jour d’une séance passée.")
+                self.add_error(f"day_{rank}", "Indiquez la date d’une séance passée.")
 
     def draft(self) -> Draft:
         lines = [

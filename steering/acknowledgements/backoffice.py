@@ -43,11 +43,9 @@ class ReadingRequestForm(forms.Form):
         help_text="Une procédure ou un protocole publié, ou un texte fondateur dont le document est public.",
     )
     audience = forms.ChoiceField(
-        label="Qui doit le lire", choices=AcknowledgementRound.Audience, widget=forms.RadioSelect
+        label="Destinataires", choices=AcknowledgementRound.Audience, widget=forms.RadioSelect
     )
-    group = forms.ModelChoiceField(
-        WorkingGroup.objects.all(), label="Si c’est un groupe, lequel", required=False
-    )
+    group = forms.ModelChoiceField(WorkingGroup.objects.all(), label="Groupe de travail", required=False)
     due_on = DatePickerField("À lire avant le", initial=lambda: today() + timedelta(days=21))
 
     def __init__(self, *args, **kwargs):
@@ -64,20 +62,22 @@ class ReadingRequestForm(forms.Form):
     def clean(self):
         data = super().clean()
         if (data.get("audience") == AcknowledgementRound.Audience.GROUP) != bool(data.get("group")):
-            self.add_error("group", "Choisissez un groupe quand c’est lui qui doit lire, et seulement alors.")
+            self.add_error(
+                "group", "Choisissez un groupe uniquement si les destinataires sont « Un groupe de travail »."
+            )
         if data.get("due_on") and data["due_on"] <= today():
-            self.add_error("due_on", "Choisissez un jour à venir.")
+            self.add_error("due_on", "Choisissez une date future.")
         return data
 
 
 class RequestReadingView(ActionView):
-    label, button_label = "Faire lire un texte", "Envoyer la demande"
+    label, button_label = "Demander la lecture d’un texte", "Envoyer la demande"
     permission_required = "add"
     form_class = ReadingRequestForm
     done_message = "la lecture est demandée."
     outcome = [
-        "Chacun reçoit un lien à son nom, et confirme sans compte.",
-        "Qui n’a pas confirmé est relancé à la date, puis une semaine après.",
+        "Chaque destinataire reçoit un lien personnel pour confirmer sa lecture, sans compte.",
+        "Sans confirmation, une relance est envoyée à l’échéance, puis une semaine après.",
     ]
 
     def perform(self, data):
@@ -95,20 +95,20 @@ class OpenRoundTransitionView(TransitionView):
 
 
 class AskNewcomersView(OpenRoundTransitionView):
-    slug, label, icon = "nouveaux", "Demander aux nouveaux venus", "mail"
+    slug, label, icon = "nouveaux", "Envoyer aux nouveaux arrivants", "mail"
     service = staticmethod(services.ask_newcomers)
 
     def consequences(self):
         return [
-            "La demande part à "
-            f"{format_count(len(services.build_missing_acknowledgements(self.object)), 'personne')} "
-            "de plus."
+            "La demande est envoyée à "
+            f"{format_count(len(services.build_missing_acknowledgements(self.object)), 'personne')} de "
+            "plus."
         ]
 
 
 class RecordAcknowledgementsView(OpenRoundTransitionView):
-    slug, label, icon = "noter", "Noter des lectures", "edit"
-    outcome = ["Pour qui l’a dit en réunion, ou sur papier. La fiche dira que vous l’avez noté."]
+    slug, label, icon = "noter", "Enregistrer des lectures", "edit"
+    outcome = ["Pour les lectures confirmées en réunion ou sur papier. Votre nom sera indiqué sur la fiche."]
 
     @classmethod
     def possible(cls, round):
@@ -118,15 +118,15 @@ class RecordAcknowledgementsView(OpenRoundTransitionView):
         form = super().get_form()
         form.fields["acknowledgements"] = forms.ModelMultipleChoiceField(
             services.get_pending_acknowledgements(self.object),
-            label="Qui",
+            label="Personnes",
             widget=forms.CheckboxSelectMultiple,
         )
-        form.fields["on"] = DatePickerField("Le")
+        form.fields["on"] = DatePickerField("Date")
         return form
 
     def form_valid(self, form):
         if form.cleaned_data["on"] > today():
-            form.add_error("on", "Ce jour n’est pas encore venu.")
+            form.add_error("on", "La date ne peut pas être dans le futur.")
             return self.form_invalid(form)
         return super().form_valid(form)
 
@@ -138,7 +138,7 @@ class RecordAcknowledgementsView(OpenRoundTransitionView):
 class CloseView(OpenRoundTransitionView):
     slug, label, icon = "clore", "Clore", "lock"
     service = staticmethod(services.close_reading_round)
-    outcome = ["Plus personne ne confirme, ni n’est relancé. La liste reste."]
+    outcome = ["Les confirmations et les relances sont arrêtées. La liste est conservée."]
 
 
 def format_reading_progress(round: AcknowledgementRound) -> str:
@@ -147,9 +147,9 @@ def format_reading_progress(round: AcknowledgementRound) -> str:
 
 def describe_acknowledgement_status(acknowledgement: Acknowledgement) -> str:
     if not acknowledgement.read_on:
-        return "Attendu" if acknowledgement.address else "Attendu, sans adresse où écrire"
+        return "En attente" if acknowledgement.address else "En attente, sans adresse e-mail"
     return f"Lu le {french_date(acknowledgement.read_on)}" + (
-        f", noté par {acknowledgement.noted_by}" if acknowledgement.noted_by else ""
+        f", enregistré par {acknowledgement.noted_by}" if acknowledgement.noted_by else ""
     )
 
 
@@ -176,7 +176,7 @@ class AcknowledgementRoundDetailView(RecordInspectView):
             [str(acknowledgement), describe_acknowledgement_status(acknowledgement)]
             for acknowledgement in acknowledgements.prefetch_related("person__emails")
         ]
-        return [*super().get_sections(), TableSection("Qui l’a lu", ["Qui", "État"], rows)]
+        return [*super().get_sections(), TableSection("Suivi des lectures", ["Personne", "Statut"], rows)]
 
 
 class RoundViewSet(RecordViewSet):
@@ -191,14 +191,14 @@ class RoundViewSet(RecordViewSet):
     transitions = (AskNewcomersView, RecordAcknowledgementsView, CloseView)
     list_display = [
         "__str__",
-        Column("readers", label="Par qui"),
-        AbsoluteDateColumn("due_on", label="Avant le", sort_key="due_on", classname="bo-wide"),
+        Column("readers", label="Destinataires"),
+        AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),
         Column("progress", label="Lu", accessor=format_reading_progress),
     ]
     export = [
         ("Texte", str),
-        ("Par qui", "readers"),
-        ("Avant le", "due_on"),
+        ("Destinataires", "readers"),
+        ("Échéance", "due_on"),
         ("Demandé à", "asked"),
         ("Lu", "read"),
     ]

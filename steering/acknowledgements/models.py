@@ -35,7 +35,7 @@ class AcknowledgementRound(models.Model):
 
     version = optional_foreign_key(GuidelineVersion, "procédure ou protocole")
     founding_text = optional_foreign_key(FoundingText, "texte fondateur")
-    audience = models.CharField("qui doit le lire", max_length=14, choices=Audience)
+    audience = models.CharField("destinataires", max_length=14, choices=Audience)
     group = optional_foreign_key(WorkingGroup, "groupe")
     opened_on = models.DateField("demandée le", default=today, editable=False)
     due_on = models.DateField("à lire avant le")
@@ -93,7 +93,7 @@ class Acknowledgement(models.Model):
     )
     account = optional_foreign_key(settings.AUTH_USER_MODEL, "compte", models.CASCADE)
     read_on = models.DateField("lu le", null=True)
-    noted_by = account_field("noté par")
+    noted_by = account_field("enregistré par")
 
     class Meta:
         verbose_name = "lecture"

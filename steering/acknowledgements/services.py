@@ -85,8 +85,8 @@ def _email_pending_readers(round: AcknowledgementRound, occasion: str = "") -> N
             send_reminder_email(
                 acknowledgement.address,
                 f"{'Rappel' if occasion else 'À lire'} : {round}",
-                f"Ce texte du réseau vous concerne : « {round} ». Merci de le lire{deadline}, "
-                f"puis de le confirmer d’un clic. Ce lien est celui de {acknowledgement}.",
+                f"Ce texte du réseau vous concerne : « {round} ». Merci de le lire{deadline}, puis de "
+                f"confirmer votre lecture. Ce lien personnel est destiné à {acknowledgement}.",
                 key=f"reading:{acknowledgement.pk}:{occasion}",
                 path=AcknowledgementLink(acknowledgement).path,
                 button_label="Lire et confirmer",
@@ -119,7 +119,8 @@ def open_acknowledgement_round(
     }
     if AcknowledgementRound.objects.filter(closed_on=None, **round_fields).exists():
         raise BusinessRuleError(
-            "Ce texte leur est déjà demandé : sa fiche permet d’ajouter les nouveaux venus."
+            "La lecture de ce texte leur a déjà été demandée. Ajoutez les nouveaux arrivants depuis la "
+            "demande existante."
         )
     return ask_newcomers(round=AcknowledgementRound.objects.create(due_on=due_on, **round_fields), user=user)
 
@@ -132,7 +133,7 @@ def ask_newcomers(*, round: AcknowledgementRound, user: User | None = None) -> A
         BusinessRuleError: There is nobody to ask.
     """
     if not (acknowledgements := build_missing_acknowledgements(lock_record(round))):
-        raise BusinessRuleError("Il n’y a personne à qui le demander.")
+        raise BusinessRuleError("Il n’y a aucun destinataire.")
     Acknowledgement.objects.bulk_create(acknowledgements)
     _email_pending_readers(round)
     audit.record(round, "steering.ask", user=user, data={"asked": len(acknowledgements)})

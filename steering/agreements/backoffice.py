@@ -50,7 +50,7 @@ class AgreementForm(KindForm):
         "person": (Kind.APPOINTMENT, *Agreement.PUBLIC_KINDS),
         "procedure": (Kind.NETWORK,),
     }
-    FIELD_LABELS_BY_KIND = {"person": {Kind.APPOINTMENT: "Personne nommée", Kind.UNIT: "Qui la coordonne"}}
+    FIELD_LABELS_BY_KIND = {"person": {Kind.APPOINTMENT: "Personne nommée", Kind.UNIT: "Coordination"}}
 
     decision = decision_field()
 
@@ -62,8 +62,10 @@ class AgreementCreateView(KindCreateView):
 
 
 class RenewForm(forms.Form):
-    start_on = DatePickerField("La nouvelle vaut à partir du")
-    last_on = DatePickerField("Jusqu’au", required=False, help_text="Ce jour compris. Vide : sans fin.")
+    start_on = DatePickerField("Date d’effet du renouvellement")
+    last_on = DatePickerField(
+        "Jusqu’au", required=False, help_text="Date incluse. Laissez vide pour une durée indéterminée."
+    )
     amount = Agreement._meta.get_field("amount").formfield(localize=True)
     decision = decision_field()
     decided_by = Agreement._meta.get_field("decided_by").formfield()
@@ -73,10 +75,10 @@ class RenewView(TransitionView):
     slug, label, icon = "renouveler", "Renouveler", "rotate"
     main = True
     form_class = RenewForm
-    done_message = "elle est renouvelée. Joignez son nouveau texte."
+    done_message = "le renouvellement est enregistré. Joignez le nouveau texte."
     outcome = [
-        "Une nouvelle fiche reprend celle-ci, avec ces dates. L’ancienne garde ses pièces, et finit au plus "
-        "tard la veille, sans reconduction tacite."
+        "Une nouvelle fiche est créée avec ces dates. L’ancienne conserve ses documents et prend fin au "
+        "plus tard la veille, sans reconduction tacite."
     ]
 
     @classmethod
@@ -103,16 +105,16 @@ class RenewView(TransitionView):
 
 
 class EndForm(forms.Form):
-    last_on = DatePickerField("Dernier jour")
+    last_on = DatePickerField("Date de fin")
 
 
 class EndView(TransitionView):
-    slug, label, icon = "finir", "Mettre fin, sans renouveler", "cross"
+    slug, label, icon = "finir", "Mettre fin sans renouveler", "cross"
     service, subject = staticmethod(services.end_agreement), "agreement"
     form_class = EndForm
     outcome = [
-        "Plus aucune alerte ne part.",
-        "Le site ne prévient pas les autres signataires : écrivez-leur.",
+        "Plus aucun rappel ne sera envoyé.",
+        "Les autres signataires ne sont pas prévenus automatiquement : pensez à les informer.",
     ]
 
     @classmethod
@@ -132,18 +134,19 @@ class AgreementDetailView(child_tables.DetailViewWithChildTables):
         if agreement.renewal_alert_level and not agreement.is_settled:
             notices.append(
                 Notice(
-                    f"Son terme est le {french_date(agreement.ends_on)}, et rien n’est décidé de sa suite."
+                    f"L’échéance est le {french_date(agreement.ends_on)} et aucune décision de "
+                    "renouvellement n’est enregistrée."
                 )
             )
         if agreement.kind != Kind.APPOINTMENT and not agreement.attachments.exists():
-            notices.append(Notice("Son texte n’est pas joint.", "info"))
+            notices.append(Notice("Aucun document n’est joint.", "info"))
         if agreement.kind == Kind.APPOINTMENT:
             others = Agreement.objects.filter(
                 kind=agreement.kind, start_on__lte=agreement.last_on or date.max
             ).exclude(pk=agreement.pk)
             for other in others.exclude(last_on__lt=agreement.start_on).select_related("person"):
                 notices.append(
-                    Notice(f"Une autre nomination court en même temps : {other.person} ({other}).", "info")
+                    Notice(f"Une autre nomination couvre la même période : {other.person} ({other}).", "info")
                 )
         return notices
 
@@ -186,7 +189,7 @@ class AgreementViewSet(RecordViewSet):
             FieldPanel("other_parties"),
             FieldPanel("person", widget=person_chooser.widget_class),
             *map(FieldPanel, ("purpose", "procedure", "amount", "project", "public")),
-            MultiFieldPanel([FieldPanel("decision"), FieldPanel("decided_by")], heading="Qui l’a décidé"),
+            MultiFieldPanel([FieldPanel("decision"), FieldPanel("decided_by")], heading="Décision"),
             MultiFieldPanel(
                 [
                     FieldRowPanel(list(map(FieldPanel, ("signed_on", "start_on", "last_on")))),
@@ -200,11 +203,11 @@ class AgreementViewSet(RecordViewSet):
     list_display = [
         "title",
         Column("get_kind_display", label="Nature", sort_key="kind", classname="bo-wide"),
-        Column("parties", label="Avec", classname="bo-wide"),
+        Column("parties", label="Partenaire", classname="bo-wide"),
         AbsoluteDateColumn("ends_on", label="Jusqu’au", sort_key="last_on"),
         StatusTagColumn(
             "status_display",
-            label="État",
+            label="Statut",
             width="9rem",
             primary=lambda agreement: agreement.status_display in ("À renouveler", "Échue"),
         ),
@@ -212,15 +215,15 @@ class AgreementViewSet(RecordViewSet):
     export = [
         ("Intitulé", "title"),
         ("Nature", "get_kind_display"),
-        ("Avec", "parties"),
+        ("Partenaire", "parties"),
         ("Montant", "amount"),
         ("À partir du", "start_on"),
         ("Jusqu’au", "ends_on"),
-        ("État", "status_display"),
+        ("Statut", "status_display"),
     ]
     sections = [
         (
-            "Ce qui est convenu",
+            "Contenu",
             [
                 "organisation", "other_parties", ("Personne", "person"), "purpose", "procedure",
                 ("Montant", lambda agreement: "" if agreement.amount is None else euros(agreement.amount)),

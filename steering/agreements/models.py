@@ -50,7 +50,7 @@ class Agreement(models.Model):
     KIND_DESCRIPTIONS = {
         Kind.PARTNERSHIP: "Avec une institution, une association, un cancéropôle.",
         Kind.NETWORK: "Gériatrie, douleur, soins palliatifs : qui appeler, comment travailler ensemble.",
-        Kind.UNIT: "Oncogériatrie, réseau pédiatrique, pathologistes : chacune a qui la coordonne.",
+        Kind.UNIT: "Oncogériatrie, réseau pédiatrique, pathologistes : chaque unité a son coordonnateur.",
         Kind.GRANT: "Son montant, le projet qu’elle finance, ses fiches de suivi.",
         Kind.LABEL: "La convention avec l’INCa et l’ARS, et sa fiche de suivi de chaque année.",
         Kind.SERVICE: "Locaux, serveurs, logiciels.",
@@ -66,30 +66,32 @@ class Agreement(models.Model):
     other_parties = models.CharField("autres signataires", max_length=250, blank=True)
     person = optional_foreign_key(Person, "contact")
     purpose = long_text_field("objet")
-    procedure = long_text_field("en pratique", help_text="Qui joindre, quand, et comment.")
+    procedure = long_text_field("en pratique", help_text="Contacts, horaires et modalités.")
     amount = amount_field("montant, en euros")
     project = optional_foreign_key("steering.Project", "projet", related_name="agreements")
     decision = optional_foreign_key(Resolution, "décision", help_text="Une résolution adoptée en séance.")
     decided_by = models.CharField(
-        "ou bien, autre décision",
+        "autre décision",
         max_length=200,
         blank=True,
         help_text="« Le président, le 3 mars 2026 ».",
     )
     signed_on = optional_date_field("signature le")
     start_on = models.DateField("à partir du", validators=[validate_plausible_date])
-    last_on = optional_date_field("jusqu’au", help_text="Ce jour compris. Vide : sans fin.")
+    last_on = optional_date_field(
+        "jusqu’au", help_text="Date incluse. Laissez vide pour une durée indéterminée."
+    )
     renews_tacitly = models.BooleanField("reconduction tacite, d’année en année", default=False)
     notice_months = models.PositiveSmallIntegerField(
-        "alerte, en mois avant la fin", default=4, validators=[MinValueValidator(1), MaxValueValidator(24)],
-        help_text="Comptez le préavis, et le temps de réunir l’instance. Un second e-mail part à trente "
-        "jours.",
+        "rappel, en mois avant la fin", default=4, validators=[MinValueValidator(1), MaxValueValidator(24)],
+        help_text="Prévoyez le préavis et le temps de réunir l’instance. Un second e-mail est envoyé "
+        "trente jours avant la fin.",
     )  # fmt: skip
     owner = account_field("suivi par", editable=True)
     public = models.BooleanField(
         "sur le site", default=False,
-        help_text="La page « Projets » en donne l’intitulé, l’objet et « en pratique », "
-        "tant qu’elle vaut.",
+        help_text="L’intitulé, l’objet et le champ « En pratique » sont affichés sur la page « Projets » "
+        "pendant la période de validité.",
     )  # fmt: skip
     renews = models.OneToOneField(
         "self",
@@ -110,7 +112,7 @@ class Agreement(models.Model):
             models.CheckConstraint(
                 condition=Q(last_on=None) | Q(last_on__gte=F("start_on")),
                 name="agreement_ends_after_it_starts",
-                violation_error_message="La fin vient après le début.",
+                violation_error_message="La date de fin doit être postérieure à la date de début.",
             )
         ]
 
@@ -120,20 +122,27 @@ class Agreement(models.Model):
     def clean(self):
         if self.kind == self.Kind.APPOINTMENT:
             if not (self.decision_id or self.decided_by):
-                raise ValidationError({"decision": "Une nomination tient à une décision : dites laquelle."})
+                raise ValidationError({"decision": "Indiquez la décision de nomination."})
         elif not (self.organisation_id or self.other_parties):
             raise ValidationError(
-                {"organisation": "Choisissez avec qui, ou écrivez-le dans les signataires."}
+                {"organisation": "Choisissez une organisation, ou remplissez « Autres signataires »."}
             )
         if self.kind == self.Kind.GRANT and self.amount is None:
-            raise ValidationError({"amount": "Une subvention a son montant."})
+            raise ValidationError({"amount": "Indiquez le montant de la subvention."})
         same = {name: getattr(self, name) for name in ("kind", "title", "start_on", "organisation_id")}
         if self.start_on and Agreement.objects.filter(**same).exclude(pk=self.pk).exists():
-            raise ValidationError({"title": "Une fiche a déjà cet intitulé et ce premier jour."})
+            raise ValidationError(
+                {"title": "Une fiche existe déjà avec cet intitulé et cette date de début."}
+            )
         if self.renews_tacitly and not self.last_on:
-            raise ValidationError({"last_on": "Donnez la fin de la première période."})
+            raise ValidationError({"last_on": "Indiquez la date de fin de la première période."})
         if self.renews_tacitly and (self.not_renewed or hasattr(self, "renewal")):
-            raise ValidationError({"renews_tacitly": "Sa fin est décidée : elle ne se reconduit plus."})
+            raise ValidationError(
+                {
+                    "renews_tacitly": "La fin de cette convention est décidée : la reconduction tacite "
+                    "n’est plus possible."
+                }
+            )
 
     @property
     def parties(self) -> str:

@@ -31,7 +31,8 @@ FIELDS_COPIED_ON_RENEWAL = (
 def _set_last_day(agreement: Agreement, last_on: date, action: str, user: User | None) -> None:
     if last_on < agreement.start_on:
         raise BusinessRuleError(
-            f"Elle commence le {french_date(agreement.start_on)} : choisissez un jour plus tard."
+            f"Cette convention commence le {french_date(agreement.start_on)} : choisissez une date "
+            "ultérieure."
         )
     audit.record(agreement, action, user=user, changes={"last_on": [agreement.last_on, last_on]})
     agreement.last_on, agreement.renews_tacitly = last_on, False
@@ -56,7 +57,7 @@ def renew_agreement(
     """
     agreement = lock_record(agreement)
     if hasattr(agreement, "renewal"):
-        raise BusinessRuleError("Elle est déjà renouvelée.")
+        raise BusinessRuleError("Cette convention est déjà renouvelée.")
     copied = {name: getattr(agreement, name) for name in FIELDS_COPIED_ON_RENEWAL}
     renewal = Agreement(**copied, **terms, start_on=start_on)
     renewal.renews_tacitly = renewal.renews_tacitly and renewal.last_on is not None
@@ -85,7 +86,7 @@ def end_agreement(*, agreement: Agreement, last_on: date, user: User | None = No
     """
     agreement = lock_record(agreement)
     if agreement.is_settled:
-        raise BusinessRuleError("Sa suite est déjà décidée.")
+        raise BusinessRuleError("Le renouvellement ou la fin de cette convention est déjà enregistré.")
     agreement.not_renewed = True
     _set_last_day(agreement, last_on, "steering.end", user)
 
@@ -93,10 +94,10 @@ def end_agreement(*, agreement: Agreement, last_on: date, user: User | None = No
 def send_agreement_renewal_reminders() -> None:
     for agreement in Agreement.objects.to_renew():
         if agreement.ends_on and agreement.ends_on >= today():
-            outcome = "se reconduit pour un an après le" if agreement.renews_tacitly else "prend fin le"
+            outcome = "sera reconduite pour un an après le" if agreement.renews_tacitly else "prend fin le"
             sentence = (
-                f"« {agreement} » {outcome} {french_date(agreement.ends_on)}. "
-                "Dites si elle est renouvelée, ou y mettez fin."
+                f"« {agreement} » {outcome} {french_date(agreement.ends_on)}. Enregistrez son "
+                "renouvellement ou sa fin."
             )
             remind_owner(
                 agreement,

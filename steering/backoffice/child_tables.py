@@ -48,7 +48,7 @@ class ChildTable:
     after_save: Callable | None = None
 
 
-def build_attachments_table(heading: str = "Pièces", public: bool = False) -> ChildTable:
+def build_attachments_table(heading: str = "Documents", public: bool = False) -> ChildTable:
     """Return the table of a record's attachments. With `public`, each one can be published on the site."""
 
     def download(attachment):
@@ -56,9 +56,9 @@ def build_attachments_table(heading: str = "Pièces", public: bool = False) -> C
         return link(attachment.title, reverse(f"{owner}:attachment", args=[attachment.pk]))
 
     form_fields = dict.fromkeys(["title", "file", *(["public"] if public else [])])
-    columns = {"Pièce": download, "Jointe le": "added_on"} | ({"Sur le site": "public"} if public else {})
+    columns = {"Document": download, "Ajouté le": "added_on"} | ({"Sur le site": "public"} if public else {})
     return ChildTable(
-        "attachments", heading, "Joindre une pièce", form_fields, columns, widgets={"file": forms.FileInput}
+        "attachments", heading, "Joindre un document", form_fields, columns, widgets={"file": forms.FileInput}
     )
 
 
@@ -126,7 +126,8 @@ class ChildRowView(TransitionView):
             and self.lines.name not in ("attachments", "participants")
         )
         warning = (
-            "Cette fiche est sur le site : ce que vous écrivez y paraît, sauf la personne et l’échéance."
+            "Cette fiche est publique : ces informations seront affichées sur le site, sauf le responsable "
+            "et l’échéance."
         )
         return [*self.lines.outcome, *([warning] if is_public else [])]
 
@@ -142,9 +143,9 @@ class ChildRowView(TransitionView):
         )(instance=self.line, **self.get_form_kwargs())
         if self.line.pk:
             help_text = (
-                "Le fichier est effacé."
+                "Le fichier sera supprimé."
                 if isinstance(self.line, Attachment)
-                else "L’historique en garde trace."
+                else "La suppression sera enregistrée dans l’historique."
             )
             form.fields["removed"] = forms.BooleanField(label="Retirer", required=False, help_text=help_text)
         return form

@@ -1,4 +1,4 @@
-"""Back-office views for data disclosures (« Données transmises »)."""
+"""Back-office views for data disclosures (« Transmissions de données »)."""
 
 from django import forms
 from wagtail.admin.panels import FieldPanel
@@ -11,7 +11,7 @@ from steering.models import Disclosure
 class DisclosureViewSet(RecordViewSet):
     model = Disclosure
     icon = "upload"
-    add_label = "Noter une transmission"
+    add_label = "Ajouter une transmission"
     list_filter = ("level",)
     select_related = ("agreement", "project")
     search_fields = ("recipient", "data_description", "purpose")
@@ -22,16 +22,16 @@ class DisclosureViewSet(RecordViewSet):
     ]  # fmt: skip
     list_display = [
         "__str__",
-        Column("data_description", label="Quelles données"),
-        Column("get_level_display", label="Détail", classname="bo-wide"),
+        Column("data_description", label="Données concernées"),
+        Column("get_level_display", label="Niveau de détail", classname="bo-wide"),
     ]
     export = [
         ("Transmises le", "on"),
         ("À qui", "recipient"),
-        ("Quelles données", "data_description"),
-        ("Pour quoi faire", "purpose"),
-        ("Détail", "get_level_display"),
-        ("À quel titre", "basis"),
+        ("Données concernées", "data_description"),
+        ("Finalité", "purpose"),
+        ("Niveau de détail", "get_level_display"),
+        ("Base légale", "basis"),
         ("Convention", "agreement"),
         ("Étude", "project"),
     ]

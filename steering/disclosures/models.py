@@ -17,26 +17,24 @@ class Disclosure(models.Model):
         PEOPLE = "personnes", "Des noms ou des coordonnées de professionnels"
 
     on = models.DateField("transmises le", default=today, validators=[validate_plausible_date])
-    recipient = models.CharField("à qui", max_length=200)
+    recipient = models.CharField("destinataire", max_length=200)
     data_description = long_text_field(
-        "quelles données", blank=False, help_text="Leur nature et leur période."
+        "données concernées", blank=False, help_text="Leur nature et leur période."
     )
-    purpose = long_text_field("pour quoi faire", blank=False)
-    level = models.CharField("détail", max_length=10, choices=Level, default=Level.REGION)
+    purpose = long_text_field("finalité", blank=False)
+    level = models.CharField("niveau de détail", max_length=10, choices=Level, default=Level.REGION)
     basis = models.CharField(
-        "à quel titre",
+        "base légale",
         max_length=200,
         blank=True,
         help_text="Une obligation légale, l’accord des intéressés.",
     )
-    agreement = optional_foreign_key(
-        "steering.Agreement", "ou bien, convention", limit_choices_to={"kind": "donnees"}
-    )
+    agreement = optional_foreign_key("steering.Agreement", "convention", limit_choices_to={"kind": "donnees"})
     project = optional_foreign_key("steering.Project", "étude", limit_choices_to={"kind": "etude"})
 
     class Meta:
         verbose_name = "transmission de données"
-        verbose_name_plural = "données transmises"
+        verbose_name_plural = "transmissions de données"
         ordering = ["-on", "-pk"]
         default_permissions = ("add", "change", "view")
 
@@ -46,5 +44,8 @@ class Disclosure(models.Model):
     def clean(self):
         if self.level != self.Level.REGION and not (self.basis or self.agreement_id):
             raise ValidationError(
-                {"basis": "Ces données nomment quelqu’un : dites ce qui permet de les donner."}
+                {
+                    "basis": "Ces données sont nominatives : indiquez la base légale ou la convention qui "
+                    "autorise leur transmission."
+                }
             )

@@ -48,7 +48,7 @@ class PublicationScheduleForm(KindForm):
 class PublicationScheduleViewSet(RecordViewSet):
     model = PublicationSchedule
     icon = "date"
-    add_label = "Ajouter un rendez-vous"
+    add_label = "Ajouter une publication récurrente"
     add_view_class = KindCreateView
     delete_enabled = True
     search_fields = ("page__title", "newsletter__name", "indicator__label")
@@ -59,25 +59,27 @@ class PublicationScheduleViewSet(RecordViewSet):
             FieldPanel("indicator", widget=forms.Select),
             FieldPanel("frequency"),
             FieldPanel(
-                "owner", help_text="Un e-mail le jour dit, puis chaque semaine tant que rien n’a paru."
+                "owner",
+                help_text="Un rappel est envoyé par e-mail à l’échéance, puis chaque semaine jusqu’à la "
+                "publication.",
             ),
         ],
         base_form_class=PublicationScheduleForm,
     )
     list_display = [
         "__str__",
-        Column("frequency_label", label="Rythme", classname="bo-wide"),
-        Column("owner", label="Qui", classname="bo-wide"),
-        AbsoluteDateColumn("due_on", label="Prochaine fois"),
+        Column("frequency_label", label="Fréquence", classname="bo-wide"),
+        Column("owner", label="Responsable", classname="bo-wide"),
+        AbsoluteDateColumn("due_on", label="Prochaine échéance"),
         StatusTagColumn(
-            "status_display", label="État", primary=lambda schedule: schedule.status_display == "À publier"
+            "status_display", label="Statut", primary=lambda schedule: schedule.status_display == "À publier"
         ),
     ]
     export = [
-        ("Quoi", str),
-        ("Rythme", "frequency_label"),
-        ("Dernière fois", "last_on"),
-        ("Prochaine fois", "due_on"),
+        ("Intitulé", str),
+        ("Fréquence", "frequency_label"),
+        ("Dernière publication", "last_on"),
+        ("Prochaine échéance", "due_on"),
     ]
     sections = [
         (
@@ -86,11 +88,11 @@ class PublicationScheduleViewSet(RecordViewSet):
                 ("Page", lambda schedule: format_page_edit_link(schedule.page)),
                 "newsletter",
                 "indicator",
-                ("Rythme", "frequency_label"),
+                ("Fréquence", "frequency_label"),
                 "owner",
-                ("État", "status_display"),
-                ("Dernière fois", "last_on"),
-                ("Prochaines fois", lambda schedule: schedule.get_next_due_dates(4)),
+                ("Statut", "status_display"),
+                ("Dernière publication", "last_on"),
+                ("Prochaines échéances", lambda schedule: schedule.get_next_due_dates(4)),
             ],
         )
     ]
@@ -102,7 +104,7 @@ class PublicationScheduleViewSet(RecordViewSet):
 class ReuseForm(forms.Form):
     issue = forms.ModelChoiceField(
         IssuePage.objects.filter(first_published_at=None),
-        label="Dans",
+        label="Destination",
         required=False,
         empty_label="Une actualité",
     )
@@ -116,13 +118,13 @@ class ReuseView(TransitionView):
 
     label = "Reprendre dans un brouillon"
     form_class = ReuseForm
-    done_message = "c’est dans le brouillon."
+    done_message = "la note est ajoutée au brouillon."
     news = None
 
     def perform(self, data):
         if data["issue"]:
             services.add_to_newsletter_issue(item=self.object, issue=data["issue"], user=self.request.user)
-            self.done_message = f"c’est dans le brouillon de « {data['issue'].draft_title} »."
+            self.done_message = f"la note est ajoutée au brouillon de « {data['issue'].draft_title} »."
         else:
             self.news = services.create_news_draft(item=self.object, user=self.request.user)
         return self.object
@@ -199,7 +201,7 @@ class WatchViewSet(RecordViewSet):
                 "published_on",
                 "summary",
                 ("Actualité", lambda item: format_page_edit_link(item.news)),
-                ("Lettre", lambda item: format_page_edit_link(item.issue)),
+                ("Newsletter", lambda item: format_page_edit_link(item.issue)),
             ],
         )
     ]

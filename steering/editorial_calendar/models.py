@@ -70,7 +70,7 @@ class PublicationSchedule(models.Model):
 
     class Kind(models.TextChoices):
         PAGE = "page", "Page ou rubrique"
-        NEWSLETTER = "lettre", "Lettre d’information"
+        NEWSLETTER = "lettre", "Newsletter"
         FIGURE = "chiffre", "Indicateur à saisir"
 
     class Frequency(models.TextChoices):
@@ -82,8 +82,8 @@ class PublicationSchedule(models.Model):
 
     KIND_DESCRIPTIONS = {
         Kind.PAGE: "À jour dès que la page, ou une page de sa rubrique, est publiée.",
-        Kind.NEWSLETTER: "Au rythme qu’annonce sa fiche. À jour dès qu’un numéro paraît.",
-        Kind.FIGURE: "À jour dès qu’une valeur est notée.",
+        Kind.NEWSLETTER: "Selon la fréquence de la newsletter. À jour dès qu’un numéro est publié.",
+        Kind.FIGURE: "À jour dès qu’une valeur est saisie.",
     }
 
     kind = models.CharField("nature", max_length=8, choices=Kind, editable=False)
@@ -91,15 +91,15 @@ class PublicationSchedule(models.Model):
     newsletter = optional_foreign_key(Letter, "lettre", models.CASCADE)
     indicator = optional_foreign_key(Indicator, "indicateur", models.CASCADE, limit_choices_to=typed_by_hand)
     #: Empty for a newsletter, which has its own frequency.
-    frequency = models.CharField("rythme", max_length=12, choices=Frequency, blank=True)
-    owner = account_field("qui s’en charge", editable=True)
+    frequency = models.CharField("fréquence", max_length=12, choices=Frequency, blank=True)
+    owner = account_field("responsable", editable=True)
     start_on = models.DateField("depuis le", default=today, editable=False)
 
     objects = PublicationScheduleQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "rendez-vous de publication"
-        verbose_name_plural = "rendez-vous de publication"
+        verbose_name = "publication récurrente"
+        verbose_name_plural = "calendrier éditorial"
         ordering = ["pk"]
 
     def __str__(self):
@@ -108,7 +108,10 @@ class PublicationSchedule(models.Model):
     def clean(self):
         if self.newsletter_id and self.newsletter.cadence not in PERIODS:
             raise ValidationError(
-                {"newsletter": "Elle part « quand il le faut » : donnez-lui d’abord un rythme."}
+                {
+                    "newsletter": "Cette newsletter n’a pas de fréquence régulière : définissez-la d’abord "
+                    "sur sa fiche."
+                }
             )
 
     @property
@@ -134,7 +137,7 @@ class PublicationSchedule(models.Model):
     def status_display(self) -> str:
         """The status label, in French."""
         if self.due_on is None:
-            return "En sommeil"
+            return "Inactif"
         return "À publier" if self.due_on <= today() else "À jour"
 
     def get_backoffice_url(self):
@@ -151,9 +154,9 @@ class WatchItem(models.Model):
     )
     theme = optional_foreign_key(Theme, "thème", models.SET_NULL)
     published_on = models.DateField("paru le", default=today, validators=[validate_plausible_date])
-    summary = models.TextField("ce qu’il faut en retenir", max_length=300, blank=True)
+    summary = models.TextField("résumé", max_length=300, blank=True)
     news = optional_foreign_key(Page, "actualité", models.SET_NULL, editable=False)
-    issue = optional_foreign_key(Page, "numéro de la lettre", models.SET_NULL, editable=False)
+    issue = optional_foreign_key(Page, "numéro de la newsletter", models.SET_NULL, editable=False)
 
     class Meta:
         verbose_name = "note de veille"

@@ -33,16 +33,16 @@ def send_publication_reminders() -> None:
     """Remind the owner of each schedule on its due date, then weekly while it is overdue."""
     for schedule in PublicationSchedule.objects.due():
         last = (
-            f"Dernière fois : le {french_date(schedule.last_on)}."
+            f"Dernière publication : le {french_date(schedule.last_on)}."
             if schedule.last_on
-            else "Rien n’a encore paru."
+            else "Aucune publication pour l’instant."
         )
         due_on = cast(date, schedule.due_on)  # A schedule that is due has a due date.
         key = f"schedule:{schedule.pk}:{due_on}:{get_reminder_number(due_on, today(), every_days=7)}"
         remind_owner(
             schedule,
             f"À publier : {schedule}",
-            f"« {schedule} » est attendu {schedule.frequency_label.lower()}. {last}",
+            f"Une publication est prévue {schedule.frequency_label.lower()} pour « {schedule} ». {last}",
             key=key,
         )
 
@@ -78,9 +78,11 @@ def create_news_draft(*, item: WatchItem, user: User) -> NewsPage:
     """
     item, index = lock_record(item), get_writable_news_index(user)
     if item.news_id:
-        raise BusinessRuleError("Une actualité en est déjà faite.")
+        raise BusinessRuleError("Cette note est déjà reprise dans une actualité.")
     if index is None:
-        raise BusinessRuleError("Le site n’a pas de rubrique d’actualités, ou votre rôle n’y écrit pas.")
+        raise BusinessRuleError(
+            "Le site n’a pas de rubrique d’actualités, ou vous n’avez pas le droit d’y ajouter une page."
+        )
     body = [("paragraph", format_html("<p>À lire : {}.</p>", _format_citation(item)))]
     item.news = NewsPage(title=item.title, summary=item.summary, body=body, live=False, owner=user)
     item.news.slug = "" if slugify(item.title) else f"veille-{item.pk}"
@@ -101,10 +103,12 @@ def add_to_newsletter_issue(*, item: WatchItem, issue: IssuePage, user: User) ->
     item = lock_record(item)
     Page.objects.select_for_update().get(pk=issue.pk)
     if item.issue_id:
-        raise BusinessRuleError("Elle est déjà dans une lettre.")
+        raise BusinessRuleError("Cette note est déjà reprise dans une newsletter.")
     editable_issues = {candidate.pk: candidate for candidate in get_editable_draft_issues(user)}
     if issue.pk not in editable_issues:
-        raise BusinessRuleError("Ce numéro est paru, est en relecture, ou votre rôle n’y écrit pas.")
+        raise BusinessRuleError(
+            "Ce numéro est déjà publié ou en relecture, ou vous n’avez pas le droit de le modifier."
+        )
     issue = editable_issues[issue.pk]
     draft = issue.get_latest_revision_as_object()
     blocks = list(draft.body.raw_data)

@@ -1,4 +1,4 @@
-"""The back-office report that counts publications by type and year (« Ce qui a paru »)."""
+"""The back-office report that counts publications by type and year (« Bilan des publications »)."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def get_publication_sources() -> dict[str, tuple[QuerySet, str | Coalesce]]:
     return {
         "Actualités": (NewsPage.objects.live(), "published_on"),
         "Événements annoncés": (EventPage.objects.live(), "first_published_at"),
-        "Lettres": (IssuePage.objects.live(), "first_published_at"),
+        "Newsletters": (IssuePage.objects.live(), "first_published_at"),
         **{
             f"{family.label}s, versions validées": (
                 GuidelineVersion.objects.filter(page__family=family),
@@ -39,7 +39,7 @@ def get_publication_sources() -> dict[str, tuple[QuerySet, str | Coalesce]]:
 
 class YearlyCountsReport(reports.Report):
     model = PublicationSchedule
-    page_title = "Ce qui a paru"
+    page_title = "Bilan des publications"
     header_icon = "date"
     url_name = "steering_counts"
     template_name = "backoffice/steering/counts.html"
@@ -53,7 +53,7 @@ class YearlyCountsReport(reports.Report):
         }
         years = sorted({year for by_year in counts.values() for year in by_year if year}, reverse=True)
         rows = [[heading, *(by_year.get(year, 0) for year in years)] for heading, by_year in counts.items()]
-        return self.page_title, ["Quoi", *map(str, years)], rows
+        return self.page_title, ["Type de contenu", *map(str, years)], rows
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {

@@ -28,23 +28,23 @@ PHASES = child_tables.ChildTable(
 PARTNERS = child_tables.ChildTable(
     "partners", "Partenaires et membres engagés", "Ajouter un partenaire", dict.fromkeys(["organisation",
     "contribution"]),
-    {"Organisation": "organisation", "Son rôle, ses moyens": "contribution"}, related=("organisation",),
+    {"Organisation": "organisation", "Rôle et moyens": "contribution"}, related=("organisation",),
 )  # fmt: skip
 PARTICIPANTS = child_tables.ChildTable(
     "participants", "Médecins participants", "Ajouter un médecin", dict.fromkeys(["person", "start_on",
     "last_on"]),
     {"Médecin": "person", "Depuis le": "start_on", "Jusqu’au": "last_on"},
     related=("person",), widgets={"person": PERSON_CHOOSER},
-    outcome=("Le site ne donne que le nombre des médecins.",),
+    outcome=("Seul le nombre de médecins est affiché sur le site.",),
 )  # fmt: skip
-ATTACHMENT_HEADINGS = {Kind.EVALUATION: "Rapport et pièces", Kind.FOLLOW_UP: "Fiches de suivi, vierges"}
+ATTACHMENT_HEADINGS = {Kind.EVALUATION: "Rapport et documents", Kind.FOLLOW_UP: "Fiches de suivi vierges"}
 
 
 def build_steps_table(kind: str) -> child_tables.ChildTable:
     """Return the table of a project's steps, labelled for its kind."""
     heading, singular_label = Project.STEP_HEADINGS[kind]
     labels = {
-        Kind.REVIEW: {"title": "Ce qui est à relire", "responsible": "Correspondant", "done_on": "Rendu le"},
+        Kind.REVIEW: {"title": "Texte à relire", "responsible": "Correspondant", "done_on": "Transmis le"},
         Kind.EVALUATION: {"title": "Recommandation"},
     }.get(kind, {})
     return child_tables.ChildTable(
@@ -53,17 +53,17 @@ def build_steps_table(kind: str) -> child_tables.ChildTable:
         f"Ajouter {singular_label}",
         dict.fromkeys(["title", "responsible", "due_on", "done_on", "outcome"]) | labels,
         {
-            "Quoi": "title",
-            "Qui": "responsible",
-            "Pour le": "due_on",
-            "État": "status_display",
-            "Suite": "outcome",
+            "Intitulé": "title",
+            "Responsable": "responsible",
+            "Échéance": "due_on",
+            "Statut": "status_display",
+            "Résultat": "outcome",
         },
         related=("responsible",),
         widgets={"responsible": PERSON_CHOOSER},
         outcome=(
-            "Tant que ce n’est pas fait, la personne choisie reçoit un e-mail, si sa fiche a une adresse, "
-            "puis une relance après l’échéance.",
+            "Tant que l’étape n’est pas terminée, son responsable est prévenu par e-mail (s’il a une "
+            "adresse), puis relancé après l’échéance.",
         ),
         after_save=notify_responsible,
     )
@@ -90,32 +90,37 @@ class ProjectDetailView(child_tables.DetailViewWithChildTables):
     def get_notices(self):
         if not self.object.public or ProjectsPage.address():
             return []
-        return [Notice("La page « Projets » n’est pas encore en ligne : voyez « Rubriques du site ».")]
+        return [
+            Notice("La page « Projets » n’est pas encore en ligne : activez-la dans « Rubriques du site ».")
+        ]
 
     def get_sections(self):
         funding = self.object.funding()
         if not all(can_view_model(type(source)) for source, _, _ in funding):
             return super().get_sections()
         rows = [[link_to_record(source), funder, euros(amount)] for source, funder, amount in funding]
-        empty = "Une subvention ou un appel retenu paraît ici quand sa fiche nomme ce projet."
+        empty = (
+            "Les subventions et les appels à projets retenus sont affichés ici lorsqu’ils sont liés à ce "
+            "projet."
+        )
         funded = rows or self.object.kind in (Kind.PROJECT, Kind.STUDY)
         url = reverse("agreement:add", query={"nature": "subvention", "projet": self.object.pk})
         add = ("Ajouter une subvention", url) if self.request.user.has_perm("steering.add_agreement") else ()
         section = child_tables.ChildTableSection(
-            "Financement", ["Origine", "Par", "Montant"], rows, empty, add
+            "Financement", ["Origine", "Financeur", "Montant"], rows, empty, add
         )
         return [*super().get_sections(), *([section] if funded else [])]
 
 
 def format_public_page_link(project: Project) -> str:
     page_url = project.public and ProjectsPage.address()
-    return link("Voir sa page", f"{page_url}{project.pk}/") if page_url else "Non"
+    return link("Voir sur le site", f"{page_url}{project.pk}/") if page_url else "Non"
 
 
 class ProjectViewSet(RecordViewSet):
     model = Project
     icon = "tasks"
-    add_label = "Ajouter un projet, un plan, une étude"
+    add_label = "Ajouter un projet"
     add_view_class, inspect_view_class = KindCreateView, ProjectDetailView
     delete_enabled = True
     list_filter = ("kind", "public")
@@ -143,7 +148,7 @@ class ProjectViewSet(RecordViewSet):
         "title",
         Column("get_kind_display", label="Nature", sort_key="kind"),
         Column("phase_name", label="Phase"),
-        Column("progress", label="Fait", classname="bo-wide"),
+        Column("progress", label="Avancement", classname="bo-wide"),
         Column("lead", label="Responsable", classname="bo-wide"),
     ]
     export = [
@@ -151,7 +156,7 @@ class ProjectViewSet(RecordViewSet):
         ("Nature", "get_kind_display"),
         ("Objet", "summary"),
         ("Phase", "phase_name"),
-        ("Fait", "progress"),
+        ("Avancement", "progress"),
         ("Responsable", "lead"),
         ("Résultats", "results"),
     ]
@@ -180,7 +185,7 @@ class ProjectViewSet(RecordViewSet):
             build_steps_table(kind),
             PHASES,
             *([] if kind in (Kind.EVALUATION, Kind.REVIEW) else [PARTNERS]),
-            child_tables.build_attachments_table(ATTACHMENT_HEADINGS.get(kind, "Pièces"), public=True),
+            child_tables.build_attachments_table(ATTACHMENT_HEADINGS.get(kind, "Documents"), public=True),
         ]
 
 
@@ -196,7 +201,7 @@ class CallDetailView(child_tables.DetailViewWithChildTables):
 class CallViewSet(RecordViewSet):
     model = Call
     icon = "pick"
-    add_label = "Noter un appel à projets"
+    add_label = "Ajouter un appel à projets"
     inspect_view_class = CallDetailView
     delete_enabled = True
     select_related = ("project",)
@@ -206,9 +211,11 @@ class CallViewSet(RecordViewSet):
         [
             *map(FieldPanel, ("title", "funder", "url", "closes_on", "project", "owner", "is_dropped")),
             FieldRowPanel(
-                [FieldPanel("submitted_on"), FieldPanel("requested_amount")], heading="Notre dossier"
+                [FieldPanel("submitted_on"), FieldPanel("requested_amount")], heading="Candidature"
             ),
-            FieldRowPanel([FieldPanel("decided_on"), FieldPanel("granted_amount")], heading="Leur réponse"),
+            FieldRowPanel(
+                [FieldPanel("decided_on"), FieldPanel("granted_amount")], heading="Réponse du financeur"
+            ),
             FieldPanel("agreement"),
         ],
         base_form_class=OwnedForm,
@@ -218,7 +225,7 @@ class CallViewSet(RecordViewSet):
         Column("funder", label="Financeur", classname="bo-wide"),
         AbsoluteDateColumn("closes_on", label="Date limite", sort_key="closes_on"),
         StatusTagColumn(
-            "status_display", label="État", primary=lambda call: call.status_display == "À déposer"
+            "status_display", label="Statut", primary=lambda call: call.status_display == "À déposer"
         ),
     ]
     export = [
@@ -226,7 +233,7 @@ class CallViewSet(RecordViewSet):
         ("Financeur", "funder"),
         ("Date limite", "closes_on"),
         ("Projet", "project"),
-        ("État", "status_display"),
+        ("Statut", "status_display"),
         ("Demandé", "requested_amount"),
         ("Accordé", "granted_amount"),
     ]

@@ -45,19 +45,19 @@ class Project(models.Model):
         FOLLOW_UP = "suivi", "Suivi partagé avec la ville"
 
     KIND_DESCRIPTIONS = {
-        Kind.PROJECT: "Ses phases, qui le pilote, ses partenaires, son financement, ses livrables.",
-        Kind.PLAN: "Des membres mettent des moyens en commun : qui apporte quoi, qui fait quoi.",
+        Kind.PROJECT: "Phases, pilotage, partenaires, financement et livrables.",
+        Kind.PLAN: "Moyens mis en commun par des membres : apports et rôle de chacun.",
         Kind.STUDY: "Une étude du réseau : sa méthode, son cadre, ses résultats.",
-        Kind.EVALUATION: "L’évaluateur, son rapport, ses recommandations et ce qui en a été fait.",
+        Kind.EVALUATION: "L’évaluateur, son rapport, ses recommandations et leur suivi.",
         Kind.REVIEW: "Un texte national à relire : les correspondants de la région, et leurs retours.",
-        Kind.FOLLOW_UP: "Les médecins qui y prennent part, les fiches de suivi vierges. Jamais un patient.",
+        Kind.FOLLOW_UP: "Médecins participants et fiches de suivi vierges, sans donnée de patient.",
     }
     #: For each kind, the heading of its steps and the name of a single step.
     STEP_HEADINGS = {
         Kind.PROJECT: ("Livrables", "un livrable"),
         Kind.PLAN: ("Actions", "une action"),
         Kind.STUDY: ("Livrables et publications", "un livrable"),
-        Kind.EVALUATION: ("Recommandations, et leur suite", "une recommandation"),
+        Kind.EVALUATION: ("Recommandations et suivi", "une recommandation"),
         Kind.REVIEW: ("Relectures des correspondants", "un correspondant"),
         Kind.FOLLOW_UP: ("Actions", "une action"),
     }
@@ -74,13 +74,13 @@ class Project(models.Model):
         help_text="Méthodologie de référence de la CNIL, avis d’un comité.",
     )
     results = long_text_field("résultats")
-    body = optional_foreign_key(Body, "instance qui valide")
+    body = optional_foreign_key(Body, "instance de validation")
     group = optional_foreign_key(WorkingGroup, "groupe de pilotage")
     lead = optional_foreign_key(Person, "responsable")
     public = models.BooleanField(
         "sur le site", default=False,
-        help_text="Tout y paraît, avec le nom des financeurs et leurs montants, sauf les personnes, les "
-        "échéances et les pièces non cochées.",
+        help_text="Tout est publié, y compris les financeurs et les montants, sauf les personnes, les "
+        "échéances et les documents non cochés.",
     )  # fmt: skip
 
     objects = ProjectQuerySet.as_manager()
@@ -142,7 +142,9 @@ class Phase(models.Model):
     project = project_foreign_key("phases")
     name = models.CharField("phase", max_length=12, choices=Name)
     on = models.DateField(
-        "à partir du", validators=[validate_plausible_date], help_text="Un jour à venir : elle est prévue."
+        "à partir du",
+        validators=[validate_plausible_date],
+        help_text="Avec une date future, la phase est affichée comme prévue.",
     )
 
     class Meta:
@@ -165,7 +167,7 @@ class Partner(models.Model):
     organisation = models.ForeignKey(
         Organisation, models.PROTECT, related_name="+", verbose_name="organisation"
     )
-    contribution = models.CharField("son rôle, ses moyens", max_length=250, blank=True)
+    contribution = models.CharField("rôle et moyens", max_length=250, blank=True)
 
     class Meta:
         verbose_name = "partenaire"
@@ -189,9 +191,9 @@ class Step(FollowUpTask):
     UNIQUE_FIELDS = ("title", "responsible")
 
     project = project_foreign_key("steps")
-    title = models.CharField("quoi", max_length=250, validators=[validate_no_patient_data])
-    responsible = optional_foreign_key(Person, "qui s’en charge", models.SET_NULL)
-    outcome = long_text_field("ce qui a été fait")
+    title = models.CharField("intitulé", max_length=250, validators=[validate_no_patient_data])
+    responsible = optional_foreign_key(Person, "responsable", models.SET_NULL)
+    outcome = long_text_field("résultat")
 
     objects = StepQuerySet.as_manager()
 
@@ -205,7 +207,7 @@ class Step(FollowUpTask):
 
     def clean(self):
         if self.done_on and self.done_on > today():
-            raise ValidationError({"done_on": "Ce jour n’est pas encore venu."})
+            raise ValidationError({"done_on": "La date ne peut pas être dans le futur."})
 
     @property
     def reply_to(self) -> str:
@@ -232,7 +234,7 @@ class Participant(models.Model):
             models.CheckConstraint(
                 condition=Q(last_on=None) | Q(last_on__gte=F("start_on")),
                 name="participant_ends_after_it_starts",
-                violation_error_message="La fin vient après le début.",
+                violation_error_message="La date de fin doit être postérieure à la date de début.",
             )
         ]
 
@@ -255,15 +257,15 @@ class Call(models.Model):
     closes_on = models.DateField(
         "date limite",
         validators=[validate_plausible_date],
-        help_text="Un rappel part trois semaines, puis trois jours avant.",
+        help_text="Un rappel est envoyé trois semaines, puis trois jours avant.",
     )
     project = optional_foreign_key(Project, "projet présenté", related_name="calls")
     owner = account_field("suivi par", editable=True)
     is_dropped = models.BooleanField("le réseau n’y répond pas", default=False)
     submitted_on = optional_date_field("dossier déposé le")
-    requested_amount = amount_field("demandé, en euros")
+    requested_amount = amount_field("montant demandé, en euros")
     decided_on = optional_date_field("réponse reçue le")
-    granted_amount = amount_field("accordé, en euros", help_text="0 pour un refus.")
+    granted_amount = amount_field("montant accordé, en euros", help_text="0 pour un refus.")
     agreement = optional_foreign_key(
         "steering.Agreement",
         "convention qui en résulte",
@@ -283,13 +285,17 @@ class Call(models.Model):
 
     def clean(self):
         if self.is_dropped and self.submitted_on:
-            raise ValidationError({"is_dropped": "Un dossier est déposé : décochez, ou effacez sa date."})
+            raise ValidationError(
+                {"is_dropped": "Un dossier a été déposé : décochez cette case ou effacez la date de dépôt."}
+            )
         if (self.decided_on is None) != (self.granted_amount is None):
             raise ValidationError(
-                {"granted_amount": "Donnez le jour de la réponse et le montant, 0 pour un refus."}
+                {"granted_amount": "Indiquez la date de la réponse et le montant accordé (0 pour un refus)."}
             )
         if self.decided_on and not (self.submitted_on and self.submitted_on <= self.decided_on):
-            raise ValidationError({"submitted_on": "Le dépôt du dossier vient avant la réponse."})
+            raise ValidationError(
+                {"submitted_on": "La date de dépôt du dossier doit précéder celle de la réponse."}
+            )
 
     @property
     def status_display(self) -> str:
@@ -298,7 +304,7 @@ class Call(models.Model):
             return "Retenu" if self.granted_amount else "Refusé"
         if self.submitted_on:
             return "Déposé"
-        return "Écarté" if self.is_dropped else "Date passée" if self.closes_on < today() else "À déposer"
+        return "Sans suite" if self.is_dropped else "Date passée" if self.closes_on < today() else "À déposer"
 
     def get_backoffice_url(self):
         return reverse("call:inspect", args=[self.pk])

@@ -19,8 +19,8 @@ def send_call_deadline_reminders() -> None:
             days for days in REMINDER_DAYS_BEFORE_CLOSING if (call.closes_on - today()).days <= days
         )
         sentence = (
-            f"L’appel « {call} » ({call.funder}) ferme le {french_date(call.closes_on)}. Aucun "
-            "dépôt n’est noté."
+            f"L’appel « {call} » ({call.funder}) se termine le {french_date(call.closes_on)}. Aucun dépôt "
+            "n’est enregistré."
         )
         remind_owner(
             call, f"À déposer : {call}", sentence, key=f"call:{call.pk}:{call.closes_on}:{days_before}"

@@ -8,7 +8,7 @@
 
 #let note(body) = if body != "" [ \ #text(size: 8pt, fill: soft, body)]
 
-#text(fill: soft)[#data.reference. Chiffres lus le #data.read_on#if data.basis != "" [. #data.basis]]
+#text(fill: soft)[#data.reference. Chiffres au #data.read_on#if data.basis != "" [. #data.basis]]
 
 #if data.headlines.len() > 0 {
 heading(level: 2)[L’année en #data.headlines.len() chiffres]
@@ -74,7 +74,7 @@ chapter.tables.map(plain).join()
 
 #if data.annexes.len() > 0 {
 heading(level: 2)[Documents joints]
-[Ils se téléchargent sur le site du réseau, avec cette édition.]
+[Ces documents sont téléchargeables sur le site du réseau, avec ce rapport.]
 list(..data.annexes.map(one => one.title))
 }
 

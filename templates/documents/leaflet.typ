@@ -10,7 +10,7 @@ align: horizon,
 box(fill: white, image(bytes(data.qr), format: "svg", width: 24mm, alt: "Code QR qui mène à " + data.address)),
 [
 #strong[Toutes les aides près de chez vous, tenues à jour] \
-Visez ce code avec votre téléphone, ou allez sur #link(data.address, data.address.split("?").first())
+Scannez ce code avec votre téléphone, ou allez sur #link(data.address, data.address.split("?").first())
 ],
 ))
 
@@ -45,5 +45,5 @@ let scale = (1.5, 1.35, 1.25, 1.15, 1.05, 0.95, 0.85).find(fits)
 addresses(if scale == none { 0.75 } else { scale })
 }))
 } else if data.parts.len() == 0 [
-L’annuaire ne connaît encore rien ici. Demandez à l’équipe qui vous soigne.
+Aucune adresse n’est encore enregistrée. Renseignez-vous auprès de l’équipe qui vous soigne.
 ]

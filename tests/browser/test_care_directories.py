@@ -38,7 +38,7 @@ def test_secretary_moves_holiday_session_and_cancels_another(signed_in, enter, s
         page.get_by_role("link", name="RCP digestive").click()
         expect(page.get_by_role("listitem").filter(has_text="Jeudi 3 juin")).to_contain_text("Jour férié")
         page.get_by_role("link", name="Déplacer la séance du 3 juin").click()
-        page.get_by_label("Nouveau jour").fill("2038-06-02")
+        page.get_by_label("Nouvelle date").fill("2038-06-02")
         page.get_by_role("button", name="Enregistrer").click()
         expect(page.get_by_text("Remplace celle du 3 juin")).to_be_visible()
         page.get_by_text("Août 2038").click()

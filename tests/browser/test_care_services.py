@@ -95,10 +95,12 @@ def test_nurse_prints_poster_and_clinic_embeds_list(page, hospital, chromium, so
     page.get_by_role("link", name="Dépliants et affiches").click()
     page.get_by_label("Votre établissement").select_option(label="Hôpital du Gévaudan, Mende")
     page.get_by_role("button", name="Voir", exact=True).click()
-    poster = page.request.get(page.get_by_role("link", name="Son affiche").get_attribute("href"))
+    poster = page.request.get(
+        page.get_by_role("link", name="Affiche de l’établissement").get_attribute("href")
+    )
     assert "Écoute gratuite" in read(poster.body()).words
 
-    embed_code = page.get_by_label("le code à coller").input_value()
+    embed_code = page.get_by_label("Code à intégrer").input_value()
     with serve_external_site(embed_code) as url, chromium.new_context() as context:
         clinic_page = context.new_page()
         clinic_page.goto(url)
@@ -126,7 +128,7 @@ def test_private_psychologist_joins_confirms_and_withdraws(open_page, enter, hos
     page.get_by_label("Prix").select_option(label="Payant")
     page.get_by_label("J’accepte").check()
     page.get_by_role("button", name="Envoyer ma demande").click()
-    expect(page.get_by_role("heading", name="Ouvrez votre boîte e-mail")).to_be_visible()
+    expect(page.get_by_role("heading", name="Consultez votre messagerie")).to_be_visible()
     page.goto(link_in("care.join"))
     page.get_by_role("button", name="Confirmer ma demande").click()
     expect(page.get_by_text("À vérifier par le réseau")).to_be_visible()
@@ -135,13 +137,13 @@ def test_private_psychologist_joins_confirms_and_withdraws(open_page, enter, hos
     staff.goto("/admin/")
     staff.get_by_role("link", name="Claire Fabre, psychologue").click()
     staff.get_by_role("button", name="Enregistrer la vérification").click()
-    expect(staff.get_by_text("Attend le prochain lot").first).to_be_visible()
+    expect(staff.get_by_text("En attente du prochain lot").first).to_be_visible()
     making.validate()
 
     page.goto(link_in("care.published"))
     sound(page, fits=True)
     page.get_by_role("button", name="Tout est exact").click()
-    expect(page.get_by_text("Merci, c’est confirmé")).to_be_visible()
+    expect(page.get_by_text("Merci, votre confirmation est enregistrée")).to_be_visible()
     page.get_by_role("link", name="Me retirer de l’annuaire").click()
     page.get_by_role("button", name="Oui, me retirer").click()
     expect(page.get_by_text("Votre fiche est retirée")).to_be_visible()
@@ -160,13 +162,13 @@ def test_staff_report_missing_fertility_centres_to_authority(enter, hospital, so
     sound(page, fits=True)
     row = page.locator(".bo-fact").filter(has_text="Centres de préservation de la fertilité").first
     expect(row).to_contain_text(re.compile(r"à moins de 60\skm\s: Lot \([^)]+\) et Lozère \([^)]+\)\."))
-    row.get_by_role("link", name="Inscrire au registre").click()
+    row.get_by_role("link", name="Ajouter aux besoins").click()
     page.get_by_role("button", name="Enregistrer").click()
     expect(page.get_by_text("Ajout enregistré")).to_be_visible()
     page.goto("/admin/regionalneed/")
     page.get_by_role("link", name="Envoyer à l’autorité").click()
     page.get_by_label("Adresse e-mail").fill("ars@exemple.invalid")
     page.get_by_role("button", name="Envoyer à l’autorité").click()
-    expect(page.get_by_text("Le message à l’autorité est écrit")).to_be_visible()
+    expect(page.get_by_text("L’e-mail à l’autorité de tutelle est en cours d’envoi")).to_be_visible()
     attachment = Message.objects.get(kind="care.needs").attachments.first()
     assert "Lozère" in read(bytes(attachment.content)).words

@@ -38,7 +38,7 @@ def test_counts_made_offline_are_accepted_and_raw_export_is_rejected(signed_in, 
     page = signed_in(care.secretary(centre))
     page.goto("/espace/")
     page.get_by_role("link", name="Activité de mes RCP").click()
-    page.get_by_role("link", name="Déposer des comptes").click()
+    page.get_by_role("link", name="Transmettre l’activité des RCP").click()
     with page.expect_download() as download:
         page.get_by_role("link", name="Télécharger le compteur").click()
     download.value.save_as(tmp_path / "compteur.html")
@@ -56,7 +56,7 @@ def test_counts_made_offline_are_accepted_and_raw_export_is_rejected(signed_in, 
         expect(counter.get_by_role("status")).to_contain_text("36 dossiers en 4 séances")
         sound(counter, fits=True)
         with counter.expect_download() as download:
-            counter.get_by_role("button", name="Enregistrer le fichier de comptes").click()
+            counter.get_by_role("button", name="Enregistrer le fichier d’activité").click()
         counts = download.value.path().read_bytes()
         offline.set_offline(False)
         with counter.expect_console_message(lambda message: "Content Security Policy" in message.text):
@@ -68,16 +68,16 @@ def test_counts_made_offline_are_accepted_and_raw_export_is_rejected(signed_in, 
             )
     assert drill.find_patient_traces([("counts", counts.decode())]) == []
 
-    page.get_by_label("Fichier de comptes").set_input_files(file_payload(*files.raw_export()))
+    page.get_by_label("Fichier d’activité").set_input_files(file_payload(*files.raw_export()))
     page.get_by_role("button", name="Vérifier le fichier").click()
-    expect(page.get_by_role("alert")).to_contain_text("Fichier refusé. Rien n’en est gardé.")
+    expect(page.get_by_role("alert")).to_contain_text("Fichier refusé. Son contenu n’a pas été conservé.")
     sound(page, fits=True)
-    page.get_by_label("Fichier de comptes").set_input_files(file_payload("comptes.csv", counts))
+    page.get_by_label("Fichier d’activité").set_input_files(file_payload("comptes.csv", counts))
     page.get_by_role("button", name="Vérifier le fichier").click()
     expect(page.get_by_text("36 dossiers en 4 séances, pour 2 RCP")).to_be_visible()
     sound(page, fits=True)
-    page.get_by_role("button", name="Enregistrer ces comptes").click()
-    expect(page.get_by_text("c’est enregistré")).to_be_visible()
+    page.get_by_role("button", name="Enregistrer ces chiffres").click()
+    expect(page.get_by_text("les chiffres sont enregistrés")).to_be_visible()
     sound(page, fits=True)
     board_counts = MeetingCount.objects.filter(board=breast).order_by("on")
     assert list(board_counts.values_list("cases", "first_presentations", "quorums")) == [
@@ -112,7 +112,7 @@ def test_sentinel_answers_on_mobile_and_summary_is_published(open_page, enter, s
     phone.goto(making.link(anne))
     phone.get_by_text("Chirurgie").tap()
     phone.get_by_role("radio", name="Des soins sont retardés").tap()
-    phone.get_by_role("textbox", name="En quelques mots").fill("Une salle de bloc est fermée.")
+    phone.get_by_role("textbox", name="Précisions").fill("Une salle de bloc est fermée.")
     sound(phone, fits=True)
     phone.get_by_role("button", name="Envoyer ma réponse").tap()
     expect(phone.get_by_role("heading", name="Merci")).to_be_visible()
@@ -127,5 +127,5 @@ def test_sentinel_answers_on_mobile_and_summary_is_published(open_page, enter, s
     expect(page.get_by_text("la synthèse est publiée")).to_be_visible()
     phone.goto("/observatoire/")
     phone.get_by_role("link", name="Lire la synthèse").tap()
-    expect(phone.get_by_text("Ce qui revient le plus : chirurgie (1 structure).")).to_be_visible()
+    expect(phone.get_by_text("Difficultés les plus fréquentes : chirurgie (1 structure).")).to_be_visible()
     sound(phone, fits=True)

@@ -33,7 +33,7 @@ def test_submission_is_prefilled_from_last_year_and_sent_back(year, signed_in, e
     making.collection("pps.remis", "annonce.acces", "essais.inclusions", year=year)
     page.goto("/espace/")
     page.get_by_role("link", name="Ouvrir le formulaire").click()
-    page.get_by_role("button", name="Partir des chiffres de l’an passé").click()
+    page.get_by_role("button", name="Reprendre les chiffres de l’année précédente").click()
     expect(page.get_by_label("Nouveaux patients")).to_have_value("500")
     programmes = page.get_by_role("group", name="Programmes personnalisés")
     programmes.get_by_role("textbox").first.fill("410")
@@ -47,7 +47,7 @@ def test_submission_is_prefilled_from_last_year_and_sent_back(year, signed_in, e
 
     staff = enter(Role.OBSERVATORY_MANAGER)
     staff.goto(Submission.objects.get().get_backoffice_url())
-    staff.get_by_label("Ce qui est à corriger").fill("Les inclusions sont à la direction de la recherche.")
+    staff.get_by_label("Corrections demandées").fill("Les inclusions sont à la direction de la recherche.")
     sound(staff, fits=True)
     staff.get_by_role("button", name="Renvoyer pour correction").click()
     expect(staff.get_by_role("heading", name="Renvoyé pour correction (1)")).to_be_visible()
@@ -81,10 +81,10 @@ def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in
     staff.get_by_role("button", name="Enregistrer et vérifier").click()
     staff.get_by_role("link", name="Revenir au rapport").click()
     sound(staff, fits=True)
-    for action in ("Arrêter une édition", "Publier", "Envoyer"):
+    for action in ("Valider la version définitive", "Publier", "Envoyer"):
         staff.get_by_role("link", name=action, exact=True).click()
         staff.get_by_role("button", name=action, exact=True).click()
-    expect(staff.get_by_text("les messages se préparent")).to_be_visible()
+    expect(staff.get_by_text("les e-mails sont en cours d’envoi")).to_be_visible()
     queue_pending_edition_emails(Edition.objects.get().pk)
 
     page.goto("/observatoire/")
@@ -94,7 +94,7 @@ def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in
     page.get_by_label("Votre adresse e-mail").fill("presse@exemple.invalid")
     sound(page, fits=True)
     page.get_by_role("button", name="Recevoir ce document").click()
-    expect(page.get_by_role("heading", name="Il vous est envoyé")).to_be_visible()
+    expect(page.get_by_role("heading", name="Le document vous a été envoyé")).to_be_visible()
     recipients = Message.objects.filter(kind__startswith="observatory.").values_list("address", flat=True)
     assert sorted(recipients) == ["anne@clinique.invalid", "presse@exemple.invalid"]
 

@@ -33,7 +33,7 @@ def test_management_renews_label_then_publishes_evaluation(site, enter, sound):
     follow(page, "Label du réseau")
     follow(page, "Renouveler")
     confirm(page, "Renouveler")
-    follow(page, "Joindre une pièce")
+    follow(page, "Joindre un document")
     page.get_by_label("Titre").fill("Convention signée")
     page.get_by_label("Fichier").set_input_files(
         {"name": "c.pdf", "mimeType": "application/pdf", "buffer": making.PDF}
@@ -55,7 +55,7 @@ def test_management_renews_label_then_publishes_evaluation(site, enter, sound):
     follow(page, "Ajouter une recommandation")
     page.get_by_role("textbox", name="Recommandation").fill("Publier les délais")
     confirm(page, "Enregistrer")
-    follow(page, "Voir sa page")
+    follow(page, "Voir sur le site")
     expect(page.get_by_role("listitem").filter(has_text="Publier les délais")).to_contain_text("à faire")
     assert Project.objects.get().evaluator == "Un cabinet"
 
@@ -85,7 +85,7 @@ def test_a_member_asks_for_support_and_reads_the_answer(site, signed_in, enter, 
     make_territory()
     member = signed_in(caring.secretary(caring.facility("Hôpital des Essais")))
     member.goto("/espace/")
-    follow(member, "Ce qui nous manque")
+    follow(member, "Demandes au réseau")
     member.get_by_label("Sujet").select_option("Créer une RCP")
     member.get_by_role("textbox", name="Besoin").fill("Une RCP de thorax")
     confirm(member, "Transmettre au réseau")
@@ -110,7 +110,7 @@ def test_watch_note_becomes_news_and_founding_texts_are_public(site, enter, soun
         page.get_by_role("textbox", name=label).fill(text)
     confirm(page, "Enregistrer")
     sound(page, fits=True)
-    confirm(page, "En faire une actualité")
+    confirm(page, "Créer une actualité")
     expect(page.locator("#id_title")).to_have_value("Un décret")
 
     FoundingText.objects.create(kind="statutes", version="2", adopted_on=day(-9))

@@ -70,7 +70,7 @@ def test_handovers_are_limited_per_account_per_day(site, set_rate_limit):
     board, other = making.board(), making.board("Voisine", schedule="mardi 8 h")
     handover = {"substitute_board": other, "user": factories.UserFactory()}
     sessions.cancel_sessions(session=session(board, 2027, 3, 4), **handover)
-    with pytest.raises(BusinessRuleError, match="continuez demain"):
+    with pytest.raises(BusinessRuleError, match="Réessayez demain"):
         sessions.cancel_sessions(session=session(board, 2027, 3, 11), **handover)
 
 
@@ -140,6 +140,6 @@ def test_contact_cannot_revert_closure_decided_by_staff(staff):
     board = making.board()
     closure = {"closed_on": "2027-06-01"}
     changes.propose(entry=board, values=closure, checked=True, user=staff(Role.DIRECTORY_MANAGER))
-    with pytest.raises(BusinessRuleError, match="écrivez-lui"):
+    with pytest.raises(BusinessRuleError, match="contactez-le"):
         changes.propose(entry=board, values={"closed_on": None}, checked=False)
     assert not board.changes.get(field="closed_on").can_be_cancelled

@@ -71,7 +71,9 @@ def test_secretary_declares_board_owned_by_3c_and_checked_by_network(maryse, boa
     assert (new_board.centre, making.days_held(new_board, 2027, 3)) == (board.centre, [2, 16])
     staff = staff_client(Role.DIRECTORY_MANAGER)
     assert "RCP modifiées, à vérifier" in shown(staff.get("/admin/"))
-    assert "Attend le prochain lot" in shown(send(staff, reverse("tumorboard:verifier", args=[new_board.pk])))
+    assert "En attente du prochain lot" in shown(
+        send(staff, reverse("tumorboard:verifier", args=[new_board.pk]))
+    )
 
 
 def test_unchanged_form_creates_no_change_request(maryse, board, staff_client):
@@ -245,7 +247,7 @@ def test_board_gaps_are_reported_and_exported(board, staff_client):
         "RCP sein", site="senologie", code="211", kind="recours", recourse_until="2027-01-01", uses_dcc=True
     )
     twin = "RCP du jeudi – Hôpital des Essais"
-    assert titles(find_gap("RCP sans quorum")) == titles(find_gap("RCP peut-être en double")) == [twin]
+    assert titles(find_gap("RCP sans quorum")) == titles(find_gap("Doublons possibles de RCP")) == [twin]
     assert titles(find_gap("RCP hors")) == [str(board)]
     assert titles(find_gap("Localisations")) == ["Digestif"]
     assert len(find_gap("RCP sans charte").rows) == 2 and len(find_gap("Statuts de recours").rows) == 1

@@ -44,11 +44,11 @@ def test_row_creates_board_with_sessions_pending_approval(hospital):
 @pytest.mark.parametrize(
     ("cells", "state", "expected_message"),
     [
-        ({"Code": "213"}, "refused", "prenez « Os, tissus mous, myélome (209) »"),
+        ({"Code": "213"}, "refused", "choisissez « Os, tissus mous, myélome (209) »"),
         ({"Code": "457"}, "refused", "n’est pas un code de RCP"),
         ({"Jour et heure": "un mardi sur deux, 18 h"}, "refused", "Ajoutez la date d’une séance"),
         ({"Jour et heure": ""}, "refused", "le jour et l’heure"),
-        ({"Quorum": "oncologie, sorcier"}, "refused", "« sorcier » n’est pas compris"),
+        ({"Quorum": "oncologie, sorcier"}, "refused", "« sorcier » n’est pas reconnu"),
         ({"Quorum": "oncologie, chirurgie"}, "new", "présent en radiothérapie"),
     ],
 )

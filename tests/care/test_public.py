@@ -53,7 +53,7 @@ def test_finder_shows_replacement_board_and_widens_empty_search(client, clock):
     )
     sessions.cancel_sessions(session=making.session(board, 2027, 3, 4), substitute_board=other)
     near = client.get(f"{FINDER}&departement=12")
-    assert len(near.context["offers"]) == 1 and "relais pris par" in shown(near)
+    assert len(near.context["offers"]) == 1 and "dossiers redirigés vers" in shown(near)
     assert "Aucune séance ouverte dans ce département" in shown(client.get(f"{FINDER}&departement=48"))
     other.co_organisers.add(making.facility(department_id="48"))
     assert [offer.board for offer in client.get(f"{FINDER}&departement=48").context["offers"]] == [other]

@@ -180,7 +180,7 @@ def test_stranger_cannot_replace_request_or_extend_old_link(client, clock):
     assert list(CareService.objects.values_list("phone", "awaits_email_verification")) == [
         ("04 65 71 00 42", False)
     ]
-    assert "rien n’est transmis" in client.post(link, {"demande": stranger_request.pk}, follow=True).text
+    assert "n’a pas été transmise" in client.post(link, {"demande": stranger_request.pk}, follow=True).text
     for _ in range(2):
         clock.shift(timedelta(days=60))
         service_contacts.send_link(address=genuine_request.contact_email)
@@ -274,7 +274,7 @@ def test_imported_service_awaits_validation_and_can_be_undone():
     assert service.changes.get().state == "checked"
     for cells, expected_message in (
         ({"Communes desservies": "Mende"}, "n’est pas reconnu"),
-        ({"Nature": "essais"}, "ne change pas"),
+        ({"Nature": "essais"}, "ne peut pas être modifiée"),
         ({"Numéro de l’essai": "NCT1"}, "ne concerne pas"),
         ({"Nom": "Autre", "Nature": ""}, "sa nature"),
     ):
@@ -334,7 +334,7 @@ def test_need_is_unmet_when_most_of_department_lives_far_away():
 
 def test_member_need_is_sent_to_authority_once(office, client):
     url, hospital = reverse("regionalneed:send"), making.facility("Hôpital des Essais")
-    assert "aucun besoin ouvert" in office.post(url, {"to": "ars@x.invalid"}).text
+    assert "Aucun besoin n’est en cours" in office.post(url, {"to": "ars@x.invalid"}).text
     client.force_login(making.secretary(hospital))
     for organisation in (hospital, hospital, making.facility()):
         client.post(

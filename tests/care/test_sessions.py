@@ -106,7 +106,7 @@ def test_added_session_can_be_deleted(board):
 
 @pytest.mark.parametrize(
     ("day", "expected_message"),
-    [(date(2027, 3, 18), "déjà une séance"), (date(2027, 2, 26), "à venir"), (date(2029, 1, 4), "un an")],
+    [(date(2027, 3, 18), "déjà une séance"), (date(2027, 2, 26), "date future"), (date(2029, 1, 4), "un an")],
 )
 def test_invalid_session_move_is_rejected(board, day, expected_message):
     with pytest.raises(BusinessRuleError, match=expected_message):
@@ -116,7 +116,7 @@ def test_invalid_session_move_is_rejected(board, day, expected_message):
 def test_session_is_not_restored_to_occupied_slot(board):
     sessions.cancel_sessions(session=session(board, 2027, 3, 11))
     sessions.move_session(session=session(board, 2027, 3, 18), day=date(2027, 3, 11), hour=time(8))
-    with pytest.raises(BusinessRuleError, match="a pris sa place"):
+    with pytest.raises(BusinessRuleError, match="autre séance est déjà prévue"):
         sessions.restore_sessions(session=session(board, 2027, 3, 11))
 
 

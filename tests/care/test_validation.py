@@ -67,7 +67,7 @@ def test_strict_mode_holds_phone_change_for_validation():
 
 def test_new_board_needs_validation_and_radiotherapist(site, client):
     board = making.draft(quorum="oncologie, chirurgie, radiologie")
-    assert batches.get_batch_blocker() == "Aucune modification n’attend l’autorité."
+    assert batches.get_batch_blocker() == "Il n’y a aucune modification à soumettre à l’autorité de tutelle."
     ask(board, quorum=making.values()["quorum"])
     check(board)
     urls = (
@@ -173,7 +173,7 @@ def test_staff_can_record_authority_answer(staff_client, clock):
             {"on": day, "signatory": "A. Durand", "file": uploaded_pdf},
         )
 
-    assert "datée entre" in shown(copy("2027-04-01"))
+    assert "comprise entre" in shown(copy("2027-04-01"))
     copy("2027-03-01")
     assert str(fresh(board).validated_on) == "2027-03-01"
     assert client.get(reverse("validationbatch:file", args=[batch.pk])).getvalue() == b"%PDF-1.4 lettre"

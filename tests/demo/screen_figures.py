@@ -79,7 +79,7 @@ class Screens:
         return [
             row
             for row in self.rows("referentiels")
-            if row["Pour le public"] not in ("Jamais publié", "Retiré") and row["Nature"] == "Référentiel"
+            if row["Statut public"] not in ("Jamais publié", "Retiré") and row["Nature"] == "Référentiel"
         ]
 
     def industry(self):
@@ -178,7 +178,7 @@ OF_THIS_YEAR = {
     "sentinelles.reponses": answers,
     "sentinelles.difficultes": lambda s: sum(
         "déjà" not in row["Gravité"] and "Résolue" not in row["Gravité"]
-        for row in s.rows("difficulty", "Point du")
+        for row in s.rows("difficulty", "Enquête du")
     ),
     "site.visites": lambda s: s.traffic("Visites"),
     "site.telechargements": lambda s: s.traffic("Téléchargements"),

@@ -181,7 +181,7 @@ def test_oversized_video_is_rejected(officer, media, settings):
 def test_upload_form_states_its_limits(officer, db, url_name):
     page = officer.get(reverse(url_name)).text
     assert "20 Mo au plus" in page
-    assert "un film MP4 ou WebM, 300 Mo, soit une vingtaine de minutes" in page
+    assert "une vidéo MP4 ou WebM, 300 Mo, soit une vingtaine de minutes" in page
 
 
 @given(st.binary(max_size=300), st.sampled_from(sorted(SINCERE)))

@@ -198,7 +198,7 @@ def test_publishing_requires_contact_validator_and_validation_date(index, editor
     assert response.context["form"].errors.keys() == {
         "sections", "contacts", "validator", "validated_on", "review_due"
     }  # fmt: skip
-    assert "Dites quel groupe ou quelle instance l’a validée" in response.text
+    assert "Indiquez le groupe ou l’instance qui a validé la fiche" in response.text
     already_due = complete(today) | {"review_due": str(today)}
     for invalid_fields in (complete(today, phone=""), already_due, complete(today + timedelta(days=1))):
         assert editor.post(url, get_form_data(sheet_drug, **invalid_fields)).context["form"].errors.keys() & {
@@ -209,7 +209,7 @@ def test_publishing_requires_contact_validator_and_validation_date(index, editor
     editor.post(url, draft)
     page = DrugSheetPage.objects.get()
     edit = editor.get(reverse("wagtailadmin_pages:edit", args=[page.pk])).text
-    assert "Ce qui empêche de publier" in edit and "Dites qui appeler" in edit
+    assert "Ce qui empêche de publier" in edit and "Indiquez qui appeler" in edit
     bulk_publish_url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
     editor.post(f"{bulk_publish_url}?id={page.pk}&next=/admin/", {"include_descendants": ""})
     assert not DrugSheetPage.objects.live().exists()

@@ -117,11 +117,11 @@ def test_publication_is_refused_when_a_declaration_expired_since_the_validation(
         ({"method": "<p></p>"}, "La méthode"),
         (
             {"trees": [("tree", making.TREE[1] | {"text": "<p>&nbsp;</p>"})]},
-            "n’a pas son équivalent en texte",
+            "n’a pas de description textuelle",
         ),
         ({"localisation": None}, "La localisation"),
         ({"derivation": ""}, "L’origine"),
-        ({"source_url": ""}, "Le texte d’origine"),
+        ({"source_url": ""}, "l’adresse du texte d’origine"),
         ({"body": []}, "Les recommandations"),
         ({"authors": []}, "Aucun auteur"),
     ],
@@ -139,7 +139,7 @@ def test_review_due_date_must_be_within_twenty_four_months(site):
     for due in (today, today + timedelta(days=735)):
         with pytest.raises(BusinessRuleError, match="au plus tard"):
             publication.validate(lifecycle=status, body="CS", review_due=due)
-    with pytest.raises(BusinessRuleError, match="futur"):
+    with pytest.raises(BusinessRuleError, match="et aujourd’hui"):
         publication.validate(lifecycle=status, body="CS", on=today + timedelta(days=1))
     publication.validate(lifecycle=status, body="CS", review_due=today + timedelta(days=100))
     publication.publish(lifecycle=status)
@@ -148,7 +148,7 @@ def test_review_due_date_must_be_within_twenty_four_months(site):
 
 def test_sending_back_to_authors_requires_reason_and_clears_validation(site):
     status = making.validated(making.draft(site))
-    with pytest.raises(BusinessRuleError, match="reprendre"):
+    with pytest.raises(BusinessRuleError, match="corrections à apporter"):
         reviews.send_back(lifecycle=status, reason=" ")
     reviews.send_back(lifecycle=status, reason="Une source est fausse")
     status = making.get_guideline_status(status.page)

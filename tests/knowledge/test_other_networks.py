@@ -192,7 +192,7 @@ def test_content_of_another_maillage_site_is_imported_with_attribution(site, oth
     assert "Nouveautés des autres réseaux" in editor.get("/admin/").content.decode()
     item = network.items.get(kind="guideline")
     import_url = reverse("shareditem:reprendre", args=[item.pk])
-    assert "Le texte vient avec" in editor.get(import_url).content.decode()
+    assert "Le texte est copié" in editor.get(import_url).content.decode()
     response = editor.post(import_url)
     item.refresh_from_db()
     assert response["Location"] == reverse("wagtailadmin_pages:edit", args=[item.page_id])
@@ -229,7 +229,7 @@ def test_adding_network_needs_only_name_and_domain(officer):
     network = OtherNetwork.objects.get()
     assert network.url == "https://voisins.invalid"
     detail_page = officer.get(reverse("othernetwork:inspect", args=[network.pk])).content.decode()
-    assert "rien ne sera lu" in detail_page
+    assert "La lecture des autres sites est désactivée" in detail_page
 
 
 def test_text_oversized_after_link_expansion_is_not_stored():

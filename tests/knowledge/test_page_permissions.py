@@ -159,7 +159,7 @@ def test_ancestor_of_published_guideline_cannot_be_removed(site, client):
     section.refresh_from_db()
     client.post(reverse("wagtailadmin_pages:delete", args=[index.pk]))
     response = client.post(reverse("wagtailadmin_pages:delete", args=[section.pk]), follow=True)
-    assert "relu, validé ou publié s’y trouve" in response.text
+    assert "contient un référentiel relu, validé ou publié" in response.text
     url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "delete"])
     client.post(f"{url}?id={section.pk}")
     assert GuidelinePage.objects.filter(pk=status.page_id).exists()

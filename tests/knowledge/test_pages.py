@@ -80,7 +80,7 @@ def test_page_shows_guideline_metadata(site, client):
     page = client.get(status.page.url).text
     for expected in (
         "Recommandation adaptée à la région", 'href="https://exemple.invalid/texte"', "Anne Martin",
-        "Recours régional", "Récidive", "Lire cet arbre en texte", "Si A, alors B.", "30 jours",
+        "Recours régional", "Récidive", "Lire la description de l’arbre", "Si A, alors B.", "30 jours",
         "Cancers du côlon", "Groupe de travail, puis relectures.", "Tous les deux ans.",
         "Ce que ce texte veut dire pour vous.", "1 représentant des patients", "Donner votre avis",
     ):  # fmt: skip

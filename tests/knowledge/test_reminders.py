@@ -94,7 +94,7 @@ def test_new_version_gets_its_own_reminders(lifecycle):
 
 
 def test_version_is_sent_to_representatives_only_once(lifecycle, site):
-    with pytest.raises(BusinessRuleError, match="personne à qui écrire"):
+    with pytest.raises(BusinessRuleError, match="aucun destinataire"):
         dispatch(lifecycle=lifecycle)
     organisation = add_member("Clinique")
     for number in range(2):

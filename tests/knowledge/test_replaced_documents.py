@@ -153,7 +153,7 @@ def test_only_staff_can_read_and_restore_versions(guide, staff_client, client):
     assert b"".join(response.streaming_content) == OLD
     assert response["Content-Disposition"].startswith("attachment")
     assert "autre nom" not in staff.get(reverse("document_versions:index")).text
-    assert "Remettre en place" in staff.get(reverse("document_versions:inspect", args=[version.pk])).text
+    assert "Restaurer" in staff.get(reverse("document_versions:inspect", args=[version.pk])).text
     staff.post(reverse("document_versions:remettre", args=[version.pk]))
     assert read(client, guide.url) == OLD
 

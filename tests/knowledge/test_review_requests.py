@@ -118,7 +118,7 @@ class TestAnswering:
     def test_requested_changes_require_a_comment(self, review, client, answer, comment):
         response = client.post(link(), {"answer": answer, "comment": comment})
         assert response.status_code == 200
-        assert "Dites ce qu’il faut reprendre." in response.text
+        assert "Indiquez les corrections à apporter." in response.text
         assert again(review).answered_on is None
 
     @pytest.mark.parametrize(
@@ -129,7 +129,7 @@ class TestAnswering:
         assert again(review).answered_on is None
 
     def test_answer_to_request_withdrawn_meanwhile_is_rejected(self, review, client):
-        with pytest.raises(BusinessRuleError, match="ne s’ouvre plus"):
+        with pytest.raises(BusinessRuleError, match="n’est plus valide"):
             GuidelineReview.objects.filter(pk=review.pk).update(withdrawn_on=today())
             review_requests.answer_by_link(review=review, answer="favourable")
 
@@ -143,7 +143,7 @@ class TestLinkExpiry:
         """Assert that a review URL shows the expired link page and accepts no answer."""
         response = client.get(address)
         assert response.status_code == 404
-        assert "Ce lien ne sert plus" in response.text
+        assert "Ce lien n’est plus valide" in response.text
         assert "Faire le bilan" not in response.text
         assert "no-store" in response["Cache-Control"]
         assert client.post(address, {"answer": "favourable"}).status_code == 404
@@ -242,7 +242,7 @@ class TestTheCoordinator:
         first_url, officer = link(), officer
         status = review.page.lifecycle
         page = self.post(officer, status, "ecrire-relecteur", review=review.pk).text
-        assert "Un message lui est déjà parti aujourd’hui." in page
+        assert "Un e-mail lui a déjà été envoyé aujourd’hui." in page
         GuidelineReview.objects.filter(pk=review.pk).update(sent_at=factories.now() - timedelta(days=1))
         self.post(officer, status, "ecrire-relecteur", review=review.pk)
         assert Message.objects.filter(**REQUESTS).count() == 2
@@ -260,7 +260,7 @@ class TestTheCoordinator:
     def test_answered_request_cannot_be_resent_or_withdrawn(self, review, client):
         client.post(link(), {"answer": "favourable", "comment": ""})
         for action in (review_requests.resend_review_link, review_requests.withdraw_request):
-            with pytest.raises(BusinessRuleError, match="n’attend plus de réponse"):
+            with pytest.raises(BusinessRuleError, match="n’est plus en attente de réponse"):
                 action(lifecycle=review.page.lifecycle, review=review)
 
     def test_emailed_request_to_reviewer_without_email_is_rejected(self, site):
@@ -280,7 +280,7 @@ class TestTheStages:
         internal, external = reviewer("dedans@exemple.invalid"), reviewer("dehors@exemple.invalid")
         first, second = asked(status, internal), asked(status, external, "external")
         assert not Message.objects.filter(**REQUESTS).exists()
-        with pytest.raises(BusinessRuleError, match="n’est pas ouverte"):
+        with pytest.raises(BusinessRuleError, match="n’a pas commencé"):
             review_requests.resend_review_link(lifecycle=status, review=second)
         reviews.submit(lifecycle=status)
         assert [email.address for email in Message.objects.filter(**REQUESTS)] == ["dedans@exemple.invalid"]

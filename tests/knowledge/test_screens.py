@@ -43,7 +43,7 @@ def test_list_query_count_is_constant(site, officer):
 def test_detail_page_explains_why_publication_is_blocked(site, editor):
     status = making.draft(site, sources=[])
     page = editor.get(detail_page(status)).text
-    assert "Ce qui empêche de publier" in page
+    assert "Points bloquants" in page
     assert "Aucune source nationale ou internationale" in page
     assert "Relecture externe : aucun relecteur n’a répondu." in page
     assert "Soumettre à la relecture" in page
@@ -86,7 +86,7 @@ def test_page_editor_links_to_detail_page_and_actions(site, editor):
     page = editor.get(reverse("wagtailadmin_pages:edit", args=[status.page_id])).text
     assert detail_page(status) in page
     assert action_url(status, "publier") in page
-    assert "son texte ne change plus" in page
+    assert "son texte est verrouillé" in page
     listing = editor.get(reverse("wagtailadmin_explore", args=[making.index(site).pk])).text
     assert "Suivi du référentiel" in listing
 
@@ -99,7 +99,7 @@ def test_guideline_editor_can_choose_authors_by_name(site, officer):
 def test_dispatch_page_reports_when_there_is_no_recipient(site, editor):
     status = making.published(site)
     page = editor.get(action_url(status, "diffuser")).text
-    assert "Il ne reste personne" in page
+    assert "Il ne reste aucun destinataire" in page
 
 
 def test_withdrawal_requires_reason_and_revision_shows_its_reason(site, editor):

@@ -36,9 +36,9 @@ def test_published_decision_tree_cannot_be_replaced_or_deleted(site, editor):
     tree = ("tree", {"title": "Bilan", "image": image, "text": "<p>Si A, alors B.</p>"})
     making.published(site, title="Cancer du côlon", trees=[tree])
     other = SimpleUploadedFile("autre.png", png(300, 200), "image/png")
-    assert "Cancer du côlon\xa0», relu ou validé" in replace(editor, "wagtailimages", image, other).text
+    assert "Cancer du côlon », déjà relu ou validé" in replace(editor, "wagtailimages", image, other).text
     page = editor.post(reverse("wagtailimages:delete", args=[image.pk]), follow=True)
-    assert "montre ce fichier" in page.text
+    assert "Ce fichier est utilisé dans" in page.text
     assert Image.objects.get().width == image.width
 
 
@@ -57,7 +57,7 @@ def test_changing_drug_sheet_file_requires_publish_permission(site, request, cli
         SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 tout neuf"),
     )
     page = replace(client, "wagtaildocs", file, new)
-    assert ("montre ce fichier" in page.text) is not may
+    assert ("Ce fichier est utilisé dans" in page.text) is not may
     assert (Document.objects.get().file_size == new.size) is may
 
 
@@ -72,7 +72,7 @@ def test_file_of_drug_sheet_awaiting_approval_is_locked(site, officer, staff, wa
     else:
         revision.publish()
     new = SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 tout neuf")
-    assert "montre ce fichier" in replace(officer, "wagtaildocs", page.pdf, new).text
+    assert "Ce fichier est utilisé dans" in replace(officer, "wagtaildocs", page.pdf, new).text
 
 
 @pytest.mark.parametrize("published_before", [False, True])
@@ -90,7 +90,9 @@ def test_decision_tree_is_locked_during_review(site, editor, published_before):
         status = making.draft(site, trees=[tree])
     other = SimpleUploadedFile("autre.png", png(300, 200), "image/png")
     making.reviewed(status)
-    assert "relu ou validé, montre ce fichier" in replace(editor, "wagtailimages", image, other).text
+    assert (
+        "relu ou validé, et ne peut pas être modifié" in replace(editor, "wagtailimages", image, other).text
+    )
 
 
 def asked_to_sign():
@@ -105,7 +107,7 @@ def test_document_signed_by_members_is_locked(site, editor, read):
     text = factories.FoundingTextFactory(document=file)
     new = SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 neuf mille euros")
     read()
-    assert "il reste ce qu’ils ont lu" in replace(editor, "wagtaildocs", file, new).text
+    assert "signé par des adhérents" in replace(editor, "wagtaildocs", file, new).text
     text.document = document("Autre", "autre.pdf", b"%PDF-1.4 autre")
     with pytest.raises(ValidationError, match="ajoutez-en une nouvelle version"):
         text.full_clean()

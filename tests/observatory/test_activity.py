@@ -44,7 +44,7 @@ def test_missing_centre_is_reported_without_alert(manager):
     monitor_activity()
     staff_page = read(manager, reverse("observatory_activity"))
     assert SENTENCE in staff_page
-    assert "Chiffres non déposés pour 1 RCP : 3C C." in staff_page
+    assert "Chiffres non transmis pour 1 RCP : 3C C." in staff_page
     assert SENTENCE in read(Client(), "/observatoire/")
     assert not Alert.objects.exists()
     making.deliver({NOW: {c: 420}})
@@ -166,7 +166,7 @@ def test_late_contributor_is_reminded_once(manager):
     "query", [{}, {"jour": "1901-01-01"}, {"jour": "2200-01-01", "mesure": "x", "perimetre": "3c-0"}]
 )
 def test_views_tolerate_missing_counts_and_invalid_parameters(manager, query):
-    assert "Aucun compte" in read(manager, reverse("observatory_activity"), query)
+    assert "Aucun chiffre" in read(manager, reverse("observatory_activity"), query)
     assert "premier bulletin" in read(Client(), "/observatoire/")
     making.three_centres()
     for more in ({}, {"export": "xlsx"}, {"mesure": "new_patients"}):

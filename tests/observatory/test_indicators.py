@@ -212,9 +212,12 @@ def test_guideline_criteria_become_audit_measures_with_follow_up(manager, usual,
         "sample": 20,
     }
     data |= {f"measures-0-{name}": value for name, value in measure.items()}
-    assert "parmi les dossiers examinés" in manager.post(edit, data | {"measures-0-met": 21}).content.decode()
+    assert (
+        "plus nombreux que les dossiers examinés"
+        in manager.post(edit, data | {"measures-0-met": 21}).content.decode()
+    )
     manager.post(edit, data | {"measures-0-met": 17})
-    assert "1 critère sous la cible, et aucune suite" in read(manager, audit.get_backoffice_url())
+    assert "1 critère sous la cible, sans action prévue" in read(manager, audit.get_backoffice_url())
     Lesson.objects.create(audit=audit, title="Bilans incomplets", action="Une liste à cocher.")
     making.report(2026)
     content = str(EditionContent("rapport", 2026).serialize())

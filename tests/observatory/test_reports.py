@@ -111,14 +111,14 @@ def test_correction_after_freezing_proposes_new_edition(manager):
         services.update_changed_figure_counts()
     (mail,) = mails("moved")
     assert "69, au lieu de 96" in mail.text
-    assert "remis 96 69 Arrêter une édition corrigée" in read(manager, first.get_backoffice_url())
-    with pytest.raises(BusinessRuleError, match="ce que celle-ci corrige"):
+    assert "remis 96 69 Valider une version corrigée" in read(manager, first.get_backoffice_url())
+    with pytest.raises(BusinessRuleError, match="corrections apportées"):
         services.freeze_edition(kind="rapport", year=2026)
     services.set_published(
         edition=services.freeze_edition(kind="rapport", year=2026, reason="Les PPS."), published=True
     )
     old = f"/observatoire/rapports/{first.pk}/"
-    assert "Corrigé depuis Lire l’édition 2" in read(Client(), old)
+    assert "Corrigé depuis Lire la version 2" in read(Client(), old)
     assert ";2026;96;" in Client().get(f"{old}csv/").content.decode()
     manager.post(
         reverse("report:detacher", args=[Report.objects.get().pk]),
@@ -225,7 +225,7 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     digest = services.get_chapter_digest(chapter)
     client.post(chapter.get_backoffice_url(), {"text": "Le sien.", "displayed_version": digest, "owner": ""})
     assert (
-        "a changé ce texte"
+        "a modifié ce texte"
         in manager.post(
             chapter.get_backoffice_url(), data | {"text": "Le mien.", "displayed_version": digest}
         ).content.decode()
@@ -233,7 +233,7 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     chapter.refresh_from_db()
     assert (chapter.text, chapter.owner) == ("Le sien.", owner)
     next_report = services.open_report(year=2027)
-    assert "Le texte de l’an passé Le sien." in read(
+    assert "Texte de l’année précédente Le sien." in read(
         manager, next_report.chapters.first().get_backoffice_url()
     )
     assert (next_report.chapters.first().owner, next_report.finances.get().actual) == (owner, None)
@@ -295,7 +295,7 @@ def test_edition_shows_corrected_past_year_and_is_not_superseded_by_draft(manage
     making.value("pps.remis", 2025, 200)
     services.freeze_edition(kind="rapport", year=2026, reason="2025")
     page = read(manager, first.get_backoffice_url())
-    assert "remis, an passé 100 200" in page
+    assert "remis, année précédente 100 200" in page
     assert "Envoyer" in page
 
 

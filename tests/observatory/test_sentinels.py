@@ -101,8 +101,8 @@ def test_previous_difficulties_are_shown_even_after_unanswered_cycle(site):
     assert "Chirurgie, signalé la dernière fois Toujours d’actualité ?" in read(
         Client(), making.link(sentinel)
     )
-    assert "Ce point est terminé" in reply(sentinel, rien="", point=stale.pk).content.decode()
-    assert "Dites si c’est résolu" in reply(sentinel, chirurgie="1").content.decode()
+    assert "Cette enquête est terminée" in reply(sentinel, rien="", point=stale.pk).content.decode()
+    assert "Indiquez si cette difficulté est résolue" in reply(sentinel, chirurgie="1").content.decode()
     reply(sentinel, chirurgie="1", domicile="0")
     assert [
         (theme["name"], theme["lasting"], theme["solved"])
@@ -132,7 +132,9 @@ def test_severe_difficulty_notifies_coordinator_and_forwarding_is_recorded(manag
     assert "Accélérateur" not in mails("severe")[0].text
     assert "Difficultés graves" in read(manager, "/admin/")
     reply(sentinel, rien="")
-    assert "Résolue (d’abord dite grave)" in read(manager, Difficulty.objects.get().get_backoffice_url())
+    assert "Résolue (initialement signalée comme grave)" in read(
+        manager, Difficulty.objects.get().get_backoffice_url()
+    )
     data = {"authority": "inca", "on": "28/02/2027", "text": "Dit par téléphone."}
     manager.post(reverse("difficulty:transmettre", args=[Difficulty.objects.get().pk]), data)
     assert "Dit par téléphone" in read(manager, Difficulty.objects.get(severity=0).get_backoffice_url())
@@ -144,7 +146,7 @@ def test_staff_record_phone_answers_of_non_respondents(manager):
     cycle = services.open_cycle()
     call = reverse("cycle:call", args=[Answer.objects.get().pk])
     manager.post(call, {"injoignable": ""})
-    assert "1er mars Noter sa réponse" in read(manager, cycle.get_backoffice_url())
+    assert "1er mars Saisir sa réponse" in read(manager, cycle.get_backoffice_url())
     manager.post(call, {"personnel": "1"})
     assert Answer.objects.get().noted_by.email == "rachid@reseau.invalid"
 
@@ -184,7 +186,7 @@ def test_shares_are_based_on_answers_and_no_answer_is_not_zero():
         62, [AnswerSummary("Gers", {})] * 30 + [AnswerSummary("Lot", {"Chirurgie": False})] * 17
     )
     assert " ".join(rules.describe_participation(figures).split()) == (
-        "47 réponses sur 62 (75,8 %) : 30 sans rien à signaler, 17 avec une difficulté au moins (36,2 % des "
+        "47 réponses sur 62 (75,8 %) : 30 sans difficulté, 17 avec une difficulté au moins (36,2 % des "
         "réponses)."
     )
 
@@ -224,7 +226,7 @@ def test_synthesis_is_anonymous_and_closes_cycle(manager):
     assert "Un bloc manque." in page
     assert "Clinique" not in page
     assert len(mails("published")) == 4
-    assert "Aucun point n’est en cours" in read(Client(), making.link(sentinels[0]))
+    assert "Aucune enquête n’est en cours" in read(Client(), making.link(sentinels[0]))
     manager.post(reverse("cycle:retirer", args=[cycle.pk]))
     assert Client().get(url).status_code == 404
 
@@ -257,7 +259,7 @@ def test_merging_duplicate_organisation_keeps_its_answer(site):
 
 def test_lesson_has_due_date_and_owner_who_is_notified_and_reminded(manager, clock):
     data = {"kind": "failed", "title": "Trop tard", "finding": "Compté après coup.", "action": "Compter."}
-    assert "son responsable et sa date" in manager.post(reverse("lesson:add"), data).content.decode()
+    assert "un responsable et une échéance" in manager.post(reverse("lesson:add"), data).content.decode()
     manager.post(
         reverse("lesson:add"),
         data | {"responsible": factories.person(email="ines@x.invalid").pk, "due_on": "02/03/2027"},

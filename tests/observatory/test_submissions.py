@@ -75,7 +75,7 @@ def test_form_shows_known_values_and_previous_year(submission):
     assert mail.address == "maryse@3c.invalid"
     response = Client().get(making.get_submission_link(submission))
     assert 'value="18"' in response.content.decode()
-    assert "An passé : 200" in read(Client(), making.get_submission_link(submission))
+    assert "Année précédente : 200" in read(Client(), making.get_submission_link(submission))
     assert 'value="200"' in post(submission, "an-passe", pps_remis={}).content.decode()
     assert (submission.revision, submission.cells) == (0, {})
 
@@ -83,11 +83,11 @@ def test_form_shows_known_values_and_previous_year(submission):
 @pytest.mark.parametrize(
     ("typed", "expected_message"),
     [
-        ({"pps_remis": {}}, "Donnez un chiffre, même zéro"),
-        ({"pps_remis": {"first": 261}}, "Dites pourquoi en une phrase"),
-        ({"pps_remis": {"first": 210, "reason": "non-concerne"}}, "pas les deux"),
+        ({"pps_remis": {}}, "Indiquez un chiffre, même zéro"),
+        ({"pps_remis": {"first": 261}}, "Expliquez cet écart en une phrase"),
+        ({"pps_remis": {"first": 210, "reason": "non-concerne"}}, "soit un chiffre, soit un motif"),
         ({"annonce_acces": {"first": 12, "second": 10}}, "ne peut pas dépasser"),
-        ({"annonce_acces": {"first": 12}}, "Il faut les deux nombres"),
+        ({"annonce_acces": {"first": 12}}, "Indiquez les deux nombres"),
     ],
 )
 def test_invalid_values_cannot_be_submitted_but_can_be_saved_as_draft(submission, typed, expected_message):
@@ -118,7 +118,7 @@ def test_expected_respondents_are_frozen_and_not_applicable_is_not_missing(manag
     care.centre()
     post(submission, annonce_acces={"reason": "non-concerne"})
     decide(manager, submission, "valider")
-    assert "1 reçus au moins une fois sur 1 attendus" in read(
+    assert "Réponses reçues au moins une fois : 1 sur 1" in read(
         manager, submission.collection.get_backoffice_url()
     )
     assert figure("annonce.acces").reading.coverage.text == ""
@@ -153,7 +153,7 @@ def test_exported_spreadsheet_is_reimported_and_other_files_rejected(submission)
     page = post(
         submission, "tableur", more={"counts_file": SimpleUploadedFile(*files.raw_export())}
     ).content.decode()
-    assert "pas le tableur téléchargé ici" in page
+    assert "pas le tableur téléchargé sur cette page" in page
     assert drill.find_patient_traces([("page", page)]) == []
 
 
@@ -204,7 +204,7 @@ def test_secretary_link_acts_in_her_name_and_expires_with_her_access(submission)
 def test_staff_submit_in_own_name_without_seeing_link(manager, submission):
     assert "/donnees-a-rendre/" not in manager.get(submission.get_backoffice_url()).text
     page = reverse("collection:fill", args=[submission.pk])
-    assert "An passé : 200" in read(manager, page)
+    assert "Année précédente : 200" in read(manager, page)
     manager.post(page, {"acte": "envoyer", "revision": submission.revision} | cells())
     assert AuditEntry.objects.get(action="observatory.submit").user is not None
 

@@ -48,7 +48,7 @@ def board(site):
 def test_file_is_previewed_then_recorded_as_counts(manager, board):
     preview = send(manager, as_csv([HEAD, *TWO, ["", "Total général", 18]]))
     assert "18 dossiers en 1 séance, pour 1 RCP, du 11 au 24 janvier 2027." in shown(preview)
-    assert "1 ligne de total laissée de côté" in shown(preview)
+    assert "1 ligne de total ignorée de côté" in shown(preview)
     assert not Extract.objects.exists()
     confirm(manager, preview)
     assert known() == [(12, 18), (21, 0)]
@@ -60,8 +60,8 @@ def test_file_is_previewed_then_recorded_as_counts(manager, board):
 def test_duplicate_file_or_double_submit_adds_nothing(manager, board):
     preview = send(manager, as_csv([HEAD, *TWO]))
     confirm(manager, preview)
-    assert "Rien de nouveau" in shown(confirm(manager, preview))
-    assert "Rien de nouveau" in shown(send(manager, as_csv([HEAD, *TWO])))
+    assert "Aucun changement" in shown(confirm(manager, preview))
+    assert "Aucun changement" in shown(send(manager, as_csv([HEAD, *TWO])))
     assert Extract.objects.count() == 1
 
 
@@ -100,7 +100,7 @@ def test_ambiguous_board_name_is_confirmed_once(manager, board):
     twin = making.board()
     preview = send(manager, as_csv([HEAD, *TWO]))
     assert "De quelle RCP s’agit-il" in shown(preview)
-    assert "Choisissez sa RCP" in shown(confirm(manager, preview))
+    assert "Choisissez la RCP correspondante" in shown(confirm(manager, preview))
     second_preview = confirm(manager, preview, board_0=twin.pk)
     assert not BoardAlias.objects.exists()
     confirm(manager, second_preview)
@@ -123,7 +123,7 @@ def test_unknown_board_name_is_rejected_until_added_as_alias(manager, board):
 def test_columns_are_confirmed_once(manager, board):
     head = [*HEAD[:3], "Nouveaux patients"]
     preview = send(manager, as_csv([head, *TWO]))
-    assert "comptent la même chose" in shown(confirm(manager, preview, column_1="cases"))
+    assert "correspondent à la même donnée" in shown(confirm(manager, preview, column_1="cases"))
     confirm(manager, confirm(manager, preview, column_1="first_presentations"))
     deposit(manager, ["02/02/2027", "RCP digestive", 9, 5], head=head)
     assert MeetingCount.objects.get(on__day=2).counts == Counts(1, 9, first_presentations=5)
@@ -134,7 +134,7 @@ def test_board_absent_from_file_is_either_idle_or_unreported(manager, board, idl
     monthly = making.board("RCP sarcomes", board.centre)
     making.deliver({making.NOW - 1: {monthly: 6}})
     preview = send(manager, as_csv([HEAD, *TWO]))
-    assert "Aucune séance, ou aucune donnée" in shown(preview)
+    assert "RCP absentes du fichier" in shown(preview)
     if (response := confirm(manager, preview, idle_board_ids=idle_board_ids)).status_code == 200:
         confirm(manager, response)
     assert [
@@ -154,7 +154,7 @@ def test_unknown_is_not_zero_and_contradictions_are_reported():
     assert build_counts({"meetings": 2, "cases": 9, "mean_physicians": 6.5}, False)[0].physicians == 13
     for values, warning in [
         ({"cases": 5, "first_presentations": 6}, "dépasse"),
-        ({"cases": 5, "recorded": 3, "discussed": 4}, "ne font pas"),
+        ({"cases": 5, "recorded": 3, "discussed": 4}, "diffère du total"),
         ({"cases": 5, "held": 0}, "non tenue"),
         ({"cases": 5, "quorum": 1, "physicians": 2}, "quorum"),
         ({"cases": 151}, "plus de 150"),
@@ -182,7 +182,7 @@ def test_secretary_can_upload_only_for_own_boards(client, manager, board):
     assert "du 8 au 21 février 2027 manquent pour 1 RCP" in page
     assert "33,3 % (1/3)" in page.replace("\u00a0", " ")
     assert "premières présentations, quorum" in page
-    assert "Ils manquent pour 1 RCP" in shown(client.get("/espace/"))
+    assert "Les chiffres manquent pour 1 RCP" in shown(client.get("/espace/"))
     client.post(reverse("espace_activity"), {"annuler": Extract.objects.first().pk})
     assert known() == [(14, 30)]
 
@@ -232,7 +232,7 @@ def test_manual_entry_of_meetings_flags_likely_typo(manager, board):
     data = {"typed": "", "board_0": board.pk, "day_0": "2027-02-02", "board_1": board.pk}
     assert "Il manque" in shown(manager.post(reverse("extract:deposit"), data))
     preview = manager.post(reverse("extract:deposit"), data | {"cases_0": 170})
-    assert "170 dossiers le 2 février, contre 18 d’ordinaire" in shown(preview)
+    assert "170 dossiers le 2 février, contre 18 habituellement" in shown(preview)
     confirm(manager, manager.post(reverse("extract:deposit"), data | {"cases_0": 17, "first_0": 6}))
     assert MeetingCount.objects.get(on__day=2).counts == Counts(1, 17, 6)
 
@@ -240,8 +240,8 @@ def test_manual_entry_of_meetings_flags_likely_typo(manager, board):
 def test_mistyped_year_removes_nothing_without_confirmation(manager, board):
     making.deliver({number: {board: 20} for number in range(making.NOW - 9, making.NOW)})
     preview = send(manager, as_csv([HEAD, ["12/01/2026", *TWO[0][1:]], TWO[1]]))
-    assert "une date est-elle fausse" in shown(preview)
-    assert "9 séances connues seraient retirées" in shown(confirm(manager, preview))
+    assert "vérifiez les dates" in shown(preview)
+    assert "9 séances déjà enregistrées seront supprimées" in shown(confirm(manager, preview))
     confirm(manager, preview, removing="on")
     assert known() == [(12, 18), (21, 0)]
 
@@ -271,5 +271,5 @@ def test_file_comparison_size_is_bounded(manager, board, monkeypatch):
     preview = send(manager, as_csv([HEAD, ["13/01/2027", "RCP digestive", 9, 4]]))
     monkeypatch.setattr("observatory.uploads.plans.MAX_COMPARED_MEETINGS", 1)
     for response in (confirm(manager, preview), send(manager, as_csv([HEAD, *TWO]))):
-        assert "déposez une année à la fois" in shown(response)
+        assert "importez une année à la fois" in shown(response)
     assert known() == [(12, 18), (21, 0)]

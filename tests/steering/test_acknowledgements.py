@@ -48,7 +48,7 @@ def test_opening_link_does_not_confirm_and_only_unconfirmed_are_reminded(asked, 
 
 def test_only_newcomer_is_asked_and_staff_record_oral_confirmation(asked, director):
     detail_url = asked.get_backoffice_url()
-    assert "nouveaux venus" not in director.get(detail_url).context["acts"][0]["label"]
+    assert "nouveaux arrivants" not in director.get(detail_url).context["acts"][0]["label"]
     factories.group_role(asked.group, factories.person(email="zoe@chu.invalid"))
     director.post(f"/admin/acknowledgementround/nouveaux/{asked.pk}/")
     assert [address for address, _ in making.reminders()[2:]] == ["zoe@chu.invalid"]

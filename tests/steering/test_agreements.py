@@ -108,7 +108,7 @@ def test_call_outcome_requires_prior_application_and_amount(director):
     assert "0 pour un refus." in shown(
         director.post("/admin/call/new/", form_data | {"submitted_on": day(-10)})
     )
-    assert "vient avant la réponse" in shown(
+    assert "doit précéder celle de la réponse" in shown(
         director.post("/admin/call/new/", form_data | {"granted_amount": 0})
     )
     director.post("/admin/call/new/", form_data | {"granted_amount": 0, "submitted_on": day(-10)})

@@ -63,8 +63,8 @@ def test_notes_are_added_to_one_draft_section_by_permitted_user(director, site, 
     (section,) = IssuePage.objects.get().get_latest_revision_as_object().body
     assert (section.value["title"], section.value["text"].source.count("<p>")) == ("Veille", 2)
     director.force_login(staff(Role.NEWSLETTER_MANAGER))
-    assert "En faire une actualité" not in director.get(f"/admin/watchitem/inspect/{first.pk}/").text
-    assert "votre rôle n’y écrit pas" in director.post(f"/admin/watchitem/reprendre/{first.pk}/").text
+    assert "Créer une actualité" not in director.get(f"/admin/watchitem/inspect/{first.pk}/").text
+    assert "vous n’avez pas le droit" in director.post(f"/admin/watchitem/reprendre/{first.pk}/").text
 
 
 def test_publications_are_counted_by_year(director, site):
@@ -73,7 +73,7 @@ def test_publications_are_counted_by_year(director, site):
     site.news.add_child(instance=NewsPage(title="Brouillon", live=False, published_on=date(2025, 1, 5)))
     table = director.get("/admin/reports/ce-qui-a-paru/").context["section"]
     assert dict(zip(table.headings, table.rows[0], strict=True)) == {
-        "Quoi": "Actualités",
+        "Type de contenu": "Actualités",
         "2025": 1,
         "2024": 2,
     }

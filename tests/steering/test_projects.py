@@ -22,7 +22,7 @@ def test_project_requires_governing_body_group_and_lead(director):
     form_data = {"title": "Visio", "summary": "Équiper."}
     errors = director.post("/admin/project/new/?nature=projet", form_data).context["form"].errors
     assert set(errors) == {"body", "group", "lead"}
-    assert "De quoi s’agit-il" in director.post("/admin/project/new/?nature=autre", form_data).text
+    assert "Choisissez un type" in director.post("/admin/project/new/?nature=autre", form_data).text
     assert not Project.objects.exists()
 
 
@@ -39,7 +39,7 @@ def test_step_assignee_is_notified_once_then_when_late_unless_project_ended(dire
         line(review, "phases", abandoned_phase), {"name": "abandonne", "on": day(0), "removed": "on"}
     )
     remind(), remind()
-    assert [subject for _, subject in making.reminders()[1:]] == ["Échéance passée : Côlon"]
+    assert [subject for _, subject in making.reminders()[1:]] == ["Échéance dépassée : Côlon"]
     assert "Ligne retirée" in director.get(f"/admin/project/history/{review.pk}/").text
 
 
@@ -117,7 +117,7 @@ def test_sharing_named_data_requires_reason(director):
         "purpose": "Enquête",
         "level": "personnes",
     }
-    assert "ce qui permet de les donner" in director.post("/admin/disclosure/new/", form_data).text
+    assert "indiquez la base légale" in director.post("/admin/disclosure/new/", form_data).text
     director.post("/admin/disclosure/new/", form_data | {"basis": "Leur accord"})
     assert Disclosure.objects.get().basis == "Leur accord"
 

@@ -65,7 +65,10 @@ def clean_specialties(text: str) -> str:
         ValueError: A value is unknown. The message is in French.
     """
     if unknown := [word for word in text.split() if word not in Specialty.values]:
-        raise ValueError(f"« {unknown[0]} » n’est pas parmi : {', '.join(Specialty.values)}.")
+        raise ValueError(
+            f"« {unknown[0]} » n’est pas une valeur autorisée. Valeurs possibles : "
+            f"{', '.join(Specialty.values)}."
+        )
     return " ".join(text.split())
 
 
@@ -82,9 +85,8 @@ def parse_quorum(text: str) -> list[list[str | int]]:
         suffix = slugify(suffix)
         if slugify(name) not in names or suffix not in ("", "1", "2", "3", "avis-ecrit"):
             raise ValueError(
-                f"« {part.strip()} » n’est pas compris. Possibles : "
-                f"{', '.join(Specialty.labels)}"
-                " ; suivis au besoin de (2), (3) ou (avis écrit)."
+                f"« {part.strip()} » n’est pas reconnu. Valeurs possibles : "
+                f"{', '.join(Specialty.labels)} ; suivies au besoin de (2), (3) ou (avis écrit)."
             )
         slots[names[slugify(name)]] = [1, WRITTEN] if suffix == "avis-ecrit" else [int(suffix or 1), PRESENT]
     return [[specialty, *slots[specialty]] for specialty in Specialty.values if specialty in slots]

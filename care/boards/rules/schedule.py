@@ -131,7 +131,7 @@ def parse_schedule(text: str) -> list[ScheduleClause]:
     """
     clauses = [_parse_clause(part) for part in _normalise(text).split(";") if part.strip()]
     if not clauses:
-        raise ValueError(f"Dites quand la RCP se réunit. {EXAMPLE}")
+        raise ValueError(f"Indiquez quand la RCP se réunit. {EXAMPLE}")
     return clauses
 
 
@@ -143,7 +143,7 @@ def clean_schedule(text: str) -> str:
             end date. The message is in French.
     """
     if len(text) > MAX_SCHEDULE_LENGTH:
-        raise ValueError("Ce rythme est trop long.")
+        raise ValueError("Ce texte est trop long.")
     clauses = parse_schedule(text)
     for begins in {clause.first or OVERLAP_CHECK_START for clause in clauses}:
         days = [
@@ -152,9 +152,9 @@ def clean_schedule(text: str) -> str:
             for day in get_scheduled_days([clause], begins, begins + OVERLAP_CHECK_PERIOD)
         ]
         if len(days) > len(set(days)):
-            raise ValueError("Deux séances tomberaient le même jour : faites-en deux RCP.")
+            raise ValueError("Deux séances auraient lieu le même jour : créez deux RCP distinctes.")
     if all(clause.last for clause in clauses):
-        raise ValueError("Dites le rythme qui suit, après un point-virgule, ou notez une fermeture.")
+        raise ValueError("Indiquez le rythme suivant après un point-virgule, ou enregistrez une fermeture.")
     return " ; ".join(map(str, clauses))
 
 
@@ -202,7 +202,8 @@ def _parse_clause(text: str) -> ScheduleClause:
         raise ValueError(AMBIGUOUS_FREQUENCY)
     if clause.first is None:
         raise ValueError(
-            f"Ajoutez la date d’une séance, d’où compter les 14 jours. Exemple : {FORTNIGHTLY_EXAMPLE}."
+            "Ajoutez la date d’une séance pour calculer les suivantes, tous les 14 jours. Exemple : "
+            f"{FORTNIGHTLY_EXAMPLE}."
         )
     if clause.first.weekday() not in clause.weekdays:
         raise ValueError(
@@ -217,9 +218,9 @@ def _parse_dated_clause(text: str) -> ScheduleClause:
     matches, rest = DATE_BOUND_PATTERN.findall(text), DATE_BOUND_PATTERN.sub(" ", text)
     bounds = {"first" if begins else "last": _parse_date(*day) for begins, *day in matches}
     if len(bounds) < len(matches) or re.search(f"jusqu|{START_DATE_PREFIX}", rest):
-        raise ValueError("Écrivez une date entière : « à partir du 01/09/2027 ».")
+        raise ValueError("Indiquez une date complète : « à partir du 01/09/2027 ».")
     if bounds.get("last", date.max) < bounds.get("first", date.min):
-        raise ValueError("Le dernier jour d’un rythme vient après le premier.")
+        raise ValueError("La date de fin d’un rythme doit être postérieure à sa date de début.")
     return replace(_parse_days_and_times(rest), first=bounds.get("first"), last=bounds.get("last"))
 
 
@@ -237,12 +238,12 @@ def _parse_days_and_times(text: str) -> ScheduleClause:
     hours = [_parse_time(*match) for match in TIME_PATTERN.findall(text)]
     included, _, excluded = TIME_PATTERN.sub(" ", text).partition("sauf")
     if re.search(r"(di|che)s?( a | au |\s*[-–]\s*)[a-z]+(di|che)", included):
-        raise ValueError("Nommez chaque jour : « lundi, mardi et jeudi ».")
+        raise ValueError("Indiquez chaque jour : « lundi, mardi et jeudi ».")
     weekdays, ranks, parities = _parse_day_words(_split_words(included))
     if not weekdays:
         raise ValueError(f"Il manque le jour de la semaine. {EXAMPLE}")
     if not ranks and re.search(r"\bmois\b", included):
-        raise ValueError("Dites lequel dans le mois : « 1er mardi », « dernier jeudi ».")
+        raise ValueError("Précisez le jour du mois : « 1er mardi », « dernier jeudi ».")
     if not hours:
         raise ValueError(f"Il manque l’heure. {EXAMPLE}")
     # « lundi 8 h et jeudi 17 h » must not be read as 8:00 to 17:00, nor « 1er mardi et 3e jeudi » as four
@@ -263,7 +264,7 @@ def _parse_days_and_times(text: str) -> ScheduleClause:
     ):
         raise ValueError("Séparez les rythmes par un point-virgule : « 1er lundi, 8 h ; 3e jeudi, 17 h ».")
     if len(hours) == 2 and hours[1] <= hours[0]:
-        raise ValueError("L’heure de fin vient après celle du début.")
+        raise ValueError("L’heure de fin doit être postérieure à l’heure de début.")
     return ScheduleClause(
         weekdays=tuple(sorted(weekdays)),
         begins=hours[0],
@@ -288,7 +289,7 @@ def _parse_day_words(words: Iterable[str]) -> tuple[set[int], set[int], set[int]
         elif singular in ("paire", "impaire"):
             parities.add(int(singular == "impaire"))
         else:
-            raise ValueError(f"« {word} » n’est pas compris. {EXAMPLE}")
+            raise ValueError(f"« {word} » n’est pas reconnu. {EXAMPLE}")
     return weekdays, ranks, parities
 
 
@@ -298,8 +299,8 @@ def _parse_months(text: str) -> tuple[int, ...]:
     names = [_normalise(month) for month in MONTHS]
     if unknown := [word for word in words if word not in names]:
         raise ValueError(
-            f"Après « sauf », « {unknown[0]} » n’est pas compris : nommez des "
-            "mois. Une date s’annule dans la liste des séances."
+            f"Après « sauf », « {unknown[0]} » n’est pas reconnu : indiquez des mois. Pour annuler une "
+            "date, utilisez la liste des séances."
         )
     return tuple(sorted({names.index(word) + 1 for word in words}))
 

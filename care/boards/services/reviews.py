@@ -39,7 +39,10 @@ def ask_for_reviews() -> None:
     if not email_entry_contacts(
         list(boards), "review", lambda entries: {"year": reviewed_year()}, key=today()
     ):
-        raise BusinessRuleError("Aucun bilan ne manque, ou personne n’a d’adresse à laquelle le demander.")
+        raise BusinessRuleError(
+            "Aucune demande à envoyer : tous les bilans sont reçus, ou les responsables n’ont pas "
+            "d’adresse e-mail."
+        )
 
 
 @transaction.atomic

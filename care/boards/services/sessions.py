@@ -191,13 +191,13 @@ def cancel_sessions(
     board, session = _lock_session(session)
     last = until or session.day
     if last < session.day:
-        raise BusinessRuleError("Le dernier jour vient après la première séance annulée.")
+        raise BusinessRuleError("La date de fin doit être postérieure à la première séance annulée.")
     if last - session.day > MAX_CANCELLATION_PERIOD:
         raise BusinessRuleError(
-            "Cela fait plus de trois mois : vérifiez l’année, ou notez une suspension sur la fiche."
+            "La période dépasse trois mois : vérifiez l’année, ou enregistrez une suspension sur la fiche."
         )
     if substitute_board and board.validated_on is None:
-        raise BusinessRuleError("Une RCP ne passe le relais qu’une fois publiée.")
+        raise BusinessRuleError("Seule une RCP publiée peut rediriger ses dossiers.")
     end = make_local_datetime(last + timedelta(days=1))
     in_period = board.sessions.filter(starts_at__gte=session.starts_at, starts_at__lt=end)
     # A substitute board may be named after the sessions were cancelled.
@@ -207,7 +207,7 @@ def cancel_sessions(
         if affected.is_held or (substitute_board and affected.substitute_board_id != substitute_board.pk)
     ]
     if not sessions:
-        raise BusinessRuleError("Il n’y a déjà plus de séance à ces dates.")
+        raise BusinessRuleError("Il n’y a aucune séance à annuler à ces dates.")
     if substitute_board:
         around = (session.starts_at - timedelta(days=7), end + timedelta(days=7))
         if (
@@ -216,7 +216,9 @@ def cancel_sessions(
         ):
             raise BusinessRuleError(f"« {substitute_board} » n’a pas de séance à une semaine de ces dates.")
         if user and is_rate_limited(None, "board_handover", key=str(user.pk)):
-            raise BusinessRuleError("Vous avez passé beaucoup de relais aujourd’hui : continuez demain.")
+            raise BusinessRuleError(
+                "Vous avez atteint le nombre maximal de redirections pour aujourd’hui. Réessayez demain."
+            )
         email_entry_contacts(
             [substitute_board],
             "handed_over",
@@ -282,7 +284,7 @@ def _restore(board: TumorBoard, session: BoardSession, batch: list[BoardSession]
         )
     conflicting = set(_get_other_sessions_on(board, session, day)) - set(batch) if day else ()
     if any(other.is_held or other.is_manual for other in conflicting):
-        raise BusinessRuleError(f"Une autre séance a pris sa place le {french_date(day)}.")
+        raise BusinessRuleError(f"Une autre séance est déjà prévue le {french_date(day)}.")
     audit.record(board, "care.restore_session", user=user, changes={"session": [str(session), day]})
     session.is_manual, session.substitute_board, session.updated_at = False, None, timezone.now()
     session.save()
@@ -293,7 +295,7 @@ def _schedule_manually(
 ) -> None:
     day = timezone.localdate(starts_at)
     if not timezone.now() < starts_at < timezone.now() + PLANNING_HORIZON:
-        raise BusinessRuleError("Choisissez un moment à venir, dans moins d’un an.")
+        raise BusinessRuleError("Choisissez une date future, dans moins d’un an.")
     if board.is_paused(day):
         raise BusinessRuleError("La RCP est suspendue ou fermée ce jour-là.")
     if any(other.is_held for other in _get_other_sessions_on(board, session, day)):

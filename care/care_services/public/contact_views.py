@@ -67,16 +67,22 @@ class ContactServicesView(ContactLinkMixin, TemplateView):
         if "demande" in request.POST:
             service = self.services.filter(id=parse_pk(request.POST["demande"])).first()
             if service is None:
-                messages.error(request, "Cette demande n’existe plus : rien n’est transmis.")
+                messages.error(request, "Cette demande n’existe plus et n’a pas été transmise.")
                 return redirect(self.get_success_url())
             service_contacts.verify_listing_request(service=service)
-            return self.done("Votre demande est transmise au réseau. Il vous écrit dès qu’elle est publiée.")
+            return self.done(
+                "Votre demande est transmise au réseau. Vous recevrez un e-mail dès que votre fiche sera "
+                "publiée."
+            )
         displayed_ids = [parse_pk(text) or 0 for text in request.POST.getlist("fiche")]
         confirm_entries(
             entries=self.services.confirmable().filter(pk__in=displayed_ids),
             method=EntryConfirmation.Method.LINK,
         )
-        return self.done("Merci, c’est confirmé. Le site montrera cette date d’ici un quart d’heure.")
+        return self.done(
+            "Merci, votre confirmation est enregistrée. Sa date apparaîtra sur le site d’ici un quart "
+            "d’heure."
+        )
 
 
 class CorrectView(ContactLinkMixin, FormView):
@@ -92,7 +98,7 @@ class CorrectView(ContactLinkMixin, FormView):
         except BusinessRuleError as error:
             form.add_error(None, str(error))
             return self.form_invalid(form)
-        return self.done("C’est noté. Le réseau relit toute modification avant qu’elle paraisse.")
+        return self.done("Vos modifications sont enregistrées. Le réseau les vérifiera avant de les publier.")
 
 
 class WithdrawView(ContactLinkMixin, TemplateView):

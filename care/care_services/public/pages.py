@@ -26,11 +26,10 @@ from cms.site.pages.pagination import paginate
 PER_PAGE = 12
 MAX_ALTERNATIVES = 3
 MISSIONS = (
-    "Le réseau régional de cancérologie ne soigne personne lui-même. Il réunit les établissements, les "
-    "professionnels et les associations de la région, pour que chacun reçoive des soins de même qualité, où "
-    "qu’il habite.\n"
-    "Il diffuse les recommandations de soins, organise le partage des dossiers entre soignants, forme les "
-    "professionnels, tient les annuaires de l’offre de soins et évalue les pratiques."
+    "Le réseau régional de cancérologie n’est pas un lieu de soins. Il réunit les établissements, les "
+    "professionnels et les associations de la région, pour que chacun reçoive des soins de même qualité, "
+    "où qu’il habite.\nIl diffuse les recommandations de soins, organise le partage des dossiers entre "
+    "soignants, forme les professionnels, tient les annuaires de l’offre de soins et évalue les pratiques."
 )
 FOR_USERS = (
     "Vous choisissez librement votre médecin et votre établissement. Votre dossier est discuté par plusieurs "
@@ -38,20 +37,22 @@ FOR_USERS = (
     "pouvez demander un second avis et des soins de support. Vous n’avez rien à payer au réseau."
 )
 PROFESSIONAL_FIELDS = (
-    "Le site donne les référentiels de la région, la réunion de concertation qui prend encore un "
-    "dossier, les "
-    "recours et les formations. Les groupes de travail sont ouverts aux professionnels de la région."
+    "Le site présente les référentiels de la région, les réunions de concertation ouvertes aux "
+    "inscriptions, les recours et les formations. Les groupes de travail sont ouverts aux professionnels "
+    "de la région."
 )
 
 
 class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
-    missions = models.TextField("documents d’information : le réseau", max_length=2000, default=MISSIONS)
+    missions = models.TextField(
+        "documents d’information : présentation du réseau", max_length=2000, default=MISSIONS
+    )
     for_users = models.TextField(
-        "document des usagers : ce qu’ils doivent savoir", max_length=2000, default=FOR_USERS
+        "document des usagers : informations utiles", max_length=2000, default=FOR_USERS
     )
     for_professionals = models.TextField(
-        "document des professionnels : ce qu’ils y trouvent", max_length=2000, default=PROFESSIONAL_FIELDS
+        "document des professionnels : services proposés", max_length=2000, default=PROFESSIONAL_FIELDS
     )
 
     template = "care/help.html"
@@ -134,7 +135,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         context = {
             "since": since,
             "page_obj": paginate(changes_since(since), request.GET.get("page"), 30),
-            "breadcrumbs": self.trail(request, "Ce qui a changé"),
+            "breadcrumbs": self.trail(request, "Mises à jour"),
         }
         return self.render(request, template="care/news.html", context_overrides=context)
 

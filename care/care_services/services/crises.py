@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-NO_CRISIS = "Aucune crise n’est en cours : elle s’annonce d’abord dans le kit de crise."
+NO_CRISIS = "Aucune crise n’est en cours : déclarez-la d’abord dans le kit de crise."
 
 
 def get_ongoing_crisis() -> Crisis | None:

@@ -77,7 +77,7 @@ def ask_to_confirm(*, service: CareService, user: User | None = None) -> None:
         BusinessRuleError: The service has no contact.
     """
     if not email_entry_contacts([service], "confirm", key=f"{service.pk}:{today()}"):
-        raise BusinessRuleError("Personne à qui écrire : notez l’adresse de qui tient la fiche.")
+        raise BusinessRuleError("Aucun destinataire : indiquez l’adresse e-mail du responsable de la fiche.")
     audit.record(service, "care.ask_confirmation", user=user)
 
 
@@ -132,7 +132,8 @@ def withdraw(*, service: CareService, user: User | None = None) -> None:
     service = changes.lock_entry(service)
     if not service.is_private_practice:
         raise BusinessRuleError(
-            "Seul un professionnel de ville se retire·~: pour un établissement, notez une fermeture."
+            "Seul un professionnel de ville peut être retiré de l’annuaire. Pour un établissement, "
+            "enregistrez une fermeture."
         )
     if service.withdrawn_on:
         return

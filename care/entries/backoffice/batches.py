@@ -45,7 +45,7 @@ class CreateBatchView(ActionView):
             return []
         return [
             f"Le lot réunit {format_count(len(self.lines), 'ligne')}, avec l’ancienne valeur et la nouvelle.",
-            "Rien ne part encore : vous le relisez, puis vous envoyez son lien ou son PDF.",
+            "Rien n’est envoyé à cette étape : vous pourrez relire le lot, puis envoyer son lien ou son PDF.",
         ]
 
     def perform(self, data):
@@ -70,13 +70,12 @@ class SendForm(forms.Form):
 class SendView(OpenBatchActionView):
     slug, label, icon, main = "envoyer", "Envoyer le lien", "mail", True
     form_class = SendForm
-    done_message = "le message à l’autorité est écrit."
+    done_message = "l’e-mail à l’autorité de tutelle est en cours d’envoi."
     service = staticmethod(batches.send_link)
     outcome = (
-        "Qui a ce lien accepte ou refuse chaque ligne, sans compte, "
-        f"pendant {batches.VALIDATION_LINK_MAX_AGE.days} "
-        "jours.",
-        "Un lien déjà envoyé pour ce lot se ferme.",
+        "Ce lien permet d’accepter ou de refuser chaque ligne, sans compte, pendant "
+        f"{batches.VALIDATION_LINK_MAX_AGE.days} jours.",
+        "Le lien déjà envoyé pour ce lot sera désactivé.",
     )
 
     def get_initial(self):
@@ -86,16 +85,16 @@ class SendView(OpenBatchActionView):
 class WrittenAnswerForm(ChangeReviewForm):
     on = native_date_field("Date de la lettre", initial=today)
     signatory = forms.CharField(label="Signée par (nom et fonction)", max_length=200)
-    file = DocumentField(label="La lettre, ou le message enregistré en PDF")
+    file = DocumentField(label="Lettre ou e-mail de réponse (PDF)")
 
 
 class WrittenAnswerView(OpenBatchActionView):
-    slug, label, icon = "reponse", "Noter une réponse écrite", "doc-full"
+    slug, label, icon = "reponse", "Enregistrer une réponse écrite", "doc-full"
     form_class = WrittenAnswerForm
     template_name = "backoffice/care/change_review_form.html"
     outcome = (
-        "Les lignes sans motif de refus sont publiées aussitôt. Cette réponse ne se reprend pas.",
-        "Les autres retournent par e-mail à qui tient la fiche, avec leur motif.",
+        "Les lignes sans motif de refus sont publiées immédiatement. Cette réponse est définitive.",
+        "Les refus et leur motif sont envoyés par e-mail au responsable de chaque fiche.",
     )
 
     def get_form_kwargs(self):
@@ -112,8 +111,8 @@ class WithdrawView(OpenBatchActionView):
     slug, label, icon, serious = "retirer", "Retirer le lot", "cross", True
     done_message = "le lot est retiré."
     outcome = (
-        "Son lien se ferme : dites-le à l’autorité si elle l’a reçu.",
-        "Ses lignes attendent le prochain lot, sauf celles qu’une demande plus récente remplace.",
+        "Le lien du lot sera désactivé. Prévenez l’autorité de tutelle si elle l’a reçu.",
+        "Ses lignes sont reportées au prochain lot, sauf celles remplacées par une demande plus récente.",
     )
 
     def perform(self, data):

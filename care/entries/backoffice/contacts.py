@@ -9,7 +9,7 @@ from care.models import CentreAttachment, DirectoryContact
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.viewsets import RecordViewSet
 
-PERIOD = FieldRowPanel([FieldPanel("start_on"), FieldPanel("end_on", help_text="Ce jour exclu.")])
+PERIOD = FieldRowPanel([FieldPanel("start_on"), FieldPanel("end_on", help_text="Date exclue.")])
 PERIOD_COLUMNS = [
     AbsoluteDateColumn("start_on", label="À partir du", sort_key="start_on"),
     AbsoluteDateColumn("end_on", label="Jusqu’au", sort_key="end_on"),
@@ -47,7 +47,7 @@ class DirectoryContactViewSet(RecordViewSet):
     search_fields = ("person__search_text", "organisation__search_text")
     select_related = ("person", "organisation")
     panels = [
-        FieldPanel("person", help_text="Un e-mail lui dit où tenir les RCP, dans Mon espace."),
+        FieldPanel("person", help_text="Un e-mail lui indique comment gérer les RCP dans Mon espace."),
         FieldPanel("organisation"),
         PERIOD,
     ]

@@ -40,14 +40,17 @@ class EntryFormMixin:
     def consequences(self):
         if not (self.object and self.object.validated_on):
             return [
-                "Dès qu’elle est complète, la fiche attend le prochain lot. Elle est publiée une fois "
-                "validée."
+                "Une fois complète, la fiche est ajoutée au prochain lot. Elle est publiée après validation."
             ]
         if DirectorySettings.is_strict():
-            return ["Tout attend la validation de l’autorité : d’ici là, le public lit ce qui a été validé."]
+            return [
+                "Toute modification est soumise à l’autorité de tutelle. En attendant, la version validée "
+                "reste en ligne."
+            ]
         return [
-            "Ce qui est pratique (contacts, lieu, horaires, suspension) paraît aussitôt.",
-            "L’offre elle-même (établissements, type, localisations, fermeture) attend le prochain lot.",
+            "Les informations pratiques (contacts, lieu, horaires, suspension) sont publiées immédiatement.",
+            "Les modifications de l’offre (établissements, type, localisations, fermeture) sont ajoutées "
+            "au prochain lot.",
         ]
 
     def perform(self, data):
@@ -105,9 +108,9 @@ class CheckView(TransitionView):
         ]
         now = [line.label for line in self.lines if line.label not in later]
         return [
-            *([f"Publié aussitôt, sauf refus : {', '.join(now)}."] if now else []),
-            *([f"Attendra le prochain lot, sauf refus : {', '.join(later)}."] if later else []),
-            "Une ligne refusée retourne par e-mail à qui tient la fiche, avec votre motif.",
+            *([f"Publication immédiate, sauf refus : {', '.join(now)}."] if now else []),
+            *([f"Ajout au prochain lot, sauf refus : {', '.join(later)}."] if later else []),
+            "Chaque refus et son motif sont envoyés par e-mail au responsable de la fiche.",
         ]
 
     def perform(self, data):
@@ -119,10 +122,10 @@ class CheckView(TransitionView):
 
 
 class ConfirmView(TransitionView):
-    slug, label, icon = "confirmer", "Noter une confirmation", "clipboard-list"
+    slug, label, icon = "confirmer", "Enregistrer une confirmation", "clipboard-list"
     outcome = (
-        "L’établissement vous a dit aujourd’hui, par téléphone ou par écrit, que tout est exact.",
-        "Le site montre cette date d’ici un quart d’heure.",
+        "L’établissement vous a confirmé aujourd’hui, par téléphone ou par écrit, que la fiche est exacte.",
+        "La date de confirmation apparaîtra sur le site d’ici un quart d’heure.",
     )
 
     @classmethod
@@ -138,7 +141,7 @@ class ConfirmView(TransitionView):
 
 class EntryFilterSet(WagtailFilterSet):
     state = django_filters.ChoiceFilter(
-        label="État",
+        label="Statut",
         method="filter_state",
         empty_label="Tous",
         choices=[
@@ -181,7 +184,11 @@ class EntryDetailView(RecordInspectView):
             *super().get_sections(),
             FieldsSection("Dates", dates),
             *self.get_directory_sections(),
-            *([_make_changes_section(CollapsedTableSection, "Modifications passées", past)] if past else []),
+            *(
+                [_make_changes_section(CollapsedTableSection, "Historique des modifications", past)]
+                if past
+                else []
+            ),
         ]
 
     def get_directory_sections(self):
@@ -201,7 +208,7 @@ def _make_changes_section(section_class, heading, lines):
         ]
         for line in lines
     ]
-    return section_class(heading, ["Demandée le", "Objet", "Avant", "Après", "État", "Validation"], rows)
+    return section_class(heading, ["Demandée le", "Objet", "Avant", "Après", "Statut", "Validation"], rows)
 
 
 class EntryViewSet(RecordViewSet):

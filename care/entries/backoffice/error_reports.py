@@ -17,7 +17,7 @@ class AnswerForm(forms.Form):
 
 
 class AnswerView(TransitionView):
-    slug, label, icon, main = "repondre", "Dire la suite donnée", "mail", True
+    slug, label, icon, main = "repondre", "Traiter le signalement", "mail", True
     permission_required = "answer"
     form_class = AnswerForm
     service, subject = staticmethod(answer_report), "report"
@@ -28,8 +28,8 @@ class AnswerView(TransitionView):
 
     def consequences(self):
         if self.object.email:
-            return ["La personne reçoit votre texte par e-mail, puis son adresse est effacée."]
-        return ["La personne n’a pas laissé d’adresse : votre texte reste ici."]
+            return ["La personne reçoit votre texte par e-mail, puis son adresse e-mail est effacée."]
+        return ["La personne n’a pas laissé d’adresse e-mail : votre réponse est seulement enregistrée."]
 
 
 class ReportFilterSet(WagtailFilterSet):
@@ -48,7 +48,7 @@ class ErrorReportViewSet(RecordViewSet):
     select_related = ("organisation", "entry__organisation")
     list_display = [
         "__str__",
-        Column("get_topic_display", label="Ce qui est faux"),
+        Column("get_topic_display", label="Type d’erreur"),
         AbsoluteDateColumn("received_on", label="Reçu le", sort_key="received_on"),
         AbsoluteDateColumn("answered_on", label="Traité le", sort_key="answered_on"),
     ]
@@ -57,7 +57,7 @@ class ErrorReportViewSet(RecordViewSet):
             "Signalement",
             [
                 (
-                    "À corriger ici",
+                    "Fiche à corriger",
                     lambda report: report.entry.specific if report.entry else report.organisation,
                 ),
                 "received_on",
@@ -65,7 +65,7 @@ class ErrorReportViewSet(RecordViewSet):
                 "message",
             ],
         ),
-        ("Suite", ["answered_on", "answered_by", "answer"]),
+        ("Traitement", ["answered_on", "answered_by", "answer"]),
     ]
     transitions = (AnswerView,)
 

@@ -17,13 +17,13 @@ class ValidationBatch(models.Model):
     Only one batch awaits an answer at a time.
     """
 
-    created_on = models.DateField("arrêté le", default=today)
-    created_by = account_field("arrêté par")
+    created_on = models.DateField("préparé le", default=today)
+    created_by = account_field("préparé par")
     sent_to = models.EmailField("lien envoyé à", blank=True)
     sent_on = models.DateField("lien envoyé le", null=True, blank=True)
     decided_on = models.DateField("réponse du", null=True, blank=True)
     signatory = models.CharField("réponse signée par", max_length=200, blank=True)
-    recorded_by = account_field("réponse notée par")
+    recorded_by = account_field("réponse enregistrée par")
     file = models.FileField("lettre de l’autorité", storage=private_storage, upload_to="care/", blank=True)
 
     class Meta:
@@ -31,7 +31,7 @@ class ValidationBatch(models.Model):
         verbose_name_plural = "lots de validation"
         ordering = ["-pk"]
         default_permissions = ("add", "view")
-        permissions = [("manage_validationbatch", "Gérer lot de validation")]
+        permissions = [("manage_validationbatch", "Gérer les lots de validation")]
 
     def __str__(self):
         return f"Validation du  {french_date(self.created_on)}"
@@ -51,7 +51,7 @@ class Change(models.Model):
 
     class State(models.TextChoices):
         PROPOSED = "proposed", "À vérifier par le réseau"
-        CHECKED = "checked", "Attend le prochain lot"
+        CHECKED = "checked", "En attente du prochain lot"
         SENT = "sent", "Soumise à l’autorité"
         ACCEPTED = "accepted", "Acceptée"
         REFUSED = "refused", "Refusée"
@@ -68,7 +68,7 @@ class Change(models.Model):
     value = models.JSONField(null=True)
     before = models.TextField("avant", blank=True)
     after = models.TextField("après", blank=True)
-    state = models.CharField("état", max_length=10, choices=State)
+    state = models.CharField("statut", max_length=10, choices=State)
     proposed_on = models.DateField("demandée le", default=today)
     proposed_by = account_field("demandée par")
     batch = models.ForeignKey(

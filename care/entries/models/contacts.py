@@ -38,7 +38,7 @@ class CentreAttachment(Dated):
                 fields=["facility"],
                 condition=Q(end_on__isnull=True),
                 name="centre_attachment_one_open",
-                violation_error_message="Un établissement n’a qu’un 3C à la fois.",
+                violation_error_message="Un établissement ne peut être rattaché qu’à un seul 3C à la fois.",
             ),
         ]
 

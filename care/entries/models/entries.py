@@ -66,7 +66,10 @@ class Entry(models.Model):
     )
     modality = models.CharField("modalité", max_length=10, choices=Modality, default=Modality.ON_SITE)
     place = models.CharField(
-        "lieu", max_length=200, blank=True, help_text="Bâtiment, salle. Jamais le lien de la visioconférence."
+        "lieu",
+        max_length=200,
+        blank=True,
+        help_text="Bâtiment, salle. N’indiquez pas le lien de la visioconférence.",
     )
     access = models.TextField("marche à suivre", max_length=1000, blank=True)
     cost = models.CharField("coût", max_length=200, blank=True)
@@ -77,7 +80,7 @@ class Entry(models.Model):
     )
     professional_email = models.EmailField("adresse e-mail réservée aux professionnels", blank=True)
     suspended_from = optional_date_field("suspension à partir du")
-    suspended_until = optional_date_field("reprise le", help_text="Vide si la date n’est pas connue.")
+    suspended_until = optional_date_field("reprise le", help_text="Laissez vide si la date n’est pas connue.")
     suspension_reason = models.CharField("motif de la suspension", max_length=200, blank=True)
     closed_on = optional_date_field("fermeture définitive le")
     notes = models.TextField("notes internes", max_length=2000, blank=True)
@@ -195,13 +198,13 @@ class EntryConfirmation(models.Model):
 
     class Method(models.TextChoices):
         ESPACE = "space", "dans Mon espace"
-        LINK = "link", "par son lien"
+        LINK = "link", "par lien personnel"
         YEARLY = "yearly", "par la confirmation annuelle des adhérents"
         REPORTED_TO_STAFF = "told", "par téléphone ou par écrit"
 
     entry = models.ForeignKey(Entry, models.CASCADE, related_name="confirmations", verbose_name="fiche")
     on = models.DateField("le", default=today)
-    method = models.CharField("comment", max_length=10, choices=Method)
+    method = models.CharField("mode de confirmation", max_length=10, choices=Method)
     noted_by = account_field("par")
 
     class Meta:
@@ -218,17 +221,17 @@ class EntryConfirmation(models.Model):
 @register_setting(icon="list-ul")
 class DirectorySettings(BaseGenericSetting):
     requires_authority_approval = models.BooleanField(
-        "tout attend l’autorité",
+        "soumettre toutes les modifications à l’autorité",
         default=False,
-        help_text="Coché : un téléphone ou une salle attendent aussi sa validation. Sinon ils "
-        "paraissent "
-        "dès que le réseau les a vérifiés. Une séance déplacée ou annulée paraît toujours aussitôt.",
+        help_text="Si la case est décochée, les informations pratiques (téléphone, salle) sont publiées "
+        "dès leur vérification par le réseau. Un report ou une annulation de séance est toujours "
+        "publié immédiatement.",
     )
 
     dcc_url = models.URLField(
         "adresse du dossier communicant (DCC)",
         blank=True,
-        help_text="Un bouton y mène depuis les RCP qui s’y tiennent.",
+        help_text="Les RCP tenues dans le DCC affichent un bouton vers cette adresse.",
     )
 
     panels = [FieldPanel("requires_authority_approval"), FieldPanel("dcc_url")]

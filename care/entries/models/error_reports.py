@@ -16,10 +16,10 @@ class ErrorReport(models.Model):
     """
 
     class Topic(models.TextChoices):
-        CONTACT = "contact", "Un téléphone, une adresse"
-        HOURS = "hours", "Un jour, une heure"
-        CLOSED = "gone", "Cela n’existe plus"
-        OTHER = "other", "Autre chose"
+        CONTACT = "contact", "Téléphone ou adresse"
+        HOURS = "hours", "Jour ou horaire"
+        CLOSED = "gone", "Ce service n’existe plus"
+        OTHER = "other", "Autre erreur"
 
     organisation = models.ForeignKey(
         Organisation, models.PROTECT, null=True, related_name="+", verbose_name="établissement"
@@ -27,8 +27,8 @@ class ErrorReport(models.Model):
     entry = models.ForeignKey(
         Entry, models.CASCADE, null=True, blank=True, related_name="error_reports", verbose_name="fiche"
     )
-    topic = models.CharField("ce qui est faux", max_length=10, choices=Topic)
-    message = models.TextField("ce qu’il faudrait lire", max_length=1000)
+    topic = models.CharField("type d’erreur", max_length=10, choices=Topic)
+    message = models.TextField("correction proposée", max_length=1000)
     email = models.EmailField("adresse e-mail", blank=True)
     received_on = models.DateField("reçu le", default=today)
     answer = models.TextField("suite donnée", max_length=1000, blank=True)
@@ -40,7 +40,7 @@ class ErrorReport(models.Model):
         verbose_name_plural = "erreurs signalées"
         ordering = ["-pk"]
         default_permissions = ("view",)
-        permissions = [("answer_errorreport", "Traiter erreur signalée")]
+        permissions = [("answer_errorreport", "Traiter les erreurs signalées")]
 
     def __str__(self):
         return str(self.entry or self.organisation)

@@ -72,8 +72,12 @@ def get_next_batch_lines() -> QuerySet[Change]:
 def get_batch_blocker() -> str:
     """Return the French reason why no batch can be created now, or an empty string if one can."""
     if waiting := ValidationBatch.objects.filter(decided_on=None).first():
-        return f"Le lot du {french_date(waiting.created_on)} attend encore sa réponse."
-    return "" if get_next_batch_lines().exists() else "Aucune modification n’attend l’autorité."
+        return f"Le lot du {french_date(waiting.created_on)} est toujours en attente de réponse."
+    return (
+        ""
+        if get_next_batch_lines().exists()
+        else "Il n’y a aucune modification à soumettre à l’autorité de tutelle."
+    )
 
 
 @transaction.atomic
@@ -145,10 +149,11 @@ def record_answer(
     """
     sent_to, batch, on = batch.sent_to, _lock_open_batch(batch), on or today()
     if user is None and sent_to != batch.sent_to:
-        raise BusinessRuleError("Ce lien vient d’être remplacé.")
+        raise BusinessRuleError("Ce lien a été remplacé par un lien plus récent.")
     if not batch.created_on <= on <= today():
         raise BusinessRuleError(
-            f"La réponse est datée entre le {french_date(batch.created_on)} et aujourd’hui."
+            f"La date de la réponse doit être comprise entre le {french_date(batch.created_on)} et "
+            "aujourd’hui."
         )
     entries = _lock_entries(batch.lines.all())
     lines = list(batch.lines.order_by("entry", "pk"))

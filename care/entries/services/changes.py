@@ -100,7 +100,7 @@ def _check_draft_limit(model: type[Entry], organisation_id: int | None) -> None:
     drafts = model.objects.filter(organisation=organisation_id, validated_on=None)
     if organisation_id and drafts.count() >= MAX_DRAFTS_PER_FACILITY:
         raise BusinessRuleError(
-            f"Cet établissement a déjà {MAX_DRAFTS_PER_FACILITY} fiches non validées : écrivez au réseau."
+            f"Cet établissement a déjà {MAX_DRAFTS_PER_FACILITY} fiches non validées : contactez le réseau."
         )
 
 
@@ -169,7 +169,10 @@ def _drop_unsent(entry: Entry, fields: Iterable[str], *, by_staff: bool) -> None
     unsent = entry.changes.filter(field__in=fields, state__in=Change.UNSENT_STATES)
     for change in () if by_staff else unsent.select_related("proposed_by"):
         if change.is_decided_by_staff:
-            raise BusinessRuleError(f"Le réseau a lui-même changé « {change.label} » : écrivez-lui.")
+            raise BusinessRuleError(
+                f"« {change.label} » a été modifié par le réseau : contactez-le pour changer cette "
+                "information."
+            )
     unsent.delete()
 
 

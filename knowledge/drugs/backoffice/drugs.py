@@ -28,7 +28,7 @@ class DrugInspectView(RecordInspectView):
             for sheet in self.object.sheets.order_by("variant", "pk").defer_streamfields()
         ]
         return TableSection(
-            "Fiches", ["Page", "Public", "Version", "État"], rows, "Aucune fiche pour l’instant."
+            "Fiches", ["Page", "Public", "Version", "Statut"], rows, "Aucune fiche pour l’instant."
         )
 
 

@@ -14,7 +14,7 @@ class DrugIndexPage(IntroducedPage):
     max_count = 1
     parent_page_types = ["pages.HomePage", "pages.StandardPage"]
     subpage_types = ["knowledge.DrugSheetPage"]
-    add_label = "Écrire une fiche médicament"
+    add_label = "Ajouter une fiche médicament"
 
     class Meta:
         verbose_name = "rubrique des fiches médicament"

@@ -76,10 +76,11 @@ class DrugSheetPage(ThemedPage):
         "validée par", max_length=160, blank=True, help_text="Un groupe ou une instance."
     )
     issued_on = models.DateField(
-        "première parution",
+        "première publication",
         null=True,
         blank=True,
-        help_text="Pour une fiche parue ailleurs avant d’être ici. Sans elle : le jour de sa publication.",
+        help_text="À remplir si la fiche a d’abord été publiée ailleurs. Par défaut, sa date de "
+        "publication sur ce site.",
     )
     summary = models.TextField("résumé", max_length=300, blank=True)
     sections = BodyField(

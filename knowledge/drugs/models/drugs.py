@@ -63,7 +63,7 @@ class Drug(models.Model):
         try:
             self.cis_codes = " ".join(parse_cis_codes(self.cis_codes))
         except ValueError as error:
-            message = f"« {error} » n’est pas un code CIS : il en faut huit chiffres."
+            message = f"« {error} » n’est pas un code CIS : il doit comporter huit chiffres."
             raise ValidationError({"cis_codes": message}) from None
 
     def save(self, *args, **kwargs):

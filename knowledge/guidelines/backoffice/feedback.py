@@ -13,7 +13,7 @@ from knowledge.models import GuidelineFeedback
 
 class FeedbackFilterSet(WagtailFilterSet):
     handled = ChoiceFilter(
-        label="Suite",
+        label="Statut",
         method="filter_handled",
         empty_label="Tous",
         choices=[("no", "À traiter"), ("yes", "Traités")],
@@ -38,7 +38,7 @@ class HandleFeedbackView(TransitionView):
         return opinion.handled_at is None
 
     def consequences(self):
-        return ["L’avis reste ici, avec la suite que vous notez, jusqu’à la fin de sa durée de conservation."]
+        return ["L’avis et la suite donnée sont gardés jusqu’à la fin de leur durée de conservation."]
 
     def perform(self, data):
         return feedback.mark_feedback_handled(opinion=self.object, user=self.request.user, **data)
@@ -64,29 +64,29 @@ class FeedbackViewSet(RecordViewSet):
     form_fields = ["outcome"]
     list_display = [
         "__str__",
-        Column("get_reader_type_display", label="De"),
+        Column("get_reader_type_display", label="Auteur"),
         Column("get_usefulness_display", label="Utile"),
-        Column("lifecycle", label="Suite", accessor=format_handling_status),
+        Column("lifecycle", label="Statut", accessor=format_handling_status),
         DateColumn("received_at", label="Reçu le", sort_key="received_at"),
     ]
     export = [
         ("Référentiel", "page.title"),
         ("Version", "version"),
         ("Reçu le", "received_at"),
-        ("De", "get_reader_type_display"),
+        ("Auteur", "get_reader_type_display"),
         ("Utile", "get_usefulness_display"),
         ("Avis", "message"),
-        ("Suite", "outcome"),
+        ("Suite donnée", "outcome"),
     ]
     sections = [
         (
-            "L’avis",
+            "Avis",
             [
                 ("Référentiel", lambda row: row.page.title),
                 "version", "reader_type", "usefulness", "message", "name", "email", "received_at",
             ],
         ),
-        ("Suite", ["handled_at", "handled_by", "outcome"]),
+        ("Traitement", ["handled_at", "handled_by", "outcome"]),
     ]  # fmt: skip
 
 

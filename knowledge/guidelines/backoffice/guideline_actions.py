@@ -70,8 +70,8 @@ class SubmitView(GuidelineTransition):
 
     def consequences(self):
         return [
-            "Le dernier brouillon enregistré part en relecture interne, puis externe.",
-            "Il ne se modifie plus : pour le reprendre, il faudra le rendre aux auteurs.",
+            "Le dernier brouillon enregistré passe en relecture interne, puis externe.",
+            "Il ne pourra plus être modifié, sauf s’il est renvoyé aux auteurs.",
         ]
 
 
@@ -80,7 +80,7 @@ class RequestReviewView(GuidelineTransition):
     permission_required = "submit"
     form_class = forms.RequestReviewForm
     service = staticmethod(reviews.request_review)
-    done_message = "la relecture est notée."
+    done_message = "la demande de relecture est enregistrée."
 
     @classmethod
     def possible(cls, lifecycle):
@@ -88,10 +88,10 @@ class RequestReviewView(GuidelineTransition):
 
     def consequences(self):
         return [
-            "Le relecteur est noté pour cette version.",
-            "Si vous lui écrivez d’ici, il reçoit un lien à son nom : il lit le texte et répond, sans "
-            f"compte, pendant {REVIEW_LINK_LIFETIME_DAYS} jours au "
-            "plus et tant que la relecture est ouverte.",
+            "Le relecteur est enregistré pour cette version.",
+            "Si vous lui envoyez un e-mail, il reçoit un lien personnel pour lire le texte et répondre "
+            f"sans compte. Ce lien est valable jusqu’à la fin de la relecture, {REVIEW_LINK_LIFETIME_DAYS} "
+            "jours au plus.",
         ]
 
 
@@ -111,20 +111,20 @@ class PendingReviewTransition(GuidelineTransition):
 
 
 class RecordReviewAnswerView(PendingReviewTransition):
-    slug, label, icon = "noter-avis", "Noter l’avis d’un relecteur", "edit"
+    slug, label, icon = "noter-avis", "Enregistrer l’avis d’un relecteur", "edit"
     form_class = forms.AnswerForm
     service = staticmethod(reviews.record_review_answer)
-    done_message = "l’avis est noté."
+    done_message = "l’avis est enregistré."
 
     def consequences(self):
-        return ["Le nom du relecteur, le jour et l’avis paraîtront avec la version publiée."]
+        return ["Le nom du relecteur, la date et l’avis seront affichés avec la version publiée."]
 
 
 class ResendReviewRequestView(PendingReviewTransition):
-    slug, label, icon = "ecrire-relecteur", "Écrire à un relecteur", "mail"
+    slug, label, icon = "ecrire-relecteur", "Relancer un relecteur", "mail"
     form_class = forms.ReviewForm
     service = staticmethod(review_requests.resend_review_link)
-    done_message = "le message est écrit."
+    done_message = "l’e-mail est en cours d’envoi."
 
     @classmethod
     def possible(cls, lifecycle):
@@ -138,9 +138,9 @@ class ResendReviewRequestView(PendingReviewTransition):
 
     def consequences(self):
         return [
-            "Le relecteur reçoit un nouveau message, avec son lien, valable de nouveau "
+            "Le relecteur reçoit un nouvel e-mail, avec son lien, valable de nouveau "
             f"{REVIEW_LINK_LIFETIME_DAYS} jours.",
-            "Un message par jour au plus part à la même personne.",
+            "Une même personne reçoit au plus un e-mail par jour.",
         ]
 
 
@@ -151,7 +151,7 @@ class WithdrawRequestView(PendingReviewTransition):
     done_message = "la demande est retirée."
 
     def consequences(self):
-        return ["Le lien de ce relecteur ne s’ouvre plus. Aucun message ne part : prévenez-le."]
+        return ["Le lien de ce relecteur sera désactivé. Aucun e-mail n’est envoyé : pensez à le prévenir."]
 
 
 class CloseReviewView(GuidelineTransition):
@@ -171,14 +171,14 @@ class CloseReviewView(GuidelineTransition):
 
 
 class SendBackView(GuidelineTransition):
-    slug, label, icon = "rendre", "Rendre aux auteurs", "resubmit"
+    slug, label, icon = "rendre", "Renvoyer aux auteurs", "resubmit"
     transition = GuidelineAction.SEND_BACK
     form_class = forms.ReasonForm
     service = staticmethod(reviews.send_back)
-    done_message = "le texte est rendu aux auteurs."
+    done_message = "le texte est renvoyé aux auteurs."
 
     def consequences(self):
-        return ["Le texte peut de nouveau être modifié. Il sera relu et validé encore."]
+        return ["Le texte peut de nouveau être modifié. Il devra ensuite être relu et validé à nouveau."]
 
 
 class ValidateView(GuidelineTransition):
@@ -187,7 +187,7 @@ class ValidateView(GuidelineTransition):
     main = True
     form_class = forms.ValidateForm
     service = staticmethod(publication.validate)
-    done_message = "il est validé."
+    done_message = "le référentiel est validé."
 
     @classmethod
     def possible(cls, lifecycle):
@@ -195,7 +195,7 @@ class ValidateView(GuidelineTransition):
 
     def consequences(self):
         return [
-            "L’instance qui valide et le jour paraîtront sur la page.",
+            "L’instance et la date de validation seront affichées sur la page.",
             "La validation est refusée si une source, la méthode ou le texte d’un arbre manque, ou si la "
             "déclaration d’intérêts d’un auteur n’est pas à jour.",
         ]
@@ -206,14 +206,14 @@ class PublishView(GuidelineTransition):
     transition = GuidelineAction.PUBLISH
     main = True
     service = staticmethod(publication.publish)
-    done_message = "il est publié."
+    done_message = "le référentiel est publié."
 
     def consequences(self):
         sentences = [f"La version {self.object.next_number} est publiée telle qu’elle a été validée."]
         if self.object.is_published:
             sentences.append(
-                f"La version {self.object.current_version.number} reste lisible à son adresse, "
-                "avec un avertissement."
+                f"La version {self.object.current_version.number} reste consultable à son adresse, avec un "
+                "avertissement."
             )
         return [*sentences, "Son auteur et son groupe recevront un rappel 6, 3 et 1 mois avant sa révision."]
 
@@ -227,8 +227,8 @@ class ReviseView(GuidelineTransition):
 
     def consequences(self):
         return [
-            "Le texte peut de nouveau être modifié. La version publiée reste en ligne pendant ce temps, et "
-            "dit qu’une révision est en cours.",
+            "Le texte peut de nouveau être modifié. La version publiée reste en ligne pendant ce temps, "
+            "avec la mention « Révision en cours ».",
         ]
 
 
@@ -238,12 +238,12 @@ class WithdrawView(GuidelineTransition):
     serious = True
     form_class = forms.WithdrawForm
     service = staticmethod(publication.withdraw)
-    done_message = "il est retiré."
+    done_message = "le référentiel est retiré."
 
     def consequences(self):
         return [
-            "La page reste à son adresse et dit que ce référentiel est retiré, avec le motif.",
-            "Il ne paraît plus dans la liste, sauf pour qui cherche les référentiels retirés.",
+            "La page reste en ligne et indique que ce référentiel est retiré, avec le motif.",
+            "Il n’apparaît plus dans la liste, sauf avec le filtre « Retiré ».",
         ]
 
 
@@ -274,10 +274,11 @@ class DispatchView(GuidelineTransition):
 
     def consequences(self):
         if not self.remaining_audiences:
-            return ["Il ne reste personne à qui l’écrire."]
+            return ["Il ne reste aucun destinataire."]
         return [
-            "Un message part à chaque adresse, une seule fois pour cette version.",
-            "Les généralistes sont ceux de vos fiches de personnes, sauf qui a refusé les lettres.",
+            "Chaque destinataire reçoit un seul e-mail pour cette version.",
+            "Les généralistes sont ceux de vos fiches de personnes, sauf ceux qui ont refusé les "
+            "newsletters.",
         ]
 
     def get_form(self):
@@ -295,7 +296,7 @@ class DispatchView(GuidelineTransition):
 class DispatchRecipientsView(GuidelineTransition):
     """Read-only list of the e-mails that announced the published version, with their delivery status."""
 
-    slug, label, icon = "destinataires", "Voir qui l’a reçu", "group"
+    slug, label, icon = "destinataires", "Voir les destinataires", "group"
     permission_required = "dispatch"
     template_name = "backoffice/knowledge/dispatch_recipients.html"
     http_method_names = ["get", "head"]
@@ -323,10 +324,13 @@ class DispatchRecipientsView(GuidelineTransition):
             )
         sections = [
             TableSection(
-                f"{version}, diffusée à", ["Qui", "Adresses"], audiences, "Elle n’a pas été diffusée."
+                f"{version}, diffusée à",
+                ["Destinataires", "Adresses"],
+                audiences,
+                "Cette version n’a pas été diffusée.",
             ),
             *(
-                CollapsedTableSection(audience.label, ["État", "Adresse", "Écrit le"], recipients)
+                CollapsedTableSection(audience.label, ["Statut", "Adresse", "Date d’envoi"], recipients)
                 for audience, recipients in rows.items()
             ),
         ]
@@ -358,13 +362,13 @@ class AskDeclarationsView(GuidelineTransition):
         with_email = [str(person) for person in self.people if person.preferred_email]
         without_email = [str(person) for person in self.people if not person.preferred_email]
         sentences = (
-            [f"Sans adresse e-mail, rien ne part à {format_list(without_email)}."] if without_email else []
+            [f"Aucun envoi à {format_list(without_email)}, faute d’adresse e-mail."] if without_email else []
         )
         if with_email:
             sentences += [
-                f"Un message part à {format_list(with_email)} : un par jour au plus à la même personne.",
-                "Chacun y trouve un lien à son nom, et déclare ses liens ou leur absence, sans compte, "
-                f"pendant {DECLARED_WITHIN.days} jours.",
+                f"Un e-mail est envoyé à {format_list(with_email)} (au plus un par jour et par personne).",
+                f"Chaque auteur reçoit un lien personnel, valable {DECLARED_WITHIN.days} jours, pour "
+                "déclarer ses liens d’intérêts sans compte.",
             ]
         return sentences
 

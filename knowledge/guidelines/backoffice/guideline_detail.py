@@ -41,7 +41,7 @@ def describe_review_emails(review: GuidelineReview) -> str:
         return "à l’ouverture de la relecture" if is_queued else ""
     description = f"le {french_date(timezone.localdate(review.sent_at))}"
     if review.emails_sent > 1:
-        description = f"{review.emails_sent} messages, le dernier {description}"
+        description = f"{review.emails_sent} e-mails, le dernier {description}"
     if review.address and review.expires_on and not review.answered_on:
         description += f", lien jusqu’au {french_date(review.expires_on)}"
     return description
@@ -87,7 +87,9 @@ class GuidelineInspectView(RecordInspectView):
         lifecycle, notices = self.object, []
         if lifecycle.is_overdue_on(today()):
             notices.append(
-                Notice(f"La révision était due le {french_date(lifecycle.current_version.review_due)}.")
+                Notice(
+                    f"La révision était à faire avant le {french_date(lifecycle.current_version.review_due)}."
+                )
             )
         if missing := validation_checks.missing_specialties(self.text):
             names = ", ".join(str(specialty) for specialty in missing)
@@ -142,10 +144,10 @@ class GuidelineInspectView(RecordInspectView):
             [sentence]
             for sentence in validation_checks.get_blockers_by_guideline([self.object])[self.object.pk]
         ]
-        empty_message = "Rien : la version en préparation peut être publiée."
+        empty_message = "Aucun : la version en préparation peut être publiée."
         if not self.object.is_in_preparation:
             empty_message = "Aucune version n’est en préparation."
-        return TableSection("Ce qui empêche de publier", ["À régler"], rows, empty_message)
+        return TableSection("Points bloquants", ["À régler"], rows, empty_message)
 
     def get_published_version_section(self) -> FieldsSection:
         lifecycle = self.object
@@ -176,7 +178,7 @@ class GuidelineInspectView(RecordInspectView):
             for person, status in validation_checks.get_authors_with_status([self.text]).values()
         ]
         return TableSection(
-            "Auteurs", ["Personne", "Titre montré", "Déclaration d’intérêts"], rows, "Aucun auteur."
+            "Auteurs", ["Personne", "Fonction affichée", "Déclaration d’intérêts"], rows, "Aucun auteur."
         )
 
     def get_reviews_section(self) -> TableSection:
@@ -193,7 +195,7 @@ class GuidelineInspectView(RecordInspectView):
             ]
             for row in self.object.page.reviews.select_related("person").order_by("-version", "stage", "pk")
         ]
-        headings = ["Version", "Relecture", "Relecteur", "Demandée le", "Message", "Reçue le", "Avis"]
+        headings = ["Version", "Relecture", "Relecteur", "Demandée le", "E-mail", "Reçue le", "Avis"]
         headings.append("Remarques")
         return TableSection("Relectures", headings, rows, "Aucune relecture demandée.")
 
@@ -245,5 +247,5 @@ class GuidelineInspectView(RecordInspectView):
             ]
             for row in self.object.page.feedback.all()[:50]
         ]
-        headings = ["Reçu le", "De", "Utile", "Suite"]
+        headings = ["Reçu le", "Auteur", "Utile", "Statut"]
         return CollapsedTableSection(f"Avis des lecteurs ({len(rows)})", headings, rows, "Aucun avis.")

@@ -16,13 +16,13 @@ class ReasonForm(forms.Form):
 
 class WithdrawForm(forms.Form):
     reason = forms.CharField(
-        label="Motif, tel que le public le lira", max_length=300, widget=forms.Textarea(attrs={"rows": 3})
+        label="Motif (affiché sur le site)", max_length=300, widget=forms.Textarea(attrs={"rows": 3})
     )
 
 
 class ValidateForm(forms.Form):
     body = forms.CharField(
-        label="Instance qui valide",
+        label="Instance de validation",
         max_length=200,
         help_text="« Conseil scientifique du 12 mars 2026 ».",
     )
@@ -30,7 +30,7 @@ class ValidateForm(forms.Form):
     review_due = DatePickerField(
         "À réviser avant le",
         required=False,
-        help_text="24 mois au plus après, et 24 si vide.",
+        help_text="Au plus tard 24 mois après la validation (délai par défaut).",
     )
 
 
@@ -50,10 +50,11 @@ class RequestReviewForm(forms.Form):
     )
     on = DatePickerField("Demandée le", initial=today)
     is_requested_by_email = forms.BooleanField(
-        label="Lui écrire",
+        label="Lui envoyer un e-mail",
         required=False,
         initial=True,
-        help_text="Le message part quand cette relecture commence, avec un lien pour lire et répondre.",
+        help_text="L’e-mail est envoyé au début de cette relecture, avec un lien pour lire le texte et "
+        "répondre.",
     )
 
 

@@ -52,7 +52,7 @@ def due_within_condition(months: int, on: date | None = None) -> Q:
 
 
 class GuidelineFilterSet(WagtailFilterSet):
-    state = django_filters.MultipleChoiceFilter(label="État", choices=State.choices, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State.choices, widget=CHECKBOXES)
     family = django_filters.ChoiceFilter(
         label="Nature", field_name="page__family", choices=GuidelinePage.Family
     )
@@ -85,7 +85,7 @@ class GuidelineIndexView(RecordIndexView):
         if index is None or not index.permissions_for_user(self.request.user).can_add_subpage():
             return []
         url = reverse("wagtailadmin_pages:add", args=["knowledge", "guidelinepage", index.pk])
-        return [HeaderButton("Écrire un référentiel", url=url, icon_name="plus")]
+        return [HeaderButton("Ajouter un référentiel", url=url, icon_name="plus")]
 
     def get_table(self, object_list):
         return super().get_table(attach_blockers(object_list))
@@ -153,11 +153,11 @@ class GuidelineViewSet(RecordViewSet):
         "__str__",
         StatusTagColumn(
             "state",
-            label="État",
+            label="Statut",
             accessor="get_state_display",
             primary=lambda lifecycle: lifecycle.state == State.PUBLISHED,
         ),
-        Column("public_status", label="Pour le public", accessor=public_status_label),
+        Column("public_status", label="Statut public", accessor=public_status_label),
         Column(
             "due",
             label="À réviser avant le",
@@ -169,16 +169,14 @@ class GuidelineViewSet(RecordViewSet):
             label="Déclarations manquantes",
             accessor=lambda lifecycle: len(lifecycle.undeclared) or "",
         ),
-        Column(
-            "blocked", label="Ce qui empêche de publier", accessor=summarize_blockers, classname="bo-wide"
-        ),
+        Column("blocked", label="Points bloquants", accessor=summarize_blockers, classname="bo-wide"),
     ]
     export = [
         ("Nature", "page.get_family_display"),
         ("Référentiel", "page.title"),
         ("Localisation", "page.localisation"),
-        ("État", "get_state_display"),
-        ("Pour le public", public_status_label),
+        ("Statut", "get_state_display"),
+        ("Statut public", public_status_label),
         ("Version", published_version_getter("number")),
         ("Validée le", published_version_getter("validated_on")),
         ("À réviser avant le", published_version_getter("review_due")),
@@ -187,7 +185,7 @@ class GuidelineViewSet(RecordViewSet):
             lambda lifecycle: "Oui" if lifecycle.public_status_on(today()) == PublicStatus.OVERDUE else "Non",
         ),
         ("Déclarations manquantes", format_undeclared_authors),
-        ("Ce qui empêche de publier", lambda lifecycle: " ".join(lifecycle.blocked)),
+        ("Points bloquants", lambda lifecycle: " ".join(lifecycle.blocked)),
     ]
 
 

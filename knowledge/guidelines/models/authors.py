@@ -28,7 +28,10 @@ class GuidelineAuthor(Orderable):
     role = models.CharField("rôle", max_length=12, choices=Role, default=Role.AUTHOR)
     practice = models.CharField("exercice", max_length=10, choices=Practice, default=Practice.HOSPITAL)
     function = models.CharField(
-        "titre montré", max_length=160, blank=True, help_text="« Oncologue, CHU », sous le nom."
+        "fonction affichée",
+        max_length=160,
+        blank=True,
+        help_text="Affichée sous le nom. Exemple : « Oncologue, CHU ».",
     )
 
     panels = ["person", FieldRowPanel(["role", "practice"]), "function"]

@@ -16,7 +16,7 @@ class GuidelineIndexPage(IntroducedPage):
     shared_query = (*guideline_search.FACETS, "page")
     max_count = 1
     subpage_types = ["knowledge.GuidelinePage"]
-    add_label = "Écrire un référentiel"
+    add_label = "Ajouter un référentiel"
 
     class Meta:
         verbose_name = "rubrique des référentiels"

@@ -44,7 +44,7 @@ if TYPE_CHECKING:
 
 
 DIRECT_PUBLISH_ERROR = (
-    "Un référentiel se publie depuis son suivi, une fois relu et validé : aucun autre bouton ne le fait."
+    "Pour publier un référentiel, ouvrez « Suivi du référentiel » une fois le texte relu et validé."
 )
 CURRENT_VERSION_PREFETCH = models.Prefetch(
     "lifecycle",
@@ -90,7 +90,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
     situations = BodyField(blocks.SITUATIONS, verbose_name="situations cliniques", blank=True)
     trees = BodyField(blocks.TREES, verbose_name="arbres décisionnels", blank=True)
     patient_summary = RichTextField("résumé pour les patients", features=blocks.TEXT_FEATURES, blank=True)
-    criteria = BodyField(blocks.CRITERIA, verbose_name="critères d’adhésion", blank=True)
+    criteria = BodyField(blocks.CRITERIA, verbose_name="indicateurs de suivi", blank=True)
     attachments = BodyField(blocks.ATTACHMENTS, verbose_name="documents", blank=True)
     sources = BodyField(blocks.SOURCES, verbose_name="sources", blank=True)
     method = RichTextField("méthode", features=blocks.TEXT_FEATURES, blank=True)
@@ -100,7 +100,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         blank=True,
         related_name="+",
         verbose_name="spécialités attendues parmi les auteurs",
-        help_text="Le suivi signale celles qui manquent.",
+        help_text="Les spécialités manquantes sont signalées dans le suivi du référentiel.",
     )
 
     template = "knowledge/guideline_page.html"
@@ -162,15 +162,15 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         "criteria",
     ]
     origin_panels = [
-        MultiFieldPanel(["derivation", "source_title", "source_url"], heading="D’où vient ce texte"),
+        MultiFieldPanel(["derivation", "source_title", "source_url"], heading="Origine du texte"),
         "sources",
         "method",
         "update_procedure",
     ]
     people_panels = [
         HelpPanel(
-            "<p>Chaque auteur doit avoir une déclaration d’intérêts à jour le jour de la validation. "
-            "Les relecteurs se notent dans le suivi du référentiel.</p>"
+            "<p>Chaque auteur doit avoir une déclaration d’intérêts à jour le jour de la validation. Les "
+            "relecteurs s’ajoutent dans le suivi du référentiel.</p>"
         ),
         "group",
         InlinePanel("authors", heading="Auteurs", label="Auteur"),
@@ -185,7 +185,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
             ObjectList(text_panels, heading="Texte"),
             ObjectList(origin_panels, heading="Sources et méthode"),
             ObjectList(people_panels, heading="Auteurs"),
-            ObjectList(promote_panels, heading="Promouvoir"),
+            ObjectList(promote_panels, heading="Référencement"),
         ]
     )
 

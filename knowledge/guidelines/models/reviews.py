@@ -35,9 +35,9 @@ class GuidelineReview(models.Model):
 
     #: If true, the reviewer is e-mailed a link to read the draft and answer when the review stage starts.
     is_requested_by_email = models.BooleanField("demandée par e-mail", default=False)
-    address = models.EmailField("écrit à l’adresse", blank=True)
-    emails_sent = models.PositiveSmallIntegerField("messages envoyés", default=0)
-    sent_at = models.DateTimeField("dernier message le", null=True, blank=True)
+    address = models.EmailField("envoyée à l’adresse", blank=True)
+    emails_sent = models.PositiveSmallIntegerField("e-mails envoyés", default=0)
+    sent_at = models.DateTimeField("dernier e-mail le", null=True, blank=True)
     expires_on = models.DateField("lien valable jusqu’au", null=True, blank=True)
     answered_online = models.BooleanField("répondu par le lien", default=False)
 
@@ -90,4 +90,4 @@ class GuidelineReviewTask(AbstractGroupApprovalTask):
 
     @classmethod
     def get_description(cls):
-        return "Les groupes choisis closent la relecture quand les relecteurs ont répondu."
+        return "Les groupes choisis clôturent la relecture quand les relecteurs ont répondu."

@@ -72,7 +72,7 @@ class GuidelineLifecycle(models.Model):
     page = models.OneToOneField(
         "knowledge.GuidelinePage", models.CASCADE, related_name="lifecycle", verbose_name="référentiel"
     )
-    state = models.CharField("état", max_length=20, choices=State, default=State.DRAFTING)
+    state = models.CharField("statut", max_length=20, choices=State, default=State.DRAFTING)
     state_since = models.DateField("depuis le")
     current_version: models.ForeignKey[GuidelineVersion | None, GuidelineVersion | None] = (
         optional_foreign_key(GuidelineVersion, "version publiée")

@@ -60,7 +60,7 @@ def dispatch(
     lifecycle = lock_guideline(lifecycle)
     version = lifecycle.current_version
     if lifecycle.state != State.PUBLISHED or version is None:
-        raise BusinessRuleError("Seul un référentiel publié se diffuse.")
+        raise BusinessRuleError("Seul un référentiel publié peut être diffusé.")
     if not set(audiences) <= set(get_remaining_audiences(version)):
         raise BusinessRuleError("Cette version leur a déjà été diffusée.")
     mailing, _ = GuidelineDispatch.objects.get_or_create(
@@ -71,7 +71,7 @@ def dispatch(
     }
     for audience in audiences:
         if not (recipients := dispatch_recipients(audience)):
-            raise BusinessRuleError(f"{Audience(audience).label} : personne à qui écrire.")
+            raise BusinessRuleError(f"{Audience(audience).label} : aucun destinataire.")
         for rank, address in enumerate(sorted(recipients.keys() - already_sent)):
             queue_email(
                 kind="knowledge.dispatch",

@@ -62,14 +62,17 @@ def validate(
     if not lifecycle.reviews_closed_on:
         raise BusinessRuleError("Les relectures ne sont pas closes : clôturez-les avant de valider.")
     if on > today() or on < lifecycle.reviews_closed_on:
-        raise BusinessRuleError("La validation vient après la clôture des relectures, et pas dans le futur.")
+        raise BusinessRuleError(
+            "La date de validation doit être comprise entre la clôture des relectures et aujourd’hui."
+        )
     review_due = review_due or get_latest_review_date(on)
     if not is_valid_review_date(on, review_due):
         raise BusinessRuleError(
-            f"La révision est due après la validation, le {get_latest_review_date(on):%d/%m/%Y} au plus tard."
+            "La date de révision doit être postérieure à la validation, au plus tard le "
+            f"{get_latest_review_date(on):%d/%m/%Y}."
         )
     if not body.strip():
-        raise BusinessRuleError("Dites quelle instance valide ce texte.")
+        raise BusinessRuleError("Indiquez l’instance de validation.")
     check_unchanged_since_submission(lifecycle)
     revision = lifecycle.page.get_latest_revision()
     # Declarations are checked as of today even for a backdated validation. Otherwise one that has expired
@@ -102,7 +105,7 @@ def publish(*, lifecycle: GuidelineLifecycle, user: User | None = None) -> Guide
     revision = lifecycle.validated_revision
     if revision is None or revision.pk != lifecycle.page.latest_revision_id:
         raise BusinessRuleError(
-            "Le texte a changé depuis sa validation : rendez-le aux auteurs, puis validez-le."
+            "Le texte a changé depuis sa validation : renvoyez-le aux auteurs, puis validez-le."
         )
     if errors := get_validation_errors(revision.content):
         raise BusinessRuleError("Ce référentiel ne peut pas être publié. " + " ".join(errors))
@@ -145,9 +148,9 @@ def revise(
             the state does not allow it.
     """
     if not reason.strip():
-        raise BusinessRuleError("Dites pourquoi la révision est ouverte.")
+        raise BusinessRuleError("Indiquez le motif de la révision.")
     if bool(transmitted_to.strip()) != bool(transmitted_on):
-        raise BusinessRuleError("Une transmission se note avec son destinataire et son jour.")
+        raise BusinessRuleError("Indiquez à la fois le destinataire et la date de la transmission.")
     lifecycle = lock_guideline(lifecycle)
     apply_guideline_action(
         lifecycle, GuidelineAction.REVISE, on=on, user=user, changes={"reason": ["", reason.strip()]}
@@ -173,7 +176,7 @@ def withdraw(
         BusinessRuleError: The reason is blank, or the state does not allow it.
     """
     if not reason.strip():
-        raise BusinessRuleError("Dites pourquoi ce référentiel est retiré : le public le lira.")
+        raise BusinessRuleError("Indiquez le motif du retrait. Il sera affiché sur le site.")
     lifecycle = lock_guideline(lifecycle)
     lifecycle.withdrawn_on = lifecycle.withdrawn_on or on or today()
     lifecycle.withdrawal_reason = reason.strip()[:300]

@@ -84,7 +84,7 @@ def send_review_link(review: GuidelineReview, lifecycle: GuidelineLifecycle) -> 
     """
     address = review.person.preferred_email
     if not address:
-        raise BusinessRuleError(f"{review.person} n’a pas d’adresse e-mail : notez-en une sur sa fiche.")
+        raise BusinessRuleError(f"{review.person} n’a pas d’adresse e-mail : ajoutez-en une sur sa fiche.")
     if review.emails_sent and review.address != address.lower():
         ReviewLink.revoke(review)
     review.address, review.is_requested_by_email = address.lower(), True

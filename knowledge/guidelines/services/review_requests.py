@@ -25,7 +25,7 @@ def _lock_pending_review(lifecycle: GuidelineLifecycle, review: GuidelineReview)
     rows = lifecycle.page.reviews.select_for_update(of=("self",)).select_related("person")
     locked = rows.filter(pk=review.pk, version=lifecycle.next_number).first()
     if locked is None or locked.answered_on or locked.withdrawn_on:
-        raise BusinessRuleError("Cette demande n’attend plus de réponse.")
+        raise BusinessRuleError("Cette demande n’est plus en attente de réponse.")
     return locked
 
 
@@ -42,12 +42,10 @@ def resend_review_link(
     lifecycle = lock_guideline(lifecycle)
     review = _lock_pending_review(lifecycle, review)
     if not is_review_open(lifecycle, review):
-        raise BusinessRuleError(
-            "Cette relecture n’est pas ouverte : le message partira quand elle commencera."
-        )
+        raise BusinessRuleError("Cette relecture n’a pas commencé : l’e-mail sera envoyé à son ouverture.")
     same_email = review.address == (review.person.preferred_email or "").lower()
     if review.expires_on and same_email and timezone.localdate(review.sent_at) == today():
-        raise BusinessRuleError("Un message lui est déjà parti aujourd’hui.")
+        raise BusinessRuleError("Un e-mail lui a déjà été envoyé aujourd’hui.")
     send_review_link(review, lifecycle)
     data = {"person": review.person_id, "review": review.pk}
     audit.record(lifecycle, "knowledge.write_to_reviewer", user=user, data=data)
@@ -84,7 +82,7 @@ def answer_by_link(*, review: GuidelineReview, answer: str, comment: str = "") -
     link = ReviewLink.load(ReviewLink(review).token)
     if link is None or link.target.address != review.address:
         raise BusinessRuleError(
-            "Ce lien ne s’ouvre plus : la relecture est close, ou la demande a été retirée."
+            "Ce lien n’est plus valide : la relecture est close, ou la demande a été retirée."
         )
     review = record_review_answer(lifecycle=lifecycle, review=link.target, answer=answer, comment=comment)
     GuidelineReview.objects.filter(pk=review.pk).update(answered_online=True)

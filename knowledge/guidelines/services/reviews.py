@@ -97,14 +97,14 @@ def request_review(
     """
     lifecycle = lock_guideline(lifecycle)
     if lifecycle.state not in State.editable_states() | State.review_states():
-        raise BusinessRuleError("Une relecture se demande pendant la préparation d’une version.")
+        raise BusinessRuleError("Une relecture ne peut être demandée que pour une version en préparation.")
     if stage == Stage.EXTERNAL and person.pk in get_author_ids(
         get_latest_contents([lifecycle])[lifecycle.pk]
     ):
         raise BusinessRuleError(f"{person} est auteur de ce référentiel : choisissez quelqu’un d’autre.")
     if is_requested_by_email and not person.preferred_email:
         raise BusinessRuleError(
-            f"{person} n’a pas d’adresse e-mail : notez-en une, ou ne lui écrivez pas d’ici."
+            f"{person} n’a pas d’adresse e-mail : ajoutez-en une, ou décochez « Lui envoyer un e-mail »."
         )
     on = on or today()
     defaults = {"asked_on": on, "is_requested_by_email": is_requested_by_email}
@@ -146,11 +146,13 @@ def record_review_answer(
         raise BusinessRuleError("Cette relecture n’est pas celle de la version en préparation.")
     review = locked
     if review.answered_on:
-        raise BusinessRuleError("Cette réponse est déjà notée.")
+        raise BusinessRuleError("Cette réponse est déjà enregistrée.")
     if review.withdrawn_on:
         raise BusinessRuleError("Cette demande de relecture a été retirée.")
     if on < review.asked_on or on > today():
-        raise BusinessRuleError("La réponse vient après la demande, et pas dans le futur.")
+        raise BusinessRuleError(
+            "La date de la réponse doit être comprise entre la date de la demande et aujourd’hui."
+        )
     review.answer, review.comment, review.answered_on = answer, comment.strip(), on
     review.save()
     data = {"person": review.person_id, "review": review.pk}
@@ -174,7 +176,7 @@ def close_review(
         raise BusinessRuleError("Aucune relecture n’est en cours.")
     check_unchanged_since_submission(lifecycle)
     if not lifecycle.page.answered_reviews(stage).exists():
-        raise BusinessRuleError("Aucun relecteur n’a répondu : notez d’abord une réponse.")
+        raise BusinessRuleError("Aucun relecteur n’a répondu : enregistrez d’abord une réponse.")
     _get_current_task_state(lifecycle).approve(user=user, comment=comment)
     return lock_guideline(lifecycle)
 
@@ -187,7 +189,7 @@ def send_back(*, lifecycle: GuidelineLifecycle, reason: str, user: User | None =
         BusinessRuleError: The reason is blank, or the state does not allow it.
     """
     if not reason.strip():
-        raise BusinessRuleError("Dites aux auteurs ce qu’il faut reprendre.")
+        raise BusinessRuleError("Indiquez aux auteurs les corrections à apporter.")
     lifecycle = lock_guideline(lifecycle)
     reset_validation(lifecycle)
     apply_guideline_action(
@@ -228,7 +230,7 @@ def _get_current_task_state(lifecycle: GuidelineLifecycle) -> TaskState:
     state = lifecycle.page.current_workflow_task_state
     if state is None:
         raise BusinessRuleError(
-            "Aucune relecture n’est en cours : rendez le texte aux auteurs, puis soumettez-le."
+            "Aucune relecture n’est en cours : renvoyez le texte aux auteurs, puis soumettez-le."
         )
     return state
 

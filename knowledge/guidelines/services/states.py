@@ -53,7 +53,7 @@ def apply_guideline_action(
     after = next_state(State(before), action, published=lifecycle.is_published)
     if after is None:
         label = lifecycle.get_state_display().lower()
-        raise BusinessRuleError(f"« {lifecycle} » est « {label} » : cet acte n’est pas possible.")
+        raise BusinessRuleError(f"« {lifecycle} » a le statut « {label} » : cette action n’est pas possible.")
     lifecycle.state, lifecycle.state_since = after, on or today()
     lifecycle.save()
     changes = {"state": [State(before).label, after.label]} | (changes or {})
@@ -74,5 +74,5 @@ def check_unchanged_since_submission(lifecycle: GuidelineLifecycle) -> None:
     """
     if lifecycle.page.latest_revision_id != lifecycle.submitted_revision_id:
         raise BusinessRuleError(
-            "Le texte a changé depuis qu’il a été soumis : rendez-le aux auteurs, puis soumettez-le."
+            "Le texte a changé depuis qu’il a été soumis : renvoyez-le aux auteurs, puis soumettez-le."
         )

@@ -35,14 +35,15 @@ if TYPE_CHECKING:
 
 
 REQUIREMENT_MESSAGES = {
-    Requirement.LOCALISATION: "La localisation n’est pas choisie.",
-    Requirement.DERIVATION: "L’origine n’est pas dite : texte adopté, adapté, interrégional ou régional.",
-    Requirement.SOURCE_TEXT: "Le texte d’origine n’est pas nommé avec son adresse.",
+    Requirement.LOCALISATION: "La localisation n’est pas renseignée.",
+    Requirement.DERIVATION: "L’origine n’est pas renseignée : texte adopté, adapté, interrégional ou "
+    "régional.",
+    Requirement.SOURCE_TEXT: "Le titre ou l’adresse du texte d’origine n’est pas renseigné.",
     Requirement.TEXT: "Les recommandations sont vides.",
-    Requirement.TREE_TEXT: "L’arbre « {subject} » n’a pas son équivalent en texte.",
+    Requirement.TREE_TEXT: "L’arbre « {subject} » n’a pas de description textuelle.",
     Requirement.SOURCE: "Aucune source nationale ou internationale n’est citée : il en faut une au moins.",
     Requirement.METHOD: "La méthode n’est pas décrite.",
-    Requirement.AUTHORS: "Aucun auteur n’est nommé.",
+    Requirement.AUTHORS: "Aucun auteur n’est renseigné.",
     Requirement.DECLARATION: "{subject} n’a pas de déclaration d’intérêts à jour.",
 }
 
@@ -150,7 +151,7 @@ def _get_remaining_steps(lifecycle: GuidelineLifecycle, answered_stages: Collect
         return [*steps, "Le texte n’est pas encore soumis à la relecture."]
     if not lifecycle.reviews_closed_on:
         return [*steps, "Les relectures ne sont pas closes."]
-    return [*steps, "La validation n’est pas prononcée."]
+    return [*steps, "Le texte n’est pas encore validé."]
 
 
 def get_undeclared_authors(content: dict, authors: dict[int, tuple[Person, str]]) -> list[Person]:

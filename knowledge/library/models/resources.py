@@ -47,7 +47,7 @@ class Resource(models.Model):
     in_library = models.BooleanField(
         "dans la bibliothèque",
         default=True,
-        help_text="Un document d’une collection réservée n’y paraît jamais.",
+        help_text="Un document d’une collection réservée n’y est jamais affiché.",
     )
 
     objects = ResourceQuerySet.as_manager()

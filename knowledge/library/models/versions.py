@@ -16,11 +16,11 @@ class DocumentVersion(models.Model):
     number = models.PositiveIntegerField("version")
     file = models.FileField("fichier", upload_to="documents/versions/", storage=private_storage)
     filename = models.CharField("nom du fichier", max_length=255)
-    size = models.PositiveBigIntegerField("poids en octets")
+    size = models.PositiveBigIntegerField("taille en octets")
     sha1 = models.CharField("empreinte", max_length=40)
     replaced_at = models.DateTimeField("remplacé le", auto_now_add=True)
     replaced_by = account_field("remplacé par", editable=True)
-    note = models.CharField("raison", max_length=200, blank=True)
+    note = models.CharField("motif", max_length=200, blank=True)
 
     #: An earlier version must not make Wagtail count the document as used.
     wagtail_reference_index_ignore = True
@@ -32,7 +32,7 @@ class DocumentVersion(models.Model):
         default_permissions = ()
         permissions = [
             ("view_documentversion", "Peut lire les versions remplacées d’un document"),
-            ("restore_documentversion", "Peut remettre en place une version d’un document"),
+            ("restore_documentversion", "Peut restaurer une version d’un document"),
         ]
         constraints = [
             models.UniqueConstraint(fields=["document", "number"], name="knowledge_version_number_once")

@@ -12,8 +12,8 @@ from knowledge.other_networks.models import OtherNetwork
 
 MAX_LISTED_ITEMS = 20
 FETCHING_DISABLED_NOTICE = (
-    "Cette installation n’interroge pas les autres sites : rien ne sera lu. Le réglage "
-    "CHECK_EXTERNAL_LINKS le permet."
+    "La lecture des autres sites est désactivée. Demandez à votre hébergeur d’activer le réglage "
+    "CHECK_EXTERNAL_LINKS."
 )
 
 
@@ -24,7 +24,7 @@ class NetworkInspectView(RecordInspectView):
         if self.object.last_error:
             return [Notice(self.object.last_error)]
         if not self.object.read_at:
-            return [Notice("Ses publications seront là dans une dizaine de minutes.", tone="info")]
+            return [Notice("Ses publications seront disponibles dans une dizaine de minutes.", tone="info")]
         return []
 
     def get_sections(self):
@@ -49,11 +49,16 @@ class OtherNetworkViewSet(RecordViewSet):
     list_display = [
         "name",
         Column("url", label="Adresse"),
-        AbsoluteDateColumn("read_at", label="Lu le", sort_key="read_at"),
-        Column("last_error", label="Constat"),
+        AbsoluteDateColumn("read_at", label="Dernière lecture", sort_key="read_at"),
+        Column("last_error", label="Résultat"),
     ]
-    export = [("Réseau", "name"), ("Adresse", "url"), ("Lu le", "read_at"), ("Constat", "last_error")]
-    sections = [("Le réseau", ["url", "read_at"])]
+    export = [
+        ("Réseau", "name"),
+        ("Adresse", "url"),
+        ("Dernière lecture", "read_at"),
+        ("Résultat", "last_error"),
+    ]
+    sections = [("Réseau", ["url", "read_at"])]
 
     def saved(self, record, user):
         """Schedule the site to be fetched on the worker's next run."""

@@ -77,13 +77,13 @@ class SharedItemIndexView(RecordIndexView):
 class MarkSeenView(ActionView):
     permission_required = "change"
     label = "Tout marquer comme vu"
-    done_message = "Plus rien n’est signalé comme nouveau."
+    done_message = "Toutes les nouveautés sont marquées comme vues."
 
     def consequences(self):
         new = SharedItem.objects.filter(is_seen=False).count()
         return [
-            f"{format_count(new, 'nouveauté')} à voir : l’accueil n’en parlera plus.",
-            "Tout reste dans la liste, et peut encore être repris.",
+            f"{format_count(new, 'nouveauté')} à retirer de la page d’accueil.",
+            "Les publications restent dans la liste et peuvent toujours être reprises.",
         ]
 
     def perform(self, data):
@@ -102,11 +102,16 @@ class ImportAsDraftView(TransitionView):
     def consequences(self):
         item = self.object
         page_type = "Un référentiel" if item.kind == SharedItem.Kind.GUIDELINE else "Une actualité"
-        sentences = [f"{page_type} s’écrit en brouillon, avec son crédit et un lien vers « {item.network} »."]
+        sentences = [
+            f"{page_type} en brouillon reprendra cette publication, avec sa source et un lien vers "
+            f"« {item.network} »."
+        ]
         if item.text and item.licence:
-            sentences.append("Le texte vient avec. Les images, tableaux et fichiers restent sur leur site.")
+            sentences.append("Le texte est copié, sans les images, les tableaux ni les fichiers.")
         elif item.kind != SharedItem.Kind.DOCUMENT:
-            sentences.append("Seul le résumé vient avec : pour le texte entier, demandez-leur leur accord.")
+            sentences.append(
+                "Seul le résumé est copié. Pour le texte complet, demandez l’accord de ce réseau."
+            )
         return sentences
 
     def perform(self, data):
@@ -148,7 +153,7 @@ class SharedItemViewSet(RecordViewSet):
         Column("get_kind_display", label="Nature", sort_key="kind"),
         AbsoluteDateColumn("published_on", label="Publié le", sort_key="published_on"),
         StatusTagColumn(
-            "state", label="État", accessor=format_item_status, primary=lambda item: not item.is_seen
+            "state", label="Statut", accessor=format_item_status, primary=lambda item: not item.is_seen
         ),
     ]
     export = [
@@ -157,7 +162,7 @@ class SharedItemViewSet(RecordViewSet):
         ("Nature", "get_kind_display"),
         ("Publié le", "published_on"),
         ("Adresse", "url"),
-        ("État", format_item_status),
+        ("Statut", format_item_status),
     ]
     sections = [
         (
@@ -165,13 +170,13 @@ class SharedItemViewSet(RecordViewSet):
             [
                 "network",
                 "published_on",
-                ("Sur leur site", "url"),
+                ("Page d’origine", "url"),
                 "credit",
                 "licence",
                 ("Repris dans", draft_link),
             ],
         ),
-        ("Ce qu’elle dit", ["summary", ("Texte", lambda item: item.text and RichText(item.text))]),
+        ("Contenu", ["summary", ("Texte", lambda item: item.text and RichText(item.text))]),
     ]
 
 

@@ -98,13 +98,13 @@ class AddDefinitionView(TransitionView):
 
     def consequences(self):
         consequences = [
-            "Les années d’avant gardent leur définition. Sauf si vous la dites comparable, la courbe est "
-            "coupée à cette année, sans évolution."
+            "Les années précédentes conservent leur définition. Si la nouvelle n’est pas déclarée "
+            "comparable, la courbe est interrompue et aucune évolution n’est calculée."
         ]
         if self.object.code in SOURCES:
             consequences.append(
-                "Le calcul du site ne change pas : pour compter autrement, notez vous-même la valeur de "
-                "chaque année."
+                "Le calcul automatique ne change pas. Pour utiliser un autre calcul, saisissez la valeur "
+                "de chaque année."
             )
         return consequences
 
@@ -116,12 +116,12 @@ class ValueForm(forms.Form):
         Organisation.objects.all(),
         label="Structure",
         required=False,
-        help_text="Vide : toute la région.",
+        help_text="Laissez vide pour toute la région.",
     )
     status = forms.ChoiceField(
-        label="État",
+        label="Statut",
         choices=Status,
-        help_text="« Retiré » annule la valeur notée pour cette période.",
+        help_text="« Retiré » annule la valeur saisie pour cette période.",
     )
     source = forms.CharField(label="Source", max_length=200)
     comment = forms.CharField(
@@ -144,11 +144,15 @@ class ValueForm(forms.Form):
             self.indicator, data.pop("first"), data.pop("second", None)
         )
         if (data["value"] is not None) != (data["status"] in (Status.KNOWN, Status.PROVISIONAL)):
-            self.add_error("status", "Un nombre est définitif ou provisoire ; sans nombre, dites pourquoi.")
+            self.add_error(
+                "status",
+                "Avec une valeur, choisissez un statut définitif ou provisoire. Sans valeur, choisissez un "
+                "autre statut.",
+            )
 
 
 class RecordValueView(TransitionView):
-    slug, label, icon, main = "valeur", "Noter une valeur", "plus", True
+    slug, label, icon, main = "valeur", "Saisir une valeur", "plus", True
     form_class = ValueForm
     service, subject = staticmethod(services.record_value), "indicator"
 
@@ -162,14 +166,14 @@ class RecordValueView(TransitionView):
     def consequences(self):
         counted = (
             [
-                "Pour cette année-là, elle prend la place de ce que le site compte, mais pas dans les taux "
-                "et moyennes qu’il en tire."
+                "Pour cette année, la valeur saisie remplace le calcul automatique, sauf dans les taux et "
+                "moyennes qui en dépendent."
             ]
             if self.object.code in SOURCES
             else []
         )
         return [
-            "Une valeur déjà notée reste lisible, comme corrigée. Ce qui est déjà publié ne change pas.",
+            "L’ancienne valeur reste dans l’historique. Les chiffres déjà publiés ne changent pas.",
             *counted,
         ]
 
@@ -177,7 +181,7 @@ class RecordValueView(TransitionView):
 class TargetForm(forms.Form):
     year = year_field()
     number = value_fields.NumberField(
-        "Cible", help_text="Dans l’unité de l’indicateur. Vide : plus de cible cette année-là."
+        "Cible", help_text="Dans l’unité de l’indicateur. Laissez vide pour supprimer la cible de l’année."
     )
     adopted_at = MeetingField()
     ars_on = DatePickerField("Validée par l’ARS le", required=False)
@@ -189,8 +193,8 @@ class SetTargetView(TransitionView):
     form_class = TargetForm
     service, subject = staticmethod(services.set_target), "indicator"
     outcome = [
-        "Elle remplace la cible de cette année-là, et paraît dans l’auto-évaluation. Une cible changée perd "
-        "ses anciennes validations."
+        "Cette cible remplace celle de l’année choisie et figure dans l’auto-évaluation. Modifier une "
+        "cible annule ses validations."
     ]
 
     def get_initial(self):
@@ -209,8 +213,8 @@ class InstallDefaultsView(ActionView):
     label = "Ajouter les indicateurs usuels"
     permission_required = "add"
     outcome = [
-        "Une cinquantaine d’indicateurs sont ajoutés, la plupart comptés par le site. Les vôtres ne changent "
-        "pas."
+        "Une cinquantaine d’indicateurs sont ajoutés, la plupart calculés automatiquement. Les vôtres ne "
+        "changent pas."
     ]
 
     def perform(self, data):
@@ -230,7 +234,7 @@ class GridForm(forms.Form):
 class ImportGridView(ActionView):
     """The import of the INCa grid. The first POST previews the file's changes and the second applies them."""
 
-    label, icon = "Lire la grille de l’INCa", "upload"
+    label, icon = "Importer la grille de l’INCa", "upload"
     permission_required = "add"
     form_class = GridForm
     template_name = "backoffice/observatory/preview.html"
@@ -251,7 +255,7 @@ class ImportGridView(ActionView):
             return self.form_invalid(form)
         self.section = TableSection(
             "Rien n’est encore enregistré",
-            ["Code", "Indicateur", "Ce qui sera fait"],
+            ["Code", "Indicateur", "Action prévue"],
             inca_grid.preview_import(rows, year),
         )
         self.button_label = "Enregistrer cette grille"

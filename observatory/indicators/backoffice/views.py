@@ -164,7 +164,9 @@ class IndicatorDetailView(RecordInspectView):
         )
 
     def get_notices(self):
-        return [] if self.object.definitions.all() else [Notice("Il n’a pas encore de définition.")]
+        return (
+            [] if self.object.definitions.all() else [Notice("Cet indicateur n’a pas encore de définition.")]
+        )
 
     def by_organisation(self) -> list[CollapsedTableSection]:
         year, unit = self.figures[-1].year, self.object.unit
@@ -244,7 +246,7 @@ class IndicatorDetailView(RecordInspectView):
                 if any(item.number is not None for item in self.figures)
                 else []
             ),
-            TableSection("Année après année", ["Année", "Valeur", "Évolution", "Source"], years),
+            TableSection("Historique", ["Année", "Valeur", "Évolution", "Source"], years),
             *self.by_organisation(),
             TableSection("Cibles", ["Année", "Cible", "Adoptée", "ARS", "INCa"], targets, "Aucune."),
             TableSection(
@@ -254,7 +256,7 @@ class IndicatorDetailView(RecordInspectView):
             *(
                 [
                     CollapsedTableSection(
-                        "Valeurs notées", ["Période", "Où", "Valeur", "État", "Source", "Notée"], lines
+                        "Valeurs saisies", ["Période", "Lieu", "Valeur", "Statut", "Source", "Saisie"], lines
                     )
                 ]
                 if lines
@@ -316,13 +318,13 @@ class IndicatorViewSet(RecordViewSet):
         Column("code", label="Code"),
         Column(
             "origin",
-            label="Vient",
+            label="Origine",
             accessor=lambda indicator: (
-                "du site"
+                "Calcul automatique"
                 if indicator.code in SOURCES
-                else "d’une collecte"
+                else "Collecte"
                 if indicator.requested_from
-                else "d’une saisie"
+                else "Saisie manuelle"
             ),
         ),
     ]

@@ -139,7 +139,7 @@ def _describe_coverage(
     if returned:
         text += f", dont {len(returned)} d’après le total annuel de leur 3C"
     if delivered < expected:
-        text += f", quinzaines déposées : {format_terms(Value(delivered, expected), Unit.PERCENT)}"
+        text += f", quinzaines transmises : {format_terms(Value(delivered, expected), Unit.PERCENT)}"
     has_gaps = delivered < expected or rules.get_fortnight(year.day) > year.cached(_settled_until)
     if len(covered) < len(boards):
         return Coverage(text, share, has_gaps, frozenset(covered))

@@ -168,7 +168,7 @@ def _count_incomplete_sessions(year: Year) -> int:
 def get_training_coverage(year: Year) -> Coverage:
     """State how many sessions have seats left out because they lack a name or recorded attendance."""
     session_count = year.cached(_count_incomplete_sessions)
-    text = f"Hors places sans nom ou sans présence notée, dans {format_count(session_count, 'session')}"
+    text = f"Hors places sans nom ou sans présence enregistrée, dans {format_count(session_count, 'session')}"
     return Coverage(text if session_count else "")
 
 
@@ -208,7 +208,7 @@ def get_funder_tables(year: Year) -> list[tuple]:
             amounts[line.payer] += line.counted
     return [
         (
-            "Qui a financé les formations",
+            "Financeurs des formations",
             ["Financeur", "Montant"],
             [
                 (name, format_indicator_value(amount, Unit.EUROS))

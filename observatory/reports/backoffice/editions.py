@@ -23,7 +23,7 @@ from observatory.reports import services
 from observatory.reports.content import EditionContent, get_changes_since
 from observatory.reports.downloads import download_edition_file
 
-SENDING_COLUMNS = ["À", "Qui", "Adresse", "Le", "État"]
+SENDING_COLUMNS = ["À", "Destinataire", "Adresse", "Date", "Statut"]
 HEADING_BY_RECIPIENT_TYPE = {
     EditionDelivery.RecipientType.MEMBER: "Membres",
     EditionDelivery.RecipientType.AUTHORITY: "ARS et INCa",
@@ -33,23 +33,24 @@ HEADING_BY_RECIPIENT_TYPE = {
 
 class FreezeForm(forms.Form):
     reason = forms.CharField(
-        label="Ce que cette édition corrige", max_length=300, required=False, help_text="Publié avec elle."
+        label="Corrections apportées",
+        max_length=300,
+        required=False,
+        help_text="Ce texte est publié avec la nouvelle version.",
     )
-    accepted = forms.BooleanField(
-        label="J’ai lu ces remarques, et j’arrête l’édition quand même", required=False
-    )
+    accepted = forms.BooleanField(label="J’ai lu ces remarques et je valide cette version", required=False)
     displayed_version = forms.CharField(widget=forms.HiddenInput)
 
 
 class FreezeEditionView(ActionView):
-    label, icon = "Arrêter une édition", "lock"
+    label, icon = "Valider la version définitive", "lock"
     permission_required = "add"
     form_class = FreezeForm
     template_name = "backoffice/observatory/freeze.html"
-    done_message = "l’édition est arrêtée. Relisez son PDF, puis publiez-la."
+    done_message = "la version définitive est validée. Relisez son PDF, puis publiez-la."
     outcome = [
-        "Textes et chiffres sont figés, avec un PDF et une empreinte. Une correction sera une nouvelle "
-        "édition.",
+        "Les textes et les chiffres sont figés dans un PDF. Toute correction nécessitera une nouvelle "
+        "version.",
         "Rien n’est encore publié ni envoyé.",
     ]
 
@@ -106,9 +107,9 @@ class ResolutionChoiceField(forms.ModelChoiceField):
 
 
 class ApproveView(TransitionView):
-    slug, label, icon = "approuver", "Lier le vote", "check"
+    slug, label, icon = "approuver", "Associer la délibération", "check"
     service, subject = staticmethod(services.approve_edition), "edition"
-    outcome = ["Le site dira quelle instance a approuvé cette édition, et quand."]
+    outcome = ["Le site indiquera l’instance qui a approuvé cette version et la date du vote."]
 
     @classmethod
     def possible(cls, edition):
@@ -122,14 +123,14 @@ class ApproveView(TransitionView):
             required=False,
             empty_label="Aucune",
             initial=self.object.resolution,
-            help_text=f"Celles de l’assemblée et du conseil, depuis {self.object.year + 1}.",
+            help_text=f"Résolutions de l’assemblée et du conseil, depuis {self.object.year + 1}.",
         )
         return form
 
 
 class PublishView(TransitionView):
     slug, label, icon, main = "publier", "Publier", "globe", True
-    done_message = "l’édition est publiée."
+    done_message = "la version est publiée."
 
     @classmethod
     def possible(cls, edition):
@@ -139,13 +140,13 @@ class PublishView(TransitionView):
         edition, consequences = (
             self.object,
             [
-                "Tout le monde peut la lire sur le site, avec son PDF, ses chiffres et ses annexes. Aucun "
-                "e-mail ne part."
+                "Cette version sera publique, avec son PDF, ses chiffres et ses annexes. Aucun e-mail "
+                "n’est envoyé."
             ],
         )
         if edition.kind == Edition.Kind.REPORT and not edition.resolution_id:
             consequences.append(
-                "Le site dira qu’elle n’est pas encore approuvée, jusqu’à ce que vous liiez le vote."
+                "Elle sera signalée comme non approuvée tant que la délibération n’est pas associée."
             )
         return consequences if ObservatoryPage.address() else [*consequences, ObservatoryPage.OFFLINE]
 
@@ -158,7 +159,7 @@ class PublishView(TransitionView):
 
 class WithdrawView(PublishView):
     slug, label, icon, main, serious = "retirer", "Retirer du site", "cross", False, True
-    done_message = "l’édition est retirée du site."
+    done_message = "la version est retirée du site."
 
     @classmethod
     def possible(cls, edition):
@@ -166,8 +167,8 @@ class WithdrawView(PublishView):
 
     def consequences(self):
         return [
-            "Les liens déjà envoyés ne l’ouvrent plus. Pour une simple erreur, arrêtez plutôt une nouvelle "
-            "édition."
+            "Les liens déjà envoyés ne fonctionneront plus. Pour corriger une erreur, validez plutôt une "
+            "nouvelle version."
         ]
 
 
@@ -189,7 +190,7 @@ class SendView(TransitionView):
     slug, label, icon, main = "envoyer", "Envoyer", "mail", True
     form_class = SendForm
     service, subject = staticmethod(services.send_edition), "edition"
-    done_message = "les messages se préparent. Cette fiche dit où en est chacun."
+    done_message = "les e-mails sont en cours d’envoi. Leur statut est indiqué sur cette page."
 
     @classmethod
     def possible(cls, edition):
@@ -214,12 +215,11 @@ class SendView(TransitionView):
             else ""
         )
         consequences = [
-            f"{format_count(sum(map(bool, recipients)), 'membre')} "
-            f"à qui écrire{summary_note}. Personne ne la "
-            "reçoit deux fois."
+            f"Envoi à {format_count(sum(map(bool, recipients)), 'membre')}{summary_note}. Personne ne "
+            "reçoit deux fois la même version."
         ]
         return consequences + (
-            [f"Sans adresse, et notés comme tels : {format_count(recipients.count(None), 'membre')}."]
+            [f"Sans adresse e-mail : {format_count(recipients.count(None), 'membre')}."]
             if None in recipients
             else []
         )
@@ -272,20 +272,26 @@ class EditionDetailView(RecordInspectView):
         return (
             f"Publiée le {french_date(edition.published_on)}"
             if edition.published_on
-            else "Arrêtée, non publiée"
+            else "Validée, non publiée"
         )
 
     def get_notices(self):
         if self.object.superseded:
-            return [Notice("Une édition plus récente la corrige.", "info")]
+            return [Notice("Une version plus récente corrige celle-ci.", "info")]
         if not self.object.deliveries.exists() and (earlier := self.get_earlier_sent_edition()):
             return [
                 Notice(
-                    f"L’édition {earlier.number} a été envoyée : une fois publiée, envoyez aussi celle-ci."
+                    f"La version {earlier.number} a été envoyée. Pensez à envoyer aussi celle-ci après sa "
+                    "publication."
                 )
             ]
         return (
-            [Notice("Des chiffres ont changé depuis. Cette édition reste telle quelle : voyez plus bas.")]
+            [
+                Notice(
+                    "Des chiffres ont changé depuis la validation (voir ci-dessous). Cette version n’est "
+                    "pas modifiée."
+                )
+            ]
             if self.moves
             else []
         )
@@ -318,15 +324,15 @@ class EditionDetailView(RecordInspectView):
             ("Approuvée par", lambda item: item.approval),
             "sha256",
         ]
-        sections = [self.facts("Édition", facts)]
+        sections = [self.facts("Version", facts)]
         if self.moves:
             freeze_link = link(
-                "Arrêter une édition corrigée", reverse("edition:freeze", args=[edition.kind, edition.year])
+                "Valider une version corrigée", reverse("edition:freeze", args=[edition.kind, edition.year])
             )
             sections.append(
                 TableSection(
-                    "Ce qui changerait",
-                    ["Indicateur", "Imprimé", "Aujourd’hui"],
+                    "Chiffres modifiés",
+                    ["Indicateur", "Valeur validée", "Valeur actuelle"],
                     [*self.moves, (freeze_link, "", "")],
                 )
             )
@@ -354,7 +360,7 @@ class EditionViewSet(RecordViewSet):
     transitions = (PublishView, SendView, ApproveView, WithdrawView)
     list_display = [
         "__str__",
-        AbsoluteDateColumn("frozen_on", label="Arrêtée le"),
+        AbsoluteDateColumn("frozen_on", label="Validée le"),
         AbsoluteDateColumn("published_on", label="Publiée le"),
     ]
     screens = (

@@ -111,8 +111,8 @@ def get_page_star_buttons(page, user, next_url=None, view_name=None):
 
 
 class HighlightForm(forms.ModelForm):
-    on = DatePickerField("Le", help_text="Il entre dans le rapport de cette année-là.")
-    url = forms.URLField(label="Adresse où le lire", max_length=300, required=False, assume_scheme="https")
+    on = DatePickerField("Date", help_text="La date détermine l’année du rapport.")
+    url = forms.URLField(label="Lien", max_length=300, required=False, assume_scheme="https")
 
     class Meta:
         model = Highlight
@@ -122,11 +122,11 @@ class HighlightForm(forms.ModelForm):
 class HighlightView(ActionView):
     """The form with which report editors add a highlight by hand, or edit or remove any highlight."""
 
-    label, button_label = LABEL, "Garder pour le rapport"
+    label, button_label = LABEL, "Ajouter au rapport"
     permission_required = "change"
     form_class = HighlightForm
     template_name = "backoffice/observatory/star.html"
-    outcome = ["Cette ligne paraîtra dans le rapport d’activité, qui est public."]
+    outcome = ["Cette ligne figurera dans le rapport d’activité, qui est public."]
 
     def highlight(self) -> Highlight:
         """Return the highlight to edit, or a new unsaved one."""
@@ -148,13 +148,13 @@ class HighlightView(ActionView):
         if "retirer" in request.POST:
             url = self.back_url()
             Highlight.objects.filter(pk=self.highlight().pk).delete()
-            messages.success(request, "C’est retiré du rapport.")
+            messages.success(request, "L’élément est retiré du rapport.")
             return redirect(url)
         return super().post(request, *args, **kwargs)
 
     def perform(self, data):
         services.save_highlight(highlight=self.form.instance)
-        self.done_message = f"c’est gardé pour le rapport de {data['on'].year}."
+        self.done_message = f"l’élément est ajouté au rapport de {data['on'].year}."
 
 
 class StarView(HighlightView):

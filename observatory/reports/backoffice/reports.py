@@ -32,12 +32,12 @@ class YearForm(forms.Form):
 
 
 class CreateReportView(ActionView):
-    label = "Commencer un rapport"
+    label = "Créer un rapport"
     permission_required = "add"
     form_class = YearForm
     outcome = [
-        "Ses chapitres arrivent avec leurs chiffres, et ce qui a été marqué « Pour le rapport » "
-        "dans l’année. Rien n’est publié."
+        "Les chapitres sont créés avec leurs chiffres et les éléments marqués « Pour le rapport » dans "
+        "l’année. Rien n’est publié à cette étape."
     ]
 
     def perform(self, data):
@@ -47,7 +47,8 @@ class CreateReportView(ActionView):
 class ChapterForm(forms.Form):
     text = forms.CharField(
         label="Texte", max_length=20000, required=False, widget=forms.Textarea({"rows": 12}),
-        help_text="Ne recopiez pas un chiffre : cliquez-le dans la liste, il se tiendra à jour.",
+        help_text="Pour insérer un chiffre, cliquez dessus dans la liste : il sera mis à jour "
+        "automatiquement.",
     )  # fmt: skip
     displayed_version = forms.CharField(widget=forms.HiddenInput)
     owner = forms.ModelChoiceField(
@@ -55,7 +56,7 @@ class ChapterForm(forms.Form):
         label="Confié à", required=False,
         help_text="Cette personne est prévenue, et peut écrire ce chapitre.",
     )  # fmt: skip
-    due_on = DatePickerField("Pour le", required=False)
+    due_on = DatePickerField("Échéance", required=False)
 
 
 def get_frozen_chapter_text(year: int, topic: str) -> str:
@@ -159,7 +160,7 @@ class AnnexForm(forms.Form):
 
     def clean_file(self):
         if not self.cleaned_data["file"].name.endswith(".pdf"):
-            raise forms.ValidationError("Une annexe est un PDF.")
+            raise forms.ValidationError("L’annexe doit être un fichier PDF.")
         return self.cleaned_data["file"]
 
 
@@ -167,12 +168,12 @@ class AttachAnnexView(TransitionView):
     slug, label, icon = "joindre", "Joindre une annexe", "doc-full"
     form_class = AnnexForm
     service, subject = staticmethod(services.attach_annex), "report"
-    outcome = ["Elle sera publique avec la prochaine édition du rapport."]
+    outcome = ["L’annexe sera publiée avec la prochaine version du rapport."]
 
 
 class DetachAnnexView(TransitionView):
     slug, label, icon = "detacher", "Retirer une annexe", "cross"
-    outcome = ["Les éditions déjà arrêtées la gardent."]
+    outcome = ["L’annexe reste jointe aux versions déjà validées."]
 
     @classmethod
     def possible(cls, report):
@@ -214,7 +215,7 @@ class ReportDetailView(RecordInspectView):
         chapters = self.content.chapters
         return (
             f"{sum(bool(chapter.text) for chapter in chapters)} chapitres écrits sur {len(chapters)}. "
-            "Les chiffres se tiennent à jour d’eux-mêmes."
+            "Les chiffres sont mis à jour automatiquement."
         )
 
     def get_notices(self):
@@ -227,8 +228,8 @@ class ReportDetailView(RecordInspectView):
         report = self.object
         links = [
             ("Lire le brouillon (PDF)", "view", reverse("report:draft", args=[report.pk])),
-            ("Saisir les comptes", "edit", reverse("report:edit", args=[report.pk])),
-            ("Arrêter une édition", "lock", reverse("edition:freeze", args=[KIND, report.year])),
+            ("Saisir les comptes annuels", "edit", reverse("report:edit", args=[report.pk])),
+            ("Valider la version définitive", "lock", reverse("edition:freeze", args=[KIND, report.year])),
         ]
         actions = [
             {"label": label, "icon": icon, "url": url, "serious": False, "main": icon == "lock"}
@@ -268,9 +269,7 @@ class ReportDetailView(RecordInspectView):
         ]
         starred.append(
             [
-                link(
-                    "Ajouter un fait, une publication", reverse("report:new_highlight", query={"annee": year})
-                ),
+                link("Ajouter un fait marquant", reverse("report:new_highlight", query={"annee": year})),
                 "",
                 "",
             ]
@@ -285,11 +284,11 @@ class ReportDetailView(RecordInspectView):
         ]
         annexes = [[record.title] for record in self.object.annexes.all() if not record.withdrawn]
         return [
-            TableSection("Chapitres", ["Chapitre", "État", "Chiffres", "Confié à", "Pour le"], chapters),
-            TableSection("★ Pour le rapport", ["Fait marquant", "Chapitre", "Le"], starred),
+            TableSection("Chapitres", ["Chapitre", "Statut", "Chiffres", "Confié à", "Échéance"], chapters),
+            TableSection("★ Pour le rapport", ["Fait marquant", "Chapitre", "Date"], starred),
             TableSection("Annexes", ["Titre"], annexes, "Aucune."),
             TableSection(
-                "Éditions", ["Édition", "Arrêtée le", "Publiée le"], editions, "Aucune n’est encore arrêtée."
+                "Versions", ["Version", "Validée le", "Publiée le"], editions, "Aucune version validée."
             ),
         ]
 

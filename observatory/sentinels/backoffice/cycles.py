@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 class OpenCycleView(ActionView):
     label, icon = "Interroger les sentinelles", "mail"
     permission_required = "add"
-    done_message = "les demandes sont écrites."
+    done_message = "les e-mails sont en cours d’envoi."
 
     def consequences(self):
         if reason := services.get_opening_error():
@@ -45,15 +45,15 @@ class OpenCycleView(ActionView):
             not any(sentinel.person.preferred_email for sentinel in sentinels) for sentinels in sentinel_lists
         )
         return [
-            "Un e-mail part au correspondant de "
+            "Un e-mail est envoyé au correspondant de "
             f"{format_count(len(sentinel_lists) - unreachable, 'structure')}.",
             *(
                 [f"Sans adresse e-mail, à appeler : {format_count(unreachable, 'structure')}."]
                 if unreachable
                 else []
             ),
-            f"Qui n’a pas répondu est relancé le {french_date(today() + rules.REMINDER, 'j F')}, avec son "
-            "suppléant.",
+            "Sans réponse, le correspondant et son suppléant seront relancés le "
+            f"{french_date(today() + rules.REMINDER, 'j F')}.",
         ]
 
     def perform(self, data):
@@ -62,7 +62,10 @@ class OpenCycleView(ActionView):
 
 class SynthesisForm(forms.Form):
     text = make_patient_free_text_field(
-        "Texte publié", 4000, rows=10, help_text="Ajoutez ce que le réseau en fait. Aucune structure nommée."
+        "Texte publié",
+        4000,
+        rows=10,
+        help_text="Ajoutez les actions prévues par le réseau. Ne citez aucune structure.",
     )
     displayed_version = forms.JSONField(widget=forms.HiddenInput)
 
@@ -100,7 +103,7 @@ class PublishSynthesisView(TransitionView):
                 "Ce texte remplace le précédent. Les chiffres ne changent pas, et personne n’est prévenu."
             ]
         else:
-            consequences = ["Ces chiffres sont arrêtés : ce point ne prend plus de réponse."]
+            consequences = ["Les chiffres deviennent définitifs et l’enquête n’accepte plus de réponse."]
             if today() <= self.object.closes_on:
                 consequences.append(
                     f"Les sentinelles avaient jusqu’au {french_date(self.object.closes_on)} pour répondre."
@@ -124,7 +127,9 @@ class CorrectSynthesisView(PublishSynthesisView):
 class WithdrawView(TransitionView):
     slug, label, icon, serious = "retirer", "Retirer du site", "cross", True
     service, subject = staticmethod(services.withdraw_synthesis), "cycle"
-    outcome = ["La synthèse n’est plus lisible. Elle pourra être corrigée et publiée à nouveau."]
+    outcome = [
+        "La synthèse ne sera plus visible sur le site. Elle pourra être corrigée et publiée à nouveau."
+    ]
 
     @classmethod
     def possible(cls, cycle):
@@ -134,7 +139,7 @@ class WithdrawView(TransitionView):
 class PhoneAnswerView(ActionView):
     """The form in which staff record an answer given by telephone, or a call that reached nobody."""
 
-    label, button_label = "Noter une réponse", "Enregistrer ces difficultés"
+    label, button_label = "Saisir une réponse", "Enregistrer ces difficultés"
     permission_required = "change"
     template_name = "backoffice/observatory/phone_answer.html"
 
@@ -155,7 +160,7 @@ class PhoneAnswerView(ActionView):
         return self.answer.cycle.get_backoffice_url()
 
     def consequences(self):
-        return ["Elle remplace la réponse déjà donnée."] if self.answer.answered_at else []
+        return ["Cette réponse remplace la précédente."] if self.answer.answered_at else []
 
     def get_form(self):
         return AnswerForm(
@@ -165,7 +170,7 @@ class PhoneAnswerView(ActionView):
     def post(self, request, pk):
         if "injoignable" in request.POST:
             services.record_unanswered_call(answer=self.answer)
-            messages.success(request, "L’appel est noté.")
+            messages.success(request, "L’appel est enregistré.")
             return redirect(self.back_url())
         return super().post(request, pk)
 
@@ -214,7 +219,7 @@ class CycleDetailView(RecordInspectView):
             return [Notice(f"Synthèse publiée le {french_date(cycle.published_on)}.", "info")]
         if self.is_current:
             message = (
-                f"Réponses attendues jusqu’au {french_date(cycle.closes_on)}, et prises jusqu’à la "
+                f"Réponses attendues jusqu’au {french_date(cycle.closes_on)}, et acceptées jusqu’à la "
                 "publication."
             )
             return [Notice(message, "info")]
@@ -247,7 +252,7 @@ class CycleDetailView(RecordInspectView):
                 record.organisation,
                 format_phone_contacts(sentinels.get(record.organisation_id, ()), record.organisation),
             ]
-            + [french_date(record.called_on, "j F"), self.note(record, "Noter sa réponse")]
+            + [french_date(record.called_on, "j F"), self.note(record, "Saisir sa réponse")]
             for record in answers
             if not record.answered_at
         ]
@@ -265,16 +270,16 @@ class CycleDetailView(RecordInspectView):
                 "Difficultés",
                 ["Thème", "Structure", "Gravité", "Précisions"],
                 difficulties,
-                "Aucune n’est signalée.",
+                "Aucune difficulté signalée.",
             ),
             TableSection(
                 f"Sans réponse ({len(unanswered)})",
-                ["Structure", "Qui appeler", "Dernier appel", "Réponse"],
+                ["Structure", "Contact", "Dernier appel", "Réponse"],
                 unanswered,
-                "Toutes ont répondu.",
+                "Toutes les structures ont répondu.",
             ),
             CollapsedTableSection(
-                f"Ont répondu ({len(answered)})", ["Structure", "Le", "Par", "Réponse"], answered
+                f"Ont répondu ({len(answered)})", ["Structure", "Date", "Par", "Réponse"], answered
             ),
             self.facts("Synthèse", ["text", "published_by"]),
         ]
@@ -296,7 +301,7 @@ def format_severity_html(difficulty: Difficulty) -> str:
 def describe_severity(difficulty: Difficulty) -> str:
     label = difficulty.get_severity_display()
     if difficulty.was_severe and difficulty.severity != Difficulty.Severity.SEVERE:
-        return f"{label} (d’abord dite grave)"
+        return f"{label} (initialement signalée comme grave)"
     return f"{label} (déjà signalée)" if difficulty.is_ongoing and difficulty.severity else label
 
 
@@ -357,10 +362,10 @@ class DifficultyViewSet(RecordViewSet):
     list_display = [
         "__str__",
         Column("severity", label="Gravité", accessor=describe_severity),
-        Column("answer.cycle", label="Point"),
+        Column("answer.cycle", label="Enquête"),
     ]
     export = [
-        ("Point du", "answer.cycle.opened_on"),
+        ("Enquête du", "answer.cycle.opened_on"),
         ("Structure", "answer.organisation"),
         ("Thème", "get_theme_display"),
         ("Gravité", describe_severity),
@@ -372,8 +377,8 @@ class DifficultyViewSet(RecordViewSet):
             [
                 ("Gravité", describe_severity),
                 "text",
-                ("Point", lambda difficulty: difficulty.answer.cycle),
-                ("Qui appeler", format_difficulty_contacts),
+                ("Enquête", lambda difficulty: difficulty.answer.cycle),
+                ("Contact", format_difficulty_contacts),
             ],
         )
     ]

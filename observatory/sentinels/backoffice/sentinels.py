@@ -46,8 +46,9 @@ class AppointSentinelView(ActionView):
     permission_required = "add"
     form_class = AppointSentinelForm
     outcome = [
-        "Qui avait ce rôle dans cette structure le quitte, et son lien se ferme.",
-        "La personne nommée en est prévenue par e-mail ; sans adresse, elle sera sur la liste des appels.",
+        "La personne qui avait ce rôle dans la structure est remplacée et son lien est désactivé.",
+        "La personne nommée est prévenue par e-mail. Sans adresse e-mail, elle figurera dans la liste des "
+        "appels.",
     ]
 
     def get_initial(self):
@@ -77,7 +78,9 @@ class ReplaceSentinelView(TransitionView):
 
     def consequences(self):
         proposed = " ".join(filter(None, (self.object.successor_name, self.object.successor_email)))
-        consequences = [f"Relais proposé : {proposed}. Choisissez sa fiche, ou créez-la."] if proposed else []
+        consequences = (
+            [f"Remplaçant proposé : {proposed}. Choisissez sa fiche, ou créez-la."] if proposed else []
+        )
         return [*consequences, *AppointSentinelView.outcome]
 
     def perform(self, data):
@@ -87,7 +90,7 @@ class ReplaceSentinelView(TransitionView):
 
 
 class DeclineSuccessorView(TransitionView):
-    slug, label, icon = "ecarter", "Écarter ce relais", "cross"
+    slug, label, icon = "ecarter", "Refuser ce remplaçant", "cross"
     service, subject = staticmethod(services.clear_successor), "sentinel"
     outcome = ["Son nom et son adresse sont effacés. Personne n’est prévenu."]
 
@@ -99,7 +102,9 @@ class DeclineSuccessorView(TransitionView):
 class EndSentinelRoleView(TransitionView):
     slug, label, icon, serious = "terminer", "Mettre fin à ce rôle", "cross", True
     service, subject = staticmethod(services.end_sentinel_role), "sentinel"
-    outcome = ["Cette personne n’est plus interrogée, et son lien se ferme. Ses réponses restent."]
+    outcome = [
+        "Cette personne ne sera plus interrogée et son lien sera désactivé. Ses réponses sont conservées."
+    ]
 
     @classmethod
     def possible(cls, sentinel):
@@ -115,7 +120,7 @@ class SentinelDetailView(RecordInspectView):
 
 class SentinelFilters(WagtailFilterSet):
     serving = checkbox_filter("En fonction", "only_serving")
-    handed = checkbox_filter("Relais à nommer", "only_handed")
+    handed = checkbox_filter("À remplacer", "only_handed")
     role = django_filters.ChoiceFilter(label="Rôle", choices=Sentinel.Role)
 
     def only_serving(self, rows, name, value):
@@ -219,7 +224,7 @@ class CoverageReport(reports.Report):
             f"Sans sentinelle ({len(rows)})",
             ["Structure", "Commune", "Téléphone", "Sentinelle"],
             rows,
-            "Toutes en ont une.",
+            "Toutes les structures ont une sentinelle.",
         )
         return super().get_context_data(**kwargs) | {"section": listing}
 

@@ -53,7 +53,7 @@ def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[
             cases = recorded + discussed
         elif recorded + discussed != cases:
             warnings.append(
-                "enregistrés et discutés ne font pas le nombre de dossiers : ce détail est laissé"
+                "la somme des dossiers enregistrés et discutés diffère du total : ce détail est ignoré"
             )
             recorded = discussed = None
     meetings = values.get(Measure.MEETINGS, values.get(HELD))
@@ -63,7 +63,7 @@ def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[
         return ZERO_COUNTS, ["séance non tenue : ses dossiers ne sont pas comptés"] if cases else []
     parts = [values.get(Measure.FIRST), values.get(Measure.NEW), recorded, discussed]
     if cases is not None and any((part or 0) > cases for part in parts):
-        warnings.append("un détail dépasse le nombre de dossiers : il est laissé")
+        warnings.append("un détail dépasse le nombre de dossiers : il est ignoré")
         parts = [None if (part or 0) > cases else part for part in parts]
     physicians, mean = values.get(Measure.PHYSICIANS), values.get(Measure.MEAN_PHYSICIANS)
     if physicians is None and mean is not None and meetings:
@@ -76,7 +76,8 @@ def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[
 
 def _get_meeting_warnings(counts: Counts) -> list[str]:
     checks = {
-        "nombre de dossiers inconnu : cette RCP manquera à la quinzaine": counts.cases is None,
+        "nombre de dossiers inconnu : cette RCP ne sera pas comptée pour cette quinzaine": counts.cases
+        is None,
         f"plus de {MANY_CASES} dossiers en une séance": (counts.cases or 0) > MANY_CASES,
         f"plus de {MANY_PHYSICIANS} médecins en une séance": (counts.physicians or 0) > MANY_PHYSICIANS,
         f"quorum atteint avec moins de {MIN_QUORUM_PHYSICIANS} médecins": counts.quorums

@@ -7,7 +7,7 @@ from django.db.models import TextChoices
 
 class Rule(TextChoices):
     UNREADABLE = "unreadable", "Fichier illisible ou trop lourd"
-    PIVOT_CACHE = "pivot_cache", "Tableau croisé dynamique, qui emporte ses lignes d’origine"
+    PIVOT_CACHE = "pivot_cache", "Tableau croisé dynamique, qui contient ses données d’origine"
     HIDDEN_SHEET = "hidden_sheet", "Feuille masquée"
     EXTRA_PART = "extra_part", "Commentaire, image, graphique ou lien vers un autre fichier"
     FORBIDDEN_WORD = "forbidden_word", "Information sur des patients"
@@ -17,23 +17,24 @@ class Rule(TextChoices):
     FREE_TEXT = "free_text", "Texte libre"
     WRONG_VALUE = "wrong_value", "Valeur qui n’est ni un nombre de 0 à 500, ni une date, ni oui ou non"
     LINE_PER_FILE = "line_per_file", "Une ligne par dossier"
-    TOO_MANY_NAMES = "too_many_names", "Bien plus de noms qu’il n’y a de RCP"
-    NO_TABLE = "no_table", "Aucun tableau de comptes par RCP et par date"
+    TOO_MANY_NAMES = "too_many_names", "Trop de noms différents par rapport au nombre de RCP"
+    NO_TABLE = "no_table", "Aucun tableau de chiffres par RCP et par date"
     LONG_PERIODS = "long_periods", "Totaux à cheval sur plusieurs quinzaines"
 
 
-COPY_VALUES_ADVICE = "Copiez les valeurs dans un classeur neuf, ou enregistrez la feuille en CSV."
+COPY_VALUES_ADVICE = "Copiez les valeurs dans un nouveau classeur, ou enregistrez la feuille en CSV."
 USE_COUNTER_ADVICE = (
-    "Passez l’export par le compteur, qui n’en garde que des nombres, et déposez son résultat."
+    "Ouvrez l’export dans le compteur, qui n’en garde que les totaux, puis importez le fichier obtenu."
 )
 REMEDIES = {
     Rule.UNREADABLE: "",
     Rule.PIVOT_CACHE: COPY_VALUES_ADVICE,
     Rule.HIDDEN_SHEET: COPY_VALUES_ADVICE,
     Rule.EXTRA_PART: COPY_VALUES_ADVICE,
-    Rule.UNKNOWN_HEADING: "Donnez-lui un titre du modèle ou une date, sinon supprimez-la.",
-    Rule.UNKNOWN_BOARD: "Si c’est bien une RCP, notez ce nom dans « Autres noms des RCP ».",
-    Rule.FREE_TEXT: "Il pourrait nommer quelqu’un : effacez-le, ou ne gardez que le tableau, en CSV.",
+    Rule.UNKNOWN_HEADING: "Renommez cette colonne avec un titre du modèle ou une date, ou supprimez-la.",
+    Rule.UNKNOWN_BOARD: "Si c’est bien une RCP, ajoutez ce nom dans « Autres noms des RCP ».",
+    Rule.FREE_TEXT: "Ce texte pourrait identifier une personne : effacez-le, ou ne gardez que le tableau, "
+    "en CSV.",
     Rule.WRONG_VALUE: "Corrigez-la, ou laissez la case vide si elle n’est pas connue.",
     Rule.NO_TABLE: "Il faut au moins trois colonnes : Date, RCP, Nombre de dossiers.",
     Rule.LONG_PERIODS: "Il faut une ligne par séance, ou des totaux qui tiennent chacun dans une quinzaine.",

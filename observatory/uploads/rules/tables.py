@@ -141,7 +141,7 @@ class _RowParser:
             if column_type in (*Measure, HELD, QUORUM)
         ]
         if len(self.count_columns) > MAX_COUNT_COLUMNS:
-            raise FileRejectedError(Rule.UNREADABLE, f"plus de {MAX_COUNT_COLUMNS} colonnes de comptes")
+            raise FileRejectedError(Rule.UNREADABLE, f"plus de {MAX_COUNT_COLUMNS} colonnes de chiffres")
         if self.days:
             self._check_date_columns()
             self.table = Table([("", Measure.CASES.value)])
@@ -283,7 +283,7 @@ def check_granularity(table: Table) -> None:
     if len({line.label for line in table.lines}) > MAX_BOARD_NAMES:
         raise FileRejectedError(Rule.TOO_MANY_NAMES)
     if len(table.lines) > MAX_TABLE_ROWS:
-        raise FileRejectedError(Rule.UNREADABLE, "trop de séances : déposez une année à la fois")
+        raise FileRejectedError(Rule.UNREADABLE, "trop de séances : importez une année à la fois")
     days = [line.day for line in table.lines if line.until is None]
     if all(day.day == 1 for day in days) and (len(set(days)) > 1 or len(days) >= MIN_SUSPICIOUS_ROWS):
         raise FileRejectedError(Rule.LONG_PERIODS)
