@@ -8,8 +8,8 @@ register(
         BoardsPage,
         title="Trouver une RCP",
         slug="rcp",
-        description="L’annuaire des RCP validées, leurs prochaines séances, et celle qui prend "
-        "encore un dossier.",
+        description="L’annuaire des RCP validées, avec leurs prochaines séances et les dates limites "
+        "d’inscription.",
         order=12,
     )
 )
@@ -18,7 +18,8 @@ register(
         FacilitiesPage,
         title="Établissements autorisés",
         slug="etablissements",
-        description="Qui est autorisé à traiter quel cancer, d’après les autorisations importées, et les 3C.",
+        description="Les établissements autorisés par type de cancer, d’après les autorisations importées, et "
+        "les 3C.",
         order=14,
     )
 )

@@ -8,7 +8,7 @@ for section in (
         GuidelineIndexPage,
         title="Référentiels",
         slug="referentiels",
-        description="Les référentiels du réseau, par localisation, avec leur état et leurs versions.",
+        description="Les référentiels du réseau, par localisation, avec leur statut et leurs versions.",
         order=40,
         in_menus=True,
     ),

@@ -8,7 +8,7 @@ register(
         ObservatoryPage,
         title="Observatoire",
         slug="observatoire",
-        description="L’activité des RCP, publiée d’elle-même chaque quinzaine, les synthèses des "
+        description="L’activité des RCP, publiée automatiquement chaque quinzaine, les synthèses des "
         "sentinelles, les rapports d’activité.",
         order=15,
     )

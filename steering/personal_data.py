@@ -42,7 +42,12 @@ declare_table(
     texts=("title", "outcome"),
     anonymous_values={"responsible": None},
     active_filter=active_until("done_on"),
-    export_columns={"Projet": "project__title", "Quoi": "title", "Pour le": "due_on", "Suite": "outcome"},
+    export_columns={
+        "Projet": "project__title",
+        "Intitulé": "title",
+        "Échéance": "due_on",
+        "Résultat": "outcome",
+    },
 )
 declare_table(
     "steering.Partner",
@@ -53,17 +58,17 @@ declare_table(
 )
 declare_table(
     "steering.Attachment",
-    "Pièces dont le titre cite la personne",
+    "Documents dont le titre cite la personne",
     **ARCHIVED,
     texts=("title",),
-    export_columns={"Titre": "title", "Jointe le": "added_on"},
+    export_columns={"Titre": "title", "Ajouté le": "added_on"},
 )
 declare_table(
     "steering.Disclosure",
     "Transmissions de données qui citent la personne",
     **ARCHIVED | {"purpose": "Savoir quelles données ont quitté le réseau"},
     texts=("recipient", "data_description", "purpose", "basis"),
-    export_columns={"Le": "on", "À qui": "recipient", "Quelles données": "data_description"},
+    export_columns={"Date": "on", "À qui": "recipient", "Données concernées": "data_description"},
 )
 declare_table(
     "steering.Participant",
@@ -77,7 +82,7 @@ declare_table(
 declare_table(
     "steering.Acknowledgement",
     "Textes que la personne a dû lire",
-    purpose="Prouver que les procédures sont connues de qui doit les suivre",
+    purpose="Prouver que les procédures sont connues des personnes concernées",
     **DELETED_WITH_PERSON,
     person=("person",),
     account=("account",),

@@ -23,7 +23,7 @@ declare_table(
     erasure=Erasure.ANONYMISE,
     account=("replaced_by",),
     texts=("filename", "note"),
-    export_columns={"Fichier": "filename", "Remplacé le": "replaced_at", "Raison": "note"},
+    export_columns={"Fichier": "filename", "Remplacé le": "replaced_at", "Motif": "note"},
     # Only the note is blanked. The file keeps the name under which it was published.
     erase=lambda rows, subject: Mentions(subject).redact_rows(rows, "note"),
     is_history=True,

@@ -243,9 +243,7 @@ def improvements() -> Evidence:
     index = reverse("improvement:index")
     number = Improvement.objects.count()
     if not number:
-        return Evidence(
-            gaps=[("Aucune action d’amélioration n’est enregistrée", reverse("improvement:add"))]
-        )
+        return Evidence(gaps=[("Aucune action d’amélioration n’est enregistrée", reverse("improvement:add"))])
     gaps = list_gaps(Improvement.objects.overdue(), lambda improvement: f"« {improvement} » est en retard")
     if not Improvement.objects.filter(origin=Improvement.Origin.RISK).exists():
         gaps.append(("Aucune action n’est issue de l’analyse des risques", reverse("improvement:add")))

@@ -61,7 +61,9 @@ class NeedInspectView(RecordInspectView):
     def get_sections(self):
         return [
             self.build_fields_section("Besoin", ["subject", "details", "theme", "people", "received_on"]),
-            self.build_fields_section("Public concerné", ["profession", "department", "organisation", "person"]),
+            self.build_fields_section(
+                "Public concerné", ["profession", "department", "organisation", "person"]
+            ),
             self.build_fields_section("Suite donnée", ["state", "course", "answer"]),
         ]
 

@@ -61,7 +61,12 @@ class CharterPart(DetailPart):
             return []
         url = reverse("fundingcharter:inspect", args=[self.latest.pk])
         return [
-            {"url": url, "label": "Voir le dossier de financement", "icon": "clipboard-list", "is_primary": True}
+            {
+                "url": url,
+                "label": "Voir le dossier de financement",
+                "icon": "clipboard-list",
+                "is_primary": True,
+            }
         ]
 
     def sections(self) -> list[TableSection]:

@@ -83,7 +83,10 @@ def _line(label: str, total: YearlyTotal | None) -> tuple[str, int, int, None]:
 
 def describe_uncounted(session: CourseSession) -> str:
     """Describe the participants missing from the figures: « 12 places sans nom, 3 présences à clore »."""
-    counts = [(session.external_seats_taken, "place", "sans nom"), (session.to_close, "présence", "à clôturer")]
+    counts = [
+        (session.external_seats_taken, "place", "sans nom"),
+        (session.to_close, "présence", "à clôturer"),
+    ]
     return ", ".join(f"{format_count(number, noun)} {problem}" for number, noun, problem in counts if number)
 
 

@@ -50,7 +50,10 @@ class ApproveView(RegistrationTransitionView):
     def get_consequences(self):
         is_full = self.object.session.places_left == 0
         waiting_list_message = "La session est complète : la personne passe en liste d’attente."
-        return [waiting_list_message if is_full else "L’inscription sera confirmée.", *super().get_consequences()]
+        return [
+            waiting_list_message if is_full else "L’inscription sera confirmée.",
+            *super().get_consequences(),
+        ]
 
 
 class MarkNotifiedView(TransitionView):
