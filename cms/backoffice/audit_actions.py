@@ -7,8 +7,8 @@ audit.register(
         "backoffice.edit": "Modification",
         "backoffice.edit_import": "Aperçu d’un import modifié",
         "backoffice.abandon_import": "Import abandonné",
-        "backoffice.restore": "Retour de la corbeille",
-        "backoffice.forget": "Suppression pour de bon",
+        "backoffice.restore": "Restauration depuis la corbeille",
+        "backoffice.forget": "Suppression définitive",
     }
 )
 audit.register_app("outbox")

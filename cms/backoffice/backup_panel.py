@@ -17,5 +17,5 @@ def daily_backup_panel(user: AbstractUser) -> dashboard.DashboardPanel | None:
     if first_steps.has_daily_backup():
         return None
     help_url = reverse("going_online")
-    lines = [("Le site ne se sauvegarde pas tout seul : que faire ?", help_url)]
-    return dashboard.DashboardPanel("Sauvegarde quotidienne à régler", 1, help_url, lines, pressing=True)
+    lines = [("Aucune sauvegarde automatique : voir la marche à suivre", help_url)]
+    return dashboard.DashboardPanel("Sauvegarde quotidienne à configurer", 1, help_url, lines, pressing=True)

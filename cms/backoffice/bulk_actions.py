@@ -91,7 +91,9 @@ for wagtail_action in WAGTAIL_ACTIONS:
 def ask_again_if_list_changed(request, action_type, objects, action):
     """Ask for confirmation again if the selection has changed since the confirmation page was shown."""
     if "vu" in request.GET and request.GET["vu"] != hash_selection(action):
-        messages.warning(request, "La liste a changé depuis : rien n’est fait. Relisez-la, puis confirmez.")
+        messages.warning(
+            request, "La liste a changé : aucune action n’a été effectuée. Vérifiez-la, puis confirmez."
+        )
         return redirect(request.get_full_path())
     return None
 
@@ -148,7 +150,7 @@ def prepare_bulk_move(request, action_type, objects, action):
         return None
     drop_descendants(objects)
     if len({page.slug for page in objects}) < len(objects):
-        messages.error(request, "Deux de ces pages auraient la même adresse : rien n’est déplacé.")
+        messages.error(request, "Deux de ces pages auraient la même adresse : aucune page n’a été déplacée.")
         return redirect(request.get_full_path())
     return None
 

@@ -29,8 +29,8 @@ class SlugPanel(FieldPanel):
 
     def __init__(self, field_name="slug", **kwargs):
         defaults = {
-            "heading": "Nom dans les adresses du site",
-            "help_text": "Se remplit d’après le nom. Ce n’est ni une adresse postale, ni un e-mail.",
+            "heading": "Identifiant d’URL",
+            "help_text": "Utilisé dans l’adresse des pages du site. Rempli automatiquement à partir du nom.",
             "widget": SlugInput,
         }
         super().__init__(field_name, **defaults | kwargs)
@@ -40,7 +40,7 @@ class SlugPanel(FieldPanel):
 # subtracting a day or adding a year would overflow in Python.
 
 MIN_PLAUSIBLE_DATE, MAX_PLAUSIBLE_DATE = date(1901, 1, 1), date(2200, 12, 31)
-IMPLAUSIBLE_DATE_MESSAGE = "Indiquez un jour entre 1901 et 2200."
+IMPLAUSIBLE_DATE_MESSAGE = "Indiquez une date entre 1901 et 2200."
 
 
 def validate_plausible_date(day: date) -> None:

@@ -67,7 +67,7 @@ class AsOfDateFilterSet(WagtailFilterSet):
     are None when no date is chosen, and `on=None` means today throughout the project.
     """
 
-    on = AsOfDateFilter(help_text="À défaut, aujourd’hui.")
+    on = AsOfDateFilter(help_text="Par défaut : aujourd’hui.")
 
     @property
     def day(self) -> date | None:

@@ -91,8 +91,8 @@ def is_dismissed_by(user: AbstractUser) -> bool:
     "going_online",
     rank=5,
     permission="jobs.view_periodicjob",
-    about="Demandez un serveur dès maintenant : le message est prêt à copier. Continuez pendant ce "
-    "temps : ce que vous saisissez ici y sera repris.",
+    about="Demandez un serveur dès maintenant, avec le message proposé. Vous pouvez continuer en "
+    "attendant : vos données y seront transférées.",
 )
 def is_site_online() -> bool:
     return settings.DEMO or launch_checklist.is_public()
@@ -104,7 +104,7 @@ def is_site_online() -> bool:
     "going_online",
     rank=100,
     permission="jobs.view_periodicjob",
-    about="Une panne ou une erreur n’emporte alors qu’une journée de travail. La page dit quoi demander.",
+    about="En cas de panne ou d’erreur, vous perdrez au plus une journée de travail.",
 )
 def has_daily_backup() -> bool:
     return settings.DEMO or is_daily_backup_configured()

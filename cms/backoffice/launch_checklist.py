@@ -35,31 +35,29 @@ def is_public() -> bool:
 def get_requirements() -> list[HostingRequirement]:
     return [
         HostingRequirement(
-            "Une adresse publique",
-            "Installer le site sur un serveur, à l’adresse choisie par le réseau, en https (SITE_URL), et y "
-            "reprendre tout ce qui est déjà saisi ici (« Bringing what was typed on a computer »).",
+            "Adresse publique",
+            "Installer le site sur un serveur, à l’adresse choisie par le réseau, en https (SITE_URL), et "
+            "y transférer les données déjà saisies (« Bringing what was typed on a computer »).",
             is_public(),
         ),
         HostingRequirement(
-            "L’envoi des e-mails",
+            "Envoi des e-mails",
             "Relier le site à un serveur d’e-mail (EMAIL_URL), avec une adresse du réseau comme expéditeur "
             "(DEFAULT_FROM_EMAIL).",
             not is_sending_disabled(),
         ),
         HostingRequirement(
-            "Une sauvegarde chaque nuit",
-            "Choisir où garder les sauvegardes, de préférence sur un autre disque (BACKUP_DIR).",
+            "Sauvegarde quotidienne",
+            "Choisir l’emplacement des sauvegardes, de préférence sur un autre disque (BACKUP_DIR).",
             is_daily_backup_configured(),
         ),
         HostingRequirement(
-            "Les tâches de fond",
+            "Tâches de fond",
             "Laisser tourner en permanence le processus « worker » : imports, publications "
             "programmées, sauvegardes.",
             health.check_worker()["ok"],
         ),
-        HostingRequirement(
-            "De la place sur le disque", "Agrandir le disque du serveur.", health.check_disk()["ok"]
-        ),
+        HostingRequirement("Espace disque", "Agrandir le disque du serveur.", health.check_disk()["ok"]),
     ]
 
 

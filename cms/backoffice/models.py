@@ -30,11 +30,11 @@ class DeletedRecord(models.Model):
     rows = models.JSONField("contenu", encoder=ExactEncoder)
     #: The foreign keys of other rows that the deletion set to NULL: [[model label, field, [[pk, old
     #: value]]]].
-    emptied = models.JSONField("liens défaits", default=list)
+    emptied = models.JSONField("liens retirés", default=list)
     #: The objects that referenced the record, from Wagtail's reference index: [[content type id, pk]].
     used_by = models.JSONField("utilisé par", default=list)
     #: For a page, the primary keys of its ancestors, nearest first.
-    above = models.JSONField("pages au-dessus", default=list)
+    above = models.JSONField("pages parentes", default=list)
     deleted_at = models.DateTimeField("supprimé le", auto_now_add=True)
     deleted_by = account_field("supprimé par")
 
@@ -63,8 +63,8 @@ class KeptFile(models.Model):
     file = models.FileField("copie", upload_to="corbeille/", storage=private_storage, max_length=255)
 
     class Meta:
-        verbose_name = "fichier gardé"
-        verbose_name_plural = "fichiers gardés"
+        verbose_name = "fichier conservé"
+        verbose_name_plural = "fichiers conservés"
         ordering = ["id"]
         default_permissions = ()
 

@@ -185,15 +185,15 @@ def find_task_results(subject: Subject) -> QuerySet[DBTaskResult]:
 
 declare_table(
     "backoffice.AuditEntry",
-    "Journal des actes : anciennes et nouvelles valeurs, nom de la fiche",
+    "Historique des modifications : anciennes et nouvelles valeurs, nom de la fiche",
     why="Retrouver qui a changé quoi, et corriger une erreur",
-    kept="Les valeurs, douze mois ; qui, quand et quel champ, aussi longtemps que la fiche",
+    kept="Douze mois pour les valeurs ; aussi longtemps que la fiche pour l’auteur, la date et le champ",
     erasure=Erasure.ANONYMISE,
     rows=find_audit_entries,
     describe={
-        "Le": "timestamp",
+        "Date": "timestamp",
         "Fiche": "label",
-        "Acte": "action",
+        "Action": "action",
         "Champs": lambda entry: (entry.data or {}).get("fields", []),
         "Valeurs": lambda entry: entry.values or {},
     },
@@ -215,12 +215,12 @@ declare_table(
 )
 declare_table(
     "backoffice.ImportEffect",
-    "Ce qu’une ligne importée a remplacé",
+    "Valeurs remplacées par un import",
     why="Pouvoir annuler un import",
     kept=IMPORT_RETENTION_LABEL,
     erasure=Erasure.DELETE,
     rows=lambda subject: ImportEffect.objects.filter(row__in=find_import_rows(subject).values("pk")),
-    describe={"Écrit le": "written_at", "Avant": "before", "Ajouté": "made"},
+    describe={"Enregistré le": "written_at", "Avant": "before", "Ajouté": "made"},
     on_request=("Avant", "Ajouté"),
 )
 declare_table(
@@ -245,7 +245,7 @@ declare_table(
 declare_table(
     "backoffice.DeletedRecord",
     "Éléments de la corbeille qui citent la personne",
-    why="Revenir sur une suppression",
+    why="Restaurer un élément supprimé",
     kept="Trente jours",
     erasure=Erasure.DELETE,
     texts=("title", "rows"),
@@ -255,7 +255,7 @@ declare_table(
 declare_no_personal_data("backoffice", KeptFile="goes with its deleted record, whose rows say its name")
 declare_table(
     "backoffice.ImportAnswer",
-    "Réponses retenues pour les prochains fichiers, si elles citent la personne",
+    "Réponses mémorisées pour les prochains imports, si elles citent la personne",
     why="Ne pas poser deux fois la même question",
     kept="Aussi longtemps que des fichiers sont importés",
     erasure=Erasure.DELETE,
@@ -269,7 +269,7 @@ declare_table(
     erasure=Erasure.DELETE,
     rows=find_task_results,
     describe={
-        "Finie le": "finished_at",
+        "Terminée le": "finished_at",
         "Arguments": "args_kwargs",
         "Résultat": "return_value",
         "Erreur": "traceback",
@@ -277,7 +277,7 @@ declare_table(
 )
 declare_retention(
     "backoffice.audit_values",
-    "Valeurs du journal des actes",
+    "Valeurs de l’historique des modifications",
     months=12,
     least=6,
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",

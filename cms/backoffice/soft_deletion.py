@@ -42,7 +42,7 @@ def declare_removable(model: type[Removable], label: str) -> None:
         f"{model._meta.label_lower}.removed",
         label,
         days=30,
-        basis="Le temps de revenir sur un geste",
+        basis="Délai pour annuler une suppression",
         due=lambda cutoff: model.with_removed.filter(removed_at__lt=cutoff),
     )
     if hasattr(model, "file"):

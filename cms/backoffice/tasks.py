@@ -4,6 +4,8 @@ from cms.backoffice.trash.services import purge_expired_trash
 from cms.ops.jobs.registry import periodic
 
 
-@periodic("empty_bin", label="Oubli de ce qui est depuis trente jours dans la corbeille", cron="0 5 * * *")
+@periodic(
+    "empty_bin", label="Suppression des éléments dans la corbeille depuis trente jours", cron="0 5 * * *"
+)
 def empty_bin():
     purge_expired_trash()

@@ -50,7 +50,7 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     serious = False
     #: The success message. It must not claim that an e-mail was sent, because sending may be disabled:
     #: warn_if_emails_not_sent() reports that.
-    done_message = "c’est enregistré."
+    done_message = "modification enregistrée."
     #: The consequences of the action as French sentences, when they are always the same.
     outcome = ()
     #: For an action on many records: reject the submission if the consequences, or the `rows` of the template

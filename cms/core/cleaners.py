@@ -36,7 +36,7 @@ def clean_email(text: str) -> str:
     try:
         validate_email(text)
     except ValidationError:
-        raise ValueError("Ce n’est pas une adresse e-mail.") from None
+        raise ValueError("Cette adresse e-mail n’est pas valide.") from None
     local_part, _, domain = text.rpartition("@")
     return f"{local_part}@{domain.lower()}"
 
@@ -47,7 +47,7 @@ def clean_website(text: str) -> str:
     try:
         URLValidator(schemes=["http", "https"])(url)
     except ValidationError:
-        raise ValueError("Ce n’est pas une adresse de site internet.") from None
+        raise ValueError("Cette adresse de site internet n’est pas valide.") from None
     if len(url) > 200:
         raise ValueError("Cette adresse dépasse 200 caractères.")
     return url
@@ -66,7 +66,7 @@ INVISIBLE_MARKS = re.compile(
 USELESS_JOINERS = re.compile("(?<![\u0370-\u1fff\u2030-\U0010ffff])[\u200c\u200d]")
 CONTROL_CHARACTERS = re.compile(r"[\x01-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]")
 FORBIDDEN_IN_NAME = re.compile(r"[/@:]|\w\.\w{2}")
-INVALID_NAME_MESSAGE = "Un nom et un prénom s’écrivent sans adresse ni chiffre."
+INVALID_NAME_MESSAGE = "Le nom et le prénom ne doivent contenir ni adresse ni chiffre."
 
 #: The limit on consecutive combining marks (Unicode Standard Annex 15, "Stream-Safe Text Format").
 MAX_COMBINING_MARKS = 30
@@ -176,7 +176,7 @@ def clean_siren(value: str | None) -> str | None:
     """Return a nine-digit SIREN (French company number), or None if the value is blank."""
     number = compact_number(value)
     if number and not siren.is_valid(number):
-        raise ValueError("Un numéro SIREN a 9 chiffres, et sa clé de contrôle doit tomber juste.")
+        raise ValueError("Un numéro SIREN a 9 chiffres, et sa clé de contrôle doit être valide.")
     return number or None
 
 

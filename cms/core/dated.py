@@ -59,5 +59,5 @@ def end_after_start_constraint(name: str) -> models.CheckConstraint:
     return models.CheckConstraint(
         condition=Q(end_on__isnull=True) | Q(end_on__gt=models.F("start_on")),
         name=name,
-        violation_error_message="La fin vient après le début.",
+        violation_error_message="La fin ne peut pas précéder le début.",
     )

@@ -23,7 +23,7 @@ INLINE_NODE_TYPES = {"strong", "emph", "break", "aside", "sup", "sub"}
 SKIPPED_TAGS = {"svg", "script", "video", "button", "noscript"}
 REPLACEMENT_NOTES = {
     "img": "Image : voir à la fin du document, ou sur le site.",
-    "form": "Formulaire : sur le site.",
+    "form": "Formulaire à remplir sur le site.",
 }
 
 

@@ -29,7 +29,7 @@ class WordDocument:
         (page,) = self.document.sections
         page.page_width, page.page_height = Mm(210), Mm(297)
         page.left_margin = page.right_margin = Mm(22)
-        demo = " – Démonstration : document inventé" if settings.DEMO else ""
+        demo = " – Démonstration : document fictif" if settings.DEMO else ""
         page.header.paragraphs[0].text = identity.current().name + demo
         self._add_page_number(page.footer.paragraphs[0])
         self.document.add_heading(title, 0)

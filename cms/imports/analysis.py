@@ -220,8 +220,8 @@ def build_staged_rows(
 def _reject_title_or_total(line: FileLine) -> LineResult:
     result = LineResult(title=next(filter(None, line.cells.values()))[:250])
     result.refuse(
-        "C’est un titre ou un total du tableau, semble-t-il : la ligne n’est pas importée. Si c’est une "
-        "fiche, complétez-la."
+        "Cette ligne semble être un titre ou un total : elle n’est pas importée. S’il s’agit d’une fiche, "
+        "complétez-la."
     )
     return result
 

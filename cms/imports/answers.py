@@ -37,7 +37,7 @@ def answer_row_questions(*, batch: ImportBatch, answers: Mapping[tuple[int, int]
             if not cell:
                 continue
             if cell not in [offered for offered, _ in message.get("choices", ())]:
-                raise BusinessRuleError("Cette réponse n’est plus proposée : la ligne a été relue depuis.")
+                raise BusinessRuleError("Cette réponse n’est plus proposée : la ligne a changé entre-temps.")
             heading = columns.get(message["column"], message["column"])
             filled.setdefault(row.line, row.raw)[heading] = cell
             store_answer(message["remember"], cell)

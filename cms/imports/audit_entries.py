@@ -30,7 +30,7 @@ ACTIONS = {
     UNDO: "Import annulé",
     CREATE: "Création par import",
     CHANGE: "Modification par import",
-    RESTORE: "Retour à l’état d’avant un import",
+    RESTORE: "Restauration après annulation d’un import",
 }
 
 

@@ -45,7 +45,7 @@ READER_SEMAPHORE, SEMAPHORE_TIMEOUT_SECONDS = threading.BoundedSemaphore(2), 1
 WALL_CLOCK_FACTOR = 4
 BUSY_MESSAGE = "D’autres fichiers sont en cours de lecture : envoyez le vôtre à nouveau dans un instant."
 LIMITS_EXCEEDED_MESSAGE = (
-    "Ce fichier est abîmé, ou trop lourd à lire : recopiez son tableau dans un classeur neuf."
+    "Ce fichier est endommagé ou trop volumineux : copiez son tableau dans un nouveau classeur."
 )
 
 

@@ -140,7 +140,7 @@ class RowCorrectionForm(forms.Form):
                 columns[name].help,
             )
         for heading in extra_headings:
-            self._add(heading, row, messages_by_column.get(heading), "Cellule en trop : à vider.")
+            self._add(heading, row, messages_by_column.get(heading), "Cette cellule est en trop : videz-la.")
         for name in absent:
             self._add(
                 name,

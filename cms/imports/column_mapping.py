@@ -58,7 +58,7 @@ def get_stored_mapping(import_format: ImportFormat, headings: list[str]) -> dict
 
 def get_mapped_heading(heading: str, mapping: Mapping[str, str]) -> str:
     """Return the heading under which a column is read, given file heading → format column or ""."""
-    return mapping.get(heading, heading) or f"{heading} (laissée de côté)"
+    return mapping.get(heading, heading) or f"{heading} (ignorée)"
 
 
 def apply_column_mapping(table: Table, mapping: Mapping[str, str], filled: dict[str, str]) -> Table:
@@ -82,7 +82,7 @@ def apply_column_mapping(table: Table, mapping: Mapping[str, str], filled: dict[
         lines.append(replace(line, cells=cells if is_title_or_total([*cells.values()]) else cells | filled))
     headings = [*(get_mapped_heading(heading, mapping) for heading in table.headings), *filled]
     renamed = [
-        f"« {name} » est lue comme « {column_name} »"
+        f"« {name} » est associée à « {column_name} »"
         for name, column_name in mapping.items()
         if column_name and column_name != name
     ]
@@ -104,7 +104,8 @@ def check_unmapped_columns(import_format: ImportFormat, reader: LineReader, opti
     }
     if likely:
         suggestions = ", ".join(
-            f"« {heading} » est sans doute « {column_name} »" for heading, column_name in likely.items()
+            f"« {heading} » correspond sans doute à « {column_name} »"
+            for heading, column_name in likely.items()
         )
         raise ColumnMappingError(f"À vérifier : {suggestions}.")
 

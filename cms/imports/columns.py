@@ -113,7 +113,8 @@ def match_headings(headings: Iterable[str], columns: Sequence[Column]) -> tuple[
             unused.append(heading)
         elif column.column_name in matched:
             raise ColumnMappingError(
-                f"Les colonnes « {matched[column.column_name]} » et « {heading} » disent la même chose."
+                f"Les colonnes « {matched[column.column_name]} » et « {heading} » correspondent au même "
+                "champ."
             )
         else:
             matched[column.column_name] = heading

@@ -34,11 +34,13 @@ class StaleRowsError(BusinessRuleError):
         numbers = sorted(row.line for row in rows)
         shown = ", ".join(str(number) for number in numbers[:10]) + ("…" if len(numbers) > 10 else "")
         clause = (
-            f"la ligne {shown} a été relue" if len(numbers) == 1 else f"les lignes {shown} ont été relues"
+            f"la ligne {shown} a été actualisée"
+            if len(numbers) == 1
+            else f"les lignes {shown} ont été actualisées"
         )
         super().__init__(
             f"Rien n’a été importé : des fiches ont changé depuis l’aperçu, {clause}. "
-            "Regardez ce qu’elles donnent maintenant, puis confirmez."
+            "Vérifiez l’aperçu, puis confirmez."
         )
 
 
@@ -70,8 +72,8 @@ def confirm(
         stale = error.rows
     if not stale:
         raise BusinessRuleError(
-            "Rien n’a été importé : deux de ces lignes ne peuvent pas être enregistrées ensemble. Écartez "
-            "celles qui se ressemblent, puis confirmez à nouveau."
+            "Rien n’a été importé : deux de ces lignes ne peuvent pas être enregistrées ensemble. Ignorez "
+            "les lignes en double, puis confirmez à nouveau."
         )
     with transaction.atomic():
         batch = lock_batch(batch.pk)
@@ -138,7 +140,7 @@ def iter_row_chunks(rows: QuerySet[ImportRow]) -> Iterator[list[ImportRow]]:
 def _get_not_ready_message(batch: ImportBatch) -> str:
     if batch.status == Status.CONFIRMED:
         by_user = f" par {batch.confirmed_by}" if batch.confirmed_by else ""
-        return f"Cet import a déjà été confirmé{by_user} : il n’a été fait qu’une fois."
+        return f"Cet import a déjà été confirmé{by_user} : il n’a pas été relancé."
     if batch.is_being_analysed:
         return "L’analyse de ce fichier n’est pas terminée."
     return f"Cet import ne peut plus être confirmé : il est « {batch.get_status_display()} »."

@@ -35,7 +35,7 @@ class LineConflictDetector:
         """Add an error or a question if a line conflicts with an earlier one. Otherwise index the line."""
         if any(len(self._by_key.get(key, ())) >= MAX_LINES_PER_KEY for key in finding.keys):
             finding.refuse(
-                f"{MAX_LINES_PER_KEY} lignes du fichier parlent déjà de la même fiche : c’est le maximum."
+                f"{MAX_LINES_PER_KEY} lignes du fichier concernent déjà la même fiche : c’est le maximum."
             )
             finding.state = ImportRow.State.REFUSED
             return
@@ -45,7 +45,7 @@ class LineConflictDetector:
                     self._compare_namesakes(finding, values, earlier_line)
                 elif conflict := self._said(finding.values, values, earlier_line):
                     finding.refuse(
-                        f"{conflict} : une seule des deux peut être importée. Corrigez l’une, ou écartez-la."
+                        f"{conflict} : une seule des deux peut être importée. Corrigez l’une, ou ignorez-la."
                     )
                 if finding.refused:
                     finding.state = ImportRow.State.REFUSED

@@ -82,7 +82,8 @@ def _reject_nulls(text: str) -> str:
     if "\x00" in text:
         line = text.count("\n", 0, text.index("\x00")) + 1
         raise BusinessRuleError(
-            f"Ligne {line} : le fichier contient des caractères nuls. Ce n’est pas un CSV, ou il est abîmé."
+            f"Ligne {line} : le fichier contient des caractères nuls. Ce n’est pas un CSV, ou il est "
+            "endommagé."
         )
     return text
 

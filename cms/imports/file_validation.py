@@ -92,7 +92,8 @@ def check_file(file_name: str, content: bytes, limits: ResourceLimits = IMPORT_L
     if kind == "csv":
         if content.startswith((ZIP_SIGNATURE, EMPTY_ZIP_SIGNATURE)):
             raise BusinessRuleError(
-                "Ce fichier se nomme .csv mais n’en est pas un : est-ce un classeur .xlsx ?"
+                "Ce fichier a l’extension .csv, mais n’est pas un CSV. Vérifiez s’il s’agit d’un classeur "
+                ".xlsx."
             )
         lines = len(content.splitlines()) if len(content) <= MAX_SMALL_FILE_BYTES["csv"] else inf
         return ValidatedFile("csv", lines * MAX_COLUMNS <= MAX_SMALL_FILE_CELLS)
@@ -101,9 +102,9 @@ def check_file(file_name: str, content: bytes, limits: ResourceLimits = IMPORT_L
 
 def _check_workbook(content: bytes, limits: ResourceLimits) -> bool:
     """Reject an invalid or oversized workbook. Return whether it is small."""
-    damaged = BusinessRuleError("Ce classeur .xlsx est abîmé ou incomplet : enregistrez-le à nouveau.")
+    damaged = BusinessRuleError("Ce classeur .xlsx est endommagé ou incomplet : enregistrez-le à nouveau.")
     if not content.startswith(ZIP_SIGNATURE):
-        raise BusinessRuleError("Ce fichier se nomme .xlsx mais n’est pas un classeur Excel.")
+        raise BusinessRuleError("Ce fichier a l’extension .xlsx, mais n’est pas un classeur Excel.")
     try:
         with zipfile.ZipFile(BytesIO(content)) as archive:
             return _check_archive(archive, limits)
@@ -115,7 +116,8 @@ def _check_archive(archive: zipfile.ZipFile, limits: ResourceLimits) -> bool:
     entries = archive.infolist()
     if len(entries) > MAX_ENTRIES:
         raise BusinessRuleError(
-            f"Ce classeur contient trop de parties ({len(entries)}) : recopiez la feuille utile seule."
+            f"Ce classeur contient trop d’éléments ({len(entries)}) : copiez la feuille à importer dans un "
+            "nouveau classeur."
         )
     if any(entry.flag_bits & 0x1 for entry in entries):
         raise BusinessRuleError(
@@ -125,7 +127,7 @@ def _check_archive(archive: zipfile.ZipFile, limits: ResourceLimits) -> bool:
         raise zipfile.BadZipFile("compressed in a way that no spreadsheet is")
     names = [entry.filename for entry in entries]
     if len(set(names)) != len(names) or "[Content_Types].xml" not in names or "xl/workbook.xml" not in names:
-        raise BusinessRuleError("Ce fichier se nomme .xlsx mais n’est pas un classeur Excel.")
+        raise BusinessRuleError("Ce fichier a l’extension .xlsx, mais n’est pas un classeur Excel.")
     if any("vbaproject" in name.lower() or "/macrosheets/" in name.lower() for name in names):
         raise BusinessRuleError(
             "Ce classeur contient des macros : enregistrez-le au format .xlsx, sans macro."
@@ -156,7 +158,7 @@ def _check_extent(extent: Extent) -> None:
     if extent.rows * extent.columns > MAX_GRID_CELLS:
         raise BusinessRuleError(
             f"Ce classeur s’étend sur {extent.rows} lignes et {extent.columns} colonnes, presque vides : "
-            "supprimez les lignes et colonnes inutiles, ou recopiez les données dans un classeur neuf."
+            "supprimez les lignes et colonnes inutiles, ou recopiez les données dans un nouveau classeur."
         )
     if extent.longest > MAX_CELL_LENGTH:
         raise BusinessRuleError(f"Une cellule de ce classeur dépasse {MAX_CELL_LENGTH} caractères.")

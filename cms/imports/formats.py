@@ -188,7 +188,7 @@ class ImportFormat:
         if not unused:
             return []
         names = ", ".join(f"« {heading} »" for heading in unused)
-        return [f"Ces colonnes sont gardées avec le fichier mais pas importées : {names}."]
+        return [f"Ces colonnes sont conservées avec le fichier, mais ne sont pas importées : {names}."]
 
     def reader(self, headings: list[str]) -> LineReader:
         """Return the reader for one file. Its read() method is called once per chunk of lines."""
@@ -306,7 +306,7 @@ class LineReader:
                     finding.refuse(str(error), column.column_name, cell)
                 if not cell.isascii() and GARBLED_CHARACTERS.search(cell):
                     finding.warn(
-                        "Des lettres de cette cellule sont illisibles : corrigez-la.",
+                        "Des caractères de cette cellule sont illisibles : corrigez-la.",
                         column.column_name,
                         cell,
                     )
@@ -327,7 +327,7 @@ class LineReader:
         """Raise BusinessRuleError once the lines have taken far longer than those of any genuine file."""
         self._seconds_late = max(self._seconds_late + seconds - MAX_SECONDS_PER_LINE, 0)
         if self._seconds_late > MAX_OVERRUN_SECONDS:
-            raise BusinessRuleError("Les cellules de ce fichier sont trop longues à lire : vérifiez-les.")
+            raise BusinessRuleError("Les cellules de ce fichier sont trop longues : vérifiez-les.")
 
     def meant(self, name: str, cell: str, unsure: AmbiguousCellError, finding: LineResult) -> dict:
         """Resolve an ambiguous cell with a stored answer, or add a question to the line.
@@ -340,7 +340,7 @@ class LineReader:
         column = self.columns[name]
         heading, choices = column.column_name, unsure.choices
         if self.is_optional_column(column):
-            choices = [*choices, (SKIP_CELL_MARKER, "Rien de cela : ne pas le reprendre")]
+            choices = [*choices, (SKIP_CELL_MARKER, "Aucune de ces valeurs : ne pas importer")]
         prefix = f"cellule:{normalise_label(heading)}/"
         if prefix not in self._answers:
             self._answers[prefix] = get_answers_by_prefix(prefix)

@@ -6,7 +6,8 @@ from django import forms
 class UploadForm(forms.Form):
     file = forms.FileField(
         label="Fichier",
-        help_text="Un tableau .xlsx, ou .csv (le séparateur et l’encodage sont reconnus), de 5 Mo au plus.",
+        help_text="Fichier .xlsx ou .csv, 5 Mo maximum. Le séparateur et l’encodage sont détectés "
+        "automatiquement.",
         error_messages={
             "required": "Choisissez un fichier.",
             "empty": "Ce fichier est vide.",

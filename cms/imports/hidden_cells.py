@@ -47,8 +47,9 @@ def describe_hidden_cells(rows: Sequence[int], columns: Iterable[int]) -> Iterat
             if len(positions) > MAX_LISTED_POSITIONS:
                 names.append(f"{len(positions) - MAX_LISTED_POSITIONS} de plus")
             yield (
-                f"Masqué dans le classeur, et laissé de côté : {noun}{'s' if len(positions) > 1 else ''} "
-                f"{format_list(names)}. Pour tout importer, affichez tout, puis déposez le fichier à nouveau."
+                "Éléments masqués dans le classeur, non importés : "
+                f"{noun}{'s' if len(positions) > 1 else ''} {format_list(names)}. Pour tout importer, "
+                "affichez tout, puis déposez le fichier à nouveau."
             )
 
 

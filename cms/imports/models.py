@@ -27,7 +27,7 @@ class ImportBatch(models.Model):
     file = models.FileField("fichier", upload_to="imports/", storage=private_storage)
     file_name = models.CharField("nom du fichier", max_length=200)
     sha256 = models.CharField("empreinte", max_length=64)
-    status = models.CharField("état", max_length=10, choices=Status, default=Status.UPLOADED)
+    status = models.CharField("statut", max_length=10, choices=Status, default=Status.UPLOADED)
     rows_total = models.PositiveIntegerField("lignes", default=0)
     rows_done = models.PositiveIntegerField("lignes analysées", default=0)
     options = models.JSONField("choix faits au dépôt", default=dict, blank=True)
@@ -98,7 +98,7 @@ class ImportRow(models.Model):
 
     batch = models.ForeignKey(ImportBatch, models.CASCADE, related_name="rows")
     line = models.PositiveIntegerField("ligne")
-    state = models.CharField("état", max_length=10, choices=State)
+    state = models.CharField("statut", max_length=10, choices=State)
     warned = models.BooleanField("avec avertissement", default=False)
     included = models.BooleanField("à importer", default=True)
     raw = models.JSONField("contenu de la ligne", encoder=DjangoJSONEncoder)
@@ -106,8 +106,8 @@ class ImportRow(models.Model):
     changes = models.JSONField("changements", default=dict, encoder=DjangoJSONEncoder)
     messages = models.JSONField("remarques", default=list, encoder=DjangoJSONEncoder)
     keys = models.JSONField("identifiants", default=list)
-    title = models.CharField("de quoi parle la ligne", max_length=250, blank=True)
-    object_id = models.BigIntegerField("fiche visée", null=True)
+    title = models.CharField("libellé de la ligne", max_length=250, blank=True)
+    object_id = models.BigIntegerField("fiche concernée", null=True)
 
     class Meta:
         app_label = "backoffice"  # That app holds the migrations of this table.
@@ -132,8 +132,8 @@ class ImportAnswer(models.Model):
 
     class Meta:
         app_label = "backoffice"  # That app holds the migrations of this table.
-        verbose_name = "réponse retenue"
-        verbose_name_plural = "réponses retenues"
+        verbose_name = "réponse mémorisée"
+        verbose_name_plural = "réponses mémorisées"
         ordering = ["question"]
 
     def __str__(self):
@@ -148,7 +148,7 @@ class ImportEffect(models.Model):
     """
 
     row = models.OneToOneField(ImportRow, models.CASCADE, related_name="effect")
-    object_id = models.BigIntegerField("fiche écrite")
+    object_id = models.BigIntegerField("fiche enregistrée")
     before = models.JSONField("avant", null=True, encoder=DjangoJSONEncoder)
     made = models.JSONField("ajouté", default=dict, help_text="Les lignes ajoutées sous la fiche, par table.")
     written_at = models.DateTimeField("date portée par la fiche")

@@ -53,7 +53,7 @@ class Preview:
         ("a-preciser", "À préciser", Q(state=State.ASKED)),
         ("refusees", "Refusées", Q(state=State.REFUSED)),
         ("avertissement", "Avec avertissement", Q(warned=True)),
-        ("ecartees", "Écartées", TO_WRITE & Q(included=False)),
+        ("ecartees", "Ignorées", TO_WRITE & Q(included=False)),
     )
 
     def __init__(self, batch: ImportBatch, tab: str = "", page: int | str | None = 1) -> None:

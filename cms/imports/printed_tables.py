@@ -52,7 +52,7 @@ def get_first_table_lines(
             continue
         if is_heading_row(cells, names):
             notes.append(
-                f"Un autre tableau commence à la ligne {number} : il n’est pas lu, déposez-le à part."
+                f"Un autre tableau commence à la ligne {number} : il n’est pas lu, importez-le séparément."
             )
             break
         table_lines.append((number, cells))

@@ -139,7 +139,8 @@ def _parse_table(kind: str, content: bytes, names: Collection[str], max_lines: f
     heading_index = _find_heading_index(lines, names)
     if heading_index:
         notes.append(
-            f"Le tableau commence à la ligne {lines[heading_index][0]} : ce qui est au-dessus n’est pas lu."
+            f"Le tableau commence à la ligne {lines[heading_index][0]} : les lignes précédentes sont "
+            "ignorées."
         )
     heading_cells = lines[heading_index][1]
     headings = _clean_headings(heading_cells)
@@ -155,7 +156,7 @@ def _parse_table(kind: str, content: bytes, names: Collection[str], max_lines: f
     ]
     if not data_lines:
         raise BusinessRuleError(
-            " ".join(["Ce fichier n’a que ses titres de colonnes : aucune ligne à importer.", *notes])
+            " ".join(["Ce fichier ne contient que des titres de colonnes : aucune ligne à importer.", *notes])
         )
     return Table(headings, data_lines, notes, sheet_name)
 

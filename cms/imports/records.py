@@ -224,7 +224,9 @@ class RecordFormat(ImportFormat):
                 reasons.append(f"{line} {related_changes[key].format(record)}")
         lines = {effect.object_id: effect.row.line for effect in effects if effect.before is None}
         for key, model_name in find_referencing_models(self.model, list(lines), apart_from=self.children):
-            reasons.append(f"Ligne {lines[key]} : « {records.get(key)} » a reçu depuis : {model_name}.")
+            reasons.append(
+                f"Ligne {lines[key]} : « {records.get(key)} » a de nouveaux éléments liés : {model_name}."
+            )
         return reasons
 
     def get_related_changes(self, effects: list[ImportEffect]) -> dict[int, str]:

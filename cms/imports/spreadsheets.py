@@ -42,13 +42,13 @@ def add_help_sheet(content: bytes, import_format: ImportFormat, columns: list[Co
     for cells in first.columns:
         first.column_dimensions[cells[0].column_letter].width = max(14, len(str(cells[0].value)) + 3)
     sheet = workbook.create_sheet(HELP_SHEET_NAME)
-    sheet.append(["Colonne", "Obligatoire", "Ce qu’on y met"])
+    sheet.append(["Colonne", "Obligatoire", "Contenu attendu"])
     for column in columns:
         sheet.append([column.column_name, "oui" if column.required else "", column.help])
     sheet.append([])
     sheet.append(["Une cellule vide ne change rien à la fiche."])
     sheet.append([f"Pour vider un champ, écrivez {CLEAR_FIELD_MARKER} dans la cellule."])
-    sheet.append(["La ligne d’exemple est à effacer : telle quelle, elle n’est pas importée."])
+    sheet.append(["Effacez la ligne d’exemple. Si elle n’est pas modifiée, elle n’est pas importée."])
     for name, width in (("A", 28), ("B", 13), ("C", 80)):
         sheet.column_dimensions[name].width = width
     for cell in sheet[1]:

@@ -84,7 +84,8 @@ def check_stream(import_format: StreamedFormat, file: File) -> str:
         raise BusinessRuleError("Ce fichier est vide.")
     if extension.endswith(".gz") != (signature == GZIP_SIGNATURE):
         raise BusinessRuleError(
-            f"Ce fichier se nomme {extension} mais n’en est pas un : déposez-le tel que téléchargé."
+            f"Ce fichier a l’extension {extension}, mais n’est pas dans ce format : déposez le fichier "
+            "téléchargé sans le modifier."
         )
     return extension.lstrip(".")
 
@@ -126,7 +127,7 @@ class LimitedGzipReader(io.RawIOBase):
             data = self._source.read(size)
         except (EOFError, OSError, zlib.error):
             raise BusinessRuleError(
-                "Ce fichier compressé est incomplet ou abîmé : téléchargez-le à nouveau."
+                "Ce fichier compressé est incomplet ou endommagé : téléchargez-le à nouveau."
             ) from None
         self._total += len(data)
         self._since += len(data)

@@ -53,9 +53,9 @@ def get_confirm_button_label(import_format: ImportFormat, counts: Mapping[str, i
     skipped = counts["asked"] + counts["refused"] + counts["set_aside"]
     if clauses and skipped:
         plural = "s" if skipped > 1 else ""
-        names = {"asked": "à préciser", "refused": f"refusée{plural}", "set_aside": f"écartée{plural}"}
+        names = {"asked": "à préciser", "refused": f"refusée{plural}", "set_aside": f"exclue{plural}"}
         kinds = " ou ".join(name for key, name in names.items() if counts[key])
-        clauses.append(f"laisser {format_line_count(skipped)} {kinds} de côté")
+        clauses.append(f"ignorer {format_line_count(skipped)} {kinds}")
     return ", ".join(clauses)
 
 

@@ -39,7 +39,7 @@ def analyse_import(batch_id: int, seconds: float | None = None) -> None:
 @on_recovery(analyse_import)
 def _analysis_recovered(recovery, batch_id):
     if not recovery.resumed:
-        _mark_failed(batch_id, f"L’analyse n’a pas pu aller au bout. {recovery.message}")
+        _mark_failed(batch_id, f"L’analyse a été interrompue. {recovery.message}")
 
 
 def _mark_failed(batch_id: int, error: str) -> None:
@@ -84,9 +84,7 @@ def undo_import(batch_id: int) -> None:
 @on_recovery(undo_import)
 def _undoing_recovered(recovery, batch_id):
     if not recovery.resumed:
-        _cancel_undo(
-            batch_id, f"L’annulation n’a pas pu aller au bout, et rien n’a changé. {recovery.message}"
-        )
+        _cancel_undo(batch_id, f"L’annulation a été interrompue : rien n’a changé. {recovery.message}")
 
 
 def _cancel_undo(batch_id: int, error: str) -> None:

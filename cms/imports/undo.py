@@ -48,7 +48,9 @@ def prepare_undo(
     """
     batch = lock_batch(batch.pk)
     if batch.status != status:
-        raise BusinessRuleError(f"Cet import n’est pas à annuler : il est « {batch.get_status_display()} ».")
+        raise BusinessRuleError(
+            f"Cet import ne peut pas être annulé : il est « {batch.get_status_display()} »."
+        )
     chunks = list(_iter_effect_chunks(batch))
     import_format = get_format(batch.format)
     if reasons := [reason for effects in chunks for reason in import_format.blockers(effects)]:
@@ -74,7 +76,7 @@ def undo(*, batch: ImportBatch, user: AbstractUser | None, status: str = Status.
             entries = import_format.restore(effects, trace)
         except ProtectedError as error:
             raise ImportUndoBlockedError(
-                [f"Rattaché depuis : « {protected} »." for protected in error.protected_objects]
+                [f"Élément lié depuis l’import : « {protected} »." for protected in error.protected_objects]
             ) from None
         AuditEntry.objects.bulk_create(entries, batch_size=CHUNK_SIZE)
     ImportEffect.objects.filter(row__batch=batch).delete()

@@ -105,7 +105,7 @@ def save_column_mapping(
     with transaction.atomic():
         batch = lock_batch(batch.pk)
         if not batch.can_map_columns:
-            raise BusinessRuleError("Les colonnes de ce fichier ne se choisissent plus.")
+            raise BusinessRuleError("Les colonnes de ce fichier ne sont plus modifiables.")
         chosen = [*filter(None, columns.values()), *filled]
         if duplicate := next((name for name in chosen if chosen.count(name) > 1), None):
             raise BusinessRuleError(f"« {duplicate} » est choisie deux fois : gardez-en une.")

@@ -63,7 +63,7 @@ def build_unknown_value_error(text: str, labels: Iterable[str]) -> AmbiguousCell
     ranked = sorted(similarity, key=similarity.get, reverse=True)
     scores = [similarity[label] for label in ranked[:2]]
     return AmbiguousCellError(
-        "Qu’est-ce, ici ?", ranked, likely=scores[0] > 0.6 and scores.count(scores[0]) == 1
+        "À quoi correspond cette valeur ?", ranked, likely=scores[0] > 0.6 and scores.count(scores[0]) == 1
     )
 
 
@@ -87,7 +87,7 @@ def raise_if_multiple_values(text: str, is_valid: Callable[[str], object]) -> No
     """Raise AmbiguousCellError if a single-valued cell holds several values that are all valid."""
     values = split_cell_values(re.sub(r"/|\s(?:ou|et)\s", ";", text))
     if len(values) > 1 and all(map(is_valid, values)):
-        raise AmbiguousCellError("Il n’y a de place que pour un : lequel garder ?", values)
+        raise AmbiguousCellError("Une seule valeur est possible : laquelle garder ?", values)
 
 
 def stem_french_words(text: str) -> str:
@@ -253,9 +253,9 @@ class DateCellWidget(CellWidget):
         try:
             parsed = date(year, month, day)
         except ValueError:
-            raise ValueError("Ce jour n’existe pas dans le calendrier.") from None
+            raise ValueError("Cette date n’existe pas.") from None
         if parsed <= UNKNOWN_DATE or year > 2100:
-            raise ValueError("Cette date est hors du vraisemblable : entre le 2 janvier 1900 et 2100.")
+            raise ValueError("La date doit être comprise entre le 2 janvier 1900 et 2100.")
         return parsed
 
     def _raise_if_day_missing(self, text: str) -> None:
@@ -268,7 +268,9 @@ class DateCellWidget(CellWidget):
                 first, last = map(self.clean, ends)
                 days = [first, last.replace(day=monthrange(last.year, last.month)[1])]
                 raise AmbiguousCellError(
-                    "Il manque le jour : lequel ?", list(map(self.render, days)), reusable=False
+                    "Cette date est incomplète : précisez le jour.",
+                    list(map(self.render, days)),
+                    reusable=False,
                 )
 
     def render(self, value, obj=None, **kwargs):

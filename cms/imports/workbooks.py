@@ -25,7 +25,7 @@ from cms.imports.workbook_size import keep_only_xml_parts, local_name, parse
 #: total size.
 MAX_SHEETS = 60
 PARSE_ERRORS = (CalamineError, BadZipFile, ValueError, LookupError, OSError, EOFError)
-DAMAGED_WORKBOOK_MESSAGE = "Ce classeur .xlsx est abîmé ou incomplet : enregistrez-le à nouveau."
+DAMAGED_WORKBOOK_MESSAGE = "Ce classeur .xlsx est endommagé ou incomplet : enregistrez-le à nouveau."
 
 
 def read_sheet(content: bytes, notes: list[str]) -> tuple[str, Iterator[list]]:
@@ -73,7 +73,8 @@ def _find_first_table(workbook: CalamineWorkbook, notes: list[str]) -> tuple[int
         cell_count += sheet.height * sheet.width
         if len(visible) > MAX_SHEETS or cell_count > MAX_GRID_CELLS:
             raise BusinessRuleError(
-                "Ce classeur a trop de feuilles, ou de trop grandes : recopiez la feuille utile seule."
+                "Ce classeur a trop de feuilles, ou des feuilles trop grandes : copiez la feuille à "
+                "importer dans un nouveau classeur."
             )
         if min(sheet.height, sheet.width) > 1 and sheet.name != HELP_SHEET_NAME:
             first = first or sheet
@@ -81,7 +82,7 @@ def _find_first_table(workbook: CalamineWorkbook, notes: list[str]) -> tuple[int
     index, *others = tables or visible
     if tables and others:
         names = format_list([tables[other] for other in others])
-        notes.append(f"Seule la feuille {tables[index]} est lue. À déposer à part : {names}.")
+        notes.append(f"Seule la feuille {tables[index]} est lue. À importer séparément : {names}.")
     return index, first or workbook.get_sheet_by_index(index)
 
 

@@ -7,14 +7,14 @@ UNCERTAIN_AFTER_RESTORE = {
     "state": "'uncertain'",
     "settled_at": "CURRENT_TIMESTAMP",
     "lease_until": "NULL",
-    "reply": "'Le site a été restauré d’une sauvegarde : ce message est peut-être déjà parti.'",
+    "reply": "'Le site a été restauré à partir d’une sauvegarde : cet e-mail a peut-être déjà été envoyé.'",
 }
 
 
 class OutboxConfig(AppConfig):
     name = "cms.mail"
     label = "outbox"
-    verbose_name = "Messages"
+    verbose_name = "E-mails"
 
     def ready(self):
         from cms.mail import checks as checks  # The import registers the system checks.

@@ -18,8 +18,8 @@ class BounceKind(TextChoices):
     """The cause of a bounce (dead address, full or unavailable mailbox, server policy), or a complaint."""
 
     GONE = "gone", "L’adresse n’existe plus"
-    FULL = "full", "Boîte pleine ou absente pour l’instant"
-    POLICY = "policy", "Refusée par la politique du serveur"
+    FULL = "full", "Boîte pleine ou temporairement indisponible"
+    POLICY = "policy", "Refus du serveur destinataire"
     COMPLAINT = "complaint", "Signalée comme indésirable"
 
 

@@ -2,4 +2,4 @@
 
 from cms.mail import kinds
 
-kinds.register("outbox.other", "Autre message")
+kinds.register("outbox.other", "Autre e-mail")

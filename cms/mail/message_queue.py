@@ -17,7 +17,7 @@ from cms.mail.rules import COMPOSITION_ERROR, COMPOSITION_RETRY_DELAY, SECRET_LI
 from cms.mail.services import erase_secret_body, reject_message
 from cms.mail.transports import require_envelope_address
 
-EXPIRED_LINK_ERROR = "Le lien de ce message ne sert plus : il n’a pas été envoyé."
+EXPIRED_LINK_ERROR = "Cet e-mail n’a pas été envoyé : son lien n’est plus valable."
 
 
 class MessageQueue(MailQueue):

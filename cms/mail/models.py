@@ -24,9 +24,9 @@ class State(models.TextChoices):
     QUEUED = "queued", "En attente"
     CLAIMED = "claimed", "Pris en charge"
     SENDING = "sending", "En cours d’envoi"
-    ACCEPTED = "accepted", "Remis au serveur"
+    ACCEPTED = "accepted", "Envoyé"
     REJECTED = "rejected", "Non distribué"
-    UNCERTAIN = "uncertain", "Incertain"
+    UNCERTAIN = "uncertain", "À vérifier"
     CANCELLED = "cancelled", "Annulé"
 
 
@@ -66,7 +66,7 @@ class Message(models.Model):
     State = State
 
     uuid = models.UUIDField(default=uuid.uuid4, unique=True, editable=False)
-    kind = models.CharField("sujet traité", max_length=60)
+    kind = models.CharField("type d’e-mail", max_length=60)
     address = models.EmailField("destinataire", max_length=254, db_index=True)
     recipient_type = models.ForeignKey(
         ContentType, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="genre"
@@ -85,15 +85,15 @@ class Message(models.Model):
     key = models.CharField(max_length=200, unique=True, null=True, blank=True, editable=False)
     message_id = models.CharField("identifiant", max_length=200, unique=True, editable=False)
 
-    state = models.CharField("état", max_length=10, choices=State, default=State.QUEUED)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.QUEUED)
     attempts = models.PositiveSmallIntegerField("essais", default=0)
-    not_before = models.DateTimeField("pas avant", null=True, blank=True)
+    not_before = models.DateTimeField("envoi à partir du", null=True, blank=True)
     lease_owner = models.UUIDField(null=True, editable=False)
     lease_until = models.DateTimeField(null=True, editable=False)
     smtp_code = models.PositiveSmallIntegerField("code de réponse", null=True, blank=True)
     reply = models.CharField("réponse du serveur", max_length=300, blank=True)
-    created_at = models.DateTimeField("écrit le", auto_now_add=True)
-    settled_at = models.DateTimeField("réglé le", null=True, blank=True)
+    created_at = models.DateTimeField("créé le", auto_now_add=True)
+    settled_at = models.DateTimeField("traité le", null=True, blank=True)
 
     objects = MessageQuerySet.as_manager()
 
@@ -102,7 +102,7 @@ class Message(models.Model):
         verbose_name_plural = "messages"
         ordering = ["-created_at", "-id"]
         default_permissions = ("view",)
-        permissions = [("resolve_message", "Régler message incertain")]
+        permissions = [("resolve_message", "Traiter les e-mails à vérifier")]
         indexes = [
             models.Index(fields=["id"], condition=Q(state="queued"), name="outbox_queued"),
             models.Index(
@@ -156,26 +156,26 @@ class MessageEvent(models.Model):
     """An entry in the append-only delivery history of a message."""
 
     class Kind(models.TextChoices):
-        ACCEPTED = "accepted", "Remis au serveur"
-        DEFERRED = "deferred", "Remis à plus tard par le serveur"
+        ACCEPTED = "accepted", "Envoyé"
+        DEFERRED = "deferred", "Différé par le serveur"
         REJECTED = "rejected", "Refusé par le serveur"
         BOUNCED = "bounced", "Non distribué (rebond)"
-        UNCERTAIN = "uncertain", "Issue inconnue"
+        UNCERTAIN = "uncertain", "Résultat inconnu"
         RESENT = "resent", "Renvoyé"
-        DELIVERED = "delivered", "Marqué remis"
+        DELIVERED = "delivered", "Marqué comme délivré"
         CANCELLED = "cancelled", "Annulé"
 
     message = models.ForeignKey(Message, models.CASCADE, related_name="events", verbose_name="message")
     kind = models.CharField("événement", max_length=10, choices=Kind)
-    at = models.DateTimeField("le", auto_now_add=True)
+    at = models.DateTimeField("date", auto_now_add=True)
     detail = models.CharField("précision", max_length=300, blank=True)
     user = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="par"
     )
 
     class Meta:
-        verbose_name = "événement d’un message"
-        verbose_name_plural = "événements d’un message"
+        verbose_name = "événement d’un e-mail"
+        verbose_name_plural = "événements d’un e-mail"
         ordering = ["at", "id"]
         default_permissions = ()
 

@@ -100,23 +100,23 @@ def erase_message_contents(rows: QuerySet[Message]) -> int:
 
 declare_table(
     "outbox.Message",
-    "Messages envoyés par le réseau : adresse, objet, texte",
-    why="Savoir ce qui a été écrit à qui, et retrouver un message perdu",
+    "E-mails envoyés par le réseau : adresse, objet, texte",
+    why="Savoir ce qui a été écrit à qui, et retrouver un e-mail perdu",
     kept="Douze mois",
     erasure=Erasure.ANONYMISE,
     rows=get_messages_to,
     describe={
-        "Écrit le": "created_at",
+        "Créé le": "created_at",
         "À": "address",
         "Objet": "subject",
-        "Texte": lambda row: "Confidentiel, effacé une fois le message envoyé" if row.secret else row.text,
-        "État": "state",
+        "Texte": lambda row: "Confidentiel, effacé une fois l’e-mail envoyé" if row.secret else row.text,
+        "Statut": "state",
     },
     erase=anonymise_messages,
 )
 declare_table(
     "outbox.Attachment",
-    "Fichiers joints aux messages",
+    "Pièces jointes des e-mails",
     why="Savoir ce qui a été envoyé à qui",
     kept="Douze mois",
     erasure=Erasure.DELETE,
@@ -126,7 +126,7 @@ declare_table(
 declare_no_personal_data("outbox", MessageEvent="names only the member of staff who acted")
 declare_retention(
     "outbox.messages",
-    "Messages envoyés",
+    "E-mails envoyés",
     months=12,
     least=6,
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",

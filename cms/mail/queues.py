@@ -201,7 +201,7 @@ class MailQueue(ABC):
                 self._record_crash(row)
 
     def _record_crash(self, row: Model) -> None:
-        self.record(row, State.UNCERTAIN, None, "L’envoi a été coupé avant la réponse du serveur.")
+        self.record(row, State.UNCERTAIN, None, "L’envoi a été interrompu avant la réponse du serveur.")
 
     def _lock(self, owner: str, keys: Collection[int], *states: str) -> QuerySet:
         rows = self.model.objects.filter(pk__in=keys, lease_owner=owner, state__in=states)

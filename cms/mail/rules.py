@@ -26,7 +26,7 @@ MAX_ATTEMPTS = len(RETRY_DELAYS) + 1
 SECRET_LIFETIME = timedelta(days=7)
 
 #: The reply recorded for every message on a site without a mail server (transports.LocalTransport).
-LOCAL_DELIVERY_REPLY = "Gardé sur cette machine"
+LOCAL_DELIVERY_REPLY = "Conservé dans la boîte locale"
 
 #: The start of the reply of a queued message that the code failed to compose, and the wait before a new try.
 COMPOSITION_ERROR = "Erreur technique du site"

@@ -201,9 +201,11 @@ class Sender:
         except ConnectionInterruptedError as error:
             self.connection_errors.append(error)
             if error.after_content:
-                self.queue.mark_uncertain(self.owner, key, f"Conversation coupée avant la réponse ({error}).")
+                self.queue.mark_uncertain(
+                    self.owner, key, f"Connexion interrompue avant la réponse ({error})."
+                )
             else:
-                self.queue.fail(self.owner, key, None, f"Conversation coupée ({error})")
+                self.queue.fail(self.owner, key, None, f"Connexion interrompue ({error})")
         except Exception as error:
             if isinstance(error, Error) or step not in (self._prepare_envelope, self._compose):
                 raise

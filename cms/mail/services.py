@@ -37,8 +37,8 @@ RESERVED_HEADERS = re.compile(
 HEADER_NAME = re.compile(r"[!-9;-~]+")  # RFC 5322 §3.6.8
 MAX_SENDER_NAME_LENGTH = 100
 MAX_KEY_LENGTH = 200
-INVALID_ADDRESS_ERROR = "Ce n’est pas une adresse à laquelle on peut écrire."
-DAILY_LIMIT_ERROR = "Trop de messages ont été demandés en un jour pour cette boîte aux lettres."
+INVALID_ADDRESS_ERROR = "Cette adresse e-mail n’est pas valide."
+DAILY_LIMIT_ERROR = "Trop d’e-mails ont été demandés en un jour pour cette adresse."
 
 
 @dataclass(frozen=True)
@@ -273,7 +273,7 @@ def cancel(*, message: Message, user: AbstractUser | None) -> Message:
         MessageActionError: The message is in another state, or is a security warning.
     """
     if message.kind in get_warning_codes():
-        raise MessageActionError("Ce message est un avertissement de sécurité : il ne s’annule pas.")
+        raise MessageActionError("Cet e-mail est une alerte de sécurité : son envoi ne peut pas être annulé.")
     return _apply_staff_action(
         message,
         user,
@@ -295,7 +295,9 @@ def _apply_staff_action(
     """Lock the message, check that its state is allowed, apply the changes and record the event."""
     message = Message.objects.select_for_update(of=("self",)).get(pk=message.pk)
     if message.state not in allowed:
-        raise MessageActionError(f"Ce message est maintenant « {message.get_state_display().lower()} ».")
+        raise MessageActionError(
+            f"Cet e-mail a maintenant le statut « {message.get_state_display().lower()} »."
+        )
     if changes["state"] == State.QUEUED:
         _check_can_resend(message)
     for name, value in changes.items():
@@ -311,7 +313,7 @@ def _apply_staff_action(
 def _check_can_resend(message: Message) -> None:
     if message.forgotten:
         raise MessageActionError(
-            "Le texte de ce message confidentiel a été effacé : il ne peut pas être renvoyé. "
+            "Le texte de cet e-mail confidentiel a été effacé : il ne peut pas être renvoyé. "
             + get_resend_advice(message.kind)
         )
     if rules.to_envelope_address(message.address) is None:

@@ -38,6 +38,6 @@ def read_bounces() -> None:
         bounces.read_mailbox()
 
 
-@periodic("expire_messages", label="Oubli des liens confidentiels trop anciens", cron="0 * * * *")
+@periodic("expire_messages", label="Effacement des liens confidentiels expirés", cron="0 * * * *")
 def expire_messages() -> None:
     expire_secrets()

@@ -262,7 +262,7 @@ def require_envelope_address(address: str) -> str:
     """Return an address in its SMTP envelope form. Raise MessageRefusedError if it is invalid."""
     ascii_email = to_envelope_address(address)
     if ascii_email is None:
-        raise MessageRefusedError(SMTP_INVALID_MAILBOX, "Ce n’est pas une adresse à laquelle on peut écrire.")
+        raise MessageRefusedError(SMTP_INVALID_MAILBOX, "Cette adresse e-mail n’est pas valide.")
     return ascii_email
 
 

@@ -62,7 +62,7 @@ def refuse_short_shared_password(original, form):
     password = original(form)
     is_used = form.cleaned_data.get("restriction_type") == BaseViewRestriction.PASSWORD
     if is_used and len(password) < MIN_SHARED_PASSWORD_LENGTH:
-        raise ValidationError("Douze caractères au moins : une phrase convient bien.")
+        raise ValidationError("Douze caractères au moins. Vous pouvez utiliser une phrase.")
     return password
 
 

@@ -42,7 +42,7 @@ class Erasure(TextChoices):
     """What the erasure of a person does to the rows of a table."""
 
     DELETE = "delete", "Supprimé"
-    ANONYMISE = "anonymise", "Rendu anonyme"
+    ANONYMISE = "anonymise", "Anonymisé"
     KEEP = "keep", "Conservé"
 
 

@@ -15,7 +15,7 @@ class SecurityEvent(models.Model):
     class Kind(models.TextChoices):
         SIGNED_IN = "signed_in", "Connexion"
         REFUSED = "refused", "Connexion refusée"
-        LOCKED_OUT = "locked_out", "Trop d’essais : bloqué un moment"
+        LOCKED_OUT = "locked_out", "Trop de tentatives : blocage temporaire"
         FIRST_FACTOR_PASSED = "first_factor_passed", "Premier facteur accepté"
         FACTOR_PASSED = "factor_passed", "Second facteur accepté"
         FACTOR_REFUSED = "factor_refused", "Second facteur refusé"
@@ -24,20 +24,20 @@ class SecurityEvent(models.Model):
         RECOVERY_USED = "recovery_used", "Code de secours utilisé"
         RECOVERY_RENEWED = "recovery_renewed", "Codes de secours renouvelés"
         RESET_ASKED = "reset_asked", "Mot de passe oublié : lien demandé"
-        RESET_DONE = "reset_done", "Mot de passe oublié : nouveau choisi"
+        RESET_DONE = "reset_done", "Mot de passe réinitialisé"
         PASSWORD_CHANGED = "password_changed", "Mot de passe changé"
         ADDRESS_CHANGED = "address_changed", "Adresse de connexion changée"
         PROVIDER_CHANGED = "provider_changed", "Pro Santé Connect relié ou retiré"
         SESSIONS_ENDED = "sessions_ended", "Sessions fermées"
         INVITED = "invited", "Invitation envoyée"
         JOINED = "joined", "Invitation acceptée"
-        ROLE_GIVEN = "role_given", "Rôle donné"
+        ROLE_GIVEN = "role_given", "Rôle attribué"
         ROLE_ENDED = "role_ended", "Rôle retiré"
         ACCOUNT_CLOSED = "account_closed", "Compte fermé"
         ACCOUNT_DETACHED = "account_detached", "Compte détaché d’une fiche"
         ACCOUNT_REOPENED = "account_reopened", "Compte rouvert"
         ACCOUNT_EDITED = "account_edited", "Compte modifié par l’administration technique"
-        EXPORTED = "exported", "Liste ou fichier emporté"
+        EXPORTED = "exported", "Export ou téléchargement"
 
     at = models.DateTimeField("date", default=timezone.now, db_index=True)
     kind = models.CharField("événement", max_length=20, choices=Kind)
@@ -48,8 +48,8 @@ class SecurityEvent(models.Model):
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="fait par"
     )
     ip = models.GenericIPAddressField("adresse IP", null=True)
-    rows = models.PositiveIntegerField("lignes emportées", null=True)
-    people = models.PositiveIntegerField("personnes emportées", null=True)
+    rows = models.PositiveIntegerField("lignes exportées", null=True)
+    people = models.PositiveIntegerField("personnes exportées", null=True)
     details = models.JSONField("précisions", default=dict)
 
     class Meta:

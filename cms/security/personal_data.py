@@ -45,7 +45,7 @@ def anonymise_events(rows: QuerySet[SecurityEvent], subject: Subject) -> None:
 declare_table(
     "backoffice.SecurityEvent",
     "Journal de sécurité : connexions, refus, changements du compte, exports, adresse IP",
-    why="Voir une attaque ou une fuite, et prévenir la personne",
+    why="Détecter une attaque ou une fuite, et prévenir la personne",
     kept="Douze mois",
     erasure=Erasure.ANONYMISE,
     account=("user", "by"),

@@ -3,6 +3,6 @@
 from cms.core import audit
 
 audit.register({
-    "audiences.suppress": "Adresse écartée",
-    "audiences.take_back": "Adresse reprise, à la demande de la personne",
+    "audiences.suppress": "Adresse bloquée",
+    "audiences.take_back": "Adresse débloquée à la demande de la personne",
 })  # fmt: skip

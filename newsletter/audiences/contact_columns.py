@@ -105,18 +105,27 @@ class ContactResource(resources.ModelResource):
         "source",
         widget=TextCellWidget(200),
         required=True,
-        help="Comment la personne a donné son adresse, ou accepté la lettre : elle peut le demander.",
+        help="Comment la personne a donné son adresse ou accepté la newsletter. Elle a le droit de le "
+        "savoir.",
         example="Carte remise au congrès de mars 2026",
         aliases=("d’où vient cette adresse", "origine", "consentement"),
     )
     known_since = Column(
-        "Connue depuis le",
+        "Date de collecte",
         "known_since",
         widget=StartDateCellWidget(),
         asked=True,
-        help="Ou l’année seule. C’est aussi le début de l’abonnement.",
+        help="Date complète ou année seule. Sert aussi de date d’abonnement.",
         example="12/03/2026",
-        aliases=("inscrit le", "abonné le", "date d’inscription", "optin time", "added time", "subscribedat"),
+        aliases=(
+            "connue depuis le",
+            "inscrit le",
+            "abonné le",
+            "date d’inscription",
+            "optin time",
+            "added time",
+            "subscribedat",
+        ),
     )
     letters = Column(
         "Abonné à",
@@ -124,11 +133,11 @@ class ContactResource(resources.ModelResource):
         widget=MultipleLookupCellWidget(
             Letter,
             by=("name",),
-            missing="Aucune lettre ne s’appelle « {} » : créez-la, ou laissez cette colonne.",
+            missing="Aucune newsletter ne s’appelle « {} » : créez-la, ou ignorez cette colonne.",
             asks=True,
         ),
         asked=True,
-        help="La lettre que ces personnes recevaient déjà, si elles l’ont acceptée. Vide : aucune.",
+        help="La newsletter que ces personnes recevaient déjà, si elles l’ont acceptée. Sinon, laissez vide.",
         aliases=("lettre", "lettres", "liste", "listes", "liste de diffusion", "newsletter", "lists"),
     )
     aside = Column(
@@ -143,7 +152,7 @@ class ContactResource(resources.ModelResource):
     left = Column(
         "Désinscrit",
         widget=FlagWidget(),
-        help="oui ou non, ou le jour.",
+        help="oui, non ou la date.",
         aliases=("désabonné", "désinscrit le", "désabonné le", "désinscription", "désabonnement", "stop"),
     )
     gone = Column(

@@ -181,7 +181,7 @@ CRITERIA = {
         ),
         Criterion(
             "letter",
-            "Abonnement à une lettre",
+            "Abonnement à une newsletter",
             lambda: [(_get_current_subscriptions(), "person", "letter")],
             _model_choices(lambda: Letter.objects.filter(in_use=True)),
         ),

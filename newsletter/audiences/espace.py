@@ -10,7 +10,7 @@ from newsletter.audiences.subscription_preferences import SubscriptionPreference
 
 
 class MyNewslettersView(PersonalAreaMixin, SubscriptionPreferencesMixin, TemplateView):
-    title = "Mes lettres"
+    title = "Mes newsletters"
     template_name = "audiences/espace/letters.html"
     needs_person = True
     source = Wish.Source.SPACE

@@ -2,4 +2,4 @@
 
 from association.people.espace.registry import register_entry
 
-register_entry("Mes lettres", "espace_letters", order=35)
+register_entry("Mes newsletters", "espace_letters", order=35)

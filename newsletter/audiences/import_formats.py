@@ -34,13 +34,13 @@ FIRST_NAME_HEADINGS = {"prenom", "firstname", "first name"}
 
 class ContactsFormat(KeyedFormat):
     name = "contacts"
-    label = "Contacts des lettres (notre tableur)"
+    label = "Contacts des newsletters (notre tableur)"
     description = (
-        "Des personnes à qui écrire et qui ne sont pas dans le réseau : journalistes, partenaires. Une "
-        "ligne sans source est refusée. Qui recevait déjà une de vos lettres y est abonné, avec la preuve "
-        "de son accord ; ce qu’une personne a refusé ici le reste. Qui s’était désinscrit d’un autre "
-        "outil, ou dont l’adresse n’existe plus, est écarté pour de bon. Aucun message ne part. Les "
-        "exports de Brevo, Mailjet et Mailchimp sont reconnus."
+        "Contacts extérieurs au réseau : journalistes, partenaires. Une ligne sans source est refusée. Les "
+        "abonnements existants sont repris avec la preuve de l’accord, sauf en cas de désinscription sur "
+        "ce site. Les adresses désinscrites d’un autre outil ou qui n’existent plus sont bloquées "
+        "définitivement. Aucun e-mail n’est envoyé. Les exports de Brevo, Mailjet et Mailchimp sont "
+        "reconnus."
     )
     icon = "mail"
     model = Contact
@@ -51,7 +51,7 @@ class ContactsFormat(KeyedFormat):
     derived = ("search_text",)
     beside = frozenset({"aside", "letters"})
     children = (Wish,)
-    kept = "Les adresses écartées le restent."
+    kept = "Les adresses bloquées le restent."
 
     def reader(self, headings):
         return ContactReader(self, headings)
@@ -65,7 +65,7 @@ class ContactsFormat(KeyedFormat):
     def understand(self, line, cells, finding, reader):
         for name, message in (
             ("address", "Indiquez l’adresse."),
-            ("source", "Dites d’où vient cette adresse."),
+            ("source", "Indiquez la source de cette adresse."),
         ):
             if not cells.get(name):
                 finding.refuse(message, reader.record_columns[name].column_name)
@@ -83,7 +83,7 @@ class ContactsFormat(KeyedFormat):
             with suppress(ValueError):
                 cells["known_since"] = reader.columns["known_since"].widget.clean(confirmed_at)
         if cells.get("letters") and not cells.get("known_since"):
-            finding.refuse("Dites depuis quand cette personne reçoit la lettre.", "Connue depuis le")
+            finding.refuse("Indiquez depuis quand cette personne reçoit la newsletter.", "Date de collecte")
         return cells
 
     def _apply_status(self, line, cells, finding):
@@ -113,7 +113,7 @@ class ContactsFormat(KeyedFormat):
     def check_record(self, values, record, finding, reader):
         letters = values.pop("letters", None)
         if values.get("address") and address_hash(values["address"]) in self.aside:
-            finding.say(INFO, "Cette adresse est écartée : aucune lettre n’y partira.", EMAIL_HEADING)
+            finding.say(INFO, "Cette adresse est bloquée : elle ne recevra aucune newsletter.", EMAIL_HEADING)
         elif values.get("address") and letters:
             self._subscribe(letters, values, record, finding, reader)
 
@@ -126,7 +126,7 @@ class ContactsFormat(KeyedFormat):
         }
         if refused := [letter_id for letter_id, wants in preferences.items() if wants is False]:
             column = reader.columns["letters"]
-            message = "Cette adresse l’a refusée ici : elle n’y est pas abonnée."
+            message = "Cette adresse s’est désinscrite de cette newsletter : elle n’est pas réabonnée."
             finding.say(INFO, message, column.column_name, column.display(refused))
         if new := [letter_id for letter_id, wants in preferences.items() if wants is None]:
             values["letters"] = new
@@ -139,11 +139,14 @@ class ContactsFormat(KeyedFormat):
         if subscribed:
             count_label = format_count(subscribed, "contact abonné")
             sentences.append(
-                f"{count_label} à une lettre, dès son prochain numéro : rien ne part maintenant."
+                f"{count_label} à une newsletter, dès son prochain numéro : aucun e-mail n’est envoyé "
+                "maintenant."
             )
         if suppressed:
             count_label = f"{format_count(suppressed, 'contact désinscrit')} ou sans adresse valable"
-            sentences.append(f"{count_label} : aucune lettre ne part, même si l’import est annulé.")
+            sentences.append(
+                f"{count_label} : aucune newsletter ne leur sera envoyée, même si l’import est annulé."
+            )
         if refused := get_refused_opt_outs(rows.values("batch")):
             sentences.append(
                 "Des lignes refusées signalent une désinscription ou une adresse invalide. Elles sont tout "
@@ -190,7 +193,7 @@ class ContactsFormat(KeyedFormat):
     def get_related_changes(self, effects):
         new = [effect.object_id for effect in effects if effect.before is None]
         answers = Wish.objects.filter(contact__in=new).exclude(source=Wish.Source.IMPORT)
-        message = "« {} » a répondu depuis à une lettre."
+        message = "« {} » a modifié ses abonnements depuis."
         return dict.fromkeys(answers.values_list("contact", flat=True), message)
 
     def restore_related(self, back, effects, user):

@@ -4,7 +4,7 @@ from cms.mail import kinds
 
 kinds.register(
     "letters.ask",
-    "Abonnement à une lettre, à confirmer",
+    "Abonnement à une newsletter, à confirmer",
     secret=True,
     unproven=True,
     instead="La personne peut refaire sa demande sur le site.",

@@ -3,5 +3,5 @@
 from association.merging import registry
 from association.merging.registry import Relation
 
-words = {"singular": "choix de lettre", "plural": "choix de lettres"}
+words = {"singular": "choix d’abonnement", "plural": "choix d’abonnement"}
 registry.register_relations("people.Person", Relation("audiences.Wish", "person", **words))

@@ -19,8 +19,8 @@ from newsletter.audiences.rules import build_condition_tree
 from newsletter.letters.models import Letter
 
 EMAIL_LOCKED_MESSAGE = (
-    "Ce contact a choisi ses lettres depuis son adresse actuelle : ce choix ne vaut que pour elle. "
-    "Ajoutez un contact pour la nouvelle."
+    "Les abonnements de ce contact sont liés à son adresse e-mail actuelle. Créez un autre contact pour la "
+    "nouvelle adresse."
 )
 
 
@@ -38,11 +38,12 @@ class Contact(models.Model):
     organisation = models.CharField("organisation", max_length=160, blank=True)
     kind = models.CharField("nature", max_length=10, choices=Kind, default=Kind.OTHER)
     source = models.CharField(
-        "d’où vient cette adresse",
+        "source",
         max_length=200,
-        help_text="« Carte remise au congrès de mars 2026 » : la personne peut le demander.",
+        help_text="Par exemple « Carte remise au congrès de mars 2026 ». La personne a le droit de "
+        "connaître cette source.",
     )
-    known_since = models.DateField("connue depuis le", default=today)
+    known_since = models.DateField("date de collecte", default=today)
     search_text = models.CharField(max_length=400, editable=False, default="")
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
@@ -140,15 +141,15 @@ class Suppression(models.Model):
     address_hash = models.CharField(max_length=64, unique=True, editable=False)
     #: The identifier of the key used to compute the hash (see cms/security/keys.py).
     made_with = models.CharField(max_length=12, default=made_with, editable=False)
-    reason = models.CharField("raison", max_length=10, choices=Reason)
-    evidence = models.CharField("d’après", max_length=300, blank=True)
+    reason = models.CharField("motif", max_length=10, choices=Reason)
+    evidence = models.CharField("justificatif", max_length=300, blank=True)
     at = models.DateTimeField("depuis le", auto_now_add=True)
 
     objects = SuppressionQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "adresse écartée"
-        verbose_name_plural = "adresses écartées"
+        verbose_name = "adresse bloquée"
+        verbose_name_plural = "adresses bloquées"
         ordering = ["-at"]
         default_permissions = ("add", "view")
 
@@ -190,7 +191,7 @@ class Wish(models.Model):
 
     class Source(models.TextChoices):
         FORM = "form", "Formulaire du site, confirmé par e-mail"
-        LINK = "link", "Lien d’une lettre"
+        LINK = "link", "Lien d’une newsletter"
         ONE_CLICK = "one_click", "Désinscription en un clic"
         SPACE = "space", "Mon espace"
         STAFF = "staff", "Demande reçue par le réseau"
@@ -202,14 +203,14 @@ class Wish(models.Model):
         null=True,
         blank=True,
         related_name="wishes",
-        verbose_name="lettre",
+        verbose_name="newsletter",
         help_text="Vide : toutes.",
     )
     person = models.ForeignKey(Person, models.CASCADE, null=True, related_name="letter_wishes")
     contact = models.ForeignKey(Contact, models.CASCADE, null=True, related_name="wishes")
-    wants = models.BooleanField("souhaite la recevoir")
-    source = models.CharField("dit par", max_length=10, choices=Source)
-    at = models.DateTimeField("le")
+    wants = models.BooleanField("abonnement")
+    source = models.CharField("origine", max_length=10, choices=Source)
+    at = models.DateTimeField("date")
     #: The consent wording that was displayed, and the date on which the address was verified.
     proof = models.JSONField("preuve", default=dict, blank=True)
     recorded_by = models.ForeignKey(
@@ -219,8 +220,8 @@ class Wish(models.Model):
     objects = WishQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "souhait"
-        verbose_name_plural = "souhaits"
+        verbose_name = "choix d’abonnement"
+        verbose_name_plural = "choix d’abonnement"
         ordering = ["-at", "-id"]
         default_permissions = ("add", "view")
         constraints = [
@@ -238,4 +239,4 @@ class Wish(models.Model):
         ]
 
     def __str__(self):
-        return f"{self.letter or 'Toutes les lettres'} : {'oui' if self.wants else 'non'}"
+        return f"{self.letter or 'Toutes les newsletters'} : {'oui' if self.wants else 'non'}"

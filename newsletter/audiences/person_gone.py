@@ -9,7 +9,7 @@ class NewslettersEnding(DepartureHandler):
     code = "letters"
 
     def lines(self, person):
-        return ["Lettres du réseau"]
+        return ["Newsletters du réseau"]
 
     def end(self, person, on, user):
         existing_ids = set(Wish.objects.filter(person=person).values_list("pk", flat=True))

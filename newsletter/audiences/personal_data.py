@@ -12,7 +12,7 @@ from cms.privacy.table_policies import Erasure, declare_no_personal_data, declar
 from newsletter.audiences.models import Contact, Suppression, Wish
 from newsletter.audiences.services.suppression_list import suppress
 
-ERASURE_EVIDENCE = "Refus gardé à l’effacement de la personne"
+ERASURE_EVIDENCE = "Refus conservé après l’effacement de la personne"
 
 
 def get_inactive_contacts(cutoff: datetime) -> QuerySet[Contact]:
@@ -51,9 +51,9 @@ def erase_contacts(rows, subject=None):
 
 declare_table(
     "audiences.Contact",
-    "Adresse, nom et organisation de qui reçoit une lettre",
-    why="Envoyer les lettres à ceux qui les ont demandées, et prévenir en cas de crise",
-    kept="Trois ans après le dernier signe de la personne",
+    "Adresse, nom et organisation des destinataires des newsletters",
+    why="Envoyer les newsletters à ceux qui les ont demandées, et prévenir en cas de crise",
+    kept="Trois ans après le dernier contact de la personne",
     erasure=Erasure.DELETE,
     address=("address",),
     erase=erase_contacts,
@@ -61,8 +61,8 @@ declare_table(
 )
 declare_table(
     "audiences.Wish",
-    "Lettres souhaitées ou refusées, avec la preuve de l’accord",
-    why="N’écrire qu’à qui le veut bien, et le prouver",
+    "Abonnements et désinscriptions aux newsletters, avec la preuve de l’accord",
+    why="Respecter le choix de chaque personne et pouvoir le prouver",
     kept="Aussi longtemps que la fiche de la personne",
     erasure=Erasure.DELETE,
     person=("person",),
@@ -73,7 +73,7 @@ declare_table(
 declare_no_personal_data("audiences", Segment="conditions, not those who meet them")
 declare_retention(
     "audiences.contacts",
-    "Contacts des lettres",
+    "Contacts des newsletters",
     months=36,
     basis="CNIL, référentiel de la gestion commerciale : trois ans après le dernier contact",
     due=get_inactive_contacts,

@@ -59,7 +59,7 @@ class UnsubscribeView(PersonalLinkMixin, TemplateView):
         source = Wish.Source.ONE_CLICK if is_mail_client else Wish.Source.LINK
         record_preference(who=self.who, letter=self.letter, wants=False, source=source)
         if is_mail_client:
-            return HttpResponse("C’est noté.", content_type="text/plain; charset=utf-8")
+            return HttpResponse("Désinscription enregistrée.", content_type="text/plain; charset=utf-8")
         self.stopped = True
         return self.render_to_response(self.get_context_data())
 

@@ -80,7 +80,7 @@ class SubscriptionPreferencesMixin:
         user = request.user if request.user.is_authenticated else None
         if "none" in request.POST:
             record_preference(who=self.who, letter=None, wants=False, source=self.source, user=user)
-            messages.success(request, "C’est noté : vous ne recevrez plus aucune lettre.")
+            messages.success(request, "Votre choix est enregistré : vous ne recevrez plus aucune newsletter.")
             return self.done()
         selected_ids, preferences = set(request.POST.getlist("letters")), get_subscriber_preferences(self.who)
         suppression_reason = get_suppression_reason(self.address) if selected_ids else None
@@ -109,6 +109,7 @@ class SubscriptionPreferencesMixin:
             request_subscription(letter=letter, address=self.address)
         messages.success(
             self.request,
-            "Un message part à votre adresse pour chaque lettre cochée : suivez son lien pour confirmer.",
+            "Vous allez recevoir un e-mail pour chaque newsletter cochée : cliquez sur son lien pour "
+            "confirmer.",
         )
         return self.done()

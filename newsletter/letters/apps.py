@@ -4,4 +4,4 @@ from django.apps import AppConfig
 class LettersConfig(AppConfig):
     name = "newsletter.letters"
     label = "letters"
-    verbose_name = "Lettres d’information"
+    verbose_name = "Newsletters"

@@ -2,4 +2,4 @@
 
 from cms.core import audit
 
-audit.register({"letters.model": "Modèle de la lettre enregistré"})
+audit.register({"letters.model": "Modèle de la newsletter enregistré"})

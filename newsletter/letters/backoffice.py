@@ -69,7 +69,7 @@ PANELS = [
             SlugPanel(help_text=Letter._meta.get_field("slug").help_text),
             FieldPanel("description"),
         ],
-        heading="La lettre",
+        heading="Newsletter",
     ),
     MultiFieldPanel(
         [
@@ -80,15 +80,16 @@ PANELS = [
             FieldPanel("in_use"),
             FieldPanel(
                 "for_crises",
-                help_text="Celle qu’envoie « Annoncer une crise », à tous les contacts du réseau "
-                "sauf qui l’a refusée, elle ou toutes les lettres. Elle s’arrête avec la crise.",
+                help_text="Envoyée par « Annoncer une crise » à tous les contacts du réseau, sauf ceux "
+                "qui ont refusé cette newsletter ou toutes les newsletters. Elle est "
+                "désactivée à la fin de la crise.",
             ),
         ],
         heading="À qui",
     ),
     MultiFieldPanel(
         [FieldRowPanel([FieldPanel("sender_name"), FieldPanel("reply_to")]), FieldPanel("picture")],
-        heading="De qui, et sous quelle image",
+        heading="Expéditeur et image",
     ),
 ]
 DETAIL_FIELDS = ["cadence", "hours", "basis", "group", "sender_name", "reply_to", "public_form"]
@@ -122,7 +123,7 @@ class LetterInspectView(RecordInspectView):
         issues = self.object.issues.order_by("-number")[:20]
         return [
             self.facts(
-                "La lettre",
+                "Newsletter",
                 [("Abonnés", count_subscribers), *DETAIL_FIELDS, ("Modèle", describe_issue_template)],
             ),
             TableSection(
@@ -155,36 +156,36 @@ class LetterViewSet(RecordViewSet):
     icon = "mail"
     menu_label = "Lettres"
     menu_order = 100
-    add_label = "Créer une lettre"
+    add_label = "Créer une newsletter"
     panels = PANELS
     inspect_view_class = LetterInspectView
     search_fields = ("name", "description")
     ordering = ("name",)
     list_display = [
         "name",
-        Column("get_cadence_display", label="Rythme", sort_key="cadence"),
+        Column("get_cadence_display", label="Fréquence", sort_key="cadence"),
         Column("get_basis_display", label="Destinataires", sort_key="basis", classname="bo-wide"),
         StatusTagColumn(
             "in_use",
-            label="État",
-            accessor=lambda letter: "En service" if letter.in_use else "Arrêtée",
+            label="Statut",
+            accessor=lambda letter: "Active" if letter.in_use else "Inactive",
             primary=lambda letter: letter.in_use,
         ),
     ]
     export = [
-        ("Lettre", "name"),
-        ("Ce qu’on y trouve", "description"),
-        ("Rythme", "get_cadence_display"),
+        ("Newsletter", "name"),
+        ("Description", "description"),
+        ("Fréquence", "get_cadence_display"),
         ("Destinataires", "get_basis_display"),
         ("Répondre à", "reply_to"),
-        ("En service", "in_use"),
+        ("Active", "in_use"),
     ]
 
 
 letters = LetterViewSet()
 
 
-# « Quoi de neuf » lists the content that readers have not received yet, and adds the ticked items to a draft.
+# « Ajouter des contenus » lists the content that readers have not received yet, and adds the ticked items to a draft.
 
 
 class NewContentField(forms.ModelMultipleChoiceField):
@@ -228,10 +229,10 @@ class NewContentView(IssueActionView):
     """
 
     model = IssuePage
-    label, icon = "Ajouter ce qui est nouveau", "plus"
+    label, icon = "Ajouter des contenus", "plus"
     form_class = NewContentForm
     template_name = "backoffice/letters/news.html"
-    done_message = "c’est dans le brouillon."
+    done_message = "les contenus sont ajoutés au brouillon."
 
     def dispatch(self, request, *args, **kwargs):
         if not self.issue.permissions_for_user(request.user).can_edit():
@@ -262,8 +263,11 @@ class NewContentView(IssueActionView):
     def consequences(self):
         day = french_date(self.found.since)
         if not self.found.pages and not self.found.courses:
-            return [f"Rien de nouveau n’a paru depuis le {day}. Vous pouvez remonter plus loin."]
-        return [f"Paru depuis le {day}, et que ces lecteurs n’ont pas encore reçu dans cette lettre."]
+            return [f"Aucun nouveau contenu depuis le {day}. Vous pouvez choisir une date antérieure."]
+        return [
+            f"Contenus publiés depuis le {day} que ces destinataires n’ont pas encore reçus dans cette "
+            "newsletter."
+        ]
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"found": self.found}
@@ -293,19 +297,21 @@ def register_url():
 # The views below create an issue, duplicate one, or save one as the template of its newsletter.
 
 MAX_TITLE_LENGTH = IssuePage._meta.get_field("title").max_length
-RESTRICTION_WARNING = "Ce numéro est réservé ; ceux qui reprendront ses textes ne le seront pas."
+RESTRICTION_WARNING = (
+    "L’accès à ce numéro est réservé. Les numéros qui reprendront ses textes ne seront pas réservés."
+)
 
 
 class IssueTitleForm(forms.Form):
     title = forms.CharField(
         label="Titre du nouveau numéro",
         max_length=MAX_TITLE_LENGTH,
-        help_text="C’est aussi l’objet de l’e-mail, si vous n’en donnez pas d’autre.",
+        help_text="Sert aussi d’objet de l’e-mail par défaut.",
     )
 
 
 class CreateIssueForm(IssueTitleForm):
-    letter = forms.ModelChoiceField(label="Lettre", queryset=Letter.objects.filter(in_use=True))
+    letter = forms.ModelChoiceField(label="Newsletter", queryset=Letter.objects.filter(in_use=True))
     field_order = ["letter", "title"]
 
 
@@ -313,7 +319,7 @@ class CanAddIssueMixin:
     """Mixin that restricts a view to users who may add a page below the newsletter index page."""
 
     model = IssuePage
-    done_message = "c’est un brouillon."
+    done_message = "le brouillon est créé."
 
     def dispatch(self, request, *args, **kwargs):
         index_page = LettersPage.objects.first()
@@ -331,8 +337,8 @@ class CreateIssueView(CanAddIssueMixin, ActionView):
     label, icon = "Écrire un numéro", "plus"
     form_class = CreateIssueForm
     outcome = (
-        "Un brouillon s’ouvre, avec le modèle de la lettre si elle en a un. Vous y ajoutez en un clic ce que "
-        "le site a publié.",
+        "Un brouillon sera créé, avec le modèle de la newsletter si elle en a un. Vous pourrez y ajouter "
+        "des contenus du site.",
     )
 
     def get_initial(self):
@@ -342,7 +348,7 @@ class CreateIssueView(CanAddIssueMixin, ActionView):
         return reverse("letter:index")
 
     def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": self.back_url(), "label": "Lettres"}, *self.trail()]
+        return [*self.breadcrumbs_items, {"url": self.back_url(), "label": "Newsletters"}, *self.trail()]
 
     def get_detail_url(self, record):
         return get_issue_edit_url(record)
@@ -355,8 +361,8 @@ class DuplicateIssueView(CanAddIssueMixin, IssueActionView):
     label, icon = "Dupliquer", "copy"
     form_class = IssueTitleForm
     outcome = (
-        "Un brouillon reprend les textes, l’image et les parties de ce numéro, sous le numéro suivant.",
-        "L’accroche reste à écrire : elle dit ce que ce numéro-là a de neuf.",
+        "Un brouillon reprend les textes, l’image et les blocs de ce numéro, sous le numéro suivant.",
+        "Le texte d’aperçu n’est pas copié : pensez à le rédiger.",
     )
 
     def get_detail_url(self, record):
@@ -371,17 +377,17 @@ class SaveAsTemplateView(IssueActionView):
 
     model = Letter
     permission_required = "change"
-    label, icon = "En faire le modèle", "clipboard-list"
-    done_message = "les prochains numéros commenceront ainsi."
+    label, icon = "Enregistrer comme modèle", "clipboard-list"
+    done_message = "le modèle est enregistré pour les prochains numéros."
 
     def consequences(self):
         letter = self.issue.letter
         return [
             f"Chaque nouveau numéro de « {letter} » commencera comme ce brouillon : mêmes "
-            "textes, mêmes parties, même image.",
-            "Les pages du site et les formations n’y restent pas : « Quoi de neuf » mettra "
-            "les nouvelles à leur place.",
-            *(["Le modèle d’avant est remplacé."] if letter.model else []),
+            "textes, mêmes blocs, même image.",
+            "Les pages du site et les formations ne sont pas conservées : utilisez « Ajouter des "
+            "contenus » dans chaque numéro.",
+            *(["Le modèle actuel sera remplacé."] if letter.model else []),
             *([RESTRICTION_WARNING] if self.issue.view_restrictions.exists() else []),
         ]
 

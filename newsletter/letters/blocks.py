@@ -13,7 +13,7 @@ from cms.site.pages.blocks.links import ButtonBlock
 from cms.site.pages.blocks.people import PeopleBlock
 from training.catalogue.models import Course
 
-FROM_SITE = "Du site"
+FROM_SITE = "Contenus du site"
 #: Nobody reads a block with more items than this.
 MAX_ITEMS_PER_BLOCK = 12
 
@@ -31,7 +31,7 @@ class EditorialBlock(blocks.StructBlock):
         label = "Texte"
         icon = "pilcrow"
         group = TEXT
-        description = "Un éditorial, une annonce, un mot pour finir."
+        description = "Un éditorial, une annonce, une conclusion."
 
 
 class PickBlock(blocks.StructBlock):
@@ -39,9 +39,9 @@ class PickBlock(blocks.StructBlock):
 
     page = blocks.PageChooserBlock(label="page")
     title = blocks.CharBlock(label="autre titre", required=False, max_length=160)
-    summary = blocks.TextBlock(label="autre résumé", required=False, max_length=400, rows=3)
+    summary = blocks.TextBlock(label="résumé personnalisé", required=False, max_length=400, rows=3)
     image = ImageChooserBlock(label="autre image", required=False)
-    with_image = blocks.BooleanBlock(label="montrer l’image", required=False, default=True)
+    with_image = blocks.BooleanBlock(label="afficher l’image", required=False, default=True)
 
     class Meta:
         label = "Page"
@@ -55,7 +55,9 @@ class PicksBlock(blocks.StructBlock):
         label = "Pages du site"
         icon = "copy"
         group = FROM_SITE
-        description = "Des actualités, des référentiels, des événements : titre, résumé et image suivent."
+        description = (
+            "Des actualités, des référentiels, des événements, avec leur titre, leur résumé et leur image."
+        )
 
 
 class CourseChooserBlock(blocks.ChooserBlock):
@@ -76,7 +78,7 @@ class TrainingBlock(blocks.StructBlock):
 
     course = CourseChooserBlock(label="formation")
     title = blocks.CharBlock(label="autre titre", required=False, max_length=160)
-    summary = blocks.TextBlock(label="autre résumé", required=False, max_length=400, rows=3)
+    summary = blocks.TextBlock(label="résumé personnalisé", required=False, max_length=400, rows=3)
 
     class Meta:
         label = "Formation"
@@ -90,7 +92,7 @@ class TrainingsBlock(blocks.StructBlock):
         label = "Formations"
         icon = "openquote"
         group = FROM_SITE
-        description = "Des formations en ligne, avec leur prochaine date et les places qui restent."
+        description = "Des formations publiées, avec leur prochaine date et les places restantes."
 
 
 class AgendaBlock(blocks.StructBlock):
@@ -101,7 +103,7 @@ class AgendaBlock(blocks.StructBlock):
         label = "Agenda"
         icon = "date"
         group = FROM_SITE
-        description = "Les dates à venir du site : la liste se fait seule, le jour où l’envoi est préparé."
+        description = "Les prochains événements du site. La liste est générée à la préparation de l’envoi."
 
 
 class DirectoryNewsBlock(blocks.StructBlock):
@@ -113,7 +115,8 @@ class DirectoryNewsBlock(blocks.StructBlock):
         icon = "site"
         group = FROM_SITE
         description = (
-            "Les RCP et les offres de soins ouvertes, modifiées ou fermées : la liste se fait seule."
+            "Les RCP et les offres de soins ouvertes, modifiées ou fermées. La liste est générée "
+            "automatiquement."
         )
 
 

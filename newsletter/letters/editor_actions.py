@@ -22,10 +22,10 @@ class EditorAction(NamedTuple):
 
 
 ACTIONS = (
-    EditorAction("letter_news", "Quoi de neuf", "plus"),
+    EditorAction("letter_news", "Ajouter des contenus", "plus"),
     EditorAction("letter_duplicate", "Dupliquer", "copy"),
-    EditorAction("letter_model", "En faire le modèle", "clipboard-list", "letters.change_letter"),
-    EditorAction("letter_trial", "Envoyer un essai", "view", "sending.add_campaign"),
+    EditorAction("letter_model", "Enregistrer comme modèle", "clipboard-list", "letters.change_letter"),
+    EditorAction("letter_trial", "Envoyer un test", "view", "sending.add_campaign"),
     EditorAction("letter_prepare", "Préparer l’envoi", "mail", "sending.add_campaign", main=True),
 )
 

@@ -86,7 +86,7 @@ def personalize_with_sample(
         "salutation": "Bonjour Dr Camille Exemple,",
         "nom": "Dr Camille Exemple",
         "organisation": "Centre hospitalier d’exemple",
-        "pourquoi": "vous êtes abonné à cette lettre",
+        "pourquoi": "vous avez demandé à la recevoir",
         "preferences": f"{settings.SITE_URL}/",
         "desabonnement": f"{settings.SITE_URL}/",
     }

@@ -127,8 +127,8 @@ def _build_page_item(pick, pages, public_ids, now):
         event and event.starts_at,
         image if pick["with_image"] else None,
         getattr(image, "description", "") if image else "",
-        "" if page.pk in public_ids else "Cette page n’est pas lisible par tous.",
-        f"La lettre dira « {notice} »." if notice else "C’est passé." if past else "",
+        "" if page.pk in public_ids else "Cette page n’est pas publique.",
+        f"La newsletter indiquera « {notice} »." if notice else "La date est passée." if past else "",
     )
 
 
@@ -234,12 +234,10 @@ def _build_people_section(value, now):
 def _build_button_section(value, now):
     page, label = value["page"], value["label"] or "Bouton"
     if page and page.pk not in get_public_page_ids([page]):
-        return IssueSection(
-            "button", items=(SectionItem(label, fault="Cette page n’est pas lisible par tous."),)
-        )
+        return IssueSection("button", items=(SectionItem(label, fault="Cette page n’est pas publique."),))
     url = page.get_url() if page else value["url"]
     if not url:
-        return IssueSection("button", items=(SectionItem(label, fault="Ce bouton ne mène nulle part."),))
+        return IssueSection("button", items=(SectionItem(label, fault="Ce bouton n’a pas de destination."),))
     return IssueSection("button", items=(SectionItem(label, absolute_url(url)),))
 
 

@@ -9,5 +9,8 @@ class IssueForm(PageForm):
     def clean(self):
         cleaned = super().clean()
         if not self.is_deferred_validation and not cleaned.get("preheader"):
-            self.add_error("preheader", "Il manque l’accroche, lue à côté de l’objet avant d’ouvrir.")
+            self.add_error(
+                "preheader",
+                "Il manque le texte d’aperçu, affiché à côté de l’objet dans la boîte de réception.",
+            )
         return cleaned

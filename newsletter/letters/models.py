@@ -38,7 +38,7 @@ class Letter(models.Model):
         FORTNIGHTLY = "fortnightly", "Toutes les deux semaines"
         MONTHLY = "monthly", "Chaque mois"
         QUARTERLY = "quarterly", "Chaque trimestre"
-        AS_NEEDED = "as_needed", "Quand il le faut"
+        AS_NEEDED = "as_needed", "Ponctuellement"
 
     class Basis(models.TextChoices):
         """The legal basis for sending.
@@ -47,7 +47,7 @@ class Letter(models.Model):
         """
 
         MISSION = "mission", "Les professionnels concernés, qui peuvent s’y opposer"
-        CONSENT = "consent", "Les abonnés, et qui accepte les lettres du réseau"
+        CONSENT = "consent", "Les abonnés et les personnes qui acceptent les newsletters du réseau"
 
     class Hours(models.TextChoices):
         ANY = "any", "À toute heure"
@@ -55,45 +55,49 @@ class Letter(models.Model):
 
     name = models.CharField("nom", max_length=120, unique=True)
     slug = models.SlugField(
-        "adresse",
+        "identifiant d’URL",
         max_length=60,
         unique=True,
-        help_text="Dans les archives et dans les en-têtes des messages : elle ne change plus.",
+        help_text="Utilisé dans les archives et les en-têtes des e-mails. Non modifiable ensuite.",
     )
     description = models.CharField(
-        "ce qu’on y trouve", max_length=300, help_text="Lu par qui hésite à s’abonner."
+        "description", max_length=300, help_text="Affichée sur la page d’abonnement."
     )
-    cadence = models.CharField("rythme", max_length=12, choices=Cadence, default=Cadence.MONTHLY)
+    cadence = models.CharField("fréquence", max_length=12, choices=Cadence, default=Cadence.MONTHLY)
     basis = models.CharField("destinataires", max_length=10, choices=Basis, default=Basis.CONSENT)
-    hours = models.CharField("heures de départ", max_length=10, choices=Hours, default=Hours.ANY)
-    sender_name = models.CharField("signée", max_length=80, blank=True, help_text="Vide : le réseau.")
-    reply_to = models.EmailField("répondre à", help_text="Une adresse que quelqu’un lit.")
+    hours = models.CharField("horaires d’envoi", max_length=10, choices=Hours, default=Hours.ANY)
+    sender_name = models.CharField(
+        "nom de l’expéditeur", max_length=80, blank=True, help_text="Par défaut : le nom du réseau."
+    )
+    reply_to = models.EmailField(
+        "répondre à", help_text="Indiquez une adresse e-mail consultée régulièrement."
+    )
     group = models.ForeignKey(
         WorkingGroup,
         models.SET_NULL,
         null=True,
         blank=True,
         related_name="letters",
-        verbose_name="lettre du groupe",
+        verbose_name="newsletter du groupe",
     )
-    public_form = models.BooleanField("on peut s’abonner sur le site", default=True)
-    in_use = models.BooleanField("en service", default=True)
+    public_form = models.BooleanField("abonnement possible sur le site", default=True)
+    in_use = models.BooleanField("active", default=True)
     for_crises = models.BooleanField(
-        "lettre de crise",
+        "newsletter de crise",
         default=False,
-        help_text="Elle se met en service avec le dispositif de crise du site, et s’arrête avec lui.",
+        help_text="Activée à l’annonce d’une crise et désactivée à la fin de celle-ci.",
     )
     picture = optional_foreign_key(
         "wagtailimages.Image",
-        "image d’ouverture",
-        help_text="En haut de chaque numéro qui n’a pas la sienne.",
+        "image d’en-tête",
+        help_text="Image affichée par défaut en haut de chaque numéro.",
     )
     #: The template: the blocks that each new issue starts with (see services.py).
     model = BodyField(LETTER_BLOCKS, verbose_name="modèle", blank=True, editable=False)
 
     class Meta:
-        verbose_name = "lettre"
-        verbose_name_plural = "lettres"
+        verbose_name = "newsletter"
+        verbose_name_plural = "newsletters"
         ordering = ["name"]
         default_permissions = ("add", "change", "view")
 
@@ -137,7 +141,7 @@ class LettersPage(RoutablePageMixin, BasePage):
     content_panels = [*BasePage.content_panels, FieldPanel("intro")]
 
     class Meta:
-        verbose_name = "page des lettres d’information"
+        verbose_name = "page des newsletters"
 
     def save(self, *args, **kwargs):
         """Save the page and, if it is new, sync the roles so that newsletter managers can add issues."""
@@ -180,19 +184,23 @@ class LettersPage(RoutablePageMixin, BasePage):
 class IssuePage(BasePage):
     """An issue of a newsletter, which is a page of the site and the source of the e-mail."""
 
-    letter = models.ForeignKey(Letter, models.PROTECT, related_name="issues", verbose_name="lettre")
-    number = models.PositiveIntegerField("numéro", null=True, blank=True, help_text="Vide : le suivant.")
+    letter = models.ForeignKey(Letter, models.PROTECT, related_name="issues", verbose_name="newsletter")
+    number = models.PositiveIntegerField(
+        "numéro", null=True, blank=True, help_text="Par défaut : le numéro suivant."
+    )
     subject = models.CharField(
-        "objet de l’e-mail", max_length=150, blank=True, help_text="Vide : le titre de la page."
+        "objet de l’e-mail", max_length=150, blank=True, help_text="Par défaut : le titre de la page."
     )
     preheader = models.CharField(
-        "accroche",
+        "texte d’aperçu",
         max_length=150,
         blank=True,
-        help_text="Lue à côté de l’objet, avant d’ouvrir : ce que l’objet ne dit pas.",
+        help_text="Affiché à côté de l’objet dans la boîte de réception, pour le compléter.",
     )
     picture = optional_foreign_key(
-        "wagtailimages.Image", "image d’ouverture", help_text="Vide : celle de la lettre, ou aucune."
+        "wagtailimages.Image",
+        "image d’en-tête",
+        help_text="Par défaut : l’image de la newsletter, si elle en a une.",
     )
     body = BodyField(LETTER_BLOCKS, verbose_name="contenu", blank=True)
 
@@ -217,13 +225,13 @@ class IssuePage(BasePage):
     ]
 
     class Meta:
-        verbose_name = "numéro d’une lettre"
-        verbose_name_plural = "numéros des lettres"
+        verbose_name = "numéro d’une newsletter"
+        verbose_name_plural = "numéros des newsletters"
         constraints = [
             models.UniqueConstraint(
                 fields=["letter", "number"],
                 name="issue_number_once_per_letter",
-                violation_error_message="Cette lettre a déjà un numéro de ce rang.",
+                violation_error_message="Cette newsletter a déjà un numéro identique.",
             )
         ]
 
@@ -259,7 +267,7 @@ class IssuePage(BasePage):
         super().clean()
         self.assign_number()
         if self.number == 0:
-            raise ValidationError({"number": "Le premier numéro est le 1."})
+            raise ValidationError({"number": "Le numéro doit être supérieur ou égal à 1."})
 
     def assign_number(self) -> None:
         """Fill in an empty number with the one already saved, or else with the newsletter's next number.

@@ -63,25 +63,32 @@ def run_preflight_checks(
     ]
     if not [part for part in parts if not part.is_empty]:
         return sorted(
-            [*problems, PreflightProblem("La lettre est vide.")], key=lambda problem: not problem.stops
+            [*problems, PreflightProblem("La newsletter est vide.")], key=lambda problem: not problem.stops
         )
     content = content or render_issue_email(issue, now)
     for name in find_unknown_tags(f"{content.subject} {content.preheader} {content.text}"):
-        problems.append(PreflightProblem(f"« [[{name}]] » ne veut rien dire : retirez-le."))
+        problems.append(
+            PreflightProblem(f"« [[{name}]] » n’est pas un champ de personnalisation connu : retirez-le.")
+        )
     for name in find_repeated_link_tags(content.html, content.text):
         problems.append(
-            PreflightProblem(f"« [[{name}]] » est un lien personnel, déjà au pied de la lettre : retirez-le.")
+            PreflightProblem(
+                f"« [[{name}]] » est un lien personnel, déjà présent en bas de la newsletter : retirez-le."
+            )
         )
     for name in find_tags_in_urls(content.html, content.text):
         problems.append(
-            PreflightProblem(f"« [[{name}]] » dirait à un autre site qui lit : retirez-le du lien.")
+            PreflightProblem(
+                f"« [[{name}]] » transmettrait l’identité du destinataire à un autre site : retirez-le du "
+                "lien."
+            )
         )
     size = len(content.html.encode())
     if size > MAX_HTML_BYTES:
         problems.append(
             PreflightProblem(
-                f"L’e-mail pèse {size // 1000} ko : au-delà de 100, Gmail en cache la fin. "
-                "Retirez des parties."
+                f"L’e-mail pèse {size // 1000} ko : au-delà de 100 ko, Gmail en masque la fin. Retirez des "
+                "blocs."
             )
         )
     return sorted(problems, key=lambda problem: not problem.stops)
@@ -91,14 +98,15 @@ def _check_header(issue: IssuePage) -> Iterator[PreflightProblem]:
     subject = issue.subject or issue.title
     picture = issue.opening_picture
     if picture and not picture.description:
-        yield PreflightProblem("L’image d’ouverture n’a pas de description : écrivez-la dans « Images ».")
+        yield PreflightProblem("L’image d’en-tête n’a pas de description : ajoutez-en une dans « Images ».")
     if not issue.preheader:
         yield PreflightProblem(
-            "Il manque l’accroche, lue à côté de l’objet avant d’ouvrir.", field="preheader"
+            "Il manque le texte d’aperçu, affiché à côté de l’objet dans la boîte de réception.",
+            field="preheader",
         )
     if len(subject) > MAX_SUBJECT_LENGTH:
         yield PreflightProblem(
-            f"L’objet fait {len(subject)} caractères : un téléphone en montre 40.",
+            f"L’objet fait {len(subject)} caractères : un téléphone en affiche 40.",
             stops=False,
             field="subject",
         )
@@ -117,7 +125,7 @@ def _check_repeated_pages(issue: IssuePage) -> Iterator[PreflightProblem]:
 
 def _check_sections(parts: Iterable[IssueSection]) -> Iterator[PreflightProblem]:
     for number, part in enumerate(parts, start=1):
-        name = f"« {part.title} »" if part.title else f"La partie {number}"
+        name = f"« {part.title} »" if part.title else f"Le bloc {number}"
         for item in part.faults:
             yield PreflightProblem(f"{item.title} : {item.fault[:1].lower()}{item.fault[1:]}")
         for item in part.shown:
@@ -129,7 +137,7 @@ def _check_sections(parts: Iterable[IssueSection]) -> Iterator[PreflightProblem]
                     f"{item.title} : {item.doubt[:1].lower()}{item.doubt[1:]}", stops=False
                 )
         if part.is_empty and not part.faults:
-            yield PreflightProblem(f"{name} est vide : elle ne paraîtra pas.", stops=False)
+            yield PreflightProblem(f"{name} est vide et ne s’affichera pas.", stops=False)
 
 
 def _check_links(issue: IssuePage) -> Iterator[PreflightProblem]:
@@ -151,7 +159,7 @@ def _check_links(issue: IssuePage) -> Iterator[PreflightProblem]:
             label, problem = site.problem(link.kind, link.target)
             if problem:
                 yield PreflightProblem(
-                    f"Le lien vers « {label} » ne mène nulle part : {problem[:1].lower()}{problem[1:]}"
+                    f"Le lien vers « {label} » ne fonctionne pas : {problem[:1].lower()}{problem[1:]}"
                 )
     for dead in OutsideAddress.objects.filter(digest__in=map(hash_url, external_urls), dead=True):
         yield PreflightProblem(f"Le lien vers {dead.url} ne répond plus.", stops=False)

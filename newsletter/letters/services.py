@@ -79,7 +79,7 @@ def duplicate_issue(*, issue: IssuePage, title: str, user: User | None = None) -
 def save_as_template(*, issue: IssuePage, user: User | None = None) -> Letter:
     """Save the latest draft of an issue as the template of its newsletter.
 
-    Blocks of featured pages and courses are kept but emptied, for « Quoi de neuf » to fill.
+    Blocks of featured pages and courses are kept but emptied, for « Ajouter des contenus » to fill.
     """
     draft = issue.get_latest_revision_as_object()
     letter = type(draft.letter).objects.select_for_update(of=("self",)).get(pk=draft.letter_id)
@@ -100,7 +100,7 @@ def get_emptied_value(block: StreamValue.StreamChild) -> dict:
     return {"title": block.value["title"], FEATURED_LIST_FIELDS[block.block_type]: []}
 
 
-# The code below finds the content that the readers of a newsletter have not received yet (« Quoi de neuf »).
+# The code below finds the content that the readers of a newsletter have not received yet (« Ajouter des contenus »).
 
 #: The first issue looks this far back for new content.
 FIRST_ISSUE_LOOKBACK = timedelta(days=60)

@@ -6,9 +6,9 @@ from newsletter.letters.models import LettersPage
 site_sections.register(
     site_sections.SiteSection(
         LettersPage,
-        title="Lettres d’information",
+        title="Newsletters",
         slug="lettres",
-        about="Les lettres auxquelles on peut s’abonner, et leurs numéros passés.",
+        about="Les newsletters ouvertes à l’abonnement et leurs archives.",
         rank=30,
     )
 )

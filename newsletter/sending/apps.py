@@ -4,7 +4,7 @@ from django.apps import AppConfig
 class SendingConfig(AppConfig):
     name = "newsletter.sending"
     label = "sending"
-    verbose_name = "Envoi des lettres"
+    verbose_name = "Envoi des newsletters"
 
     def ready(self):
         from cms.mail.apps import UNCERTAIN_AFTER_RESTORE, UNSENT_SQL_CONDITION

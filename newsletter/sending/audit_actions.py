@@ -6,9 +6,9 @@ from newsletter.sending.rules import CampaignAction
 audit.register(
     {
         "sending.prepare": "Envoi préparé",
-        "sending.open": "Envoi ouvert à tous",
-        "sending.hold": "Envoi arrêté de lui-même",
-        "sending.resolve": "Messages incertains réglés",
+        "sending.open": "Envoi étendu à tous les destinataires",
+        "sending.hold": "Envoi suspendu automatiquement",
+        "sending.resolve": "E-mails à vérifier traités",
     }
     | {f"sending.{act}": act.label for act in CampaignAction}
 )

@@ -46,7 +46,7 @@ if TYPE_CHECKING:
 NAME, SLUG = "Alertes du réseau", "alertes"
 STOPPED_STATE_LABELS = {
     Campaign.State.CANCELLED: ", arrêté",
-    Campaign.State.PAUSED: ", en pause : demandez à qui s’occupe des lettres de le reprendre",
+    Campaign.State.PAUSED: ", en pause : demandez à la personne chargée des newsletters de reprendre l’envoi",
 }
 
 
@@ -77,11 +77,12 @@ class CrisisAlertPart(CrisisPart):
                 "Personne ne recevrait cet e-mail : changez de destinataires, ou n’en envoyez pas."
             )
         sentences = [
-            f"Un e-mail part tout de suite à {format_count_with_noun(number, 'personne', 'personnes')}.",
+            "Un e-mail sera envoyé immédiatement à "
+            f"{format_count_with_noun(number, 'personne', 'personnes')}.",
             describe_kinds(Counter(recipient.kind for recipient in candidates if not recipient.out)),
         ]
         if exclusions:
-            without = "personne ne le reçoit pas", "personnes ne le reçoivent pas"
+            without = "personne ne le recevra pas", "personnes ne le recevront pas"
             reasons = " ; ".join(
                 f"{reason} : {format_thousands(count)}" for reason, count in exclusions.most_common()
             )
@@ -94,7 +95,7 @@ class CrisisAlertPart(CrisisPart):
         content = render_issue_email(build_alert_issue(get_crisis_newsletter(), crisis, said))
         html = personalize_with_sample(content, {"pourquoi": REASON_CRISIS_ALERT}).html
         # Image URLs are made relative, because the back office may not load images from another host.
-        return [("L’e-mail", html.replace(f"{settings.SITE_URL}/", "/"))]
+        return [("E-mail", html.replace(f"{settings.SITE_URL}/", "/"))]
 
     def announce(self, crisis, said, user):
         if not said.audiences:
@@ -124,7 +125,7 @@ class CrisisAlertPart(CrisisPart):
         return [
             (
                 french_date(at, "j F à H:i"),
-                f"{format_count_with_noun(left, 'e-mail parti', 'e-mails partis')} "
+                f"{format_count_with_noun(left, 'e-mail envoyé', 'e-mails envoyés')} "
                 f"sur {format_thousands(total)}" + STOPPED_STATE_LABELS.get(state, ""),
             )
             for at, left, total, state in rows.values_list("approved_at", "left", "total", "state")
@@ -132,7 +133,7 @@ class CrisisAlertPart(CrisisPart):
 
     def prepare_end(self, crisis):
         return [
-            f"La lettre « {letter} » ne prend plus d’abonnés ; ses numéros restent lisibles."
+            f"La newsletter « {letter} » n’accepte plus d’abonnements ; ses numéros restent consultables."
             for letter in Letter.objects.filter(for_crises=True, in_use=True)
         ]
 

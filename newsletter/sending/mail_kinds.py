@@ -2,6 +2,6 @@
 
 from cms.mail import kinds
 
-kinds.register("sending.letter", "Lettre d’information")
-kinds.register("sending.trial", "Essai d’une lettre")
-kinds.register("sending.held", "Envoi d’une lettre arrêté")
+kinds.register("sending.letter", "Newsletter")
+kinds.register("sending.trial", "Test d’une newsletter")
+kinds.register("sending.held", "Envoi d’une newsletter suspendu")

@@ -20,7 +20,7 @@ from newsletter.sending.models import Campaign, Delivery
 from newsletter.sending.services import newsletter_bounces, safeguards, throttling
 
 State = Delivery.State
-OPTED_OUT_REASON = "N’en veut plus depuis la préparation."
+OPTED_OUT_REASON = "Désinscription depuis la préparation de l’envoi."
 
 
 class LocalMailbox(transports.LocalTransport):
@@ -100,7 +100,7 @@ class NewsletterQueue(MailQueue):
         recipient, resuming the mailing therefore lets the other e-mails through.
         """
         if in_envelope:
-            reason = f"L’adresse d’envoi, ou celle des retours, ne peut pas être écrite ({error_name})."
+            reason = f"L’adresse d’envoi, ou celle des retours, n’est pas valide ({error_name})."
             safeguards.pause_automatically(row.campaign, reason)
             return
         self.fail(owner, row.pk, None, f"{COMPOSITION_ERROR} ({error_name})")
@@ -115,7 +115,7 @@ class NewsletterQueue(MailQueue):
         newsletter_bounces.record_delivery_bounce(delivery=pk, kind=kind, status=status)
 
     def report_dead_address(self, row):
-        evidence = "Refusée par son serveur à l’envoi d’une lettre"
+        evidence = "Refusée par son serveur à l’envoi d’une newsletter"
         suppress(address=row.address, reason=Suppression.Reason.GONE, evidence=evidence)
 
     def after_batch(self, rows):

@@ -3,5 +3,5 @@
 from association.merging import registry
 from association.merging.registry import Relation
 
-relation_labels = {"singular": "lettre reçue", "plural": "lettres reçues"}
+relation_labels = {"singular": "newsletter reçue", "plural": "newsletters reçues"}
 registry.register_relations("people.Person", Relation("sending.Delivery", "person", **relation_labels))

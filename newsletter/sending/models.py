@@ -35,25 +35,25 @@ class Campaign(models.Model):
     issue = models.ForeignKey(IssuePage, models.PROTECT, related_name="campaigns", verbose_name="numéro")
     #: Without segments, the campaign goes to the subscribers of the newsletter.
     segments = models.ManyToManyField(Segment, blank=True, related_name="+", verbose_name="segments")
-    state = models.CharField("état", max_length=10, choices=State, default=State.PREPARED, editable=False)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.PREPARED, editable=False)
     subject = models.CharField("objet", max_length=200)
-    preheader = models.CharField("accroche", max_length=200, blank=True)
+    preheader = models.CharField("texte d’aperçu", max_length=200, blank=True)
     html = models.TextField("e-mail")
     text = models.TextField("texte seul")
     #: The SHA-256 hash of what is approved: the content and the recipients.
     fingerprint = models.CharField(max_length=64, editable=False)
-    candidates = models.PositiveIntegerField("personnes considérées", default=0)
+    candidates = models.PositiveIntegerField("personnes ciblées", default=0)
     prepared_at = models.DateTimeField("préparé le", null=True)
     approved_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="approuvé par"
     )
     approved_at = models.DateTimeField("approuvé le", null=True)
-    leaves_at = models.DateTimeField("part le", null=True, blank=True)
+    leaves_at = models.DateTimeField("date d’envoi", null=True, blank=True)
     #: When sending to the remaining recipients starts. Empty until the first batch has been sent.
     rest_at = models.DateTimeField(null=True, editable=False)
     #: Staff have reviewed the failures before this time, so they do not count towards an automatic pause.
     watched_from = models.DateTimeField(null=True, editable=False)
-    held_because = models.CharField("arrêté parce que", max_length=300, blank=True, editable=False)
+    held_because = models.CharField("motif de la suspension", max_length=300, blank=True, editable=False)
     ended_at = models.DateTimeField("terminé le", null=True)
     created_at = models.DateTimeField("créé le", auto_now_add=True)
 
@@ -80,7 +80,7 @@ class Campaign(models.Model):
     @property
     def audience(self) -> str:
         """The names of the segments, for display: « Oncologues du Gard, Presse »."""
-        return ", ".join(segment.name for segment in self.segments.all()) or "Abonnés de la lettre"
+        return ", ".join(segment.name for segment in self.segments.all()) or "Abonnés de la newsletter"
 
     @property
     def began_at(self) -> datetime | None:
@@ -135,19 +135,19 @@ class Delivery(models.Model):
     address_hash = models.CharField(max_length=64, editable=False)
     #: The recipient's values, by merge tag.
     values = models.JSONField(default=dict)
-    why = models.CharField("raison", max_length=500, blank=True)
-    state = models.CharField("état", max_length=10, choices=State, default=State.QUEUED)
+    why = models.CharField("motif", max_length=500, blank=True)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.QUEUED)
     attempts = models.PositiveSmallIntegerField("essais", default=0)
-    not_before = models.DateTimeField("pas avant", null=True)
+    not_before = models.DateTimeField("envoi à partir du", null=True)
     lease_owner = models.CharField(max_length=32, blank=True, editable=False)
     lease_until = models.DateTimeField(null=True, editable=False)
     smtp_code = models.PositiveSmallIntegerField("code de réponse", null=True)
     reply = models.CharField("réponse du serveur", max_length=300, blank=True)
-    settled_at = models.DateTimeField("réglé le", null=True)
+    settled_at = models.DateTimeField("traité le", null=True)
 
     class Meta:
-        verbose_name = "message d’une lettre"
-        verbose_name_plural = "messages des lettres"
+        verbose_name = "e-mail d’une newsletter"
+        verbose_name_plural = "e-mails des newsletters"
         ordering = ["id"]
         default_permissions = ("view",)
         constraints = [
@@ -181,10 +181,11 @@ class Lane(models.Model):
         max_length=300,
         blank=True,
         unique=True,
-        help_text="Ses domaines : « orange.fr wanadoo.fr ». Vide : toutes les lettres.",
+        help_text="Domaines concernés, par exemple « orange.fr wanadoo.fr ». Laissez vide pour limiter "
+        "tous les envois.",
     )
     per_minute = models.PositiveIntegerField(
-        "lettres par minute",
+        "e-mails par minute",
         null=True,
         blank=True,
         validators=[MinValueValidator(1)],
@@ -197,13 +198,13 @@ class Lane(models.Model):
     free_at = models.DateTimeField(null=True, editable=False)
 
     class Meta:
-        verbose_name = "cadence"
-        verbose_name_plural = "cadences"
+        verbose_name = "vitesse d’envoi"
+        verbose_name_plural = "vitesses d’envoi"
         ordering = ["domains"]
         default_permissions = ("add", "change", "delete", "view")
 
     def __str__(self):
-        return self.domains.replace(" ", ", ") or "Toutes les lettres"
+        return self.domains.replace(" ", ", ") or "Tous les envois"
 
     @property
     def is_paused(self) -> bool:
@@ -220,7 +221,7 @@ class Lane(models.Model):
         self.domains = " ".join(dict.fromkeys(self.domains.lower().replace(",", " ").split()))
         others = type(self).objects.exclude(pk=self.pk)
         if taken := set(self.names) & {name for lane in others for name in lane.names}:
-            message = f"Déjà dans une autre cadence : {', '.join(sorted(taken))}."
+            message = f"Domaines déjà soumis à une autre limite : {', '.join(sorted(taken))}."
             raise ValidationError({"domains": message})
 
     def get_backoffice_url(self):
@@ -232,14 +233,14 @@ class Return(models.Model):
 
     Kind = BounceKind
 
-    delivery = models.ForeignKey(Delivery, models.CASCADE, related_name="returns", verbose_name="lettre")
+    delivery = models.ForeignKey(Delivery, models.CASCADE, related_name="returns", verbose_name="newsletter")
     kind = models.CharField("nature", max_length=10, choices=Kind)
     status = models.CharField("code", max_length=20, blank=True)
-    at = models.DateTimeField("le")
+    at = models.DateTimeField("date")
 
     class Meta:
-        verbose_name = "retour d’une lettre"
-        verbose_name_plural = "retours des lettres"
+        verbose_name = "rebond d’une newsletter"
+        verbose_name_plural = "rebonds des newsletters"
         ordering = ["-at", "-id"]
         default_permissions = ("view",)
         constraints = [

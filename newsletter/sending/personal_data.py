@@ -49,9 +49,9 @@ def get_expired_deliveries(cutoff: datetime) -> QuerySet[Delivery]:
 
 declare_table(
     "sending.Delivery",
-    "Lettres reçues, avec la raison de chaque envoi",
-    why="N’écrire qu’une fois à chacun, et pouvoir dire pourquoi",
-    kept="Douze mois, puis le nombre seul",
+    "Newsletters reçues, avec le motif de chaque envoi",
+    why="Éviter les envois en double et justifier chaque envoi",
+    kept="Douze mois, puis seul le total est conservé",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     address=("address",),
@@ -64,7 +64,7 @@ declare_table(
 declare_no_personal_data("sending", Campaign="a letter and how many received it")
 declare_retention(
     "sending.deliveries",
-    "Destinataires des lettres",
+    "Destinataires des newsletters",
     months=12,
     basis="Délibération CNIL 2021-122 (journaux)",
     due=get_expired_deliveries,

@@ -33,15 +33,21 @@ class DomainCheck:
 
 def check_spf(domain: str, txt_records: list[str] | None) -> DomainCheck:
     """Check the SPF policy among a domain's TXT records, which are None if the DNS did not answer."""
-    title = "SPF : qui peut envoyer pour ce domaine"
+    title = "SPF : serveurs autorisés à envoyer pour ce domaine"
     if txt_records is None:
         return _report_dns_failure(title)
     spf_records = [text for text in txt_records if text.lower().split(" ")[0] == "v=spf1"]
     if not spf_records:
-        message = "Rien n’est publié. Demandez à votre relais ce qu’il faut inclure, et publiez :"
+        message = (
+            "Aucun enregistrement n’est publié. Demandez à votre relais ce qu’il faut inclure, et publiez :"
+        )
         return DomainCheck(title, "bad", message, (domain, "v=spf1 include:… -all"))
     if len(spf_records) > 1:
-        return DomainCheck(title, "bad", "Il y en a plusieurs : aucun ne compte. Réunissez-les en un seul.")
+        return DomainCheck(
+            title,
+            "bad",
+            "Plusieurs enregistrements sont publiés : ils sont tous ignorés. Réunissez-les en un seul.",
+        )
     if spf_records[0].lower().split() == ["v=spf1", "-all"]:
         message = "« -all » seul n’autorise personne. Ajoutez ce que votre relais demande d’inclure."
         return DomainCheck(title, "bad", message)
@@ -54,9 +60,9 @@ def check_spf(domain: str, txt_records: list[str] | None) -> DomainCheck:
 
 def check_dkim(domain: str, selector: str, txt_records: list[str] | None) -> DomainCheck:
     """Check the published DKIM key. The selector comes from the relay, and is empty if not configured."""
-    title = "DKIM : la signature des lettres"
+    title = "DKIM : signature des newsletters"
     if not selector:
-        message = "Demandez à votre relais le nom de sa clé, et donnez-le dans le réglage LETTERS_DKIM."
+        message = "Demandez à votre relais le nom de sa clé, et indiquez-le dans le réglage LETTERS_DKIM."
         return DomainCheck(title, "warning", message)
     if txt_records is None:
         return _report_dns_failure(title)
@@ -72,29 +78,36 @@ def check_dkim(domain: str, selector: str, txt_records: list[str] | None) -> Dom
 
 def check_dmarc(domain: str, txt_records: list[str] | None) -> DomainCheck:
     """Check the DMARC policy, given the TXT records of `_dmarc` under the domain or under its parent."""
-    title = "DMARC : que faire de ce qui n’est pas signé"
+    title = "DMARC : traitement des e-mails non authentifiés"
     if txt_records is None:
         return _report_dns_failure(title)
     policies = [_parse_tags(text) for text in txt_records if text.lower().startswith("v=dmarc1")]
     if len(policies) != 1:
-        message = "Rien n’est publié." if not policies else "Il y en a plusieurs : aucun ne compte."
+        message = (
+            "Aucun enregistrement n’est publié."
+            if not policies
+            else "Plusieurs enregistrements sont publiés : ils sont tous ignorés."
+        )
         text = f"v=DMARC1; p=none; rua=mailto:dmarc@{domain}"
         return DomainCheck(title, "bad", f"{message} Pour commencer :", (f"_dmarc.{domain}", text))
     policy = policies[0].get("p", "").lower()
     if policy == "none":
-        message = "Publié, et il n’empêche rien encore. Passez à « p=quarantine » une fois les rapports lus."
+        message = (
+            "Publié, mais ne bloque encore aucun e-mail. Passez à « p=quarantine » une fois les rapports lus."
+        )
         return DomainCheck(title, "warning", message)
     return DomainCheck(title, "good", f"Publié : p={policy}.")
 
 
 def check_bounce_address(address: str, servers: list[str] | None) -> DomainCheck:
     """Check that the bounce address can receive mail, given the MX records of its domain."""
-    title = "Retours : où reviennent les lettres"
+    title = "Rebonds : adresse de retour"
     if servers is None:
         return _report_dns_failure(title)
     if not servers:
         message = (
-            f"Aucun serveur ne reçoit les messages de {address} : les adresses mortes restent inconnues."
+            f"Aucun serveur ne reçoit les e-mails adressés à {address} : les adresses invalides ne sont pas "
+            "détectées."
         )
         return DomainCheck(title, "bad", message)
     return DomainCheck(title, "good", f"{address}, reçue par {servers[0]}.")
@@ -142,7 +155,7 @@ class CampaignState(TextChoices):
     SCHEDULED = "scheduled", "Programmé"
     SENDING = "sending", "En cours d’envoi"
     PAUSED = "paused", "En pause"
-    SETTLING = "settling", "Messages incertains à régler"
+    SETTLING = "settling", "E-mails à vérifier"
     SENT = "sent", "Envoyé"
     CANCELLED = "cancelled", "Annulé"
 
@@ -178,13 +191,13 @@ class DeliveryState(TextChoices):
     Such a delivery is uncertain, and is never resent automatically.
     """
 
-    EXCLUDED = "excluded", "Écarté"
+    EXCLUDED = "excluded", "Exclu"
     QUEUED = "queued", "En attente"
     CLAIMED = "claimed", "Pris en charge"
     SENDING = "sending", "En cours d’envoi"
-    ACCEPTED = "accepted", "Remis au serveur"
+    ACCEPTED = "accepted", "Envoyé"
     REJECTED = "rejected", "Refusé"
-    UNCERTAIN = "uncertain", "Incertain"
+    UNCERTAIN = "uncertain", "À vérifier"
     CANCELLED = "cancelled", "Annulé"
 
     @classmethod

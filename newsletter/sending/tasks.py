@@ -8,6 +8,6 @@ from newsletter.sending.services import campaign_actions
 QUEUES[newsletter_queue.name] = newsletter_queue
 
 
-@periodic("sending.begin", label="Départ des lettres programmées", cron="* * * * *")
+@periodic("sending.begin", label="Envoi des newsletters programmées", cron="* * * * *")
 def start_scheduled_campaigns() -> None:
     campaign_actions.start_due_campaigns()

@@ -15,7 +15,7 @@ function follow(form) {
   list.className = "suggestions";
   list.hidden = true;
   list.setAttribute("role", "listbox");
-  list.setAttribute("aria-label", "Titres proposés");
+  list.setAttribute("aria-label", "Suggestions");
   said.className = "visually-hidden";
   said.setAttribute("role", "status");
   input.setAttribute("role", "combobox");
@@ -65,7 +65,7 @@ function follow(form) {
     list.hidden = options.length === 0;
     input.setAttribute("aria-expanded", String(!list.hidden));
     const many = options.length > 1 ? "s" : "";
-    said.textContent = options.length ? `${options.length} titre${many} proposé${many}` : "";
+    said.textContent = options.length ? `${options.length} suggestion${many}` : "";
   }
 
   async function ask(text) {

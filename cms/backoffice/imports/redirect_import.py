@@ -19,7 +19,7 @@ from cms.imports.reading import detect_file_kind, read_table
 
 #: Wagtail displays all the cells on one page, including empty ones.
 MAX_CELLS = 20_000
-TOO_LONG = "Ce fichier est trop long pour être lu d’un coup : découpez-le."
+TOO_LONG = "Ce fichier est trop volumineux : découpez-le en plusieurs fichiers."
 
 
 @permission_required("wagtailredirects.add_redirect")

@@ -42,7 +42,7 @@ class ResendView(MessageActionView):
     states = (State.UNCERTAIN, State.REJECTED)
     service = services.resend
     main = True
-    done_message = "il part de nouveau."
+    done_message = "l’e-mail va être renvoyé."
 
     @classmethod
     def possible(cls, record):
@@ -51,20 +51,20 @@ class ResendView(MessageActionView):
     def consequences(self):
         if self.object.state == State.UNCERTAIN:
             return [
-                "Le message est renvoyé sous le même identifiant.",
+                "L’e-mail sera renvoyé à l’identique.",
                 "S’il était déjà arrivé, la personne peut le recevoir deux fois.",
             ]
-        return ["Le message est renvoyé à la même adresse."]
+        return ["L’e-mail sera renvoyé à la même adresse."]
 
 
 class MarkDeliveredView(MessageActionView):
-    slug, label, icon = "marquer-remis", "Marquer remis", "check"
+    slug, label, icon = "marquer-remis", "Marquer comme délivré", "check"
     states = (State.UNCERTAIN,)
     service = services.mark_delivered
-    done_message = "il est noté comme remis."
+    done_message = "l’e-mail est marqué comme délivré."
 
     def consequences(self):
-        return ["Le message est noté comme remis : il ne sera pas renvoyé."]
+        return ["L’e-mail sera marqué comme délivré : il ne sera pas renvoyé."]
 
 
 class CancelView(MessageActionView):
@@ -72,14 +72,14 @@ class CancelView(MessageActionView):
     states = (State.QUEUED, State.CLAIMED)
     service = services.cancel
     serious = True
-    done_message = "il ne partira pas."
+    done_message = "l’envoi est annulé."
 
     @classmethod
     def possible(cls, record):
         return super().possible(record) and record.kind not in kinds.get_warning_codes()
 
     def consequences(self):
-        return ["Le message ne partira pas."]
+        return ["L’e-mail ne sera pas envoyé."]
 
 
 class UncertainMessagesForm(forms.Form):
@@ -88,7 +88,7 @@ class UncertainMessagesForm(forms.Form):
     actions = {"renvoyer": services.resend, "marquer-remis": services.mark_delivered}
 
     chosen = forms.ModelMultipleChoiceField(
-        Message.objects.all(), error_messages={"required": "Cochez au moins un message."}
+        Message.objects.all(), error_messages={"required": "Cochez au moins un e-mail."}
     )
     act = forms.ChoiceField(choices=[(name, name) for name in actions])
 
@@ -98,7 +98,7 @@ class UncertainMessagesView(ActionView):
 
     model = Message
     permission_required = "resolve"
-    label = page_title = "Messages incertains"
+    label = page_title = "E-mails à vérifier"
     header_icon = "warning"
     form_class = UncertainMessagesForm
     template_name = "backoffice/mail/uncertain.html"
@@ -124,9 +124,13 @@ class UncertainMessagesView(ActionView):
             except services.MessageActionError as error:
                 errors.append(f"« {message} » ({message.address}) : {error}")
         if count:
-            plural = "repartent" if form.cleaned_data["act"] == "renvoyer" else "sont notés comme remis"
-            singular = "repart" if plural == "repartent" else "est noté comme remis"
-            summary = f"1 message {singular}." if count == 1 else f"{count} messages {plural}."
+            plural = (
+                "vont être renvoyés"
+                if form.cleaned_data["act"] == "renvoyer"
+                else "sont marqués comme délivrés"
+            )
+            singular = "va être renvoyé" if plural == "vont être renvoyés" else "est marqué comme délivré"
+            summary = f"1 e-mail {singular}." if count == 1 else f"{count} e-mails {plural}."
             notices.success(self.request, summary)
         for error_text in errors:
             notices.warning(self.request, error_text)

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 def uncertain_messages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     messages = Message.objects.filter(state=State.UNCERTAIN)
     return dashboard.DashboardPanel(
-        "Messages dont l’arrivée est incertaine",
+        "E-mails dont l’envoi est à vérifier",
         messages.count(),
         reverse("message:uncertain"),
         _get_links(messages),

@@ -17,8 +17,8 @@ from cms.mail.transports import is_sending_disabled
 def warn_if_emails_not_sent(request: HttpRequest, *, since: datetime) -> None:
     """Show a warning if the site has no mail server and e-mails were queued since the given time."""
     if is_sending_disabled() and Message.objects.filter(created_at__gte=since).exists():
-        button = messages.button(reverse("local_mailbox"), "Lire les messages")
-        text = "Sans serveur d’e-mail, ses messages restent sur cette machine : personne ne les reçoit."
+        button = messages.button(reverse("local_mailbox"), "Voir les e-mails")
+        text = "L’envoi d’e-mails est désactivé : aucun serveur d’e-mail n’est configuré."
         messages.warning(request, text, buttons=[button])
 
 

@@ -42,13 +42,13 @@ def get_message_kind_label(message: Message) -> str:
 
 
 class MessageFilterSet(WagtailFilterSet):
-    state = django_filters.MultipleChoiceFilter(label="État", choices=State, widget=CHECKBOXES)
-    kind = django_filters.ChoiceFilter(label="Sujet", choices=kinds.choices, empty_label="Tous")
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
+    kind = django_filters.ChoiceFilter(label="Type d’e-mail", choices=kinds.choices, empty_label="Tous")
     since = django_filters.DateFilter(
-        label="Écrit depuis le", field_name="created_at", lookup_expr="date__gte", widget=AdminDateInput
+        label="Créé à partir du", field_name="created_at", lookup_expr="date__gte", widget=AdminDateInput
     )
     until = django_filters.DateFilter(
-        label="Écrit jusqu’au", field_name="created_at", lookup_expr="date__lte", widget=AdminDateInput
+        label="Créé jusqu’au", field_name="created_at", lookup_expr="date__lte", widget=AdminDateInput
     )
 
     class Meta:
@@ -61,7 +61,7 @@ class Letter:
     """A section of a detail page that shows an HTML e-mail in a sandboxed iframe."""
 
     url: str
-    heading: str = "Tel qu’il est reçu"
+    heading: str = "Aperçu de l’e-mail"
     sandbox: str = preview.SANDBOX
     template_name = "backoffice/sections/letter.html"
 
@@ -72,7 +72,7 @@ class MessageIndexView(RecordIndexView):
         if not self.permission_policy.user_has_permission(self.request.user, "resolve"):
             return super().header_more_buttons
         url = reverse(self.viewset.get_url_name("uncertain"))
-        button = HeaderButton("Messages incertains", url=url, icon_name="warning", priority=5)
+        button = HeaderButton("E-mails à vérifier", url=url, icon_name="warning", priority=5)
         return [*super().header_more_buttons, button]
 
 
@@ -89,27 +89,27 @@ class MessageInspectView(RecordInspectView):
             )
         if message.state == State.UNCERTAIN:
             texts.append(
-                "L’envoi a été coupé au moment où le serveur allait répondre : le message est peut-être "
-                "arrivé, peut-être pas. Il n’est jamais renvoyé de lui-même."
+                "L’envoi a été interrompu avant la réponse du serveur : l’e-mail n’est peut-être pas "
+                "arrivé. Il ne sera pas renvoyé automatiquement."
             )
         if message.state in (State.UNCERTAIN, State.REJECTED) and message.forgotten:
             texts.append(
-                "Le texte de ce message confidentiel a été effacé : il ne peut pas être renvoyé. "
+                "Le texte de cet e-mail confidentiel a été effacé : il ne peut pas être renvoyé. "
                 + kinds.get_resend_advice(message.kind)
             )
         return [Notice(text) for text in texts]
 
     def get_sections(self):
         facts = self.facts(
-            "Message",
+            "E-mail",
             [
                 ("Destinataire", "address"),
                 ("Fiche", self.get_recipient_link),
                 ("Expéditeur", "sender"),
-                ("Sujet", get_message_kind_label),
-                ("Écrit le", "created_at"),
-                ("Pas avant", "not_before"),
-                ("Essais", "attempts"),
+                ("Type d’e-mail", get_message_kind_label),
+                ("Créé le", "created_at"),
+                ("Envoi à partir du", "not_before"),
+                ("Tentatives", "attempts"),
                 ("Réponse du serveur", lambda message: f"{message.smtp_code or ''} {message.reply}".strip()),
                 (
                     "Pièces jointes",
@@ -117,9 +117,7 @@ class MessageInspectView(RecordInspectView):
                 ),
             ],
         )
-        history = TimelineSection(
-            "Ce qui s’est passé", self.get_history(), "Rien pour l’instant : le message attend."
-        )
+        history = TimelineSection("Historique", self.get_history(), "L’e-mail est en attente d’envoi.")
         return [facts, history, *self.get_body_sections()]
 
     def get_recipient_link(self, message: Message) -> str:
@@ -150,8 +148,8 @@ class MessageInspectView(RecordInspectView):
         """Return the sections that show the body, or a placeholder if the message is confidential."""
         message = self.object
         if message.secret:
-            return [FieldsSection("Texte", [("Texte", "Texte confidentiel : il n’est pas montré.")])]
-        text = FieldsSection("En texte simple", [("Texte", message.text)] if message.text else [])
+            return [FieldsSection("Texte", [("Texte", "Ce texte est confidentiel et n’est pas affiché.")])]
+        text = FieldsSection("Version texte", [("Texte", message.text)] if message.text else [])
         if not message.html:
             return [text]
         url = reverse(self.viewset.get_url_name("letter"), args=[message.pk])
@@ -175,22 +173,22 @@ class MessageViewSet(RecordViewSet):
     list_display = [
         "__str__",
         Column("address", label="Destinataire", sort_key="address"),
-        Column("kind", label="Sujet", accessor=get_message_kind_label, classname="bo-wide"),
-        DateColumn("created_at", label="Écrit le", sort_key="created_at", classname="bo-wide"),
+        Column("kind", label="Type d’e-mail", accessor=get_message_kind_label, classname="bo-wide"),
+        DateColumn("created_at", label="Créé le", sort_key="created_at", classname="bo-wide"),
         StatusTagColumn(
             "state",
-            label="État",
+            label="Statut",
             accessor="get_state_display",
             primary=lambda message: message.state in (State.UNCERTAIN, State.REJECTED),
         ),
     ]
     export = [
-        ("Écrit le", "created_at"),
+        ("Créé le", "created_at"),
         ("Destinataire", "address"),
-        ("Sujet", get_message_kind_label),
+        ("Type d’e-mail", get_message_kind_label),
         ("Objet", "subject"),
-        ("État", "get_state_display"),
-        ("Essais", "attempts"),
+        ("Statut", "get_state_display"),
+        ("Tentatives", "attempts"),
         ("Réponse du serveur", "reply"),
     ]
 

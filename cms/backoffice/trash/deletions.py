@@ -58,7 +58,7 @@ def show_trash_message() -> None:
     request.told_of_the_bin = True
     messages.info(
         request,
-        f"Ce que vous supprimez reste {services.TRASH_RETENTION.days} jours dans la corbeille.",
+        f"Les éléments supprimés restent {services.TRASH_RETENTION.days} jours dans la corbeille.",
         buttons=[messages.button(reverse("corbeille:index"), "Ouvrir la corbeille")],
     )
 
@@ -104,7 +104,9 @@ def check_page_deletable(page: Page) -> None:
         BusinessRuleError: One of them is the home page of a site, or is protected by a foreign key.
     """
     if Site.objects.filter(root_page__path__startswith=page.path).exists():
-        raise BusinessRuleError(f"« {page} » est la page d’accueil du site : elle ne se supprime pas.")
+        raise BusinessRuleError(
+            f"« {page} » est la page d’accueil du site : elle ne peut pas être supprimée."
+        )
     try:
         snapshot.collect_deletions(snapshot.with_descendants(page))
     except ProtectedError as error:

@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 
 PAGE_MODEL_LABEL, REVISION_MODEL_LABEL = "wagtailcore.page", "wagtailcore.revision"
 NO_PARENT_MESSAGE = (
-    "Aucune page ne peut plus la recevoir : remettez d’abord en place celle où elle se trouvait, ou "
-    "supprimez celle qui l’a remplacée."
+    "Cette page ne peut pas être restaurée : restaurez d’abord sa page parente, ou supprimez la page qui "
+    "l’a remplacée."
 )
 
 

@@ -28,8 +28,8 @@ if TYPE_CHECKING:
 
 
 UNIQUE_CONFLICT_MESSAGE = (
-    "Ce qui devait n’exister qu’une fois (une adresse, un nom, un numéro) a été pris depuis par autre "
-    "chose : changez-le ou supprimez-le d’abord."
+    "Un autre élément utilise maintenant la même adresse, le même nom ou le même numéro : modifiez-le ou "
+    "supprimez-le d’abord."
 )
 
 
@@ -49,7 +49,9 @@ def reinsert_rows(rows: list[dict], main: tuple[str, str]) -> None:
         [instance.object for instance in deserialize("python", rows, ignorenonexistent=True)]
     )
     if not any((instance._meta.label_lower, str(instance.pk)) == main for instance in instances):
-        raise BusinessRuleError("Ce dont cet élément dépendait n’existe plus : il ne peut pas revenir.")
+        raise BusinessRuleError(
+            "Cet élément ne peut pas être restauré : il dépend d’un élément qui n’existe plus."
+        )
     try:
         with transaction.atomic():
             for instance in instances:

@@ -62,10 +62,10 @@ def get_purge_time(record: DeletedRecord) -> datetime:
 
 
 class RestoreView(TransitionView):
-    slug, label, icon = "remettre", "Remettre en place", "rotate"
+    slug, label, icon = "remettre", "Restaurer", "rotate"
     permission_required = "view"
     main = True
-    done_message = "c’est de nouveau en place."
+    done_message = "restauration effectuée."
     service, subject = staticmethod(services.restore), "record"
 
     def perform(self, data):
@@ -74,13 +74,15 @@ class RestoreView(TransitionView):
     def consequences(self):
         model = self.object.kind.model_class()
         if not issubclass(model, Page):
-            return ["Il revient tel qu’il était, et ce qui l’utilisait l’utilise de nouveau."]
+            return ["L’élément sera restauré à l’identique, ainsi que les liens vers lui."]
         try:
             parent = page_placement.find_restore_parent(model, self.object.above)
         except BusinessRuleError as error:
             return [str(error)]
         pages = [row["fields"] for row in self.object.rows if row["model"] == page_placement.PAGE_MODEL_LABEL]
-        sentences = [f"Dans « {parent} » : {format_count(len(pages), 'page')}, avec l’historique."]
+        sentences = [
+            f"Restauration dans « {parent} » : {format_count(len(pages), 'page')}, avec l’historique."
+        ]
         if published := sum(page["live"] for page in pages):
             stays_live = page_placement.can_restore_as_live(
                 parent, self.object.above, self.request.user, self.object.rows
@@ -97,14 +99,14 @@ class RestoreView(TransitionView):
 
 
 class DeletePermanentlyView(TransitionView):
-    slug, label, icon = "oublier", "Supprimer pour de bon", "bin"
+    slug, label, icon = "oublier", "Supprimer définitivement", "bin"
     permission_required = "delete"
     serious = True
     outcome = [
-        "Personne ne pourra plus le remettre en place.",
-        "Les sauvegardes du site le gardent jusqu’à ce que d’autres les remplacent.",
+        "Cet élément ne pourra plus être restauré.",
+        "Il restera dans les sauvegardes du site jusqu’à leur remplacement.",
     ]
-    done_message = "c’est supprimé pour de bon."
+    done_message = "suppression définitive effectuée."
     service, subject = staticmethod(services.delete_permanently), "record"
 
     def get_detail_url(self, record):
@@ -129,19 +131,19 @@ class TrashViewSet(RecordViewSet):
         Column("kind", label="Nature", accessor=get_type_label, classname="bo-wide"),
         AbsoluteDateColumn("deleted_at", label="Supprimé le", sort_key="deleted_at"),
         Column("deleted_by", label="Par", classname="bo-wide"),
-        AbsoluteDateColumn("gone_on", label="Gardé jusqu’au", accessor=get_purge_time),
+        AbsoluteDateColumn("gone_on", label="Conservé jusqu’au", accessor=get_purge_time),
     ]
     export = [
         ("Élément", "title"),
         ("Nature", get_type_label),
         ("Supprimé le", "deleted_at"),
         ("Par", "deleted_by"),
-        ("Gardé jusqu’au", get_purge_time),
+        ("Conservé jusqu’au", get_purge_time),
     ]
     sections = [
         (
             "Dans la corbeille",
-            [("Nature", get_type_label), "deleted_at", "deleted_by", ("Gardé jusqu’au", get_purge_time)],
+            [("Nature", get_type_label), "deleted_at", "deleted_by", ("Conservé jusqu’au", get_purge_time)],
         ),
     ]
 

@@ -15,8 +15,8 @@ from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.trash import snapshot
 
 EDIT_CONFLICT_MESSAGE = (
-    "Quelqu’un a modifié cette fiche depuis que vous l’avez ouverte : rien n’est enregistré. Regardez "
-    "ce qu’elle dit maintenant, puis enregistrez de nouveau ce que vous voulez garder."
+    "Quelqu’un a modifié cette fiche depuis que vous l’avez ouverte : vos modifications ne sont pas "
+    "enregistrées. Consultez la fiche à jour, puis enregistrez de nouveau."
 )
 
 
@@ -25,7 +25,7 @@ class RecordFormMixin:
 
     viewset = None
     inspect_url_name = None
-    error_message = "À corriger avant l’enregistrement."
+    error_message = "Corrigez les erreurs avant d’enregistrer."
 
     def get_success_url(self):
         return reverse(self.inspect_url_name, args=[quote(self.object.pk)])
@@ -68,7 +68,7 @@ class RecordDeleteView(generic.DeleteView):
             dependent_label = f"« {dependent} »" if can_view_model(type(dependent)) else "une autre fiche"
             messages.error(
                 request,
-                f"Rien n’est supprimé : {dependent_label} ({dependent._meta.verbose_name}) en dépend.",
+                f"Suppression impossible : {dependent_label} ({dependent._meta.verbose_name}) en dépend.",
             )
             return redirect(self.index_url_name)
         return super().dispatch(request, *args, **kwargs)

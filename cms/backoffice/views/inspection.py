@@ -45,7 +45,7 @@ class TableSection:
     heading: str
     headings: list
     rows: list
-    empty: str = "Rien pour l’instant."
+    empty: str = "Aucun élément."
     template_name = "backoffice/sections/listing.html"
 
 
@@ -85,7 +85,7 @@ class TimelineSection:
 
     heading: str
     moments: list
-    empty: str = "Rien pour l’instant."
+    empty: str = "Aucun élément."
     template_name = "backoffice/sections/timeline.html"
 
 

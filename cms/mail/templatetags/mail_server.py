@@ -11,7 +11,7 @@ register = template.Library()
 def without_mail_server() -> str:
     """Return a notice that the e-mail will not be sent, or "" if the site has a mail server."""
     return (
-        "Ce site n’a pas encore de serveur d’e-mail : ce message ne part pas."
+        "L’envoi d’e-mails est désactivé sur ce site : cet e-mail ne sera pas envoyé."
         if is_sending_disabled()
         else ""
     )

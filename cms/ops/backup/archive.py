@@ -230,11 +230,12 @@ class ArchiveReader:
                 member.name in database_members or self._is_storage_file(member.name)
             ):
                 raise BackupError(
-                    f"L’archive contient un élément interdit ({member.name!r}) : rien n’a été touché."
+                    f"L’archive contient un élément interdit ({member.name!r}) : aucune donnée n’a été "
+                    "modifiée."
                 )
         if missing := expected.keys() - set(names):
             description = f"{len(missing)} fichier(s), dont {min(missing)}"
-            raise BackupError(f"Il manque dans l’archive {description} : rien n’a été touché.")
+            raise BackupError(f"Il manque dans l’archive {description} : aucune donnée n’a été modifiée.")
         if sorted(names) != sorted(expected) or not expected.keys() >= set(database_members):
             raise BackupError(DAMAGED_MESSAGE)
 

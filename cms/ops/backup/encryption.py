@@ -30,7 +30,7 @@ def encrypt(path: Path, encrypted_path: Path) -> None:
         recipient = pyrage.x25519.Recipient.from_str(settings.BACKUP_PUBLIC_KEY)
     except pyrage.RecipientError:
         raise BackupError(
-            "BACKUP_PUBLIC_KEY n’est pas une clé publique d’age (age1…) : rien n’est écrit."
+            "BACKUP_PUBLIC_KEY n’est pas une clé publique d’age (age1…) : la sauvegarde n’a pas été créée."
         ) from None
     with path.open("rb") as source, os.fdopen(_create_private_file(encrypted_path), "wb") as target:
         pyrage.encrypt_io(source, target, [recipient])
@@ -85,5 +85,6 @@ def _decrypt(source: BinaryIO, target: BinaryIO, key: Path | None) -> None:
         pyrage.decrypt_io(source, target, identities)
     except pyrage.DecryptError:
         raise BackupError(
-            "Cette archive est abîmée, ou a été chiffrée pour une autre clé : rien n’a été touché."
+            "Cette archive est endommagée, ou a été chiffrée pour une autre clé : aucune donnée n’a été "
+            "modifiée."
         ) from None

@@ -12,8 +12,8 @@ from cms.ops.jobs.models import PeriodicJob
 #: One missed backup is only a delay. After two, backups are no longer considered daily.
 MAX_BACKUP_AGE = timedelta(days=2)
 NO_BACKUP_ADVICE = (
-    "Aucune sauvegarde quotidienne n’est réglée : une panne de disque emporterait tout. "
-    "« Aide », « Mettre le site en ligne » dit quoi demander, et à qui."
+    "Aucune sauvegarde quotidienne n’est configurée : en cas de panne de disque, toutes les données "
+    "seraient perdues. Consultez « Aide », puis « Mettre le site en ligne »."
 )
 
 

@@ -216,7 +216,7 @@ def verify(folder: Path, tables: Mapping[str, list]) -> None:
     command = [find_program("pg_restore"), "--list", str(folder / DUMP)]
     process = subprocess.run(command, capture_output=True, check=False)
     if process.returncode or not all(TABLE_NAME_PATTERN.fullmatch(table) for table in tables):
-        raise BackupError("La base que contient l’archive est incohérente : rien n’a été touché.")
+        raise BackupError("La base que contient l’archive est incohérente : aucune donnée n’a été modifiée.")
 
 
 def restore(folder: Path, tables: Mapping[str, list]) -> None:

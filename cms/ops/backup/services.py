@@ -66,7 +66,7 @@ class BackupSummary:
         )
         if self.elsewhere:
             text += (
-                f"\nHors de l’archive, dans un entrepôt distant qui a ses propres copies : "
+                f"\nHors de l’archive, dans un stockage objet qui a ses propres copies : "
                 f"{', '.join(self.elsewhere)}."
             )
         return text
@@ -76,7 +76,7 @@ def engine() -> ModuleType:
     """Return the module that dumps and restores the current database: `sqlite` or `postgresql`."""
     engines = {"sqlite": sqlite, "postgresql": postgresql}
     if connection.vendor not in engines:
-        raise BackupError(f"La base {connection.vendor} ne se sauvegarde pas ainsi.")
+        raise BackupError(f"La base {connection.vendor} ne peut pas être sauvegardée par cette commande.")
     return engines[connection.vendor]
 
 
@@ -191,7 +191,7 @@ def _check_compatibility(manifest: Manifest) -> None:
             [f"version {manifest.version} dans l’archive, {ours} ici"] if manifest.version != ours else []
         )
         raise BackupError(
-            "Cette archive vient d’une autre version du produit ("
+            "Cette archive vient d’une autre version du logiciel ("
             + " ; ".join([*version_difference, *migration_differences])
             + "). "
             "Restaurez-la avec le code de sa version, puis mettez à jour."
@@ -214,8 +214,8 @@ def _check_empty_or_forced(database: ModuleType, folders: Mapping[str, Path], fo
     files = sum(map(storages.count_files, folders.values()))
     if (tables or files) and not force:
         raise BackupError(
-            f"L’installation n’est pas vide ({tables} table(s), {files} fichier(s)) : rien n’a été touché. "
-            "Avec --force, la restauration remplace tout."
+            f"L’installation n’est pas vide ({tables} table(s), {files} fichier(s)) : aucune donnée n’a été "
+            "modifiée. Avec --force, la restauration remplace tout."
         )
 
 

@@ -17,10 +17,13 @@ TRAILER_LENGTH = len(TRAILER_FORMAT.format("0" * 64, "0" * 64))
 TRAILER_PATTERN = re.compile(rb"sha256 ([0-9a-f]{64}) seal ([0-9a-f]{64})\n")
 CHUNK_BYTES = 1024 * 1024
 
-DAMAGED_MESSAGE = "Cette archive est abîmée ou incomplète : rien n’a été touché. Prenez-en une autre."
+DAMAGED_MESSAGE = (
+    "Cette archive est endommagée ou incomplète : aucune donnée n’a été modifiée. Prenez-en une autre."
+)
 FORGED_MESSAGE = (
-    "Cette archive n’a pas été faite par cette installation, ou a été modifiée : rien n’a été touché. "
-    "Si elle a été faite avec une autre SECRET_KEY, ajoutez celle-ci à SECRET_KEY_FALLBACKS et recommencez, "
+    "Cette archive n’a pas été faite par cette installation, ou a été modifiée : aucune donnée n’a été "
+    "modifiée. Si elle a été faite avec une autre SECRET_KEY, ajoutez celle-ci à SECRET_KEY_FALLBACKS et "
+    "recommencez, "
     "puis retirez-la si elle a fuité."
 )
 

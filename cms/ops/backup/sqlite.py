@@ -114,7 +114,7 @@ def verify(folder: Path, tables: Mapping[str, list]) -> None:
             return
     except sqlite3.DatabaseError:
         pass
-    raise BackupError("La base que contient l’archive est incohérente : rien n’a été touché.")
+    raise BackupError("La base que contient l’archive est incohérente : aucune donnée n’a été modifiée.")
 
 
 def restore(folder: Path, tables: Mapping[str, list]) -> None:

@@ -26,7 +26,7 @@ class FullExport(models.Model):
         settings.AUTH_USER_MODEL, models.CASCADE, related_name="+", verbose_name="demandé par"
     )
     asked_at = models.DateTimeField("demandé le", default=timezone.now)
-    done = models.PositiveIntegerField("parties écrites", default=0)
+    done = models.PositiveIntegerField("éléments exportés", default=0)
     total = models.PositiveIntegerField("parties", default=0)
     size = models.PositiveBigIntegerField("taille", null=True)
     error = models.CharField("erreur", max_length=250, blank=True)

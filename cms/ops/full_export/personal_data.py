@@ -5,7 +5,7 @@ from cms.privacy.table_policies import Erasure, declare_table
 declare_table(
     "full_export.FullExport",
     "Export complet demandé par la personne",
-    why="Remettre au réseau tout ce qui est à lui",
+    why="Permettre au réseau de récupérer toutes ses données",
     kept="Un jour",
     erasure=Erasure.DELETE,
     account=("asked_by",),

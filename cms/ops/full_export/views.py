@@ -63,5 +63,5 @@ class DownloadView(OwnExportMixin, View):
         export = self.export
         if export is None or export.size is None:
             raise Http404
-        name = f"Tout le réseau {timezone.localtime(export.asked_at):%Y-%m-%d}.zip"
+        name = f"Export complet {timezone.localtime(export.asked_at):%Y-%m-%d}.zip"
         return stored_file_response(export, name, "application/zip", **{"Cache-Control": "private, no-store"})

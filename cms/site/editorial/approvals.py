@@ -38,7 +38,7 @@ def block_stale_approval(request: HttpRequest, page: Page) -> HttpResponse | Non
         return None
     if not page.revisions.filter(pk__gt=loaded_revision_id).exclude(user=request.user).exists():
         return None
-    messages.error(request, "Rien n’est approuvé : la page a changé depuis son ouverture. Relisez-la.")
+    messages.error(request, "La page n’a pas été approuvée : elle a changé depuis son ouverture. Relisez-la.")
     return redirect("wagtailadmin_pages:edit", page.pk)
 
 
@@ -51,6 +51,6 @@ def show_approval_result(request: HttpRequest, page: Page) -> None:
         return  # Another approval is still needed.
     if page.scheduled_revision:
         go_live_display = french_date(page.scheduled_revision.approved_go_live_at, "j F Y à H:i")
-        messages.success(request, f"Approuvée : elle paraîtra le {go_live_display}.")
+        messages.success(request, f"La page est approuvée. Elle sera publiée le {go_live_display}.")
     elif page.live and not page.has_unpublished_changes:
-        messages.success(request, "Approuvée : elle est publiée.")
+        messages.success(request, "La page est approuvée et publiée.")

@@ -8,16 +8,22 @@ from wagtail.admin.userbar import ContentCheckerItem
 #: French messages for the rules that an editor's text or image can break. Other rules keep the message of
 #: axe.
 MESSAGES = {
-    "image-alt": ("Image sans description", "Écrivez dans sa fiche ce que l’image apporte au texte."),
-    "image-redundant-alt": ("Description qui répète le texte", "Dites ce que le texte ne dit pas déjà."),
+    "image-alt": ("Image sans description", "Ajoutez une description dans la fiche de l’image."),
+    "image-redundant-alt": (
+        "Description qui répète le texte",
+        "Décrivez l’image sans répéter le texte voisin.",
+    ),
     "page-has-heading-one": ("Page sans titre", "Donnez un titre à la page."),
     "identical-links-same-purpose": (
         "Même texte pour des liens différents",
-        "Nommez chaque lien par ce qu’on trouve au bout.",
+        "Donnez à chaque lien un texte qui indique sa destination.",
     ),
-    "link-in-text-block": ("Lien qui ne se voit pas", "Un lien doit se distinguer du texte qui l’entoure."),
-    "color-contrast": ("Texte trop pâle", "Le texte doit se détacher de son fond (4,5 pour 1)."),
-    "list": ("Liste mal formée", "Une liste ne contient que des points de liste."),
+    "link-in-text-block": ("Lien peu visible", "Un lien doit se distinguer du texte qui l’entoure."),
+    "color-contrast": (
+        "Texte trop pâle",
+        "Le contraste entre le texte et son fond doit être d’au moins 4,5 pour 1.",
+    ),
+    "list": ("Liste mal formée", "Une liste ne doit contenir que des éléments de liste."),
     "empty-table-header": ("En-tête de tableau vide", "Nommez chaque colonne."),
     "td-has-header": ("Tableau sans en-tête", "Nommez les colonnes dans la première ligne."),
     "duplicate-id": ("Ancre en double", "Deux éléments portent le même nom."),

@@ -61,7 +61,7 @@ class CrisisPagePart(CrisisPart):
         if crisis.page is None:
             return []
         return [
-            f"La page « {crisis.page} » reste lisible à la même adresse, et dit qu’elle n’est plus "
+            f"La page « {crisis.page} » reste consultable à la même adresse et indique qu’elle n’est plus "
             "mise à jour."
         ]
 
@@ -71,7 +71,8 @@ class CrisisPagePart(CrisisPart):
         page, current_version = crisis.page, crisis.page.get_live_or_draft()
         if page.get_ancestors().filter(depth__gt=2, first_published_at=None, live=False).exists():
             raise BusinessRuleError(
-                "La page de crise est sous un brouillon : déplacez-la, ou laissez le site la créer."
+                "La page parente de la page de crise est un brouillon : déplacez la page de crise, ou "
+                "laissez le site la créer."
             )
         draft = page.get_latest_revision_as_object() if page.live and page.has_unpublished_changes else None
         if apply_announcement(current_version, crisis, announcement) or not page.live:
@@ -127,10 +128,10 @@ class BannerPart(CrisisPart):
 
     def prepare(self, crisis: Crisis, announcement: Announcement) -> list[str]:
         text = f" : {announcement.message}" if announcement.message else ""
-        sentences = [f"Un bandeau paraît en haut de toutes les pages : « {announcement.title}{text} »."]
+        sentences = [f"Un bandeau s’affiche en haut de toutes les pages : « {announcement.title}{text} »."]
         if crisis.state == crisis.State.PREPARED:
             sentences.append(
-                f"Un rappel de mise à jour part tous les {crisis.remind_every} jours à la personne "
+                f"Un rappel de mise à jour est envoyé tous les {crisis.remind_every} jours à la personne "
                 "responsable de la page."
             )
         return sentences

@@ -8,11 +8,11 @@ from cms.site.editorial.models import PublishingRules
 
 
 @first_steps.register(
-    "Dire qui publie",
+    "Définir les droits de publication",
     lambda: reverse("wagtailsettings:edit", args=["editorial", "publishingrules"]),
     rank=75,
     permission="editorial.change_publishingrules",
-    about="Une personne peut-elle publier seule ce qu’elle écrit, ou quelqu’un relit-il d’abord ?",
+    about="Choisissez si les pages doivent être relues par une autre personne avant publication.",
 )
 def has_publishing_rules() -> bool:
     return settings.DEMO or PublishingRules.objects.exclude(read_by="").exists()

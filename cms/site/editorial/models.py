@@ -25,7 +25,7 @@ from cms.site.pages.public_documents import mark_restricted_documents
 
 
 class ContactBlock(blocks.StructBlock):
-    label = blocks.CharBlock(label="pour quoi", max_length=120, help_text="« Reporter une séance »")
+    label = blocks.CharBlock(label="motif", max_length=120, help_text="« Reporter une séance »")
     phone = blocks.CharBlock(label="téléphone", required=False, max_length=20)
     email = blocks.EmailBlock(label="adresse e-mail", required=False)
     hours = blocks.CharBlock(label="quand", required=False, max_length=120)
@@ -41,10 +41,10 @@ class CrisisPage(BasePage):
 
     introduction = models.TextField("chapeau", blank=True, max_length=600)
     text = RichTextField(
-        "ce qu’il faut savoir",
+        "informations essentielles",
         blank=True,
         features=["bold", "italic", "link", "ul", "ol", "document-link"],
-        help_text="Lu en premier, avec l’heure de la dernière mise à jour.",
+        help_text="Affichées en haut de la page, avec l’heure de la dernière mise à jour.",
     )
     contacts = BodyField([("contact", ContactBlock())], verbose_name="contacts utiles", blank=True)
 
@@ -101,7 +101,7 @@ class CrisisItem(Orderable):
     page = ParentalKey(CrisisPage, on_delete=models.CASCADE, related_name="items")
     title = models.CharField("titre", max_length=160)
     source = models.CharField(
-        "organisme", max_length=80, help_text="Qui le dit : ministère, ARS, INCa, le réseau…"
+        "organisme", max_length=80, help_text="Source de l’information : ministère, ARS, INCa, le réseau…"
     )
     theme = optional_foreign_key(Theme, "thème")
     audience = models.CharField("public", max_length=20, choices=Audience.choices, default=Audience.EVERYONE)
@@ -190,7 +190,7 @@ class Crisis(models.Model):
         help_text="Tant que la crise dure, la personne responsable de la page reçoit un rappel à ce rythme.",
     )
     state = models.CharField(
-        "état", max_length=10, choices=State.choices, default=State.PREPARED, editable=False
+        "statut", max_length=10, choices=State.choices, default=State.PREPARED, editable=False
     )
     begun_at = models.DateTimeField("déclenchée le", null=True, editable=False)
     begun_by = account_field("déclenchée par")
@@ -234,7 +234,7 @@ class OutsideAddress(models.Model):
     host = models.CharField("site", max_length=255, db_index=True)
     checked_at = models.DateTimeField("vérifiée le", null=True)
     due_at = models.DateTimeField("à vérifier le", db_index=True)
-    failures = models.PositiveSmallIntegerField("échecs de suite", default=0)
+    failures = models.PositiveSmallIntegerField("échecs consécutifs", default=0)
     reason = models.CharField("constat", max_length=200, blank=True)
     dead = models.BooleanField("morte", default=False)
 
@@ -261,7 +261,7 @@ class PageLink(models.Model):
         OutsideAddress, models.CASCADE, null=True, related_name="links", verbose_name="adresse"
     )
     problem = models.CharField("constat", max_length=200, blank=True)
-    found_at = models.DateTimeField("relevé le", auto_now_add=True)
+    found_at = models.DateTimeField("détecté le", auto_now_add=True)
 
     class Meta:
         verbose_name = "lien"
@@ -295,8 +295,8 @@ class PublishingRules(BaseGenericSetting):
     """
 
     class Reading(models.TextChoices):
-        NOBODY = "nobody", "Oui : qui écrit publie"
-        ANOTHER = "another", "Non : quelqu’un d’autre relit et publie"
+        NOBODY = "nobody", "Oui : publication sans relecture"
+        ANOTHER = "another", "Non : une autre personne relit et publie"
 
     #: Who reviews a page before publication. It is empty until the network decides, and a review is then
     #: required.

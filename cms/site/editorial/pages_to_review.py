@@ -74,6 +74,6 @@ def filter_without_owner(pages: QuerySet[Page]) -> QuerySet[Page]:
 FOLLOW_UP_FILTERS = {
     "brouillon": ("En brouillon", filter_drafts),
     "programmee": ("Publication programmée", filter_scheduled),
-    "expire": ("Quitte le site dans les 30 jours", filter_expiring),
+    "expire": ("Expire dans les 30 jours", filter_expiring),
     "sans-responsable": ("Publiée, sans responsable", filter_without_owner),
 }

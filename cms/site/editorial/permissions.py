@@ -17,7 +17,7 @@ audit.register(
         "editorial.switch_on": "Crise déclenchée",
         "editorial.update": "Crise : mise à jour",
         "editorial.switch_off": "Crise terminée",
-        "editorial.say_who_publishes": "Qui publie",
+        "editorial.say_who_publishes": "Droits de publication",
     }
 )
 grant(Role.COMMUNICATION_OFFICER, *CRISIS_PERMISSIONS)

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
 # Crises: announcement, updates, end and reminders.
 
 CRISIS_REMINDER_KIND = "editorial.crisis_reminder"
-OTHER_CRISIS_MESSAGE = "Une autre crise est en cours : terminez-la d’abord, il n’y a qu’un bandeau."
+OTHER_CRISIS_MESSAGE = "Une autre crise est en cours : terminez-la avant d’en annoncer une nouvelle."
 
 
 def get_current_announcement(crisis: Crisis) -> Announcement:
@@ -98,7 +98,7 @@ def update_crisis(*, crisis: Crisis, said: Announcement, seen: str, user: Abstra
     crisis = _lock_crisis(crisis)
     _require_state(crisis, Crisis.State.ON)
     if seen != crisis.mark:
-        raise BusinessRuleError("Cette crise vient d’être mise à jour : regardez ce qu’elle dit maintenant.")
+        raise BusinessRuleError("Cette crise vient d’être mise à jour : consultez sa dernière version.")
     changes = {"title": [crisis.title, said.title], "message": [crisis.message, said.message]}
     _announce(crisis, said, user)
     changes = {name: pair for name, pair in changes.items() if pair[0] != pair[1]}

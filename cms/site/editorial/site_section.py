@@ -8,7 +8,7 @@ site_sections.register(
         CrisisPage,
         title="Informations de crise",
         slug="informations-de-crise",
-        about="Prête à l’avance pour le kit de crise : les consignes, par organisme et par thème.",
+        about="Page à préparer pour le kit de crise : les consignes, par organisme et par thème.",
         rank=120,
     )
 )

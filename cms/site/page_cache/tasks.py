@@ -9,7 +9,7 @@ from cms.site.page_cache import versions
 from cms.site.pages import scheduled_changes
 
 
-@periodic("turn_pages", label="Renouvellement des pages gardées", cron="* * * * *")
+@periodic("turn_pages", label="Renouvellement du cache des pages", cron="* * * * *")
 def expire_cached_pages() -> None:
     """Invalidate the cache after midnight or a scheduled change, and delete the files of old versions."""
     version = versions.current()  # This call replaces a version that expired at midnight.

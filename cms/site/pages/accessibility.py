@@ -66,16 +66,16 @@ class AuditResult:
 
 AUTOMATED_CHECKS = [
     AutomatedCheck(
-        "chaque type de page du site public, vide, pleine ou avec des textes trop longs, et la page d’une "
-        "adresse qui ne mène nulle part : règles d’axe (WCAG 2.0 à 2.2, niveaux A et AA, bonnes "
-        "pratiques) à 1 280 et à 320 pixels",
+        "chaque type de page du site public, vide, pleine ou avec des textes trop longs, et la page "
+        "d’erreur 404 : règles d’axe (WCAG 2.0 à 2.2, niveaux A et AA, bonnes pratiques) à 1 280 et à 320 "
+        "pixels",
         "Each page type of the public site, empty, full or with texts too long, and the page of an address "
         "that leads nowhere",
         "axe (WCAG 2.0 to 2.2 A and AA, best practices) at 1280 and 320 pixels: "
         "`tests/browser/test_budgets.py`",
     ),
     AutomatedCheck(
-        "aucun défilement latéral à partir de 320 pixels, et rien qui se déplace pendant que la page arrive",
+        "aucun défilement latéral à partir de 320 pixels, et aucun décalage pendant le chargement de la page",
         "No sideways scrolling from 320 pixels, nothing that moves while the page comes",
         "the same test",
     ),
@@ -91,14 +91,13 @@ AUTOMATED_CHECKS = [
         "`test_site_search.py`, `test_knowledge.py`, `test_public_site.py`",
     ),
     AutomatedCheck(
-        "menu, recherche, filtres et listes sans scripts ; la carte en demande, le dit, et a sa liste à "
-        "côté d’elle",
+        "menu, recherche, filtres et listes sans scripts ; la carte nécessite JavaScript, le signale et "
+        "est accompagnée d’une liste",
         "Menu, search, filters and lists without scripts",
         "the same files; the map needs scripts, says so, and has its list beside it",
     ),
     AutomatedCheck(
-        "connexion, « Mon espace », formulaires remplis de travers et écrans du back-office "
-        "propres au logiciel",
+        "connexion, « Mon espace », formulaires en erreur et écrans du back-office propres au logiciel",
         "Sign-in, Mon espace, forms in error, and the screens of the back office that are ours",
         "axe in the other files of `tests/browser/`",
     ),
@@ -116,7 +115,7 @@ UNTESTED_ASPECTS = [
         "**Nothing was tried with a screen reader** (NVDA, VoiceOver, TalkBack), nor by people who use one.",
     ),
     UntestedAspect(
-        "agrandissement du texte seul, couleurs forcées et commande vocale : non essayés",
+        "agrandissement du texte seul, couleurs forcées et commande vocale : non testés",
         "Zoom of text alone, forced colours and voice control were not tried.",
     ),
     UntestedAspect(
@@ -130,11 +129,11 @@ UNTESTED_ASPECTS = [
         "not known.",
     ),
     UntestedAspect(
-        "balisage des fichiers PDF mis en ligne : non regardé",
+        "balisage des fichiers PDF mis en ligne : non vérifié",
         "PDF files the network puts online: their tags are not looked at.",
     ),
     UntestedAspect(
-        "écrans du back-office qui sont ceux de Wagtail : non essayés",
+        "écrans du back-office qui sont ceux de Wagtail : non testés",
         "Wagtail's own screens are Wagtail's; what its project knows of them is in its documentation.",
     ),
 ]

@@ -48,10 +48,10 @@ class ThemeViewSet(RecordViewSet):
     list_display = [
         "name",
         Column("get_kind_display", label="Nature", sort_key="kind"),
-        Column("order", label="Rang", sort_key="order"),
+        Column("order", label="Ordre", sort_key="order"),
     ]
     panels = [NamePanel("name"), FieldRowPanel(["kind", "order"]), SlugPanel()]
-    export = [("Thème", "name"), ("Nature", "get_kind_display"), ("Rang", "order")]
+    export = [("Thème", "name"), ("Nature", "get_kind_display"), ("Ordre", "order")]
     sections = [("Thème", ["name", "kind", "slug", "order"])]
 
 
@@ -64,9 +64,9 @@ class NewsCategoryViewSet(RecordViewSet):
     add_label = "Ajouter une catégorie"
     ordering = ("order", "name")
     search_fields = ("name",)
-    list_display = ["name", Column("order", label="Rang", sort_key="order")]
+    list_display = ["name", Column("order", label="Ordre", sort_key="order")]
     panels = [FieldRowPanel([NamePanel("name"), "order"]), SlugPanel()]
-    export = [("Catégorie", "name"), ("Rang", "order")]
+    export = [("Catégorie", "name"), ("Ordre", "order")]
     sections = [("Catégorie", ["name", "slug", "order"])]
 
 

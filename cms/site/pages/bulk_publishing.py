@@ -26,12 +26,12 @@ def validate_bulk_publish(
         return None
     pages = list(_iter_pages_to_publish(pages, action))
     if aliases := [page for page in pages if page.alias_of_id]:
-        return _redirect_with_error(request, action, "Un alias se publie avec sa page d’origine", aliases)
+        return _redirect_with_error(request, action, "Alias à publier depuis leur page d’origine", aliases)
     pages = [page.get_latest_revision_as_object() for page in pages]
     if locked := [page for page in pages if page.locked and page.get_lock().for_user(request.user)]:
-        return _redirect_with_error(request, action, "Il reste à déverrouiller", locked)
+        return _redirect_with_error(request, action, "Pages à déverrouiller", locked)
     if unfinished := [page for page in pages if page.unfinished()]:
-        return _redirect_with_error(request, action, "Il reste à compléter", unfinished)
+        return _redirect_with_error(request, action, "Pages à compléter", unfinished)
     return None
 
 
@@ -41,7 +41,7 @@ def _redirect_with_error(
     """Redirect with an error message that links to the edit form of each page."""
     links = ((reverse("wagtailadmin_pages:edit", args=[page.pk]), page.title) for page in pages)
     links_html = format_html_join(", ", '<a href="{}">{}</a>', links)
-    messages.error(request, format_html("Rien n’est publié. {} : {}.", reason, links_html))
+    messages.error(request, format_html("Aucune page n’a été publiée. {} : {}.", reason, links_html))
     return redirect(action.next_url)
 
 

@@ -49,7 +49,7 @@ def _get_copy_error(page: Page, form_data: QueryDict) -> str:
     descendants = list(page.get_descendants()) if form_data.get("copy_subpages") else []
     for copied_page in descendants:
         if copied_page.specific_class.max_count:
-            return f"« {copied_page} » n’existe qu’une fois sur le site : copiez sans les sous-pages."
+            return f"« {copied_page} » ne peut exister qu’une fois sur le site : copiez sans les sous-pages."
     for copied_page in (page, *descendants) if form_data.get("alias") else ():
         if not getattr(copied_page.specific_class, "may_have_alias", True):
             return f"« {copied_page} » ne peut pas avoir d’alias : faites-en une copie."

@@ -54,9 +54,9 @@ def get_next_legal_page_url() -> str:
     get_next_legal_page_url,
     rank=90,
     permission="wagtailcore.publish_page",
-    about="La loi en demande trois : mentions légales, données personnelles, accessibilité. Elles sont "
-    "écrites : complétez les « [à compléter…] », puis publiez. Nom, adresse et téléphone du "
-    "réseau s’y mettent seuls.",
+    about="Trois pages sont obligatoires : mentions légales, données personnelles, accessibilité. "
+    "Elles sont préremplies : complétez les « [à compléter…] », puis publiez. Les coordonnées du "
+    "réseau sont ajoutées automatiquement.",
 )
 def are_legal_pages_published() -> bool:
     return all(page and page.live for page in get_legal_pages())

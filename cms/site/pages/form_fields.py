@@ -81,7 +81,7 @@ class HoneypotForm(forms.Form):
     """A form with a hidden honeypot field that only bots fill in."""
 
     site_web = forms.CharField(
-        label="Laissez cette ligne vide",
+        label="Laissez ce champ vide",
         required=False,
         widget=forms.TextInput(attrs={"tabindex": "-1", "autocomplete": "off"}),
     )

@@ -106,13 +106,11 @@ def _to_srgb(image: Image.Image) -> Image.Image:
 
 # The back-office image form re-encodes uploads, and rejects corrupt files and file names used as titles.
 
-CORRUPT_IMAGE_MESSAGE = (
-    "Cette image est abîmée : elle ne s’ouvre pas jusqu’au bout. Enregistrez-la de nouveau."
-)
+CORRUPT_IMAGE_MESSAGE = "Cette image est endommagée ou incomplète. Enregistrez-la de nouveau."
 INVALID_IMAGE_MESSAGE = (
-    "Ce fichier n’est pas une image valide (AVIF, GIF, JPEG, PNG ou WebP), ou elle est abîmée."
+    "Ce fichier n’est pas une image valide (AVIF, GIF, JPEG, PNG ou WebP), ou il est endommagé."
 )
-RESOURCE_LIMIT_MESSAGE = "Cette image est trop lourde à lire : réduisez-la, ou enregistrez-la de nouveau."
+RESOURCE_LIMIT_MESSAGE = "Cette image est trop volumineuse : réduisez-la, ou enregistrez-la de nouveau."
 #: Up to this size, a photo above the site's upload limit is still accepted if re-encoding shrinks it enough.
 MAX_REENCODED_UPLOAD_BYTES = 60 * MEGABYTE
 IMAGE_RESOURCE_LIMITS = ResourceLimits(unzipped=0, memory=700 * MEGABYTE, seconds=12)
@@ -204,7 +202,7 @@ class ImageForm(BaseImageForm):
         title = self.cleaned_data["title"]
         if is_file_name(title):
             raise ValidationError(
-                f"« {title} » est le nom d’un fichier. Dites ce que montre l’image : c’est ce "
-                "qu’entendra qui ne la voit pas."
+                f"« {title} » est le nom d’un fichier. Décrivez l’image : ce texte est lu aux personnes qui "
+                "ne la voient pas."
             )
         return title

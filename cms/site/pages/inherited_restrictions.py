@@ -39,8 +39,8 @@ def check_inherited_restrictions(request: HttpRequest, page: Page, destination: 
     if destination is None or set(inherited) - set(get_page_restrictions(destination)):
         messages.warning(
             request,
-            f"« {page} » tient son accès réservé d’une autre page, et le perd en s’en "
-            "séparant : vérifiez qui peut la lire.",
+            f"« {page} » hérite de l’accès réservé d’une autre page et le perd si elle en est séparée : "
+            "vérifiez qui peut la lire.",
         )
 
 

@@ -41,7 +41,7 @@ def create_legal_pages(home: Page) -> list[Page]:
         "privacy_page": PersonalDataPage(
             title="Données personnelles",
             slug="donnees-personnelles",
-            introduction="Ce que ce site retient de vous, et ce qu’il ne retient pas.",
+            introduction="Les données personnelles collectées par ce site et vos droits.",
             body=[("paragraph", legal_texts.PRIVACY_POLICY)],
             **DRAFT_FIELDS,
         ),

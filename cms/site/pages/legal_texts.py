@@ -15,26 +15,26 @@ LEGAL_NOTICE = """
 santé s’il en a une]</p>
 <h2>Réutilisation</h2>
 <p>Les textes de ce site peuvent être cités avec leur source et leur date. Les photographies et les
-documents restent à leurs auteurs, nommés à côté.</p>
+documents restent la propriété de leurs auteurs.</p>
 <h2>Limites</h2>
 <p>L’information donnée ici ne remplace pas l’avis d’un médecin. Chaque référentiel porte sa date et
 celle de sa prochaine révision.</p>
 """
 
 PRIVACY_POLICY = """
-<h2>Qui en répond</h2>
+<h2>Responsable du traitement</h2>
 <p>[nom du réseau]. Délégué à la protection des données : [à compléter : nom ou fonction, adresse].
 E-mail : [adresse e-mail du réseau].</p>
 <h2>Quand vous lisez ce site</h2>
 <p>Le site ne dépose pas de traceur et n’appelle aucun autre site. Un visiteur qui ne se connecte pas
-n’y laisse rien qui permette de le reconnaître. Pour écarter les machines, les envois de formulaires
-sont comptés un jour sous une forme qui ne permet pas de retrouver l’adresse.</p>
+n’y laisse rien qui permette de le reconnaître. Pour bloquer les robots, les envois de formulaires
+sont comptés pendant un jour sous une forme qui ne permet pas de retrouver l’adresse.</p>
 <h2>Quand vous nous écrivez</h2>
 <p>Les réponses aux formulaires servent à vous répondre, sur le fondement de l’intérêt légitime du
 réseau. Seules les personnes qui en ont la charge les lisent. Elles sont effacées après douze mois au
 plus.</p>
 <h2>Données de santé</h2>
-<p>Aucune donnée de patient n’entre ici. N’en écrivez pas dans les formulaires.</p>
+<p>Ce site ne collecte aucune donnée de patient. N’en saisissez pas dans les formulaires.</p>
 <h2>Vos droits</h2>
 <p>Accès, rectification, effacement, limitation, opposition : écrivez à [adresse e-mail du réseau]. Avec
 un compte, « Mon espace » montre vos données et permet d’en demander l’effacement. Sans réponse
@@ -53,21 +53,21 @@ du 11 février 2005.</p>
 <p>Mesuré le {measured_on} sur {measured_pages} pages d’un site de démonstration, une de chaque type :
 accessibilité selon Lighthouse {lighthouse}, {accessibility} sur 100 au moins ; validateur du W3C
 (version {validator}), {errors}. Les pages propres à ce réseau n’en font pas partie.</p>
-<p>Ces contrôles voient une partie de ce que demande le RGAA et ne remplacent pas un audit. N’ont pas été
-essayés :</p>
+<p>Ces contrôles couvrent une partie de ce que demande le RGAA et ne remplacent pas un audit. N’ont pas été
+testés :</p>
 {untried}
 <h2>Contenus non accessibles</h2>
 <h3>Non-conformités</h3>
 <ul>
 <li>Images : {images}</li>
-<li>Vidéos : {videos} Un film hébergé ici ne peut être publié sans sa transcription.</li>
+<li>Vidéos : {videos} Une vidéo hébergée ici ne peut être publiée sans sa transcription.</li>
 <li>Documents : le balisage des fichiers PDF et bureautiques mis en ligne n’est pas vérifié.</li>
 <li>Autres défauts : [à compléter : ce que vos lecteurs vous ont signalé ; si rien ne l’a été,
 écrivez « aucun signalé à ce jour »]</li>
 </ul>
 <h3>Dérogations pour charge disproportionnée</h3>
 <p>Aucune.</p>
-<h3>Contenus qui ne sont pas dans l’obligation</h3>
+<h3>Contenus non soumis à l’obligation d’accessibilité</h3>
 <p>La carte interactive, qui a une liste équivalente sur la même page.</p>
 <h2>Établissement de cette déclaration</h2>
 <p>Déclaration établie le {today}. Technologies : HTML, CSS, SVG, JavaScript sans lequel tout

@@ -21,15 +21,17 @@ class QuestionsBlock(blocks.StructBlock):
 
     class Meta:
         label = "Questions d’un sujet"
-        description = "Un sujet, ses questions et leurs réponses : chacune a son adresse."
+        description = "Un sujet, ses questions et leurs réponses. Chaque question a son propre lien."
         icon = "help"
 
 
 class ReferenceBlock(blocks.StructBlock):
     label = blocks.CharBlock(label="titre du lien", max_length=160)
     url = blocks.URLBlock(label="adresse", help_text="https://…")
-    publisher = blocks.CharBlock(label="éditeur du site", max_length=120, help_text="Qui le publie.")
-    note = blocks.CharBlock(label="ce qu’on y trouve", required=False, max_length=300)
+    publisher = blocks.CharBlock(
+        label="éditeur du site", max_length=120, help_text="Organisme qui publie le site."
+    )
+    note = blocks.CharBlock(label="description", required=False, max_length=300)
 
     class Meta:
         label = "Lien"
@@ -49,7 +51,9 @@ class MemberBlock(blocks.StructBlock):
     name = blocks.CharBlock(label="nom", max_length=120)
     role = blocks.CharBlock(label="fonction", max_length=160)
     photo = ImageChooserBlock(
-        label="photo", required=False, help_text="Avec l’accord de la personne. Sans elle : ses initiales."
+        label="photo",
+        required=False,
+        help_text="Avec l’accord de la personne. Sans photo, ses initiales sont affichées.",
     )
     email = blocks.EmailBlock(label="adresse e-mail", required=False)
     # Phone numbers are kept out of the search index.
@@ -83,7 +87,7 @@ class ReleaseBlock(blocks.StructBlock):
 
 class KitBlock(blocks.StructBlock):
     title = blocks.CharBlock(label="titre", max_length=160)
-    note = blocks.CharBlock(label="ce qu’il contient", required=False, max_length=300)
+    note = blocks.CharBlock(label="description", required=False, max_length=300)
     document = OpenDocumentChooserBlock(label="document")
 
     class Meta:

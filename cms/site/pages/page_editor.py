@@ -54,13 +54,13 @@ def add_visibility_message(request: HttpRequest, page: Page) -> None:
     if scheduled and scheduled.pk != page.latest_revision_id:
         messages.warning(
             request,
-            f"Votre correction attend : la version d’avant paraîtra le "
+            f"Votre correction n’est pas programmée : la version précédente sera publiée le "
             f"{french_date(scheduled.approved_go_live_at, 'j F Y à H:i')}, sauf si vous programmez celle-ci.",
         )
     elif not page.live:
-        messages.info(request, "C’est un brouillon : le site ne le montre pas avant sa publication.")
+        messages.info(request, "Ce brouillon n’est pas visible sur le site avant sa publication.")
     elif page.has_unpublished_changes:
-        messages.info(request, "Le site montre encore la version publiée, sans ces changements.")
+        messages.info(request, "Le site affiche encore la version publiée, sans ces changements.")
 
 
 @hooks.register("insert_global_admin_js")

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 MANUAL_ERASURE_REASON = (
-    "La rédaction le corrige ou le retire à la main : une publication ne change pas toute seule."
+    "Les publications ne sont pas modifiées automatiquement : la rédaction doit les corriger ou les retirer."
 )
 PUBLISHED_CONTENT_OPTIONS = {
     "why": "Informer le public sur le réseau",
@@ -35,7 +35,7 @@ LOG_ENTRY_OPTIONS = {
     "kept": "Aussi longtemps que la page",
     "erasure": Erasure.ANONYMISE,
     "texts": ("label", "data"),
-    "describe": {"Le": "timestamp", "Objet": "label", "Acte": "action", "Détail": "data"},
+    "describe": {"Date": "timestamp", "Objet": "label", "Action": "action", "Détail": "data"},
     "history": True,
 }
 #: Wagtail tables whose rows each belong to one account and are deleted with it.

@@ -63,5 +63,5 @@ def get_placeholder_errors(text: str) -> list[str]:
             if not getattr(network, IDENTITY_PLACEHOLDERS[placeholder])
         ]:
             where = "Paramètres, « Identité du réseau »"
-            errors.append(f"À dire d’abord dans {where} : {', '.join(missing)}.")
+            errors.append(f"À renseigner d’abord dans {where} : {', '.join(missing)}.")
     return errors

@@ -16,8 +16,8 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
 
-RESCHEDULE_HINT = "« Programmer pour publication » met votre correction à la place de la version prévue."
-SUBMIT_HINT = "Soumettez votre correction : approuvée, elle prend la place de la version prévue."
+RESCHEDULE_HINT = "« Programmer pour publication » remplace la version programmée par votre correction."
+SUBMIT_HINT = "Soumettez votre correction : une fois approuvée, elle remplacera la version programmée."
 
 
 class EditableScheduleLock(ScheduledForPublishLock):
@@ -31,13 +31,13 @@ class EditableScheduleLock(ScheduledForPublishLock):
         return task is not None and task.locked_for_user(page, user)
 
     def get_message(self, user):
-        return f"Cette page paraîtra le {self.moment}. {self.get_correction_hint(user)}"
+        return f"Cette page sera publiée le {self.moment}. {self.get_correction_hint(user)}"
 
     def get_locked_by(self, user):
         return "Programmée"
 
     def get_description(self, user):
-        return f"Paraîtra le {self.moment}"
+        return f"Publication le {self.moment}"
 
     @property
     def moment(self) -> str:

@@ -5,11 +5,11 @@ from cms.privacy.table_policies import Erasure, declare_table
 declare_table(
     "search.SearchEntry",
     "Entrées de la recherche du site qui citent la personne",
-    why="Faire trouver ce qui est publié",
+    why="Permettre de rechercher les contenus publiés",
     kept="Aussi longtemps que la publication",
     erasure=Erasure.KEEP,
-    reason="Une entrée suit ce qu’elle fait trouver : elle s’efface avec la fiche publique de la personne, "
-    "et change avec la page qui la cite.",
+    reason="Ces entrées sont effacées avec la fiche publique de la personne, et mises à jour avec les "
+    "pages qui la citent.",
     texts=("title", "text"),
     describe={"Titre": "title", "Adresse": "url"},
 )

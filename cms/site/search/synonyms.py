@@ -21,6 +21,7 @@ rcp : concertation
 emploi poste recrutement : recrutement emploi
 adhérer rejoindre : adhésion adhérents
 newsletter : lettre
+lettre : newsletter
 sein : mammaire
 mammaire : sein
 poumon : pulmonaire thoracique

@@ -142,7 +142,7 @@ class TrafficReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
             for month in figures.get_monthly_totals(self.form.period)
         ]
         headings = ["Mois", "Visites", "Téléchargements", "Visiteurs différents (estimation)"]
-        headings.append("Source de ce qui n’a pas été compté ici")
+        headings.append("Source des chiffres saisis ou importés")
         return f"mois - {self.form.period.label}", headings, rows
 
     def years_table(self):

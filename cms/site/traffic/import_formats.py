@@ -30,7 +30,9 @@ class MonthOfYear(CellWidget):
         if word.isdecimal() and int(word) in Month.values:
             return int(word)
         if word not in self.names:
-            raise ValueError("Un mois s’écrit en lettres (mars) ou en chiffres (3) ; vide pour l’année.")
+            raise ValueError(
+                "Indiquez le mois en lettres (mars) ou en chiffres (3), ou laissez vide pour l’année entière."
+            )
         return self.names[word]
 
     def render(self, value, obj=None, **kwargs):
@@ -67,7 +69,7 @@ class EarlierFigureResource(resources.ModelResource):
         "source",
         widget=TextCellWidget(250),
         required=True,
-        help="D’où vient ce chiffre.",
+        help="Origine du chiffre.",
         example="Rapport 2016",
     )
 
@@ -81,8 +83,8 @@ class EarlierFiguresFormat(KeyedFormat):
     name = "traffic"
     label = "Fréquentation des années précédentes"
     description = (
-        "Visiteurs, visites, téléchargements d’avant ce site, un chiffre par ligne. Une ligne retrouve le "
-        "chiffre déjà saisi par sa mesure, son année et son mois."
+        "Visiteurs, visites et téléchargements antérieurs à ce site, un chiffre par ligne. Un chiffre déjà "
+        "saisi pour la même mesure et la même période est mis à jour."
     )
     icon = "history"
     model = EarlierFigure

@@ -125,7 +125,7 @@ class EarlierFigure(models.Model):
     )
     value = models.PositiveIntegerField("valeur")
     source = models.CharField(
-        "source", max_length=250, help_text="D’où vient ce chiffre : un rapport, un ancien outil de mesure."
+        "source", max_length=250, help_text="Origine du chiffre : un rapport, un ancien outil de mesure."
     )
     created_at = models.DateTimeField("saisi le", auto_now_add=True)
     updated_at = models.DateTimeField("modifié le", auto_now=True)

@@ -34,14 +34,14 @@ class ContactInspectView(RecordInspectView):
         rows = get_preference_rows(self.object.wishes)
         suppression_reason = get_suppression_reason(self.object.address)
         message = (
-            f"Adresse écartée : {Suppression.Reason(suppression_reason).label.lower()}."
+            f"Adresse bloquée : {Suppression.Reason(suppression_reason).label.lower()}."
             if suppression_reason
             else ""
         )
         letters = TableSection(
-            "Lettres", PREFERENCE_HEADINGS, rows, empty=message or "N’a rien demandé ni refusé."
+            "Newsletters", PREFERENCE_HEADINGS, rows, empty=message or "Aucun abonnement ni désinscription."
         )
-        return [self.facts("Le contact", CONTACT_FIELDS), letters]
+        return [self.facts("Contact", CONTACT_FIELDS), letters]
 
 
 class ContactViewSet(RecordViewSet):
@@ -58,7 +58,7 @@ class ContactViewSet(RecordViewSet):
         Column("organisation", label="Organisation", classname="bo-wide"),
         Column("get_kind_display", label="Nature", sort_key="kind"),
         AbsoluteDateColumn(
-            "known_since", label="Connu depuis le", sort_key="known_since", classname="bo-wide"
+            "known_since", label="Date de collecte", sort_key="known_since", classname="bo-wide"
         ),
     ]
     inspect_view_class = ContactInspectView
@@ -72,28 +72,30 @@ class ContactViewSet(RecordViewSet):
 
 
 class SuppressionIndexView(IndexViewWithButton):
-    way, label, icon, needs = "suppress", "Écarter une adresse", "cross", "add"
+    way, label, icon, needs = "suppress", "Bloquer une adresse", "cross", "add"
 
 
 class SuppressForm(forms.Form):
     address = forms.EmailField(label="Adresse e-mail", max_length=254)
-    reason = forms.ChoiceField(label="Raison", choices=Suppression.Reason)
+    reason = forms.ChoiceField(label="Motif", choices=Suppression.Reason)
     evidence = forms.CharField(
-        label="D’après", max_length=300, help_text="« Courrier du 12 mars 2026 ». Sans nom ni adresse."
+        label="Justificatif",
+        max_length=300,
+        help_text="Par exemple « Courrier du 12 mars 2026 ». N’indiquez ni nom ni adresse.",
     )
 
 
 class SuppressView(ActionView):
-    label, icon = "Écarter une adresse", "cross"
+    label, icon = "Bloquer une adresse", "cross"
     permission_required = "add"
     serious = True
     form_class = SuppressForm
-    done_message = "plus aucune lettre n’y partira."
+    done_message = "cette adresse ne recevra plus de newsletter."
 
     def consequences(self):
         return [
-            "Aucune lettre ne part plus à cette adresse, même si un import la ramène.",
-            "L’adresse n’est pas gardée : une empreinte suffit à la reconnaître.",
+            "Cette adresse ne recevra plus de newsletter, même si elle figure dans un import.",
+            "L’adresse n’est pas conservée en clair.",
         ]
 
     def perform(self, data):
@@ -112,10 +114,10 @@ class SuppressionViewSet(RecordViewSet):
     list_display = [
         "__str__",
         AbsoluteDateColumn("at", label="Depuis le", sort_key="at"),
-        Column("evidence", label="D’après", classname="bo-wide"),
+        Column("evidence", label="Justificatif", classname="bo-wide"),
     ]
-    sections = (("L’adresse", ["reason", "evidence", "at"]),)
-    export = [("Raison", "get_reason_display"), ("Depuis le", "at"), ("D’après", "evidence")]
+    sections = (("Adresse bloquée", ["reason", "evidence", "at"]),)
+    export = [("Motif", "get_reason_display"), ("Depuis le", "at"), ("Justificatif", "evidence")]
 
     def get_urlpatterns(self):
         return [
@@ -129,13 +131,13 @@ contacts, suppressions = ContactViewSet(), SuppressionViewSet()
 
 # The subscriptions and opt-outs below are shown with their proof on the detail page of a person or contact.
 
-PREFERENCE_HEADINGS = ["Lettre", "La souhaite", "Le", "Dit par", "Preuve"]
+PREFERENCE_HEADINGS = ["Newsletter", "Abonnement", "Date", "Origine", "Preuve"]
 
 
 def get_preference_rows(preferences: Manager[Wish]) -> list[list[str]]:
     return [
         [
-            str(wish.letter or "Toutes les lettres"),
+            str(wish.letter or "Toutes les newsletters"),
             "Oui" if wish.wants else "Non",
             french_date(wish.at),
             wish.get_source_display(),
@@ -158,4 +160,4 @@ def subscription_history_section(person: Person, user: User) -> CollapsedTableSe
     if not user.has_perm("audiences.view_wish"):
         return None
     rows = get_preference_rows(person.letter_wishes)
-    return CollapsedTableSection("Choix de lettres", PREFERENCE_HEADINGS, rows) if rows else None
+    return CollapsedTableSection("Abonnements aux newsletters", PREFERENCE_HEADINGS, rows) if rows else None

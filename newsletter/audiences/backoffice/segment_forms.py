@@ -19,17 +19,17 @@ MAX_CONDITIONS = 12
 
 class SegmentForm(forms.ModelForm):
     contacts = forms.MultipleChoiceField(
-        label="Et ces contacts, hors du réseau",
+        label="Contacts hors réseau à inclure",
         choices=[(kind.value, kind.label) for kind in Contact.Kind if kind != Contact.Kind.READER],
         required=False,
         widget=forms.CheckboxSelectMultiple,
     )
     letter = forms.ModelChoiceField(
-        label="Compter pour la lettre",
+        label="Newsletter utilisée pour le décompte",
         queryset=Letter.objects.filter(in_use=True),
         required=False,
         empty_label="Aucune",
-        help_text="Sans ceux qui n’en veulent pas.",
+        help_text="Les personnes désinscrites ne sont pas comptées.",
     )
 
     class Meta:

@@ -81,7 +81,7 @@ class SegmentFormView(PermissionCheckedMixin, WagtailAdminTemplateMixin, View):
         elif valid and (conditions or contacts):
             return self.save(form, conditions, contacts)
         elif valid:
-            form.add_error(None, "Cochez au moins une valeur : ce segment ne nomme personne.")
+            form.add_error(None, "Cochez au moins une valeur : ce segment ne contient personne.")
         return self.show(form, lines, conditions, contacts, form.cleaned_data.get("letter"))
 
     def get_edited_lines(self, data: QueryDict) -> list[dict]:
@@ -97,7 +97,7 @@ class SegmentFormView(PermissionCheckedMixin, WagtailAdminTemplateMixin, View):
         segment = form.save(commit=False)
         segment.lines, segment.contacts, segment.changed_by = lines, contacts, self.request.user
         segment.save()
-        messages.success(self.request, f"« {segment} » : c’est enregistré.")
+        messages.success(self.request, f"Le segment « {segment} » est enregistré.")
         return redirect(segment.get_backoffice_url())
 
     def show(self, form, lines, conditions, contacts, letter):

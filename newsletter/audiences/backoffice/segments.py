@@ -20,20 +20,20 @@ from newsletter.audiences.rules import EXCEPT, OR, get_excluding_conditions
 from newsletter.audiences.services.recipients import Recipient, format_conditions, get_recipients
 from newsletter.letters.models import Letter
 
-# « Pourquoi cette personne ? » searches by name, and explains why each result receives a newsletter or not.
+# « Vérifier un destinataire » searches by name, and explains why each result receives a newsletter or not.
 
 MAX_RESULTS = 50
-PERSON_NOT_SELECTED = "n’est nommé ni par le segment, ni par un abonnement"
-CONTACT_NOT_SELECTED = "est un contact, et ni le segment ni un abonnement ne le nomme"
+PERSON_NOT_SELECTED = "hors segment et sans abonnement"
+CONTACT_NOT_SELECTED = "contact hors segment et sans abonnement"
 
 
 class RecipientSearchForm(forms.Form):
-    lettre = forms.ModelChoiceField(label="Lettre", queryset=Letter.objects.filter(in_use=True))
+    lettre = forms.ModelChoiceField(label="Newsletter", queryset=Letter.objects.filter(in_use=True))
     segment = forms.ModelChoiceField(
         label="Segment",
         queryset=Segment.objects.all(),
         required=False,
-        empty_label="Aucun : ses abonnés",
+        empty_label="Aucun (abonnés uniquement)",
     )
     qui = forms.CharField(label="Nom ou adresse", max_length=120, min_length=2)
 
@@ -46,7 +46,7 @@ class RecipientSearchView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Tem
 
     model = Segment
     permission_required = "view"
-    page_title = "Pourquoi cette personne ?"
+    page_title = "Vérifier un destinataire"
     header_icon = "help"
     index_url_name = None
     template_name = "backoffice/audiences/reasons.html"
@@ -109,7 +109,7 @@ def _get_exclusion_reasons(segment: Segment | None, person_ids: list[int]) -> di
         person: get_excluding_conditions(lines, person_facts) for person, person_facts in facts.items()
     }
     return {
-        person: f"est écarté par le segment ({format_conditions(conditions, value_labels)})"
+        person: f"exclusion par le segment ({format_conditions(conditions, value_labels)})"
         for person, conditions in exclusions.items()
         if conditions
     }
@@ -132,24 +132,24 @@ def get_condition_rows(segment: Segment) -> list[list[str]]:
 
 
 class SegmentIndexView(IndexViewWithButton):
-    way, label, icon, needs = "reasons", "Pourquoi cette personne ?", "help", "view"
+    way, label, icon, needs = "reasons", "Vérifier un destinataire", "help", "view"
 
 
 class SegmentInspectView(RecordInspectView):
     def get_summary(self):
         preview = preview_segment(self.object.lines, self.object.contacts, None)
         count_label = format_count_with_noun(preview["number"], "destinataire", "destinataires")
-        return f"{count_label} aujourd’hui, sans compter les refus d’une lettre."
+        return f"{count_label} aujourd’hui, avant déduction des désinscriptions."
 
     def get_sections(self):
         kinds = [Contact.Kind(kind).label for kind in self.object.contacts]
         sections = [
             TableSection(
-                "Qui il nomme", ["", "Critère", "Valeurs"], get_condition_rows(self.object), "Personne."
+                "Conditions", ["", "Critère", "Valeurs"], get_condition_rows(self.object), "Personne."
             )
         ]
         if kinds:
-            sections.append(TableSection("Et ces contacts", ["Nature"], [[kind] for kind in kinds]))
+            sections.append(TableSection("Contacts inclus", ["Nature"], [[kind] for kind in kinds]))
         return sections
 
 

@@ -19,25 +19,27 @@ MODELS = {"personne": Person, "contact": Contact}
 
 
 class SubscriptionRequestForm(forms.Form):
-    letter = forms.ChoiceField(label="Lettre", choices=[])
+    letter = forms.ChoiceField(label="Newsletter", choices=[])
     wants = forms.TypedChoiceField(
         label="Que demande-t-on ?",
-        choices=[("non", "Ne plus la recevoir"), ("oui", "La recevoir")],
+        choices=[("non", "Désabonner"), ("oui", "Abonner")],
         widget=forms.RadioSelect,
         coerce=lambda value: value == "oui",
         initial="non",
     )
-    evidence = forms.CharField(label="D’après", max_length=200, help_text="« Appel du 12 mars 2027 ».")
+    evidence = forms.CharField(
+        label="Justificatif", max_length=200, help_text="Par exemple « Appel du 12 mars 2027 »."
+    )
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         letters = [(str(letter.pk), letter.name) for letter in Letter.objects.filter(in_use=True)]
-        self.fields["letter"].choices = [*letters, (ALL_NEWSLETTERS, "Toutes les lettres")]
+        self.fields["letter"].choices = [*letters, (ALL_NEWSLETTERS, "Toutes les newsletters")]
 
     def clean(self):
         data = super().clean()
         if data.get("letter") == ALL_NEWSLETTERS and data.get("wants"):
-            raise forms.ValidationError("On s’abonne à une lettre à la fois : choisissez laquelle.")
+            raise forms.ValidationError("Pour un abonnement, choisissez une seule newsletter.")
         return data
 
 
@@ -48,7 +50,7 @@ class SubscriptionRequestView(ActionView):
     permission_required = "add"
     label, icon = "Abonner ou désabonner", "mail"
     form_class = SubscriptionRequestForm
-    done_message = "la demande est notée."
+    done_message = "la demande est enregistrée."
 
     @cached_property
     def subscriber(self) -> Person | Contact:
@@ -59,7 +61,7 @@ class SubscriptionRequestView(ActionView):
         return subscriber
 
     def consequences(self):
-        return ["Ce que la personne dira ensuite elle-même l’emportera."]
+        return ["La personne pourra ensuite modifier ce choix elle-même."]
 
     def get_page_subtitle(self):
         return str(self.subscriber)

@@ -31,18 +31,18 @@ from newsletter.audiences.services.preferences import (
 )
 from newsletter.letters.models import Letter
 
-REASON_SUBSCRIBED = "vous y êtes abonné"
-REASON_CONSENTED = "vous acceptez les lettres du réseau"
-REASON_CRISIS_ALERT = "le réseau vous connaît, et prévient tous ses contacts"
+REASON_SUBSCRIBED = "vous avez demandé à la recevoir"
+REASON_CONSENTED = "vous acceptez les newsletters du réseau"
+REASON_CRISIS_ALERT = "le réseau envoie cette alerte à tous ses contacts"
 REASON_WORKS_WITH_NETWORK = "vous travaillez avec le réseau"
-OPTED_OUT = "ne veut pas de cette lettre"
-SHARED_EMAIL_OPTED_OUT = "a l’adresse de quelqu’un qui ne veut pas de cette lettre"
-NOT_SUBSCRIBED = "n’est pas abonné, et cette lettre ne va qu’à ses abonnés"
-UNCONFIRMED = "a une identité ou un exercice à confirmer, et cette lettre n’est pas ouverte à tous"
-NO_ADDRESS = "n’a pas d’adresse e-mail"
-SUPPRESSION_KEY_MISSING = "a peut-être fait écarter son adresse : le site n’a plus la clé qui le dit"
-INVALID_EMAIL = "a une adresse que les serveurs de messagerie refusent"
-DUPLICATE_EMAIL = "a la même adresse qu’un autre destinataire"
+OPTED_OUT = "désinscription de cette newsletter"
+SHARED_EMAIL_OPTED_OUT = "même adresse qu’une personne désinscrite"
+NOT_SUBSCRIBED = "pas d’abonnement à cette newsletter, réservée aux abonnés"
+UNCONFIRMED = "identité ou exercice à confirmer, pour une newsletter non publique"
+NO_ADDRESS = "pas d’adresse e-mail"
+SUPPRESSION_KEY_MISSING = "adresse peut-être bloquée (vérification impossible : clé manquante)"
+INVALID_EMAIL = "adresse e-mail non valide"
+DUPLICATE_EMAIL = "même adresse qu’un autre destinataire"
 #: The database accepts only a limited number of IDs in one query.
 MAX_IDS_PER_QUERY = 10_000
 PEOPLE = "people"
@@ -114,7 +114,7 @@ def get_candidates(letter: Letter | None, *segments: Segment) -> list[Recipient]
         elif not exclusion and to_envelope_address(recipient.address) is None:
             exclusion = INVALID_EMAIL
         elif not exclusion and suppressed and (reason := suppressed.get(address_hash(recipient.address))):
-            exclusion = f"est écarté : {Suppression.Reason(reason).label.lower()}"
+            exclusion = f"adresse bloquée ({Suppression.Reason(reason).label.lower()})"
         elif not exclusion and is_key_missing:
             exclusion = SUPPRESSION_KEY_MISSING
         elif not exclusion and recipient.address in seen:
@@ -269,7 +269,7 @@ def format_footer_reason(
 ) -> str:
     """Return the footer text that tells a person which (criterion, values) conditions selected them."""
     return (
-        f"vous êtes concerné ({format_conditions(conditions, value_labels)})"
+        f"votre profil correspond à ses destinataires ({format_conditions(conditions, value_labels)})"
         if conditions
         else REASON_WORKS_WITH_NETWORK
     )

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 KEY_MISSING_MESSAGE = (
-    "Le site ne peut plus reconnaître les adresses écartées : la première clé de ses données manque à "
+    "Le site ne peut plus reconnaître les adresses bloquées : la première clé de ses données manque à "
     "la fin de DATA_KEY_FALLBACKS. Prévenez la personne qui administre le site."
 )
 

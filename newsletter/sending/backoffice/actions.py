@@ -21,8 +21,8 @@ from newsletter.sending.services.progress import get_campaign_progress
 from newsletter.sending.services.uncertain_messages import resolve_uncertain_deliveries
 
 OUTDATED_WARNING = (
-    "La page a été publiée de nouveau depuis la préparation : c’est l’ancien texte qui part. Pour "
-    "envoyer le nouveau, annulez cet envoi et préparez le numéro une autre fois."
+    "La page a été republiée depuis la préparation : l’ancien texte sera envoyé. Pour envoyer le nouveau, "
+    "annulez cet envoi et préparez-le de nouveau."
 )
 
 
@@ -50,7 +50,7 @@ class ApproveView(CampaignActionView):
     permission_required = "approve"
     what, main, serious = CampaignAction.APPROVE, True, True
     form_class = FingerprintForm
-    done_message = "la lettre part."
+    done_message = "l’envoi est lancé."
 
     def get_initial(self):
         return {"seen": self.object.fingerprint}
@@ -63,38 +63,41 @@ class ApproveView(CampaignActionView):
         by_kind = queued.values_list("contact__kind").annotate(Count("pk"))
         sentences = [OUTDATED_WARNING] if campaign.is_outdated else []
         sentences += [
-            f"{format_count_with_noun(number, 'personne reçoit', 'personnes reçoivent')} "
+            f"{format_count_with_noun(number, 'personne recevra', 'personnes recevront')} "
             f"« {campaign.subject} ».",
             describe_kinds({kind or PEOPLE: count for kind, count in by_kind}),
-            format_count_with_noun(counts.get(Delivery.State.EXCLUDED, 0), "est écartée", "sont écartées")
-            + " : la fiche dit pourquoi.",
+            format_count_with_noun(
+                counts.get(Delivery.State.EXCLUDED, 0), "personne est exclue", "personnes sont exclues"
+            )
+            + " : les motifs figurent sur la fiche de l’envoi.",
         ]
         if previous_count := count_previous_recipients(campaign):
             sentences.append(
-                "Le numéro précédent était parti à "
+                "Le numéro précédent a été envoyé à "
                 f"{format_count_with_noun(previous_count, 'personne', 'personnes')}."
             )
         if first := campaign.deliveries.filter(first=True).count():
             sentences.append(
-                f"{format_count_with_noun(first, 'personne la reçoit', 'personnes la reçoivent')} "
+                f"{format_count_with_noun(first, 'personne la recevra', 'personnes la recevront')} "
                 "d’abord, les autres dix "
-                "minutes après : le temps de voir une erreur."
+                "minutes après, pour vous laisser le temps de repérer une erreur."
             )
         if campaign.issue.letter.hours == Letter.Hours.OFFICE:
-            sentences.append("Elle ne part que du lundi au vendredi, entre 8 h et 19 h.")
+            sentences.append("L’envoi n’a lieu que du lundi au vendredi, entre 8 h et 19 h.")
         return [
             *sentences,
-            "Une pause ou un arrêt valent avant le message suivant. Ce qui est parti est parti.",
+            "Vous pourrez mettre l’envoi en pause ou l’annuler. Les e-mails déjà envoyés ne peuvent pas "
+            "être rappelés.",
         ]
 
 
 class ScheduleForm(FingerprintForm):
-    leaves_at = DateTimeField(label="Quand", widget=AdminDateTimeInput)
+    leaves_at = DateTimeField(label="Date d’envoi", widget=AdminDateTimeInput)
 
     def clean_leaves_at(self):
         leaves_at = self.cleaned_data["leaves_at"]
         if leaves_at <= timezone.now():
-            raise forms.ValidationError("Ce moment est passé.")
+            raise forms.ValidationError("Choisissez une date et une heure à venir.")
         return leaves_at
 
 
@@ -102,7 +105,7 @@ class ScheduleView(ApproveView):
     slug, label, icon = "programmer", "Programmer", "calendar-alt"
     what, main, serious = CampaignAction.SCHEDULE, False, False
     form_class = ScheduleForm
-    done_message = "la lettre partira à l’heure dite."
+    done_message = "l’envoi est programmé."
 
     def get_initial(self):
         return super().get_initial() | {"leaves_at": self.object.leaves_at}
@@ -113,7 +116,7 @@ class SendToRemainingView(CampaignActionView):
 
     slug, label, icon = "suite", "Envoyer aux autres maintenant", "mail"
     main = True
-    done_message = "tout le monde la reçoit."
+    done_message = "l’envoi aux autres destinataires est lancé."
 
     @classmethod
     def possible(cls, campaign):
@@ -125,10 +128,10 @@ class SendToRemainingView(CampaignActionView):
 
 class CopyForm(forms.Form):
     reader = forms.CharField(
-        label="Celui de qui ?",
+        label="Destinataire",
         max_length=160,
         required=False,
-        help_text="Un nom ou une adresse. Vide : celui de la première personne.",
+        help_text="Nom ou adresse e-mail. Par défaut : le premier destinataire.",
     )
 
 
@@ -137,7 +140,7 @@ class SendCopyView(TransitionView):
 
     slug, label, icon = "exemplaire", "Recevoir un exemplaire", "view"
     form_class = CopyForm
-    done_message = "l’exemplaire est parti à votre adresse."
+    done_message = "l’exemplaire a été envoyé à votre adresse."
 
     @classmethod
     def possible(cls, campaign):
@@ -145,8 +148,8 @@ class SendCopyView(TransitionView):
 
     def consequences(self):
         return [
-            f"Le message qu’une personne recevra, octet pour octet, part à {self.request.user.email}.",
-            "Ses liens de désinscription ne mènent nulle part : vous ne désabonnez personne.",
+            f"Une copie exacte de l’e-mail de ce destinataire sera envoyée à {self.request.user.email}.",
+            "Les liens de désinscription y sont désactivés.",
         ]
 
     def perform(self, data):
@@ -157,7 +160,7 @@ class SendCopyView(TransitionView):
             if all(word in searchable_text for word in words):
                 send_copy(delivery=delivery, to=self.request.user.email)
                 return self.object
-        raise BusinessRuleError("Personne de ce nom ne reçoit cette lettre.")
+        raise BusinessRuleError("Aucun destinataire de cet envoi ne correspond.")
 
 
 class PauseView(CampaignActionView):
@@ -169,25 +172,26 @@ class PauseView(CampaignActionView):
 class ResumeView(CampaignActionView):
     slug, label, icon = "reprendre", "Reprendre", "resubmit"
     what, main = CampaignAction.RESUME, True
-    done_message = "l’envoi reprend où il en était."
+    done_message = "l’envoi a repris."
 
 
 class CancelView(CampaignActionView):
     slug, label, icon = "annuler", "Annuler l’envoi", "cross"
     what, serious = CampaignAction.CANCEL, True
-    done_message = "ce qui n’était pas parti ne partira pas."
+    done_message = "l’envoi est annulé."
 
     def consequences(self):
         return [
-            "Ce qui n’est pas parti ne part plus.",
-            "Le numéro peut être préparé de nouveau : qui l’a déjà reçu ne le recevra pas deux fois.",
+            "Les e-mails en attente ne seront pas envoyés.",
+            "Le numéro peut être préparé de nouveau : les personnes qui l’ont déjà reçu ne le recevront "
+            "pas deux fois.",
         ]
 
 
 class ResolveForm(forms.Form):
     again = forms.TypedChoiceField(
-        label="Que faire de ces messages ?",
-        choices=[("non", "Les tenir pour reçus"), ("oui", "Les envoyer de nouveau")],
+        label="Que faire de ces e-mails ?",
+        choices=[("non", "Les marquer comme délivrés"), ("oui", "Les renvoyer")],
         widget=forms.RadioSelect,
         coerce=lambda value: value == "oui",
         initial="non",
@@ -195,10 +199,10 @@ class ResolveForm(forms.Form):
 
 
 class ResolveView(TransitionView):
-    slug, label, icon = "regler", "Régler les messages incertains", "help"
+    slug, label, icon = "regler", "Traiter les e-mails à vérifier", "help"
     main = True
     form_class = ResolveForm
-    done_message = "c’est réglé."
+    done_message = "les e-mails à vérifier sont traités."
 
     @classmethod
     def possible(cls, campaign):
@@ -207,10 +211,10 @@ class ResolveView(TransitionView):
     def consequences(self):
         number = get_campaign_progress(self.object).counts.get(Delivery.State.UNCERTAIN, 0)
         return [
-            f"{format_count_with_noun(number, 'message a', 'messages ont')} "
-            "peut-être été reçus, peut-être non : la "
-            "conversation s’est coupée, ou le site a été restauré d’une sauvegarde.",
-            "Envoyés de nouveau, ils gardent leur identifiant : beaucoup de messageries n’en montrent qu’un.",
+            f"{format_count_with_noun(number, 'e-mail est', 'e-mails sont')} "
+            "sans confirmation d’envoi : la connexion a été interrompue, ou le site a été restauré à "
+            "partir d’une sauvegarde.",
+            "Si vous renvoyez un e-mail déjà reçu, beaucoup de messageries ne l’afficheront qu’une fois.",
         ]
 
     def perform(self, data):

@@ -58,23 +58,28 @@ class CampaignInspectView(RecordInspectView):
     def get_notices(self):
         campaign = self.object
         if campaign.held_because:
-            message = f"{campaign.held_because} L’envoi s’est arrêté de lui-même : regardez, puis reprenez."
+            message = (
+                f"{campaign.held_because} L’envoi a été suspendu automatiquement : vérifiez les erreurs "
+                "avant de le reprendre."
+            )
             return [Notice(message)]
         if campaign.is_outdated:
             return [Notice(OUTDATED_WARNING)]
         if campaign.is_in_first_batch:
             rest_at = campaign.rest_at
             when = f"les autres à {french_time(rest_at)}" if rest_at else "les autres dix minutes après"
-            return [Notice(f"Quelques personnes la reçoivent d’abord, {when}.", "info")]
+            return [Notice(f"Quelques destinataires reçoivent la newsletter en premier, {when}.", "info")]
         if campaign.state == Campaign.State.SCHEDULED:
-            return [Notice(f"Elle part le {french_date(campaign.leaves_at, 'j F Y à H:i')}.", "info")]
+            return [
+                Notice(f"L’envoi est programmé le {french_date(campaign.leaves_at, 'j F Y à H:i')}.", "info")
+            ]
         now = timezone.localtime()
         follows_office_hours = (
             campaign.state == Campaign.State.SENDING and campaign.issue.letter.hours == Letter.Hours.OFFICE
         )
         if follows_office_hours and not is_office_time(now):
             opens = get_next_office_time(now)
-            return [Notice(f"La suite part {format_long_date(opens)}, à {french_time(opens)}.", "info")]
+            return [Notice(f"L’envoi reprendra {format_long_date(opens)}, à {french_time(opens)}.", "info")]
         return []
 
     @property
@@ -95,13 +100,13 @@ class CampaignInspectView(RecordInspectView):
         return [
             *([ProgressSection(campaign, current_progress)] if campaign.approved_at else []),
             self.facts(
-                "L’envoi",
-                ["issue", ("À qui", "audience"), "subject", "preheader", "approved_by", "approved_at"],
+                "Envoi",
+                ["issue", ("Cible", "audience"), "subject", "preheader", "approved_by", "approved_at"],
             ),
             FieldsSection("Destinataires", rows),
             *self.results(),
             ShownLetter(reverse("campaign:letter", args=[campaign.pk])),
-            *self.listing(Delivery.State.UNCERTAIN, "Incertains", "reply"),
+            *self.listing(Delivery.State.UNCERTAIN, "À vérifier", "reply"),
             *self.listing(Delivery.State.REJECTED, "Refusés par les serveurs", "reply"),
             *self.returned(),
             *self.left_out(),
@@ -113,9 +118,9 @@ class CampaignInspectView(RecordInspectView):
         results = get_campaign_results([self.object])[self.object.pk]
         return [
             FieldsSection("Résultats", [
-                ("Lettres revenues", format_thousands(results.returned)),
-                ("Signalées comme indésirables", format_thousands(results.complaints)),
-                ("Désabonnements depuis", format_thousands(results.left)),
+                ("Rebonds", format_thousands(results.returned)),
+                ("Plaintes", format_thousands(results.complaints)),
+                ("Désabonnements depuis l’envoi", format_thousands(results.left)),
                 ("Lectures en ligne", format_thousands(results.reads)),
                 ("Téléchargements", format_thousands(results.downloads)),
             ])
@@ -129,7 +134,7 @@ class CampaignInspectView(RecordInspectView):
             [join_with_line_breaks(row.values.get("nom"), row.address), getattr(row, because)]
             for row in deliveries
         ]
-        return [TableSection(heading, ["Qui", "Pourquoi"], rows)] if rows else []
+        return [TableSection(heading, ["Destinataire", "Motif"], rows)] if rows else []
 
     def left_out(self) -> list[CollapsedTableSection]:
         """Return a collapsed section for each reason for exclusion, with its count and first recipients."""
@@ -137,8 +142,8 @@ class CampaignInspectView(RecordInspectView):
         counts = excluded.order_by("why").values_list("why").annotate(number=Count("pk"))
         return [
             CollapsedTableSection(
-                f"{format_count(number, 'écarté')} : {reason}",
-                ["Qui"],
+                f"{format_count(number, 'exclu')} : {reason}",
+                ["Destinataire"],
                 [
                     [join_with_line_breaks(delivery.values.get("nom"), delivery.address)]
                     for delivery in excluded.filter(why=reason)[:MAX_LISTED_DELIVERIES]
@@ -157,14 +162,14 @@ class CampaignInspectView(RecordInspectView):
             ]
             for bounce in bounces
         ]
-        return [TableSection("Revenues", ["Qui", "Pourquoi"], rows)] if rows else []
+        return [TableSection("Rebonds", ["Destinataire", "Motif"], rows)] if rows else []
 
     @property
     def header_more_buttons(self):
         url = reverse("campaign:recipients", args=[self.object.pk])
         return [
             *super().header_more_buttons,
-            Button("Destinataires en XLSX", url=url, icon_name="download", priority=20),
+            Button("Exporter les destinataires (XLSX)", url=url, icon_name="download", priority=20),
         ]
 
 
@@ -199,7 +204,7 @@ class RecipientsExportView(PermissionCheckedMixin, View):
     def get(self, request, pk):
         campaign = get_object_or_404(Campaign.objects.defer("html", "text"), pk=pk)
         headings = [
-            "Nom", "Adresse", "Organisation", "État", "Raison", "Réponse du serveur", "Le", "Revenue",
+            "Nom", "Adresse", "Organisation", "Statut", "Motif", "Réponse du serveur", "Date", "Rebond",
         ]  # fmt: skip
         bounce_labels = {
             bounce.delivery_id: bounce.get_kind_display() for bounce in get_campaign_bounces(campaign)
@@ -246,11 +251,11 @@ class CampaignViewSet(RecordViewSet):
     form_fields = []
     list_display = [
         "subject",
-        Column("letter", label="Lettre", accessor="issue.letter", classname="bo-wide"),
-        Column("audience", label="À qui", classname="bo-wide"),
+        Column("letter", label="Newsletter", accessor="issue.letter", classname="bo-wide"),
+        Column("audience", label="Cible", classname="bo-wide"),
         StatusTagColumn(
             "state",
-            label="État",
+            label="Statut",
             accessor="get_state_display",
             sort_key="state",
             primary=lambda campaign: campaign.state == Campaign.State.SENDING,
@@ -258,12 +263,12 @@ class CampaignViewSet(RecordViewSet):
         AbsoluteDateColumn("created_at", label="Préparé le", sort_key="created_at"),
     ]
     export = [
-        ("Lettre", "issue.letter"),
+        ("Newsletter", "issue.letter"),
         ("Numéro", "issue.number"),
         ("Objet", "subject"),
-        ("À qui", "audience"),
-        ("État", "get_state_display"),
-        ("Personnes considérées", "candidates"),
+        ("Cible", "audience"),
+        ("Statut", "get_state_display"),
+        ("Personnes ciblées", "candidates"),
         ("Approuvé le", "approved_at"),
         ("Terminé le", "ended_at"),
     ]

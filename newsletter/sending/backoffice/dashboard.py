@@ -31,14 +31,14 @@ def _build_panel(
 
 @dashboard.register(permission="sending.approve_campaign")
 def campaigns_to_approve(user: User) -> dashboard.DashboardPanel:
-    return _build_panel("Lettres prêtes à partir", Campaign.objects.filter(state=State.PREPARED))
+    return _build_panel("Newsletters prêtes à envoyer", Campaign.objects.filter(state=State.PREPARED))
 
 
 @dashboard.register(permission="sending.approve_campaign")
 def campaigns_needing_attention(user: User) -> dashboard.DashboardPanel:
     stopped = Q(state=State.PAUSED) & ~Q(held_because="")
     waiting = Campaign.objects.filter(Q(state=State.SETTLING) | stopped)
-    return _build_panel("Envois arrêtés, ou messages incertains", waiting, pressing=True)
+    return _build_panel("Envois suspendus ou à vérifier", waiting, pressing=True)
 
 
 @dashboard.register(permission="sending.approve_campaign")
@@ -59,5 +59,5 @@ def refusing_domains(user: User) -> dashboard.DashboardPanel:
 
 
 dashboard.register_quick_link(
-    "Écrire une lettre", get_new_issue_url, icon="mail", permission="sending.add_campaign"
+    "Écrire une newsletter", get_new_issue_url, icon="mail", permission="sending.add_campaign"
 )

@@ -17,7 +17,7 @@ class DomainReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateVi
 
     model = Lane
     permission_required = "view"
-    page_title = "Domaine d’envoi des lettres"
+    page_title = "Domaine d’envoi des newsletters"
     header_icon = "globe"
     url_name = "letters_domain"
     template_name = "backoffice/sending/domain.html"
@@ -51,10 +51,10 @@ def check_mail_settings() -> list[DomainCheck]:
 def _check_smtp_server() -> DomainCheck:
     title = "Serveur d’envoi"
     if settings.OUTBOX_TRANSPORT != "smtp":
-        message = "Rien ne quitte cette machine : les lettres se lisent dans sa boîte locale."
+        message = "L’envoi d’e-mails est désactivé : les newsletters sont consultables dans la boîte locale."
         return DomainCheck(title, "warning", message)
     secured = settings.SMTP_USE_TLS or settings.SMTP_USE_SSL
-    description = f"{settings.SMTP_HOST}, {'conversation chiffrée' if secured else 'conversation en clair'}."
+    description = f"{settings.SMTP_HOST}, {'connexion chiffrée' if secured else 'connexion non chiffrée'}."
     return DomainCheck(
         title,
         "good" if secured or settings.SMTP_HOST in ("localhost", "127.0.0.1") else "warning",
@@ -66,7 +66,7 @@ def _check_unsubscribe_links() -> DomainCheck:
     title = "Désinscription en un clic"
     if urlsplit(settings.SITE_URL).scheme == "https":
         return DomainCheck(
-            title, "good", "Le lien est en https : Gmail, Yahoo et Outlook montrent leur bouton."
+            title, "good", "Le lien est en https : Gmail, Yahoo et Outlook affichent leur bouton."
         )
     return DomainCheck(
         title, "bad", "SITE_URL n’est pas en https : les messageries ignorent le lien (RFC 8058)."
@@ -74,11 +74,11 @@ def _check_unsubscribe_links() -> DomainCheck:
 
 
 def _check_bounce_processing() -> DomainCheck:
-    title = "Lettres qui reviennent"
+    title = "Traitement des rebonds"
     if settings.LETTERS_MAILBOX or (settings.LETTERS_RELAY and settings.LETTERS_RELAY_SECRET):
-        return DomainCheck(title, "good", "Elles sont lues, et les adresses mortes écartées.")
+        return DomainCheck(title, "good", "Les rebonds sont traités et les adresses invalides sont bloquées.")
     message = (
-        "Personne ne les lit : donnez LETTERS_MAILBOX, ou LETTERS_RELAY et LETTERS_RELAY_SECRET si "
-        "votre relais prévient."
+        "Les rebonds ne sont pas traités : renseignez LETTERS_MAILBOX, ou LETTERS_RELAY et "
+        "LETTERS_RELAY_SECRET si votre relais les signale."
     )
     return DomainCheck(title, "warning", message)

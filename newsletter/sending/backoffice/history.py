@@ -31,7 +31,9 @@ def delivery_history_section(person: Person, user: User) -> CollapsedTableSectio
         [french_date(row.settled_at), row.campaign.subject, describe_outcome(row), row.why]
         for row in deliveries
     ]
-    return CollapsedTableSection("Lettres", ["Le", "Objet", "État", "Pourquoi"], lines) if lines else None
+    return (
+        CollapsedTableSection("Newsletters", ["Date", "Objet", "Statut", "Motif"], lines) if lines else None
+    )
 
 
 def describe_outcome(delivery: Delivery) -> str:

@@ -46,7 +46,7 @@ class PrepareView(IssueSendingView):
     label, icon = "Préparer l’envoi", "mail"
     form_class = PrepareForm
     template_name = "backoffice/sending/prepare.html"
-    done_message = "prêt à être approuvé."
+    done_message = "l’envoi est prêt à être approuvé."
 
     @cached_property
     def findings(self):
@@ -56,13 +56,17 @@ class PrepareView(IssueSendingView):
     def consequences(self):
         warnings = []
         if not self.issue.live:
-            warnings.append("Ce numéro n’est pas publié : publiez-le d’abord, la lettre renvoie à sa page.")
+            warnings.append(
+                "Ce numéro n’est pas publié : publiez-le d’abord, car l’e-mail contient un lien vers sa page."
+            )
         elif self.issue.has_unpublished_changes:
-            warnings.append("Vos dernières modifications ne sont pas publiées : elles ne partiraient pas.")
+            warnings.append(
+                "Vos dernières modifications ne sont pas publiées : elles ne seraient pas envoyées."
+            )
         if not self.issue.letter.is_closed and self.issue.get_view_restrictions().exists():
             warnings.append(
-                "La page de ce numéro est réservée, mais sa lettre est ouverte à tous : "
-                "n’importe quel abonné le lirait."
+                "La page de ce numéro est réservée, mais sa newsletter est ouverte à tous : "
+                "n’importe quel abonné pourrait le lire."
             )
         unfinished = (
             Campaign.objects.filter(issue=self.issue).exclude(state__in=Campaign.State.over()).first()
@@ -74,9 +78,11 @@ class PrepareView(IssueSendingView):
         elif number := count_issue_recipients(self.issue):
             warnings.append(
                 f"{format_count_with_noun(number, 'personne a', 'personnes ont')} "
-                "déjà ce numéro : il ne part qu’aux autres."
+                "déjà reçu ce numéro : il ne sera envoyé qu’aux autres."
             )
-        all_clear = [] if self.findings else ["Tout est en ordre. Rien ne part avant d’être approuvé."]
+        all_clear = (
+            [] if self.findings else ["Aucun problème détecté. L’envoi ne commencera qu’après approbation."]
+        )
         return warnings or all_clear
 
     def get_initial(self):
@@ -88,7 +94,7 @@ class PrepareView(IssueSendingView):
         """Add a help text that says who receives the issue if no segment is ticked."""
         form, letter = super().get_form(form_class), self.issue.letter
         default_audience = (
-            letter.get_basis_display() if letter.basis == Letter.Basis.CONSENT else "Les seuls abonnés"
+            letter.get_basis_display() if letter.basis == Letter.Basis.CONSENT else "Abonnés uniquement"
         )
         default_audience = "Tous les contacts du réseau" if letter.for_crises else default_audience
         form.fields[
@@ -110,7 +116,7 @@ class SendTestEmailForm(forms.Form):
     to = forms.CharField(
         label="À qui",
         max_length=1000,
-        help_text="Vous, un collègue, votre direction : leurs adresses, séparées par des virgules.",
+        help_text="Adresses e-mail séparées par des virgules.",
     )
 
     def clean_to(self):
@@ -121,17 +127,17 @@ class SendTestEmailForm(forms.Form):
             except ValidationError:
                 raise ValidationError(f"« {address} » n’est pas une adresse e-mail.") from None
         if len(addresses) > MAX_TEST_RECIPIENTS:
-            raise ValidationError(f"Un essai va à {MAX_TEST_RECIPIENTS} personnes au plus.")
+            raise ValidationError(f"Un test peut être envoyé à {MAX_TEST_RECIPIENTS} personnes au plus.")
         return list(dict.fromkeys(addresses))
 
 
 class SendTestEmailView(IssueSendingView):
-    label, icon = "Envoyer un essai", "view"
+    label, icon = "Envoyer un test", "view"
     form_class = SendTestEmailForm
-    done_message = "l’essai part."
+    done_message = "l’e-mail de test est en cours d’envoi."
     outcome = (
-        "La lettre part dans son dernier brouillon. Son objet commence par « [Essai] », et "
-        "personne ne peut s’y désabonner.",
+        "Le dernier brouillon sera envoyé. L’objet commence par « [Test] » et les liens de désinscription "
+        "sont désactivés.",
     )
 
     def get_initial(self):

@@ -21,7 +21,7 @@ class RateLimitViewSet(RecordViewSet):
     icon = "time"
     menu_label = "Cadences"
     menu_order = 500
-    add_label = "Ajouter une cadence"
+    add_label = "Ajouter une limite"
     delete_enabled = True
     panels = [FieldPanel("domains"), FieldPanel("per_minute"), FieldPanel("paused_until")]
     search_fields = ("domains",)
@@ -33,11 +33,11 @@ class RateLimitViewSet(RecordViewSet):
     ]
     sections = (
         (
-            "La cadence",
+            "Vitesse d’envoi",
             [("Fournisseur", str), ("Vitesse", format_rate_limit), ("En pause", format_pause), "said"],
         ),
     )
-    export = [("Fournisseur", str), ("Lettres par minute", "per_minute"), ("En pause", format_pause)]
+    export = [("Fournisseur", str), ("E-mails par minute", "per_minute"), ("En pause", format_pause)]
 
 
 rate_limit_viewset = RateLimitViewSet()

@@ -15,7 +15,7 @@ from newsletter.sending.services.results import CampaignResults, get_campaign_re
 
 MAX_LISTED_CAMPAIGNS = 24
 HEADINGS = [
-    "Lettre", "Numéro", "Objet", "Parti le", "Remises", "Refusées", "Revenues", "Signalées", "Incertaines",
+    "Newsletter", "Numéro", "Objet", ((("Date d’envoi"))), "Délivrés", "Refusés", "Rebonds", "Plaintes", "À vérifier",
     "Désabonnements", "Lectures en ligne", "Téléchargements",
 ]  # fmt: skip
 
@@ -33,7 +33,7 @@ class ResultsReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
 
     model = Campaign
     permission_required = "view"
-    page_title = "Résultats des lettres"
+    page_title = "Résultats des newsletters"
     header_icon = "view"
     url_name = "letters_results"
     template_name = "backoffice/sending/results.html"

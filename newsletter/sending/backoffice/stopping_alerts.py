@@ -31,8 +31,8 @@ class StopAlertsView(ActionView):
     permission_required = "switch"
     label, icon, serious = "Arrêter les e-mails", "cross", True
     outcome = (
-        "Les e-mails qui ne sont pas encore partis ne partent plus.",
-        "Ce qui est parti est parti : une mise à jour peut dire à tous ce qui est juste.",
+        "Les e-mails en attente ne seront pas envoyés.",
+        "Les e-mails déjà envoyés ne peuvent pas être rappelés : publiez une mise à jour pour les corriger.",
     )
     done_message = "plus aucun e-mail ne part."
     index_url_name, inspect_url_name = "crisis:index", "crisis:inspect"
@@ -50,7 +50,7 @@ class StopAlertsView(ActionView):
     def perform(self, data):
         mailings = get_running_alerts(self.crisis)
         if not mailings:
-            raise BusinessRuleError("Tous les e-mails sont déjà partis.")
+            raise BusinessRuleError("Tous les e-mails ont déjà été envoyés.")
         for campaign in mailings:
             apply_campaign_action(campaign=campaign, what=CampaignAction.CANCEL, user=self.request.user)
         return self.crisis

@@ -31,7 +31,7 @@ def start_drill_campaign(number: int, *, paragraphs: int = 1) -> Campaign:
         reply_to="a@exercice.invalid",
         basis="mission",
     )
-    index = Page.get_first_root_node().add_child(instance=LettersPage(title="Lettres", slug="exercice"))
+    index = Page.get_first_root_node().add_child(instance=LettersPage(title="Newsletters", slug="exercice"))
     issue = IssuePage(title="Exercice", slug="exercice", letter=letter, number=1, preheader="Exercice")
     text = f"<p>{PARAGRAPH}</p>"
     issue.body = [

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 State = Delivery.State
-UNPUBLISHED = "Ce numéro n’est plus publié : « Voir en ligne » ne mènerait nulle part."
+UNPUBLISHED = "Ce numéro n’est plus publié : le lien « Voir en ligne » ne fonctionnerait pas."
 
 
 @transaction.atomic
@@ -54,7 +54,7 @@ def apply_campaign_action(
     if what in (CampaignAction.APPROVE, CampaignAction.SCHEDULE):
         if seen != campaign.fingerprint:
             raise BusinessRuleError(
-                "Ce n’est pas ce que vous avez lu : relisez l’envoi avant de l’approuver."
+                "L’envoi a changé depuis l’ouverture de cette page : vérifiez-le avant de l’approuver."
             )
         campaign.approved_by, campaign.approved_at, campaign.leaves_at = user, timezone.now(), leaves_at
         if not campaign.deliveries.filter(first=True).exists():
@@ -81,7 +81,7 @@ def send_to_all_now(*, campaign: Campaign, user: User | None = None) -> Campaign
     """
     campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
     if not campaign.is_in_first_batch:
-        raise BusinessRuleError("Tout le monde la reçoit déjà.")
+        raise BusinessRuleError("L’envoi à tous les destinataires a déjà commencé.")
     campaign.rest_at = timezone.now()
     campaign.save(update_fields=["rest_at"])
     audit.record(campaign, "sending.open", user=user)

@@ -38,10 +38,10 @@ def record_delivery_bounce(*, delivery: int, kind: BounceKind, status: str = "")
         suppress(
             address=row.address,
             reason=SUPPRESSION_REASONS[kind],
-            evidence=f"Retour d’une lettre {status}".strip(),
+            evidence=f"Rebond d’une newsletter {status}".strip(),
         )
     elif kind == BounceKind.FULL and _has_repeated_soft_bounces(row):
-        evidence = f"{MAX_SOFT_BOUNCES} lettres de suite revenues"
+        evidence = f"{MAX_SOFT_BOUNCES} rebonds consécutifs"
         suppress(address=row.address, reason=Suppression.Reason.GONE, evidence=evidence)
     return bounce
 

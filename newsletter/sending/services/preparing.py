@@ -34,10 +34,10 @@ State = Delivery.State
 NOT_RECEIVED = (BounceKind.GONE, BounceKind.FULL, BounceKind.POLICY)
 #: The reasons for excluding somebody who already has the issue, by state of the earlier delivery.
 ALREADY_RECEIVED_REASONS = {
-    State.ACCEPTED: "a déjà reçu ce numéro",
-    State.UNCERTAIN: "a peut-être déjà reçu ce numéro",
+    State.ACCEPTED: "numéro déjà reçu",
+    State.UNCERTAIN: "numéro peut-être déjà reçu",
 }
-NO_RECIPIENTS_MESSAGE = "Personne ne recevrait cette lettre : choisissez d’autres destinataires."
+NO_RECIPIENTS_MESSAGE = "Personne ne recevrait cette newsletter : choisissez d’autres destinataires."
 ALL_RECEIVED_MESSAGE = "Ces personnes ont déjà reçu ce numéro : choisissez d’autres destinataires."
 
 
@@ -97,7 +97,9 @@ def _exclude_previous_recipients(issue: IssuePage, candidates: list[Recipient]) 
     """
     earlier = Delivery.objects.filter(campaign__issue=issue)
     if earlier.filter(state=State.SENDING).exists():
-        raise BusinessRuleError("Des lettres de l’envoi annulé partent encore : réessayez dans une minute.")
+        raise BusinessRuleError(
+            "Des e-mails de l’envoi annulé sont encore en cours d’envoi : réessayez dans une minute."
+        )
     reasons = {}
     received = earlier.filter(state__in=ALREADY_RECEIVED_REASONS).exclude(returns__kind__in=NOT_RECEIVED)
     for address, person, contact, state in received.values_list("address_hash", "person", "contact", "state"):
@@ -136,7 +138,7 @@ def _create_campaign(
                 fingerprint=compute_fingerprint(written, candidates),
             )
     except IntegrityError as error:
-        raise BusinessRuleError("Un envoi de ce numéro n’est pas terminé : voyez « Envois ».") from error
+        raise BusinessRuleError("Un envoi de ce numéro n’est pas terminé : consultez « Envois ».") from error
 
 
 def compute_fingerprint(content: EmailContent, candidates: Iterable[Recipient]) -> str:

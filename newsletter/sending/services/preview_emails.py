@@ -37,7 +37,7 @@ def send_test_issue(*, issue: IssuePage, user: User, to: Iterable[str]) -> None:
         queue_raw_email(
             kind="sending.trial",
             to=address,
-            subject=f"[Essai] {personalized.subject}",
+            subject=f"[Test] {personalized.subject}",
             text=personalized.text,
             html=personalized.html,
             reply_to=issue.letter.reply_to,
@@ -63,7 +63,7 @@ def send_copy(*, delivery: Delivery, to: str) -> None:
         smtp.hear_end()
     except (ServerUnreachableError, MessageRefusedError, ConnectionInterruptedError) as error:
         raise BusinessRuleError(
-            "Le serveur d’envoi n’a pas pris ce message : réessayez dans un moment."
+            "Le serveur d’envoi n’a pas accepté cet e-mail : réessayez dans un moment."
         ) from error
     finally:
         smtp.close()

@@ -46,7 +46,8 @@ def pause_failing_campaigns(campaign_ids: Iterable[int]) -> None:
         accepted = settled.filter(state=State.ACCEPTED).count() - bounced
         if is_failure_rate_too_high(accepted, refused, in_crisis=campaign.in_crisis):
             pause_automatically(
-                campaign, f"{refused} lettres sur {accepted + refused} ont été refusées ou sont revenues."
+                campaign,
+                f"{refused} e-mails sur {accepted + refused} ont été refusés ou n’ont pas été distribués.",
             )
 
 

@@ -32,7 +32,7 @@ def resolve_uncertain_deliveries(*, campaign: Campaign, again: bool, user: User 
     uncertain = campaign.deliveries.filter(state=State.UNCERTAIN)
     number = uncertain.count()
     if not number:
-        raise BusinessRuleError("Aucun message n’est incertain.")
+        raise BusinessRuleError("Aucun e-mail n’est à vérifier.")
     if again:
         uncertain.update(state=State.QUEUED, lease_owner="", lease_until=None, settled_at=None)
         campaign.state, campaign.ended_at = Campaign.State.SENDING, None

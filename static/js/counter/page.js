@@ -63,7 +63,7 @@ function pair() {
 
 function question(label, rank) {
   const options = known.boards.map((board) => new Option(board.name, board.reference));
-  const select = made("select", { id: `nom-${rank}` }, new Option("À choisir, sinon laissée de côté", ""), ...options);
+  const select = made("select", { id: `nom-${rank}` }, new Option("À choisir (sinon ignorée)", ""), ...options);
   select.value = paired.get(label);
   select.addEventListener("change", () => {
     paired.set(label, select.value);
@@ -81,16 +81,16 @@ function count() {
   part("total").textContent = lines.length
     ? `${counted(files, "dossier", "dossiers")} en ${counted(lines.length, "séance", "séances")}.`
     : paired.size
-      ? "Rien n’est encore compté."
-      : "Aucune séance n’est trouvée\u00a0: vérifiez les colonnes de la date et de la RCP.";
+      ? "Aucun dossier n’est encore compté."
+      : "Aucune séance trouvée\u00a0: vérifiez les colonnes de la date et de la RCP.";
   const waiting = [...paired.values()].filter((reference) => !reference).length;
   if (waiting) part("total").textContent += ` Il reste ${counted(waiting, "nom", "noms")} à associer à une RCP, ci-dessus.`;
   const reasons = { undated: "sans date de séance", outside: "hors de ces dates", unpaired: "d’une RCP non comptée" };
   const aside = Object.keys(left).filter((why) => left[why]).map((why) => `${counted(left[why], "ligne", "lignes")} ${reasons[why]}`);
   const blank = titles.filter((_, rank) => lines.some((line) => line[rank] === ""));
   part("reste").textContent = [
-    aside.length ? `De côté\u00a0: ${aside.join(", ")}.` : "",
-    blank.length ? `Laissé vide, faute de valeurs comprises\u00a0: ${blank.join(", ")}.` : "",
+    aside.length ? `Lignes ignorées\u00a0: ${aside.join(", ")}.` : "",
+    blank.length ? `Colonnes laissées vides (valeurs non reconnues)\u00a0: ${blank.join(", ")}.` : "",
   ].join(" ");
   const row = (cells, name) => made("tr", {}, ...cells.map((cell) => made(name, {}, String(cell))));
   part("comptes").replaceChildren(made("thead", {}, row(titles, "th")), made("tbody", {}, ...lines.map((line) => row(line, "td"))));

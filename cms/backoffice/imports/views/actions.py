@@ -19,7 +19,7 @@ ANSWER_FIELD_NAME = re.compile(r"reponse-(\d{1,9})-(\d{1,3})")
 
 def _parse_included(request: HttpRequest) -> bool:
     if request.POST.get("retenir") not in ("oui", "non"):
-        raise BusinessRuleError("Dites si la ligne est retenue : oui ou non.")
+        raise BusinessRuleError("Indiquez si la ligne doit être importée : oui ou non.")
     return request.POST["retenir"] == "oui"
 
 
@@ -36,7 +36,7 @@ class IncludeOutOfScopeRowsView(BatchActionView, RecordPreviewEditMixin):
     def perform(self, request: HttpRequest) -> str:
         included = _parse_included(request)
         number = set_out_of_scope_rows_included(batch=self.batch, included=included)
-        return f"{format_count(number, 'ligne reprise' if included else 'ligne écartée')}."
+        return f"{format_count(number, 'ligne reprise' if included else 'ligne ignorée')}."
 
 
 class AnswerView(BatchActionView, RecordPreviewEditMixin):

@@ -12,7 +12,7 @@ from cms.imports.uploads import save_column_mapping
 
 class ColumnMappingView(BatchMixin, ImportPageMixin, TemplateView):
     template_name = "backoffice/imports/columns.html"
-    page_title = "Les colonnes du fichier"
+    page_title = "Correspondance des colonnes"
 
     def trail(self):
         return [
@@ -22,7 +22,7 @@ class ColumnMappingView(BatchMixin, ImportPageMixin, TemplateView):
 
     def get(self, request, *args, **kwargs):
         if not self.batch.can_map_columns:
-            messages.error(request, "Les colonnes de ce fichier ne se choisissent plus.")
+            messages.error(request, "Les colonnes de ce fichier ne sont plus modifiables.")
             return self.redirect_to_batch()
         return super().get(request, *args, **kwargs)
 

@@ -168,7 +168,7 @@ class CorrectRowView(BatchMixin, RecordPreviewEditMixin, ImportPageMixin, Templa
             return self.redirect_to_batch()
         if row.state == ImportRow.State.REFUSED:
             self._row = row
-            messages.warning(request, f"La ligne {row.line} est relue, mais reste refusée.")
+            messages.warning(request, f"La ligne {row.line} a été vérifiée, mais reste refusée.")
             return self.render_to_response(self.get_context_data())
         messages.success(request, f"La ligne {row.line} est corrigée : {row.get_state_display().lower()}.")
         return self.redirect_to_batch()
@@ -218,7 +218,7 @@ class UndoView(BatchMixin, ImportPageMixin, TemplateView):
             messages.error(request, str(error))
         else:
             if not batch.is_processing:
-                message = "L’import est annulé : tout est revenu comme avant."
+                message = "L’import est annulé : les données précédentes sont restaurées."
                 messages.success(request, f"{message} {self.format.kept}".rstrip())
         return self.redirect_to_batch()
 

@@ -35,11 +35,14 @@ class CrisisForm(WagtailAdminModelForm):
         if "page" in self.fields:
             self.fields["page"].queryset = CrisisPage.objects.filter(alias_of=None).order_by("-pk")
             self.fields["page"].required = False
-            self.fields["page"].help_text = "Déjà écrite, même en brouillon. Vide : le site la crée."
+            self.fields["page"].help_text = (
+                "Choisissez une page existante, même en brouillon, ou laissez vide pour la créer "
+                "automatiquement."
+            )
 
     def clean(self):
         if self.instance.state == Crisis.State.OVER:
-            raise ValidationError("Cette crise est terminée : elle ne se réécrit plus.")
+            raise ValidationError("Cette crise est terminée : elle n’est plus modifiable.")
         return super().clean()
 
 
@@ -67,7 +70,7 @@ class CrisisInspectView(RecordInspectView):
 
     def get_notices(self):
         if self.object.state == Crisis.State.ON:
-            return [Notice("Le bandeau est en haut de toutes les pages du site.")]
+            return [Notice("Le bandeau est affiché en haut de toutes les pages du site.")]
         if self.object.state == Crisis.State.PREPARED:
             return [Notice("Rien n’est en ligne tant que la crise n’est pas annoncée.", tone="info")]
         return []
@@ -83,7 +86,7 @@ class CrisisInspectView(RecordInspectView):
         buttons = super().header_more_buttons
         if self.object.page_id:
             url = reverse("wagtailadmin_pages:edit", args=[self.object.page_id])
-            buttons.append(Button("Écrire dans la page de crise", url=url, icon_name="edit", priority=15))
+            buttons.append(Button("Modifier la page de crise", url=url, icon_name="edit", priority=15))
             if self.object.page.live:
                 url = self.object.page.get_url(self.request)
                 buttons.append(Button("Voir la page", url=url, icon_name="view", priority=12))
@@ -108,7 +111,7 @@ class CrisisViewSet(RecordViewSet):
         "title",
         StatusTagColumn(
             "get_state_display",
-            label="État",
+            label="Statut",
             sort_key="state",
             primary=lambda crisis: crisis.state == Crisis.State.ON,
         ),
@@ -118,7 +121,7 @@ class CrisisViewSet(RecordViewSet):
     export = [
         ("Titre", "title"),
         ("Bandeau", "message"),
-        ("État", "get_state_display"),
+        ("Statut", "get_state_display"),
         ("Déclenchée le", "begun_at"),
         ("Terminée le", "ended_at"),
     ]

@@ -15,9 +15,9 @@ from cms.site.editorial.models import Crisis, CrisisPage
 #: CPCE art. L34-5 requires prior consent only for advertising. Under GDPR art. 21, people who opted out are
 #: not e-mailed.
 SEND_EMAIL_HELP = (
-    "Il part tout de suite. Une alerte n’est pas de la publicité : la loi permet de l’envoyer sans "
-    "accord préalable (CPCE, art. L34-5). Qui a seulement refusé la lettre du réseau la reçoit aussi. Qui a "
-    "choisi de ne plus rien recevoir ne la reçoit pas (RGPD, art. 21)."
+    "L’e-mail est envoyé immédiatement, sans accord préalable (CPCE, art. L34-5), même aux personnes "
+    "désinscrites de la newsletter du réseau. Celles qui ont refusé tous les envois ne le reçoivent pas "
+    "(RGPD, art. 21)."
 )
 
 
@@ -31,11 +31,11 @@ class AnnouncementForm(forms.Form):
         label="Message",
         max_length=300,
         widget=forms.Textarea(attrs={"rows": 2}),
-        help_text="Une phrase ou deux : ce qui change, et pour qui. En haut de toutes les pages.",
+        help_text="Une phrase ou deux : ce qui change, et pour qui. Affiché en haut de toutes les pages.",
     )
     text = CrisisPage._meta.get_field("text").formfield(
         label="Texte",
-        help_text="Facultatif : ce qu’il faut faire, qui appeler. Il paraît sur la page de la crise.",
+        help_text="Facultatif : ce qu’il faut faire, qui appeler. Affiché sur la page de crise.",
     )
     send_email = forms.BooleanField(
         label="Envoyer aussi un e-mail", required=False, help_text=SEND_EMAIL_HELP
@@ -132,7 +132,7 @@ class AnnounceCrisisView(AnnouncementMixin, ActionView):
     label, icon = "Annoncer une crise", "warning"
     permission_required = "switch"
     serious = True
-    done_message = "c’est en ligne."
+    done_message = "l’annonce est en ligne."
 
     def get(self, request, *args, **kwargs):
         if ongoing := Crisis.objects.filter(state=Crisis.State.ON).first():
@@ -158,7 +158,7 @@ class CrisisTransitionView(TransitionView):
 
 class StartCrisisView(AnnouncementMixin, CrisisTransitionView):
     slug, label, icon = "declencher", "Annoncer la crise", "warning"
-    done_message = "c’est en ligne."
+    done_message = "l’annonce est en ligne."
     serious = True
 
     def perform(self, data):
@@ -180,12 +180,12 @@ class UpdateCrisisView(AnnouncementMixin, CrisisTransitionView):
 class EndCrisisView(CrisisTransitionView):
     slug, label, icon = "terminer", "Terminer la crise", "check"
     required_state = Crisis.State.ON
-    done_message = "le bandeau n’est plus là, la page reste lisible."
+    done_message = "le bandeau est retiré, la page reste consultable."
 
     def consequences(self):
         return [
             *crisis_kit.collect_from_parts("prepare_end", self.object),
-            "Pour dire à tous que c’est fini, faites d’abord une mise à jour.",
+            "Pour annoncer la fin de la crise, publiez d’abord une mise à jour.",
         ]
 
     def perform(self, data):

@@ -110,7 +110,7 @@ def scheduled_pages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
 @dashboard.register(permission="wagtailcore.publish_page")
 def expiring_pages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     return build_pages_panel(
-        "Pages qui quittent le site dans les 30 jours",
+        "Pages dépubliées dans les 30 prochains jours",
         filter_expiring(Page.objects.all()).order_by("expire_at"),
         reverse("editorial_follow_up", query={"situation": "expire"}),
     )

@@ -22,11 +22,11 @@ class PublishingRulesForm(forms.Form):
 
 class PublishingRulesView(ActionView):
     model = PublishingRules
-    label, page_title = "Dire qui publie", "Qui publie"
+    label, page_title = "Définir les droits de publication", "Droits de publication"
     header_icon = "check"
     permission_required = "change"
     form_class = PublishingRulesForm
-    done_message = "c’est enregistré, et vaut dès maintenant."
+    done_message = "le réglage est enregistré et s’applique immédiatement."
 
     def get_initial(self):
         return {"read_by": PublishingRules.load().read_by or PublishingRules.Reading.ANOTHER}
@@ -39,9 +39,10 @@ class PublishingRulesView(ActionView):
         names = [str(user) for user in writers.order_by("last_name", "pk")]
         names_sentence = f" Aujourd’hui : {format_list(names)}." if names else ""
         return [
-            f"Il s’agit des pages qu’écrit le rôle « {Role.COMMUNICATION_OFFICER.label} ».{names_sentence}",
-            f"Le rôle « {Role.EDITOR_IN_CHIEF.label} » publie toujours, et l’on peut toujours lui "
-            "demander de relire.",
+            "Ce réglage concerne les pages rédigées par le rôle "
+            f"« {Role.COMMUNICATION_OFFICER.label} ».{names_sentence}",
+            f"Le rôle « {Role.EDITOR_IN_CHIEF.label} » peut toujours publier, et une relecture peut "
+            "toujours lui être demandée.",
         ]
 
     def perform(self, data):

@@ -108,10 +108,10 @@ def filter_without_description(images: QuerySet[Image]) -> QuerySet[Image]:
 
 class ImageFilterSet(WagtailFilterSet):
     usage = django_filters.ChoiceFilter(
-        label="Emploi",
+        label="Utilisation",
         method="used",
         empty_label="Toutes",
-        choices=[("oui", "Employées dans une page"), ("non", "Inemployées")],
+        choices=[("oui", "Utilisées dans une page"), ("non", "Non utilisées")],
     )
 
     class Meta:
@@ -134,11 +134,11 @@ class ImagesReport(EditorsReport):
         TitleColumn(
             "title", label="Image", get_url=lambda image: reverse("wagtailimages:edit", args=[image.pk])
         ),
-        Column("usages", label="Emplois"),
-        Column("created_at", label="Versée le", accessor=lambda image: format_local_date(image.created_at)),
+        Column("usages", label="Utilisations"),
+        Column("created_at", label="Ajoutée le", accessor=lambda image: format_local_date(image.created_at)),
     ]
     list_export = ["title", "usages", "created_at"]
-    export_headings = {"title": "Image", "usages": "Emplois", "created_at": "Versée le"}
+    export_headings = {"title": "Image", "usages": "Utilisations", "created_at": "Ajoutée le"}
 
     @property
     def permission_policy(self):
@@ -192,18 +192,18 @@ class DeadLinksReport(EditorsReport):
             accessor=lambda link: link.page.title,
             get_url=lambda link: get_page_edit_url(link.page),
         ),
-        Column("target", label="Mène vers", accessor=format_link_target),
-        Column("finding", label="Constat"),
+        Column("target", label="Destination", accessor=format_link_target),
+        Column("finding", label="Problème"),
         Column("kind", label="Nature", accessor="get_kind_display"),
-        Column("found_at", label="Relevé le", accessor=lambda link: format_local_date(link.found_at)),
+        Column("found_at", label="Détecté le", accessor=lambda link: format_local_date(link.found_at)),
     ]
     list_export = ["page.title", "target", "finding", "get_kind_display", "found_at"]
     export_headings = {
         "page.title": "Page",
-        "target": "Mène vers",
-        "finding": "Constat",
+        "target": "Destination",
+        "finding": "Problème",
         "get_kind_display": "Nature",
-        "found_at": "Relevé le",
+        "found_at": "Détecté le",
     }
 
     def get_queryset(self):
@@ -229,7 +229,7 @@ class ReviewFilterSet(OwnerFilterSet):
     delai = django_filters.ChoiceFilter(
         label="À relire",
         method="within",
-        empty_label="À n’importe quelle date",
+        empty_label="Toutes les dates",
         choices=[("retard", "En retard"), ("mois", "En retard ou dans les 30 jours")],
     )
 
@@ -274,7 +274,7 @@ def format_days_overdue(due_on: date) -> str:
 
 class FollowUpFilterSet(OwnerFilterSet):
     situation = django_filters.ChoiceFilter(
-        label="Situation",
+        label="Statut",
         method="narrow",
         empty_label="Toutes",
         choices=[(value, label) for value, (label, _) in FOLLOW_UP_FILTERS.items()],
@@ -295,15 +295,19 @@ class FollowUpReport(PagesReport):
     filterset_class = FollowUpFilterSet
     columns = [
         make_title_column(),
-        Column("status", label="État", accessor=lambda page: describe_page_status(page)),
+        Column("status", label="Statut", accessor=lambda page: describe_page_status(page)),
         Column(
             "changed",
             label="Modifiée le",
             accessor=lambda page: format_local_date(page.latest_revision_created_at),
         ),
-        Column("go_live_at", label="Paraît le", accessor=lambda page: format_local_date(page.go_live_at)),
         Column(
-            "expire_at", label="Quitte le site le", accessor=lambda page: format_local_date(page.expire_at)
+            "go_live_at",
+            label="Date de publication",
+            accessor=lambda page: format_local_date(page.go_live_at),
+        ),
+        Column(
+            "expire_at", label="Date d’expiration", accessor=lambda page: format_local_date(page.expire_at)
         ),
         OWNER_COLUMN,
         PAGE_TYPE_COLUMN,
@@ -314,8 +318,8 @@ class FollowUpReport(PagesReport):
         "title": "Page",
         "live": "Publiée",
         "latest_revision_created_at": "Modifiée le",
-        "go_live_at": "Paraît le",
-        "expire_at": "Quitte le site le",
+        "go_live_at": "Date de publication",
+        "expire_at": "Date d’expiration",
         "owner": "Responsable",
         "content_type": "Nature",
     }

@@ -67,10 +67,10 @@ def fetch_content(url: str, max_bytes: int) -> tuple[str, bytes]:
     """
     url, response = _follow_redirects(url, lambda url, end: _send_request(url, "GET", end, max_bytes))
     if response.status >= 400:
-        blocked_message = f"Le site refuse de répondre à une machine ({response.status})."
+        blocked_message = f"Le site refuse les vérifications automatiques ({response.status})."
         raise UnreachableURLError(describe_http_failure(response.status) or blocked_message)
     if len(response.content) > max_bytes:
-        raise UnreachableURLError("Ce que le site envoie est trop lourd.")
+        raise UnreachableURLError("La réponse du site est trop volumineuse.")
     return url, response.content
 
 
@@ -89,14 +89,14 @@ def _follow_redirects(url: str, send: Callable[[str, float], Answer]) -> tuple[s
         if not (300 <= response.status < 400 and response.location):
             return url, response
         url = _resolve_redirect(url, response.location)
-    raise UnreachableURLError("L’adresse renvoie sans fin à une autre.")
+    raise UnreachableURLError("L’adresse provoque une boucle de redirections.")
 
 
 def _resolve_redirect(url: str, location: str) -> str:
     try:
         return urljoin(url, location)
     except ValueError:
-        raise UnreachableURLError("L’adresse renvoie à une autre, qui n’est pas celle d’un site.") from None
+        raise UnreachableURLError("L’adresse redirige vers une adresse non valide.") from None
 
 
 def _send_request(url: str, method: str, deadline: float, max_bytes: int | None = None) -> Answer:
@@ -152,7 +152,7 @@ def resolve_public_ip(host: str, port: int) -> str:
     try:
         entries = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)
     except (OSError, UnicodeError) as error:
-        raise UnreachableURLError("Ce nom de site n’existe pas.") from error
+        raise UnreachableURLError("Ce nom de domaine n’existe pas.") from error
     addresses = [entry[4][0] for entry in entries]
     if not addresses or not all(is_public(address) for address in addresses):
         raise UnreachableURLError("Cette adresse est celle d’un réseau privé : elle n’est pas interrogée.")

@@ -17,7 +17,7 @@ from cms.site.pages.models import FormPage
 from cms.site.pages.navigation import filter_public_pages
 
 UNPUBLISHED = "Cette page n’est plus publiée."
-RESTRICTED_FORM = "Ce formulaire est réservé : le bloc ne montre rien."
+RESTRICTED_FORM = "Ce formulaire est réservé : le bloc ne s’affiche pas."
 DELETED_PAGE = "Cette page a été supprimée."
 DELETED_DOCUMENT = "Ce document a été supprimé."
 UNKNOWN_URL = "Aucune page du site n’est à cette adresse."

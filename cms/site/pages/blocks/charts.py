@@ -11,16 +11,16 @@ MAX_BARS, MAX_POINTS, MAX_CHART_LINES = 15, 40, 4
 
 
 class ChartBlock(blocks.StructBlock):
-    title = blocks.CharBlock(label="ce que montre le graphique", max_length=160)
+    title = blocks.CharBlock(label="titre du graphique", max_length=160)
     kind = blocks.ChoiceBlock(
         label="forme",
-        choices=[("bars", "Barres : comparer"), ("lines", "Courbes : suivre dans le temps")],
+        choices=[("bars", "Barres : comparer"), ("lines", "Courbes : évolution dans le temps")],
         default="bars",
     )
     cells = blocks.TextBlock(
         label="chiffres",
         rows=8,
-        help_text=f"{PASTE_HELP} La première ligne : les titres ; la première colonne : ce que l’on compte.",
+        help_text=f"{PASTE_HELP} La première ligne contient les titres, la première colonne les libellés.",
     )
     source = blocks.CharBlock(label="source et date", required=False, max_length=160)
 
@@ -50,23 +50,25 @@ class ChartBlock(blocks.StructBlock):
                 cells=f"« {invalid_cell} » n’est pas un nombre." if invalid_cell else "Il manque un nombre."
             )
         if not all(row[0] for row in rows[1:]):
-            raise make_block_error(cells="Une ligne n’a rien dans sa première colonne.")
+            raise make_block_error(cells="Chaque ligne doit avoir un libellé dans la première colonne.")
         if value["kind"] == "bars":
             self._clean_bars(rows)
         elif len(rows[0]) - 1 > MAX_CHART_LINES or len(rows) - 1 > MAX_POINTS:
             raise make_block_error(cells=f"Pas plus de {MAX_CHART_LINES} courbes de {MAX_POINTS} points.")
         elif len(rows) < 3:
-            raise make_block_error(cells="Une courbe veut au moins deux points.")
+            raise make_block_error(cells="Une courbe doit avoir au moins deux points.")
         return value
 
     def _clean_bars(self, rows: list[list[str]]) -> None:
         if len(rows[0]) != 2:
-            raise make_block_error(cells="Des barres montrent une seule série : deux colonnes, pas plus.")
+            raise make_block_error(
+                cells="Un graphique à barres n’affiche qu’une série : gardez deux colonnes."
+            )
         if len(rows) - 1 > MAX_BARS:
             raise make_block_error(cells=f"Pas plus de {MAX_BARS} barres.")
         if any(rules.parse_number(row[1]) < 0 for row in rows[1:]):
             raise make_block_error(
-                cells="Une barre ne montre pas de nombre négatif : choisissez les courbes."
+                cells="Un graphique à barres n’accepte pas les nombres négatifs : choisissez les courbes."
             )
 
     def get_context(self, value, parent_context=None):

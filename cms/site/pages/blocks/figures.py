@@ -7,12 +7,14 @@ from cms.site.pages.blocks.groups import FIGURES
 from cms.site.pages.blocks.links import make_block_error
 from cms.site.pages.rules import MAX_TABLE_COLUMNS, MAX_TABLE_ROWS
 
-PASTE_HELP = "Copiez les cases dans votre tableur et collez-les ici (ou séparez-les par des points-virgules)."
+PASTE_HELP = (
+    "Copiez les cellules dans votre tableur et collez-les ici (ou séparez-les par des points-virgules)."
+)
 
 
 class KeyFigureBlock(blocks.StructBlock):
     value = blocks.CharBlock(label="chiffre", max_length=16, help_text="« 180 », « 91 % », « 12 438 »…")
-    label = blocks.CharBlock(label="ce qu’il compte", max_length=90)
+    label = blocks.CharBlock(label="libellé", max_length=90)
 
     class Meta:
         label = "Chiffre"
@@ -62,9 +64,11 @@ def clean_pasted_table(text: str, field: str) -> list[list[str]]:
 
 class PastedTableBlock(blocks.StructBlock):
     caption = blocks.CharBlock(label="titre du tableau", max_length=160)
-    cells = blocks.TextBlock(label="cases", rows=8, help_text=f"{PASTE_HELP} La première ligne : les titres.")
+    cells = blocks.TextBlock(
+        label="cases", rows=8, help_text=f"{PASTE_HELP} La première ligne contient les titres."
+    )
     row_titles = blocks.BooleanBlock(
-        label="la première colonne dit de quoi parle chaque ligne", required=False, default=True
+        label="la première colonne contient les titres des lignes", required=False, default=True
     )
     source = blocks.CharBlock(label="source", required=False, max_length=160)
 
@@ -73,7 +77,7 @@ class PastedTableBlock(blocks.StructBlock):
         icon = "table"
         group = FIGURES
         template = "blocks/table.html"
-        description = "Un tableau collé depuis un tableur ; les nombres s’alignent d’eux-mêmes."
+        description = "Un tableau collé depuis un tableur ; les nombres sont alignés automatiquement."
         preview_value = {
             "caption": "Adhérents et sièges par collège",
             "cells": "Collège\tAdhérents\tSièges\nÉtablissements autorisés\t47\t24\nUsagers\t22\t6",
@@ -87,11 +91,11 @@ class PastedTableBlock(blocks.StructBlock):
             return value  # A draft may be empty. The required field blocks publication.
         rows = clean_pasted_table(value["cells"], "cells")
         if not all(rows[0]):
-            raise make_block_error(cells="Chaque colonne veut un titre : la première ligne a une case vide.")
-        if value["row_titles"] and not all(row[0] for row in rows):
             raise make_block_error(
-                cells="Une ligne n’a rien dans sa première colonne, qui doit dire de quoi elle parle."
+                cells="Chaque colonne doit avoir un titre : la première ligne a une cellule vide."
             )
+        if value["row_titles"] and not all(row[0] for row in rows):
+            raise make_block_error(cells="Chaque ligne doit avoir un titre dans la première colonne.")
         return value
 
     def get_context(self, value, parent_context=None):

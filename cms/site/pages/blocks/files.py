@@ -22,7 +22,7 @@ class DocumentsBlock(blocks.StructBlock):
         icon = "doc-full"
         group = MEDIA
         template = "blocks/documents.html"
-        description = "Un ou plusieurs documents, avec leur nature et leur poids."
+        description = "Un ou plusieurs documents, avec leur format et leur taille."
         preview_template = "blocks/previews/documents.html"
 
     def bulk_to_python(self, values):
@@ -61,7 +61,8 @@ class VideoBlock(blocks.StructBlock):
         label="transcription",
         required=False,
         features=["bold", "italic", "ul"],
-        help_text="Tout ce qui est dit et montré, pour qui n’entend pas, ne voit pas ou ne peut pas écouter.",
+        help_text="Le texte de tout ce qui est dit et montré, pour les personnes qui ne peuvent pas "
+        "voir ou entendre la vidéo.",
     )
 
     class Meta:
@@ -69,22 +70,20 @@ class VideoBlock(blocks.StructBlock):
         icon = "media"
         group = MEDIA
         template = "blocks/video.html"
-        description = "Un film hébergé ici avec sa transcription, ou un lien vers un autre site."
+        description = "Une vidéo hébergée sur ce site, avec sa transcription, ou un lien vers un autre site."
         preview_template = "blocks/previews/video.html"
 
     def clean(self, value):
         value = super().clean(value)
         if bool(value["film"]) == bool(value["url"]):
-            raise make_block_error(
-                film="Choisissez un fichier du site, ou donnez une adresse : l’un des deux."
-            )
+            raise make_block_error(film="Indiquez soit un fichier du site, soit une adresse.")
         if value["film"] and value["film"].file_extension not in VIDEO_MIME_TYPES:
-            raise make_block_error(film="Ce document n’est pas un film MP4 ou WebM.")
+            raise make_block_error(film="Ce document n’est pas une vidéo MP4 ou WebM.")
         if value["captions"] and value["captions"].file_extension != "vtt":
-            raise make_block_error(captions="Les sous-titres sont un fichier WebVTT, en .vtt.")
+            raise make_block_error(captions="Les sous-titres doivent être un fichier WebVTT (.vtt).")
         if value["film"] and not value["transcript"].source.strip():
             raise make_block_error(
-                transcript="Écrivez la transcription : sans elle, le film n’est pas pour tous."
+                transcript="Ajoutez la transcription pour rendre la vidéo accessible à tous."
             )
         return value
 

@@ -47,12 +47,12 @@ class FormBlock(blocks.StructBlock):
     """
 
     title = blocks.CharBlock(
-        label="titre", required=False, max_length=120, help_text="Sans lui : le titre du formulaire."
+        label="titre", required=False, max_length=120, help_text="Par défaut : le titre du formulaire."
     )
     form = FormChooserBlock(
         label="formulaire",
         help_text="Une page « formulaire » du site. Tant qu’elle n’est pas publiée, ou si elle est réservée, "
-        "le bloc ne montre rien.",
+        "le bloc ne s’affiche pas.",
     )
 
     class Meta:

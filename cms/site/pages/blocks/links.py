@@ -7,7 +7,7 @@ from wagtail.blocks.struct_block import StructBlockValidationError
 
 from cms.site.pages.blocks.groups import LINKS
 
-PAGE_OR_URL_MESSAGE = "Choisissez une page du site, ou donnez une adresse : l’une des deux."
+PAGE_OR_URL_MESSAGE = "Indiquez soit une page du site, soit une adresse."
 
 
 def make_block_error(**messages: str) -> StructBlockValidationError:

@@ -26,7 +26,7 @@ class MenuEntryBlock(blocks.StructBlock):
 
     class Meta:
         label = "Entrée"
-        description = "Une page du menu, et ce qui se déplie sous elle."
+        description = "Une page du menu et son sous-menu."
         icon = "list-ul"
 
     def clean(self, value):

@@ -24,7 +24,7 @@ class TimelineBlock(blocks.ListBlock):
         icon = "date"
         group = LINKS
         template = "blocks/timeline.html"
-        description = "Des événements dans l’ordre du temps."
+        description = "Des événements par ordre chronologique."
         preview_value = [
             {"date": "1999", "title": "Convention constitutive", "text": "<p>Signée par les fondateurs.</p>"},
             {"date": "2018", "title": "Fusion des deux réseaux de la région", "text": ""},

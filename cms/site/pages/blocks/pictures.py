@@ -28,7 +28,10 @@ class PictureBlock(blocks.StructBlock):
     image = SiteImageBlock(label="image")
     caption = blocks.CharBlock(label="légende", required=False, max_length=250)
     credit = blocks.CharBlock(
-        label="crédit", required=False, max_length=120, help_text="Qui a fait l’image : « Claire Exemple »."
+        label="crédit",
+        required=False,
+        max_length=120,
+        help_text="Auteur de l’image, par exemple « Claire Exemple ».",
     )
     licence = blocks.ChoiceBlock(label="licence", required=False, choices=LICENCES)
 

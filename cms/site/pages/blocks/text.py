@@ -56,7 +56,7 @@ class QuoteBlock(blocks.StructBlock):
         icon = "openquote"
         group = TEXT
         template = "blocks/quote.html"
-        description = "Une parole, et qui l’a dite."
+        description = "Une citation et son auteur."
         preview_value = {"text": "Personne ne soigne seul.", "author": "Une infirmière coordinatrice"}
 
 
@@ -76,7 +76,7 @@ class AccordionBlock(blocks.StructBlock):
         icon = "collapse-down"
         group = TEXT
         template = "blocks/accordion.html"
-        description = "Des précisions que seuls certains liront. Jamais l’essentiel : il serait caché."
+        description = "Des précisions masquées par défaut. N’y placez pas d’information essentielle."
         preview_value = {
             "folds": [
                 {

@@ -54,14 +54,14 @@ class AlertBanner(LayoutSettings):
         super().clean()
         errors = {}
         if self.active and not self.text.strip():
-            errors["text"] = "Écrivez ce que dit le bandeau, ou ne l’affichez pas."
+            errors["text"] = "Saisissez le texte du bandeau, ou décochez « Affiché »."
         targets = [target for target in (self.link_page_id, self.link_url) if target]
         if len(targets) > 1:
-            errors["link_url"] = "Choisissez une page du site ou une adresse : l’une des deux."
+            errors["link_url"] = "Indiquez soit une page du site, soit une adresse."
         elif bool(targets) != bool(self.link_label):
-            errors["link_label"] = "Le lien veut un texte et une destination, ou aucun des deux."
+            errors["link_label"] = "Indiquez le texte et la destination du lien, ou laissez les deux vides."
         if self.starts_at and self.ends_at and self.ends_at <= self.starts_at:
-            errors["ends_at"] = "Le bandeau finirait avant d’avoir commencé."
+            errors["ends_at"] = "La date de fin doit être postérieure à la date de début."
         if errors:
             raise ValidationError(errors)
 

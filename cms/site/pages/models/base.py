@@ -34,7 +34,7 @@ class BasePage(EditableWhenScheduledMixin, Page):
     share_image = optional_foreign_key(
         "wagtailimages.Image",
         "image de partage",
-        help_text="Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.",
+        help_text="Affichée quand la page est partagée. Par défaut : l’image de la page, si elle en a une.",
     )
 
     audience = models.CharField(

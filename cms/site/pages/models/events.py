@@ -73,14 +73,17 @@ class EventPage(ThemedPage):
     starts_at = models.DateTimeField("début")
     ends_at = models.DateTimeField("fin")
     all_day = models.BooleanField(
-        "sans horaires", default=False, help_text="Des journées entières : les heures ne sont pas montrées."
+        "sans horaires", default=False, help_text="Les horaires ne sont pas affichés."
     )
     place = models.CharField(
         "lieu", max_length=200, blank=True, help_text="Salle et ville, ou « Visioconférence »."
     )
     address = models.TextField("adresse", max_length=300, blank=True)
     organiser = models.CharField(
-        "organisateur", max_length=160, blank=True, help_text="S’il n’est pas le réseau."
+        "organisateur",
+        max_length=160,
+        blank=True,
+        help_text="À indiquer si l’organisateur n’est pas le réseau.",
     )
     external_url = models.URLField("site de l’événement", blank=True)
     registration_url = models.URLField("lien d’inscription", blank=True)
@@ -116,8 +119,8 @@ class EventPage(ThemedPage):
     content_panels = [
         *ThemedPage.content_panels,
         "summary",
-        MultiFieldPanel([FieldRowPanel(["starts_at", "ends_at"]), "all_day"], heading="Quand"),
-        MultiFieldPanel(["place", "address"], heading="Où"),
+        MultiFieldPanel([FieldRowPanel(["starts_at", "ends_at"]), "all_day"], heading="Dates"),
+        MultiFieldPanel(["place", "address"], heading="Lieu"),
         MultiFieldPanel(["organiser", "external_url", "registration_url"], heading="Organisation"),
         MultiFieldPanel(["cancelled", "cancelled_note"], heading="Annulation"),
         "body",
@@ -136,7 +139,7 @@ class EventPage(ThemedPage):
         if self.all_day and self.ends_at:
             self.ends_at = timezone.localtime(self.ends_at).replace(hour=23, minute=59, second=59)
         if self.starts_at and self.ends_at and self.ends_at < self.starts_at:
-            raise ValidationError({"ends_at": "La fin vient après le début."})
+            raise ValidationError({"ends_at": "La fin ne peut pas précéder le début."})
 
     def get_context(self, request, *args, **kwargs):
         return super().get_context(request, *args, **kwargs) | {

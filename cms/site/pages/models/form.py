@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 #: Wagtail's field types without "hidden", which asks the visitor nothing.
 FIELD_TYPE_CHOICES = [choice for choice in FORM_FIELD_CHOICES if choice[0] != "hidden"]
 RESUBMIT_MESSAGE = (
-    "Le formulaire était resté ouvert trop longtemps, ou est parti trop vite : envoyez-le de nouveau."
+    "Le formulaire est resté ouvert trop longtemps ou a été envoyé trop vite : envoyez-le de nouveau."
 )
 
 
@@ -65,17 +65,17 @@ class FormPage(FormMixin, IntroducedPage):
     thanks = models.TextField(
         "confirmation",
         max_length=400,
-        default="Votre message est bien arrivé. Nous vous répondons dès que possible.",
+        default="Votre message a bien été envoyé. Nous vous répondrons dès que possible.",
     )
     body = BodyField(
         verbose_name="texte sous le formulaire",
         blank=True,
-        help_text="Adresses, plan, autres moyens de joindre.",
+        help_text="Adresses, plan, autres moyens de contact.",
     )
     to_address = models.EmailField(
-        "prévenir à cette adresse",
+        "adresse e-mail de notification",
         blank=True,
-        help_text="Elle apprend qu’une réponse est arrivée, sans son texte. Sans elle : l’adresse du réseau.",
+        help_text="Reçoit un e-mail à chaque réponse, sans son contenu. Par défaut : l’adresse du réseau.",
     )
 
     template = "pages/form_page.html"

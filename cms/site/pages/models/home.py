@@ -15,12 +15,12 @@ from cms.site.pages.models.news import NewsPage
 MAX_LATEST_NEWS = 3
 
 
-AUDIENCE_SECTION_HELP = "Elle est montrée dès qu’un de ses liens mène quelque part."
+AUDIENCE_SECTION_HELP = "Ce bloc s’affiche dès qu’il contient un lien valide."
 
 
 class HomePage(BasePage):
     headline = models.CharField(
-        "phrase d’accueil", max_length=120, blank=True, help_text="Sans elle : le nom du réseau."
+        "phrase d’accueil", max_length=120, blank=True, help_text="Par défaut : le nom du réseau."
     )
     introduction = models.TextField("présentation", blank=True)
     patients_title = models.CharField("titre", max_length=60, default="Patients et proches")
@@ -39,7 +39,7 @@ class HomePage(BasePage):
         verbose_name="accès rapides",
         blank=True,
         max_num=6,
-        help_text="Ce que l’on cherche le plus souvent, sous les deux portes.",
+        help_text="Les liens les plus demandés, affichés sous les blocs Patients et Professionnels.",
     )
 
     search_kind = None  # The home page is not a search result: every search starts from it.
@@ -54,12 +54,12 @@ class HomePage(BasePage):
         "introduction",
         MultiFieldPanel(
             ["patients_title", "patients_text", "patients_links"],
-            heading="Porte des patients et des proches",
+            heading="Bloc Patients et proches",
             help_text=AUDIENCE_SECTION_HELP,
         ),
         MultiFieldPanel(
             ["professionals_title", "professionals_text", "professionals_links"],
-            heading="Porte des professionnels",
+            heading="Bloc Professionnels",
             help_text=AUDIENCE_SECTION_HELP,
         ),
         "key_links",

@@ -123,7 +123,7 @@ class PressPage(ListingPage):
     content_panels = [
         *ListingPage.content_panels,
         MultiFieldPanel(
-            ["contact_name", "contact_role", "contact_email", "contact_phone"], heading="Contact de la presse"
+            ["contact_name", "contact_role", "contact_email", "contact_phone"], heading="Contact presse"
         ),
         "releases",
         "kits",

@@ -36,8 +36,8 @@ class SiteFrameSettings(LayoutSettings):
         verbose_name="menu principal",
         blank=True,
         max_num=8,
-        help_text="Vide : les pages cochées « dans les menus », dans l’ordre de l’arborescence, "
-        "avec les pages cochées juste en dessous d’elles.",
+        help_text="Par défaut : les pages cochées « dans les menus », dans l’ordre de l’arborescence, "
+        "avec leurs sous-pages cochées.",
     )
     footer = BodyField(FOOTER_BLOCKS, verbose_name="colonnes du pied de page", blank=True, max_num=3)
     social = BodyField(SOCIAL_BLOCKS, verbose_name="réseaux sociaux", blank=True, max_num=8)

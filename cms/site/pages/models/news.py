@@ -79,16 +79,16 @@ class NewsIndexPage(IntroducedPage):
 
 class NewsPage(ThemedPage):
     published_on = models.DateField(
-        "date", null=True, blank=True, help_text="Vide : le jour de sa publication."
+        "date", null=True, blank=True, help_text="Par défaut : le jour de la publication."
     )
     category = optional_foreign_key(NewsCategory, "catégorie")
     summary = models.TextField(
-        "résumé", max_length=300, blank=True, help_text="Deux phrases : elles paraissent dans les listes."
+        "résumé", max_length=300, blank=True, help_text="Deux phrases, affichées dans les listes."
     )
     image = optional_foreign_key("wagtailimages.Image", "image")
     image_caption = models.CharField("légende", max_length=250, blank=True)
     image_credit = models.CharField(
-        "crédit", max_length=120, blank=True, help_text="Qui a fait l’image : « Claire Exemple »."
+        "crédit", max_length=120, blank=True, help_text="Auteur de l’image, par exemple « Claire Exemple »."
     )
     image_licence = models.CharField("licence", max_length=20, blank=True, choices=LICENCES)
     body = BodyField(verbose_name="texte", blank=True)

@@ -5,8 +5,8 @@ from django.db import models
 
 class NewsCategory(models.Model):
     name = models.CharField("nom", max_length=60, unique=True)
-    slug = models.SlugField("nom dans les adresses", max_length=60, unique=True)
-    order = models.PositiveSmallIntegerField("rang", default=100)
+    slug = models.SlugField("identifiant d’URL", max_length=60, unique=True)
+    order = models.PositiveSmallIntegerField("ordre", default=100)
 
     class Meta:
         verbose_name = "catégorie d’actualités"

@@ -26,7 +26,7 @@ class NetworkSettings(BaseGenericSetting):
         "appellation de la structure",
         max_length=120,
         default="Dispositif spécifique régional du cancer",
-        help_text="Celle que donne l’INCa ; elle a changé en 2019 et peut changer encore.",
+        help_text="Appellation officielle de l’INCa. Elle a changé en 2019 et peut encore changer.",
     )
     structure_acronym = models.CharField(
         "sigle de l’appellation", max_length=12, default="DSRC", blank=True, help_text="DSRC, RRC…"
@@ -34,15 +34,17 @@ class NetworkSettings(BaseGenericSetting):
     logo = optional_foreign_key(
         "wagtailimages.Image",
         "logo",
-        help_text="Sans lui : la maille du produit. Le nom du réseau est toujours écrit à côté.",
+        help_text="Par défaut : le logo de Maillage. Le nom du réseau est toujours affiché à côté.",
     )
     accent = models.CharField(
         "couleur",
         max_length=7,
         default=rules.DEFAULT_ACCENT_COLOUR,
-        validators=[RegexValidator("^#[0-9a-f]{6}$", "Une couleur s’écrit #rrvvbb : #0b6e6e.")],
-        help_text="Celle de votre logo : titres, liens et boutons du site. Trop claire pour être lue, "
-        "elle est foncée juste ce qu’il faut.",
+        validators=[
+            RegexValidator("^#[0-9a-f]{6}$", "Saisissez la couleur au format #rrvvbb, par exemple #0b6e6e.")
+        ],
+        help_text="Couleur des titres, liens et boutons, par exemple celle de votre logo. Si elle est "
+        "trop claire, elle est foncée automatiquement.",
     )
     territory = models.CharField("territoire en toutes lettres", max_length=80, blank=True)
     legal_form = models.CharField("forme juridique", max_length=80, default="Association loi de 1901")
@@ -57,7 +59,7 @@ class NetworkSettings(BaseGenericSetting):
     )
     helpline_number = models.CharField("numéro", max_length=20, blank=True)
     helpline_note = models.CharField(
-        "quand et combien", max_length=80, blank=True, help_text="« Du lundi au vendredi, appel gratuit »"
+        "horaires et tarif", max_length=80, blank=True, help_text="« Du lundi au vendredi, appel gratuit »"
     )
     header_button_label = models.CharField("texte du bouton", max_length=40, blank=True)
     header_button_url = models.URLField(
@@ -101,7 +103,9 @@ class NetworkSettings(BaseGenericSetting):
         super().clean()
         if bool(self.header_button_label) != bool(self.header_button_url):
             missing = "header_button_url" if self.header_button_label else "header_button_label"
-            raise ValidationError({missing: "Le bouton veut un texte et une adresse, ou aucun des deux."})
+            raise ValidationError(
+                {missing: "Indiquez le texte et l’adresse du bouton, ou laissez les deux vides."}
+            )
 
     @classmethod
     def current(cls) -> Self:

@@ -15,8 +15,8 @@ class Theme(models.Model):
 
     kind = models.CharField("nature", max_length=20, choices=Kind.choices, default=Kind.SUBJECT)
     name = models.CharField("nom", max_length=80, unique=True)
-    slug = models.SlugField("nom dans les adresses", max_length=80, unique=True)
-    order = models.PositiveSmallIntegerField("rang", default=100)
+    slug = models.SlugField("identifiant d’URL", max_length=80, unique=True)
+    order = models.PositiveSmallIntegerField("ordre", default=100)
 
     class Meta:
         verbose_name = "thème"

@@ -16,12 +16,12 @@ from newsletter.sending.drill.exercise import CrashDrill
 
 
 class Command(BaseCommand):
-    help = "Tue des expéditeurs au travail, et compte ce que sont devenues les lettres."
+    help = "Interrompt des processus d’envoi et vérifie qu’aucun e-mail n’est perdu ni doublé."
 
     def add_arguments(self, parser):
-        parser.add_argument("--recipients", type=int, default=2000, help="lettres de l’exercice")
-        parser.add_argument("--kills", type=int, default=20, help="expéditeurs tués")
-        parser.add_argument("--senders", type=int, help="expéditeurs à la fois (3 ; 1 avec SQLite)")
+        parser.add_argument("--recipients", type=int, default=2000, help="nombre d’e-mails")
+        parser.add_argument("--kills", type=int, default=20, help="processus d’envoi interrompus")
+        parser.add_argument("--senders", type=int, help="processus d’envoi simultanés (3 ; 1 avec SQLite)")
 
     def handle(self, *, recipients, kills, senders, **options):
         with tempfile.TemporaryDirectory() as folder:
@@ -35,7 +35,7 @@ class Command(BaseCommand):
                 teardown_databases(old_config, verbosity=0)
         self.stdout.write(json.dumps(asdict(result)))
         if result.lost or result.doubled or result.uncertain > result.kills:
-            raise CommandError("Des lettres ont été perdues, doublées, ou trop sont incertaines.")
+            raise CommandError("Des e-mails ont été perdus ou doublés, ou trop d’e-mails sont à vérifier.")
 
     def exercise(self, folder, recipients, kills, senders):
         letters.start_drill_campaign(recipients)

@@ -29,24 +29,24 @@ class Command(BaseCommand):
             raise CommandError(str(backup_error)) from None
         except OSError as error:
             raise CommandError(
-                f"La restauration a échoué, tout est comme avant : {error.strerror or error}."
+                f"La restauration a échoué, aucune donnée n’a été modifiée : {error.strerror or error}."
             ) from None
         self.stdout.write(f"Restauré : l’état du {outcome.made_at}")
         self.stdout.write(str(outcome))
         self.stdout.write(
-            "Chacun devra se reconnecter. Les messages et les lettres qui attendaient sont peut-être partis "
-            "depuis la sauvegarde : ils ne partiront pas d’eux-mêmes. Relancez le site ; la page "
-            "d’accueil du back-office les donne à régler."
+            "Chacun devra se reconnecter. Les e-mails et les newsletters en attente ont peut-être été "
+            "envoyés depuis la sauvegarde : ils ne seront pas renvoyés automatiquement. Relancez le site, "
+            "puis traitez-les depuis l’accueil du back-office."
         )
         self.stdout.write(
             "Les comptes, les rôles et les mots de passe sont ceux de ce jour-là : dans "
             "« Équipe », refermez aussitôt ceux qui ont été fermés depuis."
         )
         self.stdout.write(
-            "Ce qui a été dépublié, réservé ou effacé depuis est de nouveau là, profils publics "
-            "compris : refaites-le avant de rouvrir le site."
+            "Les contenus dépubliés, réservés ou effacés depuis sont rétablis, profils publics compris : "
+            "refaites ces changements avant de rouvrir le site."
         )
         self.stdout.write(
             "Les factures, avoirs, devis et reçus émis depuis sont perdus, et leurs numéros seront "
-            "redonnés : refaites-les, dans l’ordre, avant d’en émettre d’autres."
+            "réattribués : refaites-les, dans l’ordre, avant d’en émettre d’autres."
         )

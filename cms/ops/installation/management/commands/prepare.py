@@ -14,12 +14,14 @@ STEPS = {
     "migrate": "Tables de la base",
     "createcachetable": "Cache partagé",
     "sync_roles": "Rôles du personnel",
-    "load_reference": "Vocabulaires",
+    "load_reference": "Listes de valeurs",
 }
 
 
 class Command(BaseCommand):
-    help = "Met la base à jour : tables, rôles, vocabulaires, premières pages (DEMO=1 : la démonstration)."
+    help = (
+        "Met la base à jour : tables, rôles, listes de valeurs, premières pages (DEMO=1 : la démonstration)."
+    )
 
     def handle(self, **options):
         """Write the progress to stderr, so that stdout has only what is worth saving: the demo accounts."""
