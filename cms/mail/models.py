@@ -24,7 +24,7 @@ class State(models.TextChoices):
     QUEUED = "queued", "En attente"
     CLAIMED = "claimed", "Pris en charge"
     SENDING = "sending", "En cours d’envoi"
-    ACCEPTED = "accepted", "Envoyé"
+    ACCEPTED = "accepted", "Délivré"
     REJECTED = "rejected", "Non distribué"
     UNCERTAIN = "uncertain", "À vérifier"
     CANCELLED = "cancelled", "Annulé"
@@ -69,7 +69,7 @@ class Message(models.Model):
     kind = models.CharField("type d’e-mail", max_length=60)
     address = models.EmailField("destinataire", max_length=254, db_index=True)
     recipient_type = models.ForeignKey(
-        ContentType, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="genre"
+        ContentType, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="type"
     )
     recipient_id = models.BigIntegerField("fiche", null=True, blank=True)
     #: The record that the message delivers, such as an invoice, in the format of get_reference().
@@ -86,7 +86,7 @@ class Message(models.Model):
     message_id = models.CharField("identifiant", max_length=200, unique=True, editable=False)
 
     state = models.CharField("statut", max_length=10, choices=State, default=State.QUEUED)
-    attempts = models.PositiveSmallIntegerField("essais", default=0)
+    attempts = models.PositiveSmallIntegerField("tentatives", default=0)
     not_before = models.DateTimeField("envoi à partir du", null=True, blank=True)
     lease_owner = models.UUIDField(null=True, editable=False)
     lease_until = models.DateTimeField(null=True, editable=False)
@@ -156,7 +156,7 @@ class MessageEvent(models.Model):
     """An entry in the append-only delivery history of a message."""
 
     class Kind(models.TextChoices):
-        ACCEPTED = "accepted", "Envoyé"
+        ACCEPTED = "accepted", "Délivré"
         DEFERRED = "deferred", "Différé par le serveur"
         REJECTED = "rejected", "Refusé par le serveur"
         BOUNCED = "bounced", "Non distribué (rebond)"

@@ -204,7 +204,7 @@ class Wish(models.Model):
         blank=True,
         related_name="wishes",
         verbose_name="newsletter",
-        help_text="Vide : toutes.",
+        help_text="Par défaut : toutes.",
     )
     person = models.ForeignKey(Person, models.CASCADE, null=True, related_name="letter_wishes")
     contact = models.ForeignKey(Contact, models.CASCADE, null=True, related_name="wishes")

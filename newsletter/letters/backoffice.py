@@ -185,7 +185,7 @@ class LetterViewSet(RecordViewSet):
 letters = LetterViewSet()
 
 
-# « Ajouter des contenus » lists the content that readers have not received yet, and adds the ticked items to a draft.
+# « Ajouter des contenus » lists the content that readers have not received, and adds a selection to a draft.
 
 
 class NewContentField(forms.ModelMultipleChoiceField):

@@ -38,7 +38,7 @@ class PickBlock(blocks.StructBlock):
     """A featured page of the site. Empty fields fall back to the values of the page."""
 
     page = blocks.PageChooserBlock(label="page")
-    title = blocks.CharBlock(label="autre titre", required=False, max_length=160)
+    title = blocks.CharBlock(label="titre personnalisé", required=False, max_length=160)
     summary = blocks.TextBlock(label="résumé personnalisé", required=False, max_length=400, rows=3)
     image = ImageChooserBlock(label="autre image", required=False)
     with_image = blocks.BooleanBlock(label="afficher l’image", required=False, default=True)
@@ -77,7 +77,7 @@ class TrainingBlock(blocks.StructBlock):
     """A featured course. Empty fields fall back to the values of the course."""
 
     course = CourseChooserBlock(label="formation")
-    title = blocks.CharBlock(label="autre titre", required=False, max_length=160)
+    title = blocks.CharBlock(label="titre personnalisé", required=False, max_length=160)
     summary = blocks.TextBlock(label="résumé personnalisé", required=False, max_length=400, rows=3)
 
     class Meta:
@@ -126,7 +126,7 @@ class DividerBlock(blocks.StaticBlock):
         icon = "horizontalrule"
         group = TEXT
         admin_text = "Un trait."
-        description = "Un trait entre deux parties."
+        description = "Un trait entre deux blocs."
 
 
 LETTER_BLOCKS = [

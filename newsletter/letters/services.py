@@ -100,7 +100,7 @@ def get_emptied_value(block: StreamValue.StreamChild) -> dict:
     return {"title": block.value["title"], FEATURED_LIST_FIELDS[block.block_type]: []}
 
 
-# The code below finds the content that the readers of a newsletter have not received yet (« Ajouter des contenus »).
+# The code below finds the content that readers have not received yet (« Ajouter des contenus »).
 
 #: The first issue looks this far back for new content.
 FIRST_ISSUE_LOOKBACK = timedelta(days=60)

@@ -62,7 +62,7 @@ class CrisisAlertPart(CrisisPart):
 
     def prepare(self, crisis, said):
         if not said.audiences:
-            return ["Aucun e-mail ne part."]
+            return ["Aucun e-mail ne sera envoyé."]
         letter = get_crisis_newsletter()
         if errors := [
             item.text for item in run_preflight_checks(build_alert_issue(letter, crisis, said)) if item.stops

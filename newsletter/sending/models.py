@@ -137,7 +137,7 @@ class Delivery(models.Model):
     values = models.JSONField(default=dict)
     why = models.CharField("motif", max_length=500, blank=True)
     state = models.CharField("statut", max_length=10, choices=State, default=State.QUEUED)
-    attempts = models.PositiveSmallIntegerField("essais", default=0)
+    attempts = models.PositiveSmallIntegerField("tentatives", default=0)
     not_before = models.DateTimeField("envoi à partir du", null=True)
     lease_owner = models.CharField(max_length=32, blank=True, editable=False)
     lease_until = models.DateTimeField(null=True, editable=False)
@@ -189,7 +189,7 @@ class Lane(models.Model):
         null=True,
         blank=True,
         validators=[MinValueValidator(1)],
-        help_text="Vide : sans limite.",
+        help_text="Laissez vide pour ne pas limiter.",
     )
     paused_until = models.DateTimeField("en pause jusqu’au", null=True, blank=True)
     #: The SMTP reply with which the provider last asked to slow down.

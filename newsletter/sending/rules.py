@@ -195,7 +195,7 @@ class DeliveryState(TextChoices):
     QUEUED = "queued", "En attente"
     CLAIMED = "claimed", "Pris en charge"
     SENDING = "sending", "En cours d’envoi"
-    ACCEPTED = "accepted", "Envoyé"
+    ACCEPTED = "accepted", "Délivré"
     REJECTED = "rejected", "Refusé"
     UNCERTAIN = "uncertain", "À vérifier"
     CANCELLED = "cancelled", "Annulé"

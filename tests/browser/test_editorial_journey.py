@@ -81,7 +81,7 @@ def test_article_is_written_reviewed_and_published(site, enter, open_page, setti
     more_actions(editor)
     with editor.expect_navigation():
         editor.get_by_role("button", name="Approuver", exact=True).click()
-    expect(editor.locator(".messages")).to_contain_text("Approuvée : elle est publiée.")
+    expect(editor.locator(".messages")).to_contain_text("La page est approuvée et publiée.")
 
     for path, etag in etags.items():
         response = returning_visitor.request.get(path, headers={"If-None-Match": etag})

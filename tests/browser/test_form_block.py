@@ -55,7 +55,7 @@ def test_visitor_opens_and_submits_form_inline(open_page, form, defects, viewpor
     fill_in(first)
     leave_time_to_read(page)
     first.get_by_role("button", name="Envoyer").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("C’est envoyé")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Formulaire envoyé")
     assert FormSubmission.objects.get().form_data["Nom"] == "Camille Exemple"
 
 
@@ -68,7 +68,7 @@ def test_invalid_submission_shows_form_page_with_input_kept(open_page, form):
     inline_form.locator("textarea").first.fill("   ")
     leave_time_to_read(page)
     inline_form.get_by_role("button", name="Envoyer").click()
-    expect(page.get_by_role("alert")).to_contain_text("1 ligne à corriger")
+    expect(page.get_by_role("alert")).to_contain_text("1 champ à corriger")
     expect(page.get_by_role("alert")).to_be_focused()
     expect(page.get_by_label("Nom")).to_have_value("Camille Exemple")
     assert page.url.endswith("/nous-ecrire/")
@@ -93,7 +93,7 @@ def test_button_links_to_form_page_without_javascript(open_page, form):
     fill_in(page)
     leave_time_to_read(page)
     page.get_by_role("button", name="Envoyer").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("C’est envoyé")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Formulaire envoyé")
 
 
 def test_failed_form_fetch_falls_back_to_form_page(open_page, form):

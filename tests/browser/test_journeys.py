@@ -43,7 +43,7 @@ def test_facility_import_leads_to_member_on_public_map(enter, file_with_a_mistyp
     page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
     page.goto("/admin/imports/facilities/nouveau/")
     page.get_by_role("button", name=re.compile("^Fichier")).set_input_files(path)
-    page.get_by_role("button", name="Lire ce fichier").click()
+    page.get_by_role("button", name="Analyser le fichier").click()
     call_command("run_jobs", verbosity=0)  # Stands in for the worker.
     page.reload()
 
@@ -52,7 +52,7 @@ def test_facility_import_leads_to_member_on_public_map(enter, file_with_a_mistyp
     assert not Organisation.objects.exists(), "a preview writes nothing"
     page.get_by_role("link", name="Corriger").click()
     page.get_by_label("id", exact=True).fill(right_number)
-    page.get_by_role("button", name="Relire cette ligne").click()
+    page.get_by_role("button", name="Valider la ligne").click()
 
     page.get_by_role("button", name=re.compile("Créer 569 organisations")).click()
     expect(page.locator("main")).to_contain_text("569 organisations créées")

@@ -29,12 +29,12 @@ def test_crisis_announcement_shows_banner_and_starts_email_campaign(site, staff,
     officer.keyboard.type("Apportez vos ordonnances.")
     expect(officer.locator("[name=text]")).to_have_value(re.compile("ordonnances"))
     officer.get_by_label("Envoyer aussi un e-mail").check()
-    officer.get_by_role("button", name="Voir avant de publier").click()
-    for title in ("Sur le site", "L’e-mail"):
+    officer.get_by_role("button", name="Prévisualiser").click()
+    for title in ("Sur le site", "E-mail"):
         frame = officer.frame_locator(f"iframe[title='{title}']")
         expect(frame.get_by_text("Apportez vos ordonnances.")).to_be_visible()
     officer.get_by_role("button", name="Publier et envoyer maintenant").click()
-    expect(officer.locator("main")).to_contain_text("0 e-mail parti sur")
+    expect(officer.locator("main")).to_contain_text("0 e-mail envoyé sur")
     assert Campaign.objects.get().state == "sending"
 
     visitor.goto("/")  # It was cached without the banner.

@@ -49,7 +49,7 @@ def test_newsletter_is_copied_sent_and_resent_to_missed_recipients(march, enter,
     page.goto(f"/admin/lettres/{march.pk}/copie/")
     page.get_by_label("Titre du nouveau numéro").fill("Avril")
     page.get_by_role("button", name="Dupliquer").click()
-    page.get_by_label("Accroche").fill("Ce qui change en avril")
+    page.get_by_label("Texte d’aperçu").fill("Ce qui change en avril")
     page.get_by_role("button", name="Publier", exact=True).click()
     expect(page.locator(".messages")).to_contain_text("publiée")
 
@@ -58,5 +58,5 @@ def test_newsletter_is_copied_sent_and_resent_to_missed_recipients(march, enter,
     assert send(page, "Presse", "Partenaires") == 6
     journalists("nouvelle@presse.invalid")
     page.get_by_role("link", name="Envoyer à d’autres").click()
-    expect(page.get_by_text("6 personnes ont déjà ce numéro")).to_be_visible()
+    expect(page.get_by_text("6 personnes ont déjà reçu ce numéro")).to_be_visible()
     assert send(page) == 1

@@ -166,7 +166,7 @@ def test_word_paste_keeps_doses_and_reports_changes(news_editor):
     for message in [*(message for _, _, message in PARAGRAPHS), "Vérifiez les renvois à : « 3. »"]:
         expect(notice).to_contain_text(message)
     expect(notice).to_contain_text("Des cellules fusionnées ont été séparées")
-    expect(news_editor.get_by_role("textbox", name="cases")).to_be_visible()
+    expect(news_editor.get_by_role("textbox", name="données")).to_be_visible()
     notice.get_by_role("button", name="Fermer").click()
     text, table, lists = save_body(news_editor, "Quatre")
     assert re.findall("<p>(.*?)</p>", get_html(text)) == [saved for _, saved, _ in PARAGRAPHS]
@@ -184,7 +184,7 @@ def test_paste_inside_a_sentence_keeps_surrounding_text(news_editor):
     expect(news_editor.locator(".public-DraftEditor-content")).to_have_text("Seuil 109 fin")
     expect(news_editor.locator(".bo-paste-notice")).to_have_count(0)
     paste(news_editor, WORD % TABLE)
-    expect(news_editor.get_by_role("textbox", name="cases")).to_be_visible()
+    expect(news_editor.get_by_role("textbox", name="données")).to_be_visible()
     expect(news_editor.locator("input[type=hidden][value*='⟦']")).to_have_count(0)
     before, table, after = save_body(news_editor, "Seuil 109")
     assert get_html(before).replace(" <", "<") == "<p>Seuil 10<sup>9</sup></p>"

@@ -88,7 +88,7 @@ def test_enter_without_selection_submits_search(page, site):
     field = page.get_by_role("combobox", name="Rechercher sur le site")
     field.fill("mamographie")
     field.press("Enter")
-    expect(page.get_by_role("heading", name="Rien pour « mamographie »")).to_be_visible()
+    expect(page.get_by_role("heading", name="Aucun résultat pour « mamographie »")).to_be_visible()
     expect(page.get_by_role("link", name="05 36 49 00 00").first).to_be_visible()
 
 

@@ -97,7 +97,7 @@ def test_a_member_asks_for_support_and_reads_the_answer(site, signed_in, enter, 
     staff_page.get_by_label("En cours").check()
     staff_page.get_by_label("Votre réponse").fill("Nous venons jeudi.")
     confirm(staff_page, "Répondre")
-    expect(staff_page.get_by_text("c’est enregistré")).to_be_visible()
+    expect(staff_page.get_by_text("modification enregistrée")).to_be_visible()
     member.reload()
     expect(member.get_by_text("Nous venons jeudi.")).to_be_visible()
     sound(member, fits=True)

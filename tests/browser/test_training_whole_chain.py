@@ -185,4 +185,4 @@ def test_two_day_course_from_creation_to_paid_invoice(enter, signed_in, open_pag
         payer.goto(reverse("espace_papers"))
         expect(payer.get_by_text("payée", exact=True)).to_be_visible()
         manager.goto(reverse("wagtailadmin_home"))
-        expect(manager.get_by_text("tout est à jour")).to_be_visible()
+        expect(manager.get_by_text("Aucune tâche en attente")).to_be_visible()

@@ -187,7 +187,7 @@ OF_THIS_YEAR = {
         s.rows("reports/fiches-medicament", "Année"), "Fiches en fin d’année"
     ),
     "lettres.numeros": lambda s: len(
-        {(row["Lettre"], row["Numéro"]) for row in s.rows("reports/resultats-lettres", "Parti le")}
+        {(row["Newsletter"], row["Numéro"]) for row in s.rows("reports/resultats-lettres", "Date d’envoi")}
     ),
     "formations.sessions": lambda s: len(s.sessions()),
     "formations.apprenants": lambda s: s.trainees("Nombre"),

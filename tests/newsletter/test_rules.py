@@ -151,7 +151,7 @@ def test_unconfigured_domain_lists_dns_records_to_publish():
 
 
 def test_subtly_invalid_dns_records_are_reported():
-    assert "plusieurs" in rules.check_spf("a.fr", ["v=spf1 -all", "v=spf1 mx -all"]).said
+    assert "Plusieurs" in rules.check_spf("a.fr", ["v=spf1 -all", "v=spf1 mx -all"]).said
     assert rules.check_spf("a.fr", ["v=spf1 mx +all"]).state == "bad"
     assert "révoquée" in rules.check_dkim("a.fr", "k1", ["v=DKIM1; p="]).said
     assert rules.check_dmarc("a.fr", ["v=DMARC1; p=none"]).state == "warning"

@@ -38,10 +38,10 @@ def test_view_explains_why_person_is_included_or_excluded(manager, letter, reade
     factories.person(first_name="Paul", last_name="Noël", email="paul@exemple.invalid")
     page = manager.get(reverse("segment:reasons"), {"lettre": letter.pk, "qui": "noel"}).text
     assert "2 personnes" in page.replace("\u00a0", " ")
-    assert "Vous y êtes abonné" in page
-    assert "N’est nommé ni par le segment, ni par un abonnement" in page
+    assert "Vous avez demandé à la recevoir" in page
+    assert "Hors segment et sans abonnement" in page
     assert (
-        "Personne de ce nom"
+        "Aucun résultat dans le réseau"
         in manager.get(reverse("segment:reasons"), {"lettre": letter.pk, "qui": "inconnu"}).text
     )
 
@@ -56,19 +56,19 @@ def test_staff_record_preference_given_by_phone(staff_client, letter, reader):
     url = reverse("letter_ask", args=["personne", reader.pk])
     assert url in secretary.get(reader.get_backoffice_url()).text
     data = {"letter": letter.pk, "wants": "non", "evidence": "Appel du 12 mars"}
-    assert "la demande est notée" in secretary.post(url, data, follow=True).text
-    assert [recipient.out for recipient in get_recipients(letter)] == ["ne veut pas de cette lettre"]
+    assert "la demande est enregistrée" in secretary.post(url, data, follow=True).text
+    assert [recipient.out for recipient in get_recipients(letter)] == ["désinscription de cette newsletter"]
     preference = Wish.objects.first()
     assert (preference.source, preference.proof) == ("staff", {"evidence": "Appel du 12 mars"})
     refused = secretary.post(url, data | {"letter": "toutes", "wants": "oui"})
-    assert "On s’abonne à une lettre à la fois" in refused.text
+    assert "choisissez une seule newsletter" in refused.text
     assert secretary.get(reverse("letter_ask", args=["organisation", 1])).status_code == 404
 
 
 def test_withdrawn_consent_excludes_until_resubscription(letter, reader):
     user = UserFactory()
     record_consent(person=reader, purpose="newsletters", given=False, source="paper", user=user)
-    assert [recipient.out for recipient in get_recipients(letter)] == ["ne veut pas de cette lettre"]
+    assert [recipient.out for recipient in get_recipients(letter)] == ["désinscription de cette newsletter"]
     record_preference(who=reader, letter=letter, wants=True, source=Wish.Source.SPACE)
     assert [recipient.out for recipient in get_recipients(letter)] == [""]
 
@@ -88,7 +88,7 @@ def test_opt_out_after_preparation_prevents_delivery(issue, reader, sink):
     approved(campaign)
     drain(newsletter_queue)
     assert sink.taken == []
-    assert Delivery.objects.get().why == "N’en veut plus depuis la préparation."
+    assert Delivery.objects.get().why == "Désinscription depuis la préparation de l’envoi."
 
 
 def test_global_opt_in_suffices_for_consent_based_newsletter(letter, reader):
@@ -103,7 +103,7 @@ def test_global_opt_in_suffices_for_consent_based_newsletter(letter, reader):
         recipient.address: recipient.out for recipient in get_recipients(letter, Segment(lines=lines))
     }
     assert exclusions["paul@exemple.invalid"] == ""
-    assert "n’est pas abonné" in exclusions["lou@exemple.invalid"]
+    assert "pas d’abonnement" in exclusions["lou@exemple.invalid"]
 
 
 def test_mailing_results_are_displayed_and_exported(manager, sent, reader, letter):
@@ -139,7 +139,10 @@ def test_rate_limit_form_rejects_duplicate_domain_and_zero_rate(manager):
     add = reverse("lane:add")
     manager.post(add, {"domains": "Orange.fr, wanadoo.fr", "per_minute": 60})
     assert Lane.objects.get().names == ["orange.fr", "wanadoo.fr"]
-    assert "Déjà dans une autre cadence" in manager.post(add, {"domains": "wanadoo.fr", "per_minute": 5}).text
+    assert (
+        "Domaines déjà soumis à une autre limite"
+        in manager.post(add, {"domains": "wanadoo.fr", "per_minute": 5}).text
+    )
     assert manager.post(add, {"domains": "free.fr", "per_minute": 0}).status_code == 200
     assert Lane.objects.count() == 1
 

@@ -3,7 +3,7 @@
 from tests.cms.imports.files import csv_bytes, xlsx_bytes
 from tests.spreadsheets.spreadsheet import Spreadsheet
 
-HEADINGS = ["Adresse e-mail", "Nom", "Source", "Connue depuis le"]
+HEADINGS = ["Adresse e-mail", "Nom", "Source", "Date de collecte"]
 DAYS = [
     "3/2/24",
     "01.09.21",
@@ -28,7 +28,7 @@ SPREADSHEETS = [
         "dates typed by six colleagues",
         "contacts",
         csv_bytes([HEADINGS, *([f"c{n}@presse.invalid", "", "Congrès", day] for n, day in enumerate(DAYS))]),
-        {line: {"Connue depuis le": day} for line, day in enumerate(UNDERSTOOD, start=2)},
+        {line: {"Date de collecte": day} for line, day in enumerate(UNDERSTOOD, start=2)},
     ),
     Spreadsheet(
         "formulas that look for an address elsewhere, and fail",
@@ -41,7 +41,7 @@ SPREADSHEETS = [
             ]
         ),
         {
-            2: {"Adresse e-mail": "a@presse.invalid", "Nom": None, "Connue depuis le": None},
+            2: {"Adresse e-mail": "a@presse.invalid", "Nom": None, "Date de collecte": None},
             3: "Indiquez l’adresse.",
         },
     ),
@@ -74,7 +74,7 @@ SPREADSHEETS = [
                 "Nom": 'Exemple ; "Camille"',
                 "D’où vient cette adresse": "Congrès ; salle A",
             },
-            3: "Il n’y a de place que pour un : lequel garder ?",
+            3: "Une seule valeur est possible : laquelle garder ?",
         },
     ),
 ]

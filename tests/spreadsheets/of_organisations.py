@@ -88,7 +88,7 @@ SPREADSHEETS = [
         "organisations",
         workbook([HEADINGS, LAKE, HILL, [*HILL[:2], "CLINIQUE DE LA COLLINE", *HILL[3:]]], filtered),
         {2: {"Nom reçu": "CLINIQUE DU LAC"}, 4: {"Nom reçu": "CLINIQUE DE LA COLLINE"}},
-        notes=("laissé de côté : ligne 3.", "laissé de côté : colonne F."),
+        notes=("non importés : ligne 3.", "non importés : colonne F."),
         file_name="adherents.xlsx",
     ),
     Spreadsheet(
@@ -111,7 +111,7 @@ SPREADSHEETS = [
         "organisations",
         workbook([HEADINGS, LAKE], add_other_worksheets),
         {2: {"Nom reçu": "CLINIQUE DU LAC"}},
-        notes=("Seule la feuille « Adhérents 2026 » est lue", "À déposer à part : « Adhérents 2025 »"),
+        notes=("Seule la feuille « Adhérents 2026 » est lue", "À importer séparément : « Adhérents 2025 »"),
         file_name="adherents.xlsx",
     ),
     Spreadsheet(

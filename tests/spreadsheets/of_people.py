@@ -51,6 +51,6 @@ SPREADSHEETS = [
         "with letters that no program can bring back",
         "people",
         csv_bytes([PEOPLE[0], ["", "Exemple", "H\ufffdl\ufffdne"]]),
-        {2: "Des lettres de cette cellule sont illisibles"},
+        {2: "Des caractères de cette cellule sont illisibles"},
     ),
 ]

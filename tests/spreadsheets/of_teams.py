@@ -51,7 +51,7 @@ SPREADSHEETS = [
                 "Affiliation": "Centre hospitalier de Paimpol, Chirurgien, depuis le 1er septembre 2019",
             },
             3: {"Nom": "Durand", "Prénom": "Éva", "Adresse e-mail": "eva@ch.invalid ; eva@libre.invalid"},
-            4: "Il n’y a de place que pour un : lequel garder ?",
+            4: "Une seule valeur est possible : laquelle garder ?",
         },
         records=hospital,
         columns={"Arrivée": "Depuis le"},
@@ -85,7 +85,7 @@ SPREADSHEETS = [
         ),
         {
             2: {"Fiche": "Éva Durand, Thorax", "Rôle": "Animateur", "À partir du": "01/09/2022"},
-            3: "Il manque le jour : lequel ?",
+            3: "Cette date est incomplète : précisez le jour.",
         },
         records=group,
         columns={"Depuis": "À partir du"},

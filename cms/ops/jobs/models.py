@@ -42,7 +42,7 @@ class Worker(models.Model):
         SENDER = "sender", "Envoi des e-mails"
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    kind = models.CharField("genre", max_length=10, choices=Kind)
+    kind = models.CharField("type", max_length=10, choices=Kind)
     host = models.CharField("machine", max_length=255)
     pid = models.PositiveIntegerField("processus")
     started_at = models.DateTimeField("démarré le", db_default=Now())

@@ -28,7 +28,7 @@ class ContactBlock(blocks.StructBlock):
     label = blocks.CharBlock(label="motif", max_length=120, help_text="« Reporter une séance »")
     phone = blocks.CharBlock(label="téléphone", required=False, max_length=20)
     email = blocks.EmailBlock(label="adresse e-mail", required=False)
-    hours = blocks.CharBlock(label="quand", required=False, max_length=120)
+    hours = blocks.CharBlock(label="horaires", required=False, max_length=120)
 
     class Meta:
         label = "Contact"
@@ -235,7 +235,7 @@ class OutsideAddress(models.Model):
     checked_at = models.DateTimeField("vérifiée le", null=True)
     due_at = models.DateTimeField("à vérifier le", db_index=True)
     failures = models.PositiveSmallIntegerField("échecs consécutifs", default=0)
-    reason = models.CharField("constat", max_length=200, blank=True)
+    reason = models.CharField("problème", max_length=200, blank=True)
     dead = models.BooleanField("morte", default=False)
 
     class Meta:
@@ -256,11 +256,11 @@ class PageLink(models.Model):
 
     page = models.ForeignKey("wagtailcore.Page", models.CASCADE, related_name="+", verbose_name="page")
     kind = models.CharField("nature", max_length=10, choices=Kind.choices)
-    target = models.CharField("vers", max_length=2000)
+    target = models.CharField("destination", max_length=2000)
     outside = models.ForeignKey(
         OutsideAddress, models.CASCADE, null=True, related_name="links", verbose_name="adresse"
     )
-    problem = models.CharField("constat", max_length=200, blank=True)
+    problem = models.CharField("problème", max_length=200, blank=True)
     found_at = models.DateTimeField("détecté le", auto_now_add=True)
 
     class Meta:
@@ -305,7 +305,7 @@ class PublishingRules(BaseGenericSetting):
     )
 
     class Meta:
-        verbose_name = "qui publie"
+        verbose_name = "droits de publication"
 
     @classmethod
     def can_publish_without_review(cls) -> bool:

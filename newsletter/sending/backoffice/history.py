@@ -39,4 +39,4 @@ def delivery_history_section(person: Person, user: User) -> CollapsedTableSectio
 def describe_outcome(delivery: Delivery) -> str:
     """Return the label of a delivery's latest bounce, or else of its state."""
     bounce = next(iter(delivery.returns.all()), None)
-    return f"Revenue : {bounce.get_kind_display().lower()}" if bounce else delivery.get_state_display()
+    return f"Rebond : {bounce.get_kind_display().lower()}" if bounce else delivery.get_state_display()

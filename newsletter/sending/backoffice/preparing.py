@@ -99,7 +99,7 @@ class PrepareView(IssueSendingView):
         default_audience = "Tous les contacts du réseau" if letter.for_crises else default_audience
         form.fields[
             "segments"
-        ].help_text = f"Aucune case : {default_audience[:1].lower()}{default_audience[1:]}."
+        ].help_text = f"Si aucune case n’est cochée : {default_audience[:1].lower()}{default_audience[1:]}."
         return form
 
     def get_context_data(self, **kwargs):

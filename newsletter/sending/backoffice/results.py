@@ -15,8 +15,8 @@ from newsletter.sending.services.results import CampaignResults, get_campaign_re
 
 MAX_LISTED_CAMPAIGNS = 24
 HEADINGS = [
-    "Newsletter", "Numéro", "Objet", ((("Date d’envoi"))), "Délivrés", "Refusés", "Rebonds", "Plaintes", "À vérifier",
-    "Désabonnements", "Lectures en ligne", "Téléchargements",
+    "Newsletter", "Numéro", "Objet", "Date d’envoi", "Délivrés", "Refusés", "Rebonds", "Plaintes",
+    "À vérifier", "Désabonnements", "Lectures en ligne", "Téléchargements",
 ]  # fmt: skip
 
 

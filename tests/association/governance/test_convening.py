@@ -72,7 +72,7 @@ def test_preview_lists_recipients_and_members_who_cannot_vote(secretary):
     secretary.post(meeting_action_url(meeting, "inviter"), {"person": guest.pk, "organisation": ""})
     page = shown(secretary.get(meeting_action_url(meeting, "convoquer")))
     for expected in (
-        "6 messages s’écrivent sans partir",
+        "6 e-mails non envoyés (l’envoi d’e-mails est désactivé)",
         "Hôpitaux (2)",
         "hôpitaux-1@membres.invalid",
         "Sans adresse e-mail, à prévenir autrement (1)",
@@ -141,7 +141,7 @@ def test_only_new_member_is_emailed_when_joining_after_convocation(secretary):
         organisation=former.organisation, person=successor, start_on=timezone.localdate() + timedelta(days=1)
     )
     assert "2 membres ne sont pas convoqués" in get_meeting_detail(secretary, meeting)
-    assert "2 messages s’écrivent sans partir" in shown(
+    assert "2 e-mails non envoyés (l’envoi d’e-mails est désactivé)" in shown(
         secretary.get(meeting_action_url(meeting, "nouveaux"))
     )
     secretary.post(meeting_action_url(meeting, "nouveaux"))
@@ -221,7 +221,9 @@ def test_switch_to_remote_meeting_asks_for_answers_again():
 def test_only_non_respondents_are_reminded_once_a_day(secretary):
     meeting = assembly(each=1)
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
-    assert "Un message s’écrit sans partir" in shown(secretary.get(meeting_action_url(meeting, "relancer")))
+    assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in shown(
+        secretary.get(meeting_action_url(meeting, "relancer"))
+    )
     for _ in ("once", "a second click"):
         page = shown(secretary.post(meeting_action_url(meeting, "relancer")))
     assert "déjà été relancés aujourd’hui" in page

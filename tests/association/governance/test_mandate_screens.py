@@ -220,7 +220,7 @@ def test_double_submit_creates_one_seat(secretary, board):
 @pytest.mark.parametrize("day", ["01/01/0001", "31/12/9999"])
 def test_seat_start_date_must_be_plausible(secretary, board, day):
     data = {"body": board.pk, "label": "Siège 1", "votes": "on", "start_on": day, "order": 1}
-    assert "Indiquez un jour entre 1901 et 2200" in shown(secretary.post(reverse("seat:add"), data))
+    assert "Indiquez une date entre 1901 et 2200" in shown(secretary.post(reverse("seat:add"), data))
 
 
 def test_removed_seat_leaves_seat_list_and_stays_on_detail_page(secretary, board):

@@ -86,7 +86,7 @@ def test_the_lead_changes_and_cancels_a_convened_meeting(lead, room):
         act(lead, meeting, "annuler")
     )
     text = shown(act(lead, meeting, "annuler", reason="Salle inondée"))
-    assert "La réunion est annulée : 2 messages s’écrivent sans partir." in text
+    assert "La réunion est annulée : 2 e-mails non envoyés (l’envoi d’e-mails est désactivé)." in text
     meeting.refresh_from_db()
     assert (meeting.state, meeting.cancelled_because) == ("cancelled", "Salle inondée")
     assert len(messages_to(room.marc)) == 3
@@ -106,7 +106,7 @@ def test_change_sending_no_email_still_lists_unreachable_invitees(lead, room):
     meeting = planned(room.group)
     factories.group_role(room.group, room.anne, "lead")
     text = shown(act(lead, meeting, "modifier", **typed(place="Salle Neuve")))
-    assert "Aucun message ne part" in text
+    assert "Aucun envoi d’e-mail" in text
     assert "Sans Adresse" in text
 
 

@@ -73,7 +73,7 @@ def test_convene_page_previews_recipients_and_sends_only_once(staffer):
     factories.group_role(group, factories.person(last_name="Petit", phone="05 61 00 00 00"))
     meeting = factories.group_meeting(group)
     page = shown(staffer.get(act(meeting, "convoquer")))
-    assert "Un message s’écrit sans partir" in page
+    assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in page
     assert "durand@chu.invalid" in page
     assert "Sans adresse e-mail, à prévenir autrement (1)" in page
     assert "Une personne n’a pas d’adresse e-mail : prévenez-la autrement" in page
@@ -107,7 +107,7 @@ def test_detail_page_shows_answers_and_available_actions(staffer):
 def test_moving_convened_meeting_notifies_invitees(staffer):
     meeting = convened("Durand")
     page = staffer.get(act(meeting, "modifier"))
-    assert "Un message s’écrit sans partir" in shown(page)
+    assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in shown(page)
     initial = page.context["form"].initial
     day = initial["on"] + timedelta(days=1)
     data = form_data(day, title=initial["title"], mode="mixed", link="https://visio.exemple.invalid/salle")
@@ -137,7 +137,7 @@ def test_staff_invite_guest_send_reminder_and_cancel_meeting(staffer):
     staffer.post(act(meeting, "inviter"), {"person": guest.pk})
     assert Message.objects.filter(address="passant@chu.invalid").count() == 1
     page = shown(staffer.get(act(meeting, "relancer")))
-    assert "2 messages s’écrivent sans partir" in page
+    assert "2 e-mails non envoyés (l’envoi d’e-mails est désactivé)" in page
     assert "passant@chu.invalid" in page
     staffer.post(act(meeting, "relancer"))
     assert Message.objects.filter(kind="groups.meeting_reminder").count() == 2

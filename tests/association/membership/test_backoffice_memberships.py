@@ -124,7 +124,7 @@ def test_each_action_shows_confirmation_then_applies(staffer, act, data, status)
     membership = member()
     page = staffer.get(address(act, membership))
     assert page.context["consequences"]
-    assert "Ce qui va se passer" in shown(page)
+    assert "Conséquences" in shown(page)
     response = staffer.post(address(act, membership), {"on": "03/05/2024"} | data)
     assert response.status_code == 302
     membership.refresh_from_db()

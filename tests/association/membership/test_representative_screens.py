@@ -45,7 +45,7 @@ def test_representative_is_designated_from_organisation_page(staffer, hospital):
     action = next(action for action in page.context["acts"] if action["label"] == "Désigner un représentant")
     form = staffer.get(action["url"])
     assert form.context["form"].initial["organisation"] == str(hospital.pk)
-    assert "Ce qui va se passer" in shown(form)
+    assert "Conséquences" in shown(form)
     data = {"organisation": hospital.pk, "person": person.pk, "kind": "holder", "start_on": "01/04/2024",
             "decision": "Lettre du 20 mars 2024"}  # fmt: skip
     response = staffer.post(action["url"], data, follow=True)

@@ -55,7 +55,7 @@ def test_staff_upload_preview_confirm_and_undo_an_import(staffer):
     assert Organisation.objects.filter(finess=finess(1)).exists()
 
     html = staffer.post(reverse("imports:undo", args=[batch.pk]), follow=True).content.decode()
-    assert "tout est revenu comme avant" in html
+    assert "les données précédentes sont restaurées" in html
     existing.refresh_from_db()
     assert existing.phone == "05 61 99 99 99"
     assert not Organisation.objects.filter(finess=finess(1)).exists()
@@ -75,7 +75,7 @@ def test_original_file_can_be_downloaded(staffer):
 def test_wrong_file_type_is_refused_on_upload(staffer):
     for name, content, error in [
         ("e.csv", b"a;b", "Seuls les fichiers .json et .json.gz sont acceptés ici."),
-        ("e.json.gz", json_file(pmej(1)), "se nomme .json.gz mais n’en est pas un"),
+        ("e.json.gz", json_file(pmej(1)), "a l’extension .json.gz, mais n’est pas dans ce format"),
     ]:
         assert error in send(staffer, "finess-plus", name, content, departments=["31"])
     assert not ImportBatch.objects.exists()
@@ -153,9 +153,7 @@ def test_invalid_site_rejects_only_that_site():
     assert states(batch) == {"refused": 1, "new": 1}
     batch = read(with_phone_number("12", ege(3, siret="123")))
     assert states(batch) == {"new": 1}
-    assert "clé de contrôle doit tomber juste. Cette valeur n’est pas reprise." in str(
-        texts(batch.rows.get())
-    )
+    assert "clé de contrôle doit être valide. Cette valeur n’est pas reprise." in str(texts(batch.rows.get()))
     batch = read(ege(1), ege(1))
     assert states(batch) == {"refused": 1, "new": 1}
     assert "Même identifiant que la ligne 2" in str(texts(batch.rows.get(line=3)))

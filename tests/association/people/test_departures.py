@@ -86,7 +86,10 @@ def test_departure_ends_everything_with_one_notification(surgeon):
 
     deceased = Person.objects.get(pk=surgeon.pk)
     assert deceased.preferred_email is None and not deceased.user.is_active
-    assert count_active_terms(deceased) == 0 and preview_departure(deceased) == (["Lettres du réseau"], [])
+    assert count_active_terms(deceased) == 0 and preview_departure(deceased) == (
+        ["Newsletters du réseau"],
+        [],
+    )
     assert get_messages_sent_to(deceased).count() == before + 1
     assert get_messages_sent_to(deceased).latest("pk").subject == "Fin des fonctions au réseau : Éva Durand"
     assert set(get_subscriber_preferences(deceased).values()) == {False}

@@ -186,7 +186,7 @@ def test_import_sets_end_date_and_service_of_existing_post(hospital):
         ({"Source": "Personne effacée"}, "marquent une fiche effacée"),
         ({"Nom": ""}, "Une personne a un nom"),
         ({"N° RPPS": "10001234568"}, "mal recopié"),
-        ({"Adresses e-mail": "pas une adresse"}, "pas une adresse e-mail"),
+        ({"Adresses e-mail": "pas une adresse"}, "adresse e-mail n’est pas valide"),
         ({"Organisation : FINESS": "310000484"}, "Aucune organisation enregistrée"),
         ({"Organisation : FINESS": ""}, "Indiquez l’organisation de ce poste"),
         ({"Jusqu’au": "01/01/2019"}, "La fin vient après le début"),

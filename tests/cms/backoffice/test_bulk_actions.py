@@ -76,7 +76,7 @@ def test_item_added_after_confirmation_page_requires_new_confirmation(client, su
 def test_bulk_publish_skips_alias(client, superuser, news):
     alias = news.get_first_child().specific.create_alias(update_slug="copie")
     url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
-    assert "Un alias se publie avec" in client.post(f"{url}?id={alias.pk}&next=/admin/", follow=True).text
+    assert "Alias à publier depuis" in client.post(f"{url}?id={alias.pk}&next=/admin/", follow=True).text
 
 
 def test_bulk_move_includes_descendants_and_rejects_slug_clash(client, superuser, news):

@@ -20,7 +20,7 @@ def test_an_empty_list_offers_to_import_a_spreadsheet(staff_client):
 def test_empty_list_and_success_message_link_to_add_form(staff_client):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     add_url = "/admin/college/new/"
-    assert f'Rien ici pour l’instant. <a href="{add_url}">Ajouter un collège</a>' in shown(
+    assert f'Aucun élément pour l’instant. <a href="{add_url}">Ajouter un collège</a>' in shown(
         client.get("/admin/college/")
     )
     form_data = {

@@ -25,7 +25,7 @@ IN_ORDER = [
     "Enregistrer les adhésions",
     "Enregistrer les personnes",
     "Désigner les représentants et les inviter",
-    "Dire qui publie",
+    "Définir les droits de publication",
     "Présenter le réseau sur la page d’accueil",
     "Publier les mentions légales",
     "Sauvegarder chaque nuit",

@@ -16,7 +16,7 @@ def test_page_lists_only_settings_still_to_configure(staff_client, settings):
         return [name for name in ("SITE_URL", "EMAIL_URL", "BACKUP_DIR") if name in page]
 
     assert asked() == ["SITE_URL", "EMAIL_URL", "BACKUP_DIR"]
-    assert "reprendre tout ce qui est déjà saisi ici" in shown(administrator.get("/admin/mise-en-ligne/"))
+    assert "transférer les données déjà saisies" in shown(administrator.get("/admin/mise-en-ligne/"))
     settings.SITE_URL = "https://reseau.example"
     assert asked() == ["EMAIL_URL", "BACKUP_DIR"]
     settings.OUTBOX_TRANSPORT, settings.BACKUP_DIR = "smtp", "/srv/backups"

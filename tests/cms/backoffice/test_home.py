@@ -31,7 +31,7 @@ def test_greeting_shows_first_name_and_role(staff_client):
 
 def test_dashboard_shows_empty_state_without_tasks(staff_client):
     page = home(staff_client(Role.MEMBERSHIP_ADMINISTRATOR))
-    assert "Rien n’attend : tout est à jour." in page
+    assert "Aucune tâche en attente." in page
 
 
 def test_membership_administrator_sees_pending_tasks(staff_client):

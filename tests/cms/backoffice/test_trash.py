@@ -53,7 +53,7 @@ def restore_from_trash(client, title):
     record = DeletedRecord.objects.get(title=title)
     assert title in client.get(reverse("corbeille:index")).content.decode()
     restore_url = reverse("corbeille:remettre", args=[record.pk])
-    assert "Ce qui va se passer" in client.get(restore_url).content.decode()
+    assert "Conséquences" in client.get(restore_url).content.decode()
     return client.post(restore_url, follow=True)
 
 
@@ -74,7 +74,7 @@ def test_restored_page_keeps_all_its_data(client, site, editor, django_capture_o
     assert "Amie" in html and "30&nbsp;jours" in html
     with django_capture_on_commit_callbacks(execute=True):
         page = delete_page(client, site.missions).content.decode()
-    assert "reste 30\xa0jours dans la corbeille" in page
+    assert "restent 30\xa0jours dans la corbeille" in page
     assert client.get(url).status_code == 404
     assert not Page.objects.filter(pk__in=[child.pk, site.missions.pk]).exists()
 
@@ -137,7 +137,7 @@ def test_page_restore_requires_parent_restored_first(client, site, editor):
     news = add(site.news, NewsPage(title="Une nouvelle", slug="nouvelle"))
     delete_page(client, news)
     delete_page(client, site.news)
-    assert "remettez d’abord en place" in restore_from_trash(client, "Une nouvelle").content.decode()
+    assert "restaurez d’abord sa page parente" in restore_from_trash(client, "Une nouvelle").content.decode()
     restore_from_trash(client, "Actualités")
     restore_from_trash(client, "Une nouvelle")
     assert NewsPage.objects.get(pk=news.pk).get_parent().pk == site.news.pk

@@ -62,8 +62,8 @@ BAD_CELLS = [
     ("N° FINESS", "=310781406", "9 caractères"),
     ("Nom reçu", "X" * 201, "201 caractères"),
     ("Nom reçu", "X" * 30_000, "30000 caractères"),
-    ("Nature", "Fondation", "Qu’est-ce, ici"),
-    ("Nature", "<script>alert(1)</script>", "Qu’est-ce, ici"),
+    ("Nature", "Fondation", "À quoi correspond cette valeur"),
+    ("Nature", "<script>alert(1)</script>", "À quoi correspond cette valeur"),
     ("Code postal", "310000", "5 chiffres"),
     ("Code postal", "ABCDE", "5 chiffres"),
     ("Téléphone", "appeler le matin", "10 chiffres"),
@@ -75,8 +75,8 @@ BAD_CELLS = [
     ("Latitude", "143,6", "entre -90 et 90"),
     ("Longitude", "-181", "entre -180 et 180"),
     ("Fermé le", "printemps 2020", "jj/mm/aaaa"),
-    ("Fermé le", "01/01/1900", "vraisemblable"),
-    ("Fermé le", "31/12/2999", "vraisemblable"),
+    ("Fermé le", "01/01/1900", "doit être comprise entre"),
+    ("Fermé le", "31/12/2999", "doit être comprise entre"),
     ("Fermé le", "31/02/2020", "n’existe pas"),
     ("Fermé le", "00/00/0000", "n’existe pas"),
     ("Fermé le", "2020-13-01", "n’existe pas"),
@@ -110,7 +110,9 @@ def _shapes():
     yield Case(
         "spilled", csv_bytes([HEADINGS, OTHER, [*GOOD, "reste"]]), bad={3: ("", "", extra_cells_message)}
     )
-    yield Case("alias-twice", csv_bytes([[*HEADINGS, "Nom"], [*GOOD, "X"]]), refusal="disent la même chose")
+    yield Case(
+        "alias-twice", csv_bytes([[*HEADINGS, "Nom"], [*GOOD, "X"]]), refusal="correspondent au même champ"
+    )
     yield Case("no-heading", csv_bytes([GOOD, OTHER]), refusal="Il manque la colonne")
     yield Case(
         "10000-columns",
@@ -131,7 +133,7 @@ def _workbooks():
     # Cases are named by index, not by size: a workbook's size depends on its timestamp, and test IDs must be
     # stable.
     for number, cut in enumerate((10, 100, 1_000, len(content) // 2, len(content) - 10)):
-        yield Case(f"truncated-{number}", content[:cut], "fichier.xlsx", refusal="abîmé")
+        yield Case(f"truncated-{number}", content[:cut], "fichier.xlsx", refusal="endommagé")
     links = {
         "xl/externalLinks/externalLink1.xml": b'<externalLink><externalBook r:id="rId1"/></externalLink>'
     }

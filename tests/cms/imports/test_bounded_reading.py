@@ -42,7 +42,7 @@ def test_child_process_returns_result_or_error_with_traceback():
 @pytest.mark.slow
 def test_file_exceeding_resource_limits_is_rejected(monkeypatch, read):
     monkeypatch.setattr(bounded_reading, "WALL_CLOCK_FACTOR", 1)
-    with pytest.raises(BusinessRuleError, match="trop lourd à lire"):
+    with pytest.raises(BusinessRuleError, match="trop volumineux"):
         read_with_limits(ROOM, read)
 
 
@@ -70,6 +70,6 @@ def test_third_concurrent_file_is_asked_to_retry(monkeypatch):
 )
 def test_small_workbook_needing_too_much_memory_is_rejected(parts):
     with pytest.raises(
-        BusinessRuleError, match="trop lourd à lire|textes trop longs"
+        BusinessRuleError, match="trop volumineux|textes trop longs"
     ):  # Either limit may be reached first.
         read_table("xlsx", workbook_with(parts), limits=PUBLIC_UPLOAD_LIMITS)

@@ -49,9 +49,9 @@ def test_a_plain_workbook_and_a_plain_csv_pass():
         ("a.xlsm", b"PK\x03\x04", "macros"),
         ("a.xlsx", b"Nom;Ville", "n’est pas un classeur"),
         ("a.xlsx", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + b"0" * 600, "mot de passe"),
-        ("a.csv", b"PK\x03\x04 trailing", "n’en est pas un"),
-        ("a.xlsx", b"PK\x03\x04 not a zip at all", "abîmé"),
-        ("a.xlsx", xlsx_bytes([["A"], ["1"]])[:2500], "abîmé"),
+        ("a.csv", b"PK\x03\x04 trailing", "n’est pas un CSV"),
+        ("a.xlsx", b"PK\x03\x04 not a zip at all", "endommagé"),
+        ("a.xlsx", xlsx_bytes([["A"], ["1"]])[:2500], "endommagé"),
     ],
 )
 def test_unsupported_file_types_are_rejected(name, content, said):
@@ -62,7 +62,7 @@ def test_unsupported_file_types_are_rejected(name, content, said):
     ("parts", "said"),
     [
         ({"xl/vbaProject.bin": b"x"}, "macros"),
-        ({f"xl/x{number}.xml": b"" for number in range(200)}, "trop de parties"),
+        ({f"xl/x{number}.xml": b"" for number in range(200)}, "trop d’éléments"),
         # One cell in the far corner would make the parser allocate the whole grid.
         (
             {FIRST: SHEET % (b'<row r="1"><c r="A1"/></row><row r="1048576">' + LAST + b"</row>")},
@@ -70,9 +70,9 @@ def test_unsupported_file_types_are_rejected(name, content, said):
         ),
         ({FIRST: SHEET % (b"<row r='1'>" + LAST + b"</row>")}, "16384 colonnes"),
         ({FIRST: SHEET % (b"<row></row>" * 60_000 + b"<row><c><v>1</v></c></row>")}, "60001 lignes"),
-        ({FIRST: (SHEET % LAST).decode().encode("utf-16")}, "abîmé"),
+        ({FIRST: (SHEET % LAST).decode().encode("utf-16")}, "endommagé"),
         # The parser would read this as row 1,000,000.
-        ({FIRST: SHEET % b'<row r="A1000000"><c><v>1</v></c></row>'}, "abîmé"),
+        ({FIRST: SHEET % b'<row r="A1000000"><c><v>1</v></c></row>'}, "endommagé"),
         # First, a shared string that is used too many times. Second, a text whose two runs count together.
         ({TEXTS: b"<sst><si><t>" + b"x" * 30_000 + b"</t></si></sst>", FIRST: REPEATED}, "textes trop longs"),
         ({TEXTS: b"<sst><si>" + RUN * 2 + b"</si></sst>"}, "dépasse 32767 caractères"),
@@ -107,7 +107,7 @@ def test_zip_bomb_is_rejected_by_declared_size():
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
 def test_zip_bomb_with_false_size_is_not_decompressed(method):
     content = files.bomb("xl/styles.xml", method, "[Content_Types].xml", "xl/workbook.xml")
-    assert "abîmé" in get_rejection_message("a.xlsx", content)
+    assert "endommagé" in get_rejection_message("a.xlsx", content)
 
 
 @pytest.mark.parametrize(
@@ -149,5 +149,5 @@ def test_polyglot_workbook_is_not_parsed_as_embedded_format():
         "META-INF/manifest.xml": b"<m/>",
         "content.xml": f'<r xmlns:table="t" xmlns:office="o">{table}</r>',
     }
-    with pytest.raises(BusinessRuleError, match="abîmé"):
+    with pytest.raises(BusinessRuleError, match="endommagé"):
         read_sheet(workbook_with(hidden), [])

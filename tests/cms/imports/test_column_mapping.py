@@ -42,7 +42,7 @@ def test_column_mapping_is_suggested_submitted_and_reused(secretary):
     url = reverse("imports:columns", args=[batch.pk])
     preview = shown(secretary.post(url, form_data | {college_field: "Établissements"}, follow=True))
     assert "Créer 1 adhésion" in preview
-    assert "« Entré le » est lue comme « Candidature le »" in preview
+    assert "« Entré le » est associée à « Candidature le »" in preview
 
     second_batch = staged("memberships", LINE | {"Collège": "Établissements"})
     assert states(second_batch) == {"new": 1}, "the next file asks nothing"
@@ -66,7 +66,7 @@ def test_missing_required_column_is_reported_in_preview(secretary):
 def test_header_similar_to_known_column_needs_confirmation_once(secretary):
     line = {"Nom": "Noël", "Prénom": "Anne", "Mail pro.": "anne@exemple.invalid", "Vu": "x"}
     batch = staged("people", line)
-    assert batch.error == "À vérifier : « Mail pro. » est sans doute « Adresses e-mail »."
+    assert batch.error == "À vérifier : « Mail pro. » correspond sans doute à « Adresses e-mail »."
     url = reverse("imports:columns", args=[batch.pk])
     form = secretary.get(url).context["form"]
     response = secretary.post(url, {field.name: field.initial for field in form.theirs}, follow=True)

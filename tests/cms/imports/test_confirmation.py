@@ -51,7 +51,7 @@ def test_record_changed_since_preview_aborts_and_reanalyses(user):
     site = Organisation.objects.create(name="A", finess="310781406", phone="05 62 00 00 00")
     batch = upload("organisations", rows("A", "B"))
     Organisation.objects.filter(pk=site.pk).update(phone="05 63 00 00 00")
-    with pytest.raises(StaleRowsError, match="la ligne 2 a été relue"):
+    with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=user)
     assert Organisation.objects.count() == 1
     assert batch.rows.get(line=2).changes["phone"] == ["05 63 00 00 00", "05 61 00 00 00"]

@@ -20,7 +20,7 @@ def test_overlong_vocabulary_cell_gets_length_error():
 def test_analysis_fails_when_rows_take_too_long(monkeypatch):
     monkeypatch.setattr(formats, "MAX_OVERRUN_SECONDS", -60)
     batch = files.upload("organisations", LINES)
-    assert batch.status == "failed" and "trop longues à lire" in batch.error
+    assert batch.status == "failed" and "sont trop longues" in batch.error
 
 
 def test_slow_inline_analysis_is_finished_by_worker(monkeypatch):

@@ -39,7 +39,7 @@ def test_colleague_change_must_be_reviewed_before_confirmation(secretary, staff)
 
     refused_response = secretary.post(confirm_url, {"vu": seen_edits}, follow=True)
     assert "vient de modifier cet aperçu" in shown(refused_response) and not Organisation.objects.exists()
-    assert "relues ici par Karim Bousquet" in shown(refused_response)
+    assert "revérifiées ici par Karim Bousquet" in shown(refused_response)
     confirmed_response = secretary.post(
         confirm_url, {"vu": refused_response.context["others_edits"]}, follow=True
     )

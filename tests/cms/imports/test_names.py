@@ -39,7 +39,7 @@ def accept_suggestions(client, batch, *names):
         for rank, message in enumerate(row.messages)
         if message.get("choices")
     }
-    assert all(name in shown(client.get(page)) for name in (*names, *fields, "Retenir ces réponses"))
+    assert all(name in shown(client.get(page)) for name in (*names, *fields, "Enregistrer les réponses"))
     return shown(client.post(reverse("imports:answer", args=[batch.pk]), fields, follow=True))
 
 
@@ -101,7 +101,7 @@ def test_likely_match_is_suggested_and_answer_is_reused(secretary, paimpol):
     assert "enregistrez-la d’abord" in join_row_messages(batch.rows.get(line=3))
     page = accept_suggestions(secretary, batch, "1 ligne attend une précision", "Clinique d’Armor, Paimpol")
     assert "1 ligne précisée" in page
-    assert "Créer 1 adhésion, laisser 1 ligne refusée de côté" in page
+    assert "Créer 1 adhésion, ignorer 1 ligne refusée" in page
     second_batch = staged("memberships", membership("HÔPITAL ARMORE", "paimpol"))
     assert (second_batch.rows.get().state, second_batch.rows.get().title) == ("new", "Clinique d’Armor")
 

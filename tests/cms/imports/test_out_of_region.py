@@ -24,7 +24,7 @@ def test_out_of_region_rows_can_be_excluded_in_one_click(secretary):
     preview_url = reverse("imports:batch", args=[batch.pk])
     assert "1 ligne hors de votre région" in shown(secretary.get(preview_url))
     url = reverse("imports:elsewhere", args=[batch.pk])
-    assert "Créer 2 organisations, laisser 1 ligne écartée" in shown(
+    assert "Créer 2 organisations, ignorer 1 ligne exclue" in shown(
         secretary.post(url, {"retenir": "non"}, follow=True)
     )
     assert "Créer 3 organisations" in shown(secretary.post(url, {"retenir": "oui"}, follow=True))

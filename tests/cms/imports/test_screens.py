@@ -32,7 +32,7 @@ def post_import_action(client, name, *args, **data):
 
 def test_import_flow_creates_organisation(secretary, small_file):
     html = send(secretary, small_file).content.decode()
-    assert "Créer 1 organisation, laisser 2 lignes à préciser ou refusées de côté" in html
+    assert "Créer 1 organisation, ignorer 2 lignes à préciser ou refusées" in html
     assert "Ce numéro FINESS est mal recopié" in html
     assert "310781407" in html
     assert not Organisation.objects.exists(), "a preview never writes"
@@ -79,7 +79,7 @@ def test_excluded_row_is_not_imported(secretary, small_file):
     send(secretary, small_file)
     batch = ImportBatch.objects.get()
     html = post_import_action(secretary, "tick", batch.pk, 2, retenir="non")
-    assert "Écartée" in html
+    assert "Ignorée" in html
     assert "aucune ligne nouvelle ou modifiée n’est retenue" in html
     assert "Il n’y a rien à importer" in post_import_action(secretary, "confirm", batch.pk)
     assert "Créer 1 organisation" in post_import_action(secretary, "tick", batch.pk, 2, retenir="oui")
@@ -126,8 +126,8 @@ def test_undo_reverts_import_and_shows_message(secretary, small_file):
     send(secretary, small_file)
     batch = ImportBatch.objects.get()
     post_import_action(secretary, "confirm", batch.pk)
-    assert "Ce qui va se passer" in secretary.get(reverse("imports:undo", args=[batch.pk])).content.decode()
-    assert "tout est revenu comme avant" in post_import_action(secretary, "undo", batch.pk)
+    assert "Conséquences" in secretary.get(reverse("imports:undo", args=[batch.pk])).content.decode()
+    assert "les données précédentes sont restaurées" in post_import_action(secretary, "undo", batch.pk)
     assert not Organisation.objects.exists()
     assert "Import annulé" in page(secretary, batch)
 

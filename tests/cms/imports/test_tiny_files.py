@@ -109,9 +109,9 @@ class TestRedirections:
         ("name", "content", "said"),
         [
             ("liste.xlsx", one_distant_cell(), "1048576 lignes"),
-            ("liste.xlsx", merged_down("x", 10_001), "trop long"),
-            ("liste.csv", b"de;vers\r\n" + b"/a;/b\r\n" * 10_000, "trop long"),
-            ("liste.csv", b"a;b;c;d;e;f;g;h;i;j\n" + b"a\n" * 2001, "trop long"),
+            ("liste.xlsx", merged_down("x", 10_001), "trop volumineux"),
+            ("liste.csv", b"de;vers\r\n" + b"/a;/b\r\n" * 10_000, "trop volumineux"),
+            ("liste.csv", b"a;b;c;d;e;f;g;h;i;j\n" + b"a\n" * 2001, "trop volumineux"),
             ("liste.xlsx", b"de;vers", "pas un classeur"),
         ],
         ids=["a million lines", "merged", "long", "empty cells", "no workbook"],

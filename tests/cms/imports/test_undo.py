@@ -107,7 +107,7 @@ def imported(db):
 
 def test_import_can_be_undone_only_once(imported):
     undo(batch=imported, user=None)
-    with pytest.raises(BusinessRuleError, match="n’est pas à annuler"):
+    with pytest.raises(BusinessRuleError, match="ne peut pas être annulé"):
         undo(batch=imported, user=None)
 
 
@@ -136,9 +136,9 @@ def given_a_contact(site):
     [
         (changed, "a été modifiée depuis"),
         (deleted, "a été supprimée depuis"),
-        (joined_the_network, "a reçu depuis : adhésion"),
-        (given_a_site, "a reçu depuis : organisation"),
-        (given_a_contact, "a reçu depuis : contact"),
+        (joined_the_network, "a de nouveaux éléments liés : adhésion"),
+        (given_a_site, "a de nouveaux éléments liés : organisation"),
+        (given_a_contact, "a de nouveaux éléments liés : contact"),
     ],
 )
 def test_undo_is_refused_after_record_changes(imported, touch, said):

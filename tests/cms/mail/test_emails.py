@@ -138,7 +138,7 @@ def test_html_and_text_parts_have_same_content(rendered, html):
 
 
 def test_email_states_why_it_was_sent(rendered):
-    assert re.search(r"Vous recevez ce\s+message", rendered.text)
+    assert re.search(r"Vous recevez (cet\s+e-mail|ce\s+message)", rendered.text)
 
 
 def test_the_typography_is_french(rendered):

@@ -179,7 +179,7 @@ class TestFromDjango:
         rejected = get_only_message("pas une adresse")
         assert (rejected.state, rejected.reply) == (
             State.REJECTED,
-            "Ce n’est pas une adresse à laquelle on peut écrire.",
+            "Cette adresse e-mail n’est pas valide.",
         )
 
     def test_attachments_and_non_html_alternatives_are_kept(self):

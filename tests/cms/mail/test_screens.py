@@ -141,7 +141,7 @@ class TestActions:
     def test_staff_actions_change_message_state(self, administrator, letter, act, before, after):
         message = in_state(letter(), before)
         action_url = f"/admin/message/{act}/{message.pk}/"
-        assert "Ce qui va se passer" in administrator.get(action_url).text
+        assert "Conséquences" in administrator.get(action_url).text
         administrator.post(action_url)
         message.refresh_from_db()
         assert message.state == after
@@ -170,7 +170,7 @@ class TestUncertain:
         response = administrator.post(
             "/admin/message/incertains/", {"chosen": selected_ids, "act": "marquer-remis"}, follow=True
         )
-        assert "2 messages sont notés comme remis." in response.text
+        assert "2 e-mails sont marqués comme délivrés." in response.text
         states = [Message.objects.get(pk=message.pk).state for message in messages]
         assert states == [State.ACCEPTED, State.ACCEPTED, State.UNCERTAIN]
 
@@ -179,19 +179,19 @@ class TestUncertain:
         purged = in_state(letter(kind="tests.secret", subject="Lien"), State.UNCERTAIN, text="", html="")
         form_data = {"chosen": [resendable.pk, purged.pk], "act": "renvoyer"}
         page = administrator.post("/admin/message/incertains/", form_data, follow=True).text
-        assert "1 message repart." in page
+        assert "1 e-mail va être renvoyé." in page
         assert "Demandez un nouveau lien." in page
         assert Message.objects.get(pk=resendable.pk).state == State.QUEUED
 
     def test_empty_selection_shows_message(self, administrator, letter):
         self.uncertain(letter)
         page = administrator.post("/admin/message/incertains/", {"act": "renvoyer"}).text
-        assert "Cochez au moins un message." in page
+        assert "Cochez au moins un e-mail." in page
 
     def test_dashboard_links_to_uncertain_messages(self, administrator, letter):
         self.uncertain(letter)
         page = administrator.get("/admin/").text
-        assert "Messages dont l’arrivée est incertaine" in page
+        assert "E-mails dont l’envoi est à vérifier" in page
         assert "/admin/message/incertains/" in page
 
 
@@ -218,7 +218,7 @@ class TestLocalMailbox:
         page = client.get("/boite-locale/", {"a": "HUGO"}).text
         assert "Pour Hugo" in page
         assert "Pour Éva" not in page
-        assert "Rien n’a été écrit" in client.get("/boite-locale/", {"a": "personne"}).text
+        assert "Aucun e-mail n’est destiné" in client.get("/boite-locale/", {"a": "personne"}).text
 
     def test_local_mailbox_returns_404_when_disabled(self, client, letter, settings):
         settings.OUTBOX_LOCAL_MAILBOX = False
@@ -237,5 +237,5 @@ def test_warning_is_shown_without_mail_server(administrator, letter):
     message = in_state(letter(), State.ACCEPTED, reply=LOCAL_DELIVERY_REPLY)
     for url in ("/admin/message/", message.get_backoffice_url()):
         html = shown(administrator.get(url))
-        assert "Gardé sur cette machine" in html
+        assert "Conservé dans la boîte locale" in html
         assert "/boite-locale/" in html

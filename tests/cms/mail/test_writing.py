@@ -42,7 +42,7 @@ def test_unsolicited_link_emails_are_rate_limited(sink):
     assert drain(message_queue) == 9, (
         "six to that mailbox, one of another kind, one to another, and what is no link"
     )
-    assert "Trop de messages" in Message.objects.filter(state=State.REJECTED).first().reply
+    assert "Trop d’e-mails" in Message.objects.filter(state=State.REJECTED).first().reply
 
 
 @pytest.mark.django_db
@@ -191,7 +191,7 @@ class TestStaffActions:
 
     def test_invalid_address_is_not_retried(self, letter):
         message = letter(to="pas une adresse")
-        with pytest.raises(MessageActionError, match="pas une adresse"):
+        with pytest.raises(MessageActionError, match="n’est pas valide"):
             services.resend(message=message, user=None)
 
     def test_history_records_acting_user(self, letter, staff):

@@ -49,7 +49,7 @@ def test_contacts_are_imported_matched_and_rolled_back():
 def test_address_without_source_is_rejected():
     batch = imported(["anne@presse.invalid", "", "", "", ""], ["anne(at)presse", "", "", "", SOURCE])
     assert states(batch) == {"refused": 2}
-    assert "Dites d’où vient cette adresse." in texts(batch.rows.get(line=2))
+    assert "Indiquez la source de cette adresse." in texts(batch.rows.get(line=2))
 
 
 def test_import_rejects_site_subscriber_as_contact_kind():
@@ -66,7 +66,7 @@ def test_duplicate_address_is_rejected_case_insensitively():
 def test_import_warns_of_suppressed_address():
     suppress(address="anne@presse.invalid", reason="objection")
     batch = imported(["anne@presse.invalid", "", "", "", SOURCE])
-    assert any("aucune lettre n’y partira" in text for text in texts(batch.rows.get()))
+    assert any("elle ne recevra aucune newsletter" in text for text in texts(batch.rows.get()))
 
 
 def test_imported_opt_outs_and_bounces_are_suppressed_even_after_undo(manager):
@@ -90,10 +90,10 @@ def test_imported_opt_outs_and_bounces_are_suppressed_even_after_undo(manager):
     confirm(batch=batch, user=user)
     expected = {name: reason or None for name, _, reason in lines}
     assert {name: get_suppression_reason(f"{name}@presse.invalid") for name in expected} == expected
-    assert "Adresse écartée" in shown(manager.get(known.get_backoffice_url()))
+    assert "Adresse bloquée" in shown(manager.get(known.get_backoffice_url()))
     headings, rows = get_format("contacts").exported()
     assert "NPAI" in [row[headings.index("Statut")] for row in rows]
-    assert "Les adresses écartées le restent" in shown(manager.get(reverse("imports:undo", args=[batch.pk])))
+    assert "Les adresses bloquées le restent" in shown(manager.get(reverse("imports:undo", args=[batch.pk])))
     undo(batch=batch, user=user)
     assert get_suppression_reason("left@presse.invalid"), "only its owner lifts it"
 
@@ -111,16 +111,16 @@ def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager, lette
     batch = staged("contacts", *lines, {"E-mail": "gone@presse.invalid", "Statut": "Désabonné"})
     url = reverse("imports:columns", args=[batch.pk])
     form = manager.get(url).context["form"]
-    assert {"Abonné à", "Source", "Connue depuis le"} == {field.label for field in form.needed}
+    assert {"Abonné à", "Source", "Date de collecte"} == {field.label for field in form.needed}
     answers = {
         "Abonné à": letter.name,
         "Source": "Formulaire de notre ancien site",
-        "Connue depuis le": "2019",
+        "Date de collecte": "2019",
     }
     fields = {field.html_name: field.initial or answers.get(field.label, "") for field in form}
     preview = shown(manager.post(url, fields, follow=True))
-    assert "1 contact abonné à une lettre" in preview
-    assert preview.count("Cette adresse l’a refusée ici") == 2
+    assert "1 contact abonné à une newsletter" in preview
+    assert preview.count("Cette adresse s’est désinscrite de cette newsletter") == 2
     confirm(batch=batch, user=UserFactory())
     assert [row.address for row in get_recipients(letter) if not row.out] == ["new@presse.invalid"]
     preference = Wish.objects.get(source=Wish.Source.IMPORT)

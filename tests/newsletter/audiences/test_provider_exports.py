@@ -67,7 +67,7 @@ ignored1@x.invalid;En attente;;""",
 def stage_export(content, letter, name="export.csv"):
     """Upload a file, accept the suggested columns, and fill in the newsletter, the source and the date."""
     batch = upload("contacts", content.encode(), name=name)
-    typed = {"Abonné à": letter.name, "Source": "Ancien site", "Connue depuis le": "2019"}
+    typed = {"Abonné à": letter.name, "Source": "Ancien site", "Date de collecte": "2019"}
     blank = ColumnMappingForm(get_format("contacts"), batch)
     data = {field.name: field.initial or "" for field in blank}
     data |= {field.name: typed[field.label] for field in blank.needed if field.label in typed}

@@ -61,11 +61,11 @@ def test_exclusion_only_segment_gives_default_inclusion_reason(letter, doctor):
 def test_opted_out_person_is_excluded_until_resubscribed(letter, segment, doctor):
     person = somebody(doctor)
     record_preference(who=person, letter=letter, wants=False, source=Wish.Source.LINK)
-    assert of(letter, segment) == {"anne@exemple.invalid": "ne veut pas de cette lettre"}
+    assert of(letter, segment) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
     record_preference(who=person, letter=letter, wants=True, source=Wish.Source.SPACE)
     assert of(letter, segment) == {"anne@exemple.invalid": "oui"}
     record_preference(who=person, letter=None, wants=False, source=Wish.Source.SPACE)
-    assert of(letter, segment) == {"anne@exemple.invalid": "ne veut pas de cette lettre"}
+    assert of(letter, segment) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
     assert Wish.objects.count() == 3
 
 
@@ -74,7 +74,7 @@ def test_repeated_global_opt_out_cancels_later_subscriptions(letter, segment, do
     record_preference(who=person, letter=None, wants=False, source=Wish.Source.SPACE)
     record_preference(who=person, letter=letter, wants=True, source=Wish.Source.SPACE)
     record_preference(who=person, letter=None, wants=False, source=Wish.Source.SPACE)
-    assert of(letter, segment) == {"anne@exemple.invalid": "ne veut pas de cette lettre"}
+    assert of(letter, segment) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
 
 
 def test_opted_out_address_is_excluded_under_any_name(letter, segment, doctor):
@@ -116,7 +116,7 @@ def test_subscriber_only_newsletter_excludes_non_subscribers(letter, segment, do
     record_preference(who=subscriber, letter=letter, wants=True, source=Wish.Source.FORM)
     outcomes = of(letter, segment)
     assert outcomes["lea@exemple.invalid"] == "oui"
-    assert "n’est pas abonné" in outcomes["anne@exemple.invalid"]
+    assert "pas d’abonnement" in outcomes["anne@exemple.invalid"]
 
 
 def test_addresses_are_deduplicated_and_suppressed_ones_excluded(letter, segment, doctor):
@@ -127,8 +127,8 @@ def test_addresses_are_deduplicated_and_suppressed_ones_excluded(letter, segment
     suppress(address="Presse@exemple.invalid", reason="objection")
     exclusions = sorted(recipient.out for recipient in get_recipients(letter, segment))
     assert exclusions[0] == ""
-    assert "a la même adresse" in exclusions[1]
-    assert "est écarté" in exclusions[2]
+    assert "même adresse qu’un autre" in exclusions[2]
+    assert "adresse bloquée" in exclusions[1]
 
 
 def test_recipient_query_count_is_bounded(letter, segment, doctor, django_assert_max_num_queries):
@@ -180,7 +180,7 @@ def test_subscription_requires_email_confirmation(client, letter):
     confirm_url = link_in(mailed("journaliste@exemple.invalid")[0], "/lettre/confirmer/")
     client.get(confirm_url)
     assert not Contact.objects.exists()
-    assert "Vous êtes abonné" in client.post(confirm_url).text
+    assert "Abonnement confirmé" in client.post(confirm_url).text
     preference = Contact.objects.get().wishes.get()
     assert preference.wants
     assert preference.proof["text"] == "newsletters-1"
@@ -201,7 +201,7 @@ def test_resubscribing_lifts_suppression_for_that_newsletter_only(letter):
     assert of(letter) == {"journaliste@exemple.invalid": "oui"}
     another = Letter.objects.create(name="Une autre", slug="une-autre", reply_to="a@b.invalid")
     everybody = Segment.objects.create(name="Abonnés", contacts=["reader"])
-    assert of(another, everybody) == {"journaliste@exemple.invalid": "ne veut pas de cette lettre"}
+    assert of(another, everybody) == {"journaliste@exemple.invalid": "désinscription de cette newsletter"}
 
 
 def test_received_newsletters_are_checked_and_can_be_unchecked(client, letter, segment, doctor):
@@ -214,7 +214,7 @@ def test_received_newsletters_are_checked_and_can_be_unchecked(client, letter, s
     page = reverse("espace_letters")
     assert "checked" in client.get(page).text
     client.post(page, {"letters": []})
-    assert of(letter, segment) == {"anne@exemple.invalid": "ne veut pas de cette lettre"}
+    assert of(letter, segment) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
 
 
 def test_unsubscribing_from_one_newsletter_subscribes_to_no_other(client, letter, doctor):
@@ -243,7 +243,7 @@ def test_person_chooses_newsletters_in_member_area(client, letter, doctor):
     client.post(page, {"letters": [letter.pk]})
     assert person.letter_wishes.get().wants
     client.post(page, {"none": "1"})
-    assert of(letter) == {"anne@exemple.invalid": "ne veut pas de cette lettre"}
+    assert of(letter) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
 
 
 # The back office.
@@ -320,4 +320,4 @@ def test_retired_value_stays_in_segments_that_use_it(manager, segment, doctor):
 def test_opt_out_matches_smtp_form_of_address(letter, press, objected, recorded):
     suppress(address=objected, reason="objection")
     Contact.objects.bulk_create([Contact(address=recorded, kind="press", source="Copié d’une page")])
-    assert of(letter, press) == {recorded: "est écarté : opposition reçue par le réseau"}
+    assert of(letter, press) == {recorded: "adresse bloquée (opposition reçue par le réseau)"}

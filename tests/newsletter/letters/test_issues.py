@@ -83,11 +83,11 @@ def test_recipient_name_is_treated_as_plain_text(issue):
     [
         ('<a href="https://ailleurs.invalid/?[[preferences]]">Lire</a>', ["lien personnel"]),
         ("https://ailleurs.invalid/[[ desabonnement ]]", ["lien personnel"]),
-        ('<a href="https://ailleurs.invalid/?a b=[[nom]]">Lire</a>', ["qui lit"]),
-        ('href=" <a href="https://ailleurs.invalid/?q= [[nom]]">Lire</a>', ["qui lit"]),
-        ("ailleurs.invalid:443/[[nom]]", ["qui lit"]),
-        ("ailleurs.invalid/?[[ organisation ]]", ["qui lit"]),
-        ("[[nom]].ailleurs.invalid", ["qui lit"]),
+        ('<a href="https://ailleurs.invalid/?a b=[[nom]]">Lire</a>', ["l’identité du destinataire"]),
+        ('href=" <a href="https://ailleurs.invalid/?q= [[nom]]">Lire</a>', ["l’identité du destinataire"]),
+        ("ailleurs.invalid:443/[[nom]]", ["l’identité du destinataire"]),
+        ("ailleurs.invalid/?[[ organisation ]]", ["l’identité du destinataire"]),
+        ("[[nom]].ailleurs.invalid", ["l’identité du destinataire"]),
         ('<a href="https://ailleurs.invalid/">[[nom]]</a>, à [[organisation]].', []),
     ],
 )
@@ -102,7 +102,7 @@ def test_personal_merge_tag_in_external_link_blocks_sending(issue, part, added, 
 def test_unpublished_page_blocks_sending(issue, news):
     assert [finding for finding in run_preflight_checks(issue) if finding.stops] == []
     news.unpublish()
-    assert "n’est pas lisible par tous" in run_preflight_checks(issue)[0].text
+    assert "n’est pas publique" in run_preflight_checks(issue)[0].text
     assert "Le service déménage" not in render_issue_email(issue).html
 
 
@@ -116,7 +116,7 @@ def test_unpublished_page_blocks_sending(issue, news):
 def test_link_to_deleted_page_blocks_sending(issue, block):
     issue.body = [block]
     assert any(
-        "ne mène nulle part" in finding.text and finding.stops for finding in run_preflight_checks(issue)
+        "ne fonctionne pas" in finding.text and finding.stops for finding in run_preflight_checks(issue)
     )
 
 
@@ -124,7 +124,7 @@ def test_missing_preheader_and_unknown_merge_tag_are_reported(issue):
     issue.preheader = ""
     issue.body = [("editorial", {"title": "", "text": "<p>[[prénom]]</p>", "signature": ""})]
     messages = " ".join(finding.text for finding in run_preflight_checks(issue))
-    assert "accroche" in messages
+    assert "texte d’aperçu" in messages
     assert "[[prénom]]" in messages
 
 
@@ -185,7 +185,9 @@ def test_issue_flags_cancelled_item(site, letter):
     event = EventPage(title="Journée", starts_at=soon, ends_at=soon + timedelta(hours=2), cancelled=True)
     issue = IssuePage(title="X", slug="x", letter=letter, preheader="y")
     issue.body = [("picks", {"title": "À lire", "picks": [pick(publish(events, event))]})]
-    assert any("la lettre dira « Annulé »" in finding.text for finding in run_preflight_checks(issue))
+    assert any(
+        "la newsletter indiquera « Annulé »" in finding.text for finding in run_preflight_checks(issue)
+    )
     assert "Annulé" in render_issue_email(issue).text
 
 

@@ -83,7 +83,7 @@ def test_issue_sent_to_several_groups_reaches_nobody_twice(issue, press, partner
         prepare_campaign(issue=issue, segments=[press])
     journalists("nouvelle@presse.invalid")
     url = reverse("letter_prepare", args=[issue.pk])
-    assert "il ne part qu’aux autres" in manager.get(url).text
+    assert "il ne sera envoyé qu’aux autres" in manager.get(url).text
     response = manager.post(url, {"segments": [press.pk, partners.pk]}, follow=True)
     campaign = response.context["object"]
     queued = campaign.deliveries.filter(state="queued").values_list("address", flat=True)
@@ -110,7 +110,10 @@ def test_duplicated_issue_flags_content_already_sent(manager, issue):
     assert (copy.live, copy.number, copy.preheader) == (False, issue.number + 1, "")
     assert [block.block_type for block in copy.body] == ["editorial", "picks"]
     findings = {finding.text: finding.field for finding in run_preflight_checks(copy)}
-    assert findings["Il manque l’accroche, lue à côté de l’objet avant d’ouvrir."] == "preheader"
+    assert (
+        findings["Il manque le texte d’aperçu, affiché à côté de l’objet dans la boîte de réception."]
+        == "preheader"
+    )
     assert "« Le service déménage » était déjà dans « Tout change en mars »." in findings
 
 
@@ -151,7 +154,7 @@ def test_preheader_is_required_to_publish_but_not_to_save_draft(manager, issue):
     form = manager.get(reverse("wagtailadmin_pages:edit", args=[issue.pk])).context["form"]
     data = {"title": "Mars", "preheader": "", "body-count": "0"}
     bound = type(form)(data, instance=issue, for_user=form.for_user)
-    assert "Il manque l’accroche" in str(bound.errors["preheader"])
+    assert "Il manque le texte d’aperçu" in str(bound.errors["preheader"])
     bound = type(form)(data, instance=issue, for_user=form.for_user)
     bound.defer_required_fields()
     assert "preheader" not in bound.errors

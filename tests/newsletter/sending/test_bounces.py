@@ -63,7 +63,7 @@ def test_hard_bounce_suppresses_address_and_deletes_report(sent, box, letter, pr
     assert box.messages == {}
     assert Suppression.objects.get().reason == "gone"
     assert [recipient.out for recipient in get_recipients(letter, press)] == [
-        "est écarté : l’adresse n’existe plus"
+        "adresse bloquée (l’adresse n’existe plus)"
     ]
 
 

@@ -52,7 +52,7 @@ def test_stopped_mailing_is_resent_only_to_remaining_recipients(issue, press, si
     apply_campaign_action(campaign=first, what=CampaignAction.CANCEL)
     Contact.objects.filter(pk=delivered.contact_id).update(address="ailleurs@chu.invalid")
     second = prepare_campaign(issue=issue, segments=[press])
-    assert outs(second) == {"ailleurs@chu.invalid": "a déjà reçu ce numéro"}
+    assert outs(second) == {"ailleurs@chu.invalid": "numéro déjà reçu"}
     approved(second)
     assert drain(newsletter_queue) == 2
 
@@ -86,7 +86,9 @@ def test_office_hours_mailing_shows_when_it_resumes(issue, press, manager):
         manager.force_login(
             factories.UserFactory(is_superuser=True)
         )  # The first session has expired by then.
-        assert "La suite part lundi 11 janvier 2027, à 8" in manager.get(campaign.get_backoffice_url()).text
+        assert (
+            "L’envoi reprendra lundi 11 janvier 2027, à 8" in manager.get(campaign.get_backoffice_url()).text
+        )
 
 
 def test_address_unknown_to_server_is_suppressed_immediately(issue, press, sink):
@@ -110,11 +112,11 @@ def test_subscribing_lifts_suppression(client, letter, reader):
     suppress(address="anne@exemple.invalid", reason="gone")
     client.force_login(reader.user)
     url = reverse("espace_letters")
-    assert "Aucune lettre ne part plus à votre adresse" in client.get(url).text
+    assert "Vous ne recevez plus aucune newsletter" in client.get(url).text
     client.post(url, {"letters": []})
     assert Suppression.objects.exists(), "who wants none is left alone"
     client.post(url, {"letters": [letter.pk]})
-    assert "Aucune lettre ne part plus" not in client.get(url).text
+    assert "Vous ne recevez plus aucune newsletter" not in client.get(url).text
     assert [recipient.out for recipient in get_recipients(letter)] == [""]
 
 
@@ -124,7 +126,7 @@ def test_opted_out_person_must_confirm_by_email(client, letter, reader):
     client.force_login(reader.user)
     url = reverse("espace_letters")
     assert "checked" not in client.get(url).text
-    assert "suivez son lien" in client.post(url, {"letters": [letter.pk]}, follow=True).text
+    assert "cliquez sur son lien" in client.post(url, {"letters": [letter.pk]}, follow=True).text
     assert Suppression.objects.exists()
     client.post(link_in(mailed("anne@exemple.invalid")[-1], "/lettre/confirmer/"))
     assert [recipient.out for recipient in get_recipients(letter)] == [""]
@@ -176,8 +178,8 @@ def test_consent_based_newsletter_reaches_people_with_global_opt_in(letter, read
         record_consent(person=person, purpose="newsletters", given=given, source="space")
     reasons = {recipient.address: recipient.out or recipient.why for recipient in get_recipients(letter)}
     assert reasons == {
-        "anne@exemple.invalid": "vous y êtes abonné",
-        "paul@exemple.invalid": "vous acceptez les lettres du réseau",
+        "anne@exemple.invalid": "vous avez demandé à la recevoir",
+        "paul@exemple.invalid": "vous acceptez les newsletters du réseau",
     }
 
 
@@ -188,9 +190,9 @@ def test_person_detail_page_shows_bounces_and_preferences(client, staff, issue, 
     client.force_login(staff(Role.NETWORK_ADMINISTRATOR))
     page = client.get(reader.get_backoffice_url()).text
     assert "Tout change en mars" in page
-    assert "Choix de lettres" in page
-    assert "Revenue : boîte pleine" in page
-    assert "Revenues" in client.get(campaign.get_backoffice_url()).text
+    assert "Abonnements aux newsletters" in page
+    assert "Rebond : boîte pleine" in page
+    assert "Rebonds" in client.get(campaign.get_backoffice_url()).text
 
 
 def test_exclusion_view_explains_segment_and_finds_contacts(manager, letter, reader, press):
@@ -203,8 +205,8 @@ def test_exclusion_view_explains_segment_and_finds_contacts(manager, letter, rea
         query = {"lettre": letter.pk, "segment": segment.pk, "qui": who}
         return manager.get(reverse("segment:reasons"), query).text
 
-    assert "Est écarté par le segment (profession" in why("noel")
-    assert "Est un contact, et ni le segment" in why("p1@chu")
+    assert "Exclusion par le segment (profession" in why("noel")
+    assert "Contact hors segment" in why("p1@chu")
 
 
 def test_programming_error_pauses_the_mailing_and_keeps_its_messages(issue, press, sink, monkeypatch):
@@ -235,7 +237,7 @@ def test_mailing_with_invalid_return_address_is_paused(issue, press, sink, setti
     settings.LETTERS_RETURNS = "pas une adresse"
     drain(newsletter_queue)
     campaign.refresh_from_db()
-    assert "ne peut pas être écrite" in campaign.held_because
+    assert "n’est pas valide" in campaign.held_because
     assert set(campaign.deliveries.values_list("state", flat=True)) == {"queued"}
 
 

@@ -39,10 +39,10 @@ WRITTEN_TO = {f"{name}@exemple.invalid" for name in ("personne-muette", "sans-la
 
 def test_one_person_sends_alert_and_newsletter_opt_out_does_not_apply(site, everybody, staff_client):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
-    assert "a seulement refusé la lettre du réseau" in officer.get("/admin/crisis/annoncer/").text
+    assert "désinscrites de la newsletter du réseau" in officer.get("/admin/crisis/annoncer/").text
     preview = officer.post("/admin/crisis/annoncer/", SAID).text
-    assert "Un e-mail part tout de suite à 4 personnes." in preview
-    assert "1 personne ne le reçoit pas (ne veut pas de cette lettre" in preview
+    assert "Un e-mail sera envoyé immédiatement à 4 personnes." in preview
+    assert "1 personne ne le recevra pas (désinscription de cette newsletter" in preview
     assert "Suivre les informations" in preview
     assert "Publier et envoyer maintenant" in preview
     assert not Letter.objects.filter(for_crises=True).exists(), "nothing is written before the last button"
@@ -55,7 +55,7 @@ def test_one_person_sends_alert_and_newsletter_opt_out_does_not_apply(site, ever
     assert "http://testserver/panne/" in campaign.text
     assert campaign.issue.live
     crisis = Crisis.objects.get()
-    assert "0 e-mail parti sur 4" in officer.get(f"/admin/crisis/inspect/{crisis.pk}/").text
+    assert "0 e-mail envoyé sur 4" in officer.get(f"/admin/crisis/inspect/{crisis.pk}/").text
 
     update_data = SAID | {"title": "Fin de la panne", "seen": crisis.mark}
     officer.post(f"/admin/crisis/mettre-a-jour/{crisis.pk}/", update_data)
@@ -105,8 +105,8 @@ def test_alert_can_be_stopped_from_crisis_detail_page(site, everybody, staff_cli
     assert not Campaign.objects.get().deliveries.filter(state="queued").exists()
     stopped = officer.get(detail_url).text
     assert stop_url not in stopped
-    assert "0 e-mail parti sur 4, arrêté" in stopped
-    assert "déjà partis" in officer.post(stop_url).text
+    assert "0 e-mail envoyé sur 4, arrêté" in stopped
+    assert "déjà été envoyés" in officer.post(stop_url).text
 
 
 def test_crisis_detail_page_shows_that_alert_is_paused(site, everybody, staff_client):
@@ -136,7 +136,7 @@ def test_sending_problems_are_reported_before_publication(site, staff_client):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
     Contact.objects.all().delete()
     page = officer.post("/admin/crisis/annoncer/", SAID | {"message": "[[prénom]], venez."})
-    assert "ne veut rien dire" in page.text
+    assert "n’est pas un champ de personnalisation connu" in page.text
     assert not Crisis.objects.exists()
 
 

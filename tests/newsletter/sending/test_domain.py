@@ -52,6 +52,6 @@ def test_page_reports_missing_settings(client, staff, settings):
     settings.OUTBOX_TRANSPORT, settings.SMTP_HOST, settings.SMTP_USE_TLS = "smtp", "relais.invalid", True
     client.force_login(staff(Role.NEWSLETTER_MANAGER))
     page = client.get(reverse("letters_domain")).text
-    assert "conversation chiffrée" in page
+    assert "connexion chiffrée" in page
     assert "LETTERS_MAILBOX" in page
     assert "Interroger le DNS" in page

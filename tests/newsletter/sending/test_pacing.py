@@ -134,7 +134,7 @@ def test_widely_rejected_mailing_pauses_and_reports_it(mailing, sink, staff):
     assert campaign.state == Campaign.State.PAUSED
     assert campaign.held_because.startswith("9")  # Checked per batch, so after about 100 rejections.
     assert campaign.deliveries.filter(state="queued").exists()
-    assert "s’est arrêté" in Message.objects.get(kind="sending.held").subject
+    assert "est suspendu" in Message.objects.get(kind="sending.held").subject
 
 
 def test_manually_resumed_mailing_is_not_paused_again(mailing, sink):
@@ -156,7 +156,7 @@ def test_first_batch_bounces_pause_mailing(mailing, sink):
     for delivery in campaign.deliveries.all()[:10]:
         record_delivery_bounce(delivery=delivery.pk, kind="gone", status="5.1.1")
     campaign.refresh_from_db()
-    assert campaign.held_because.startswith("10 lettres sur 40")
+    assert campaign.held_because.startswith("10 e-mails sur 40")
 
 
 def test_crisis_mailing_pauses_only_when_more_than_half_bounces(mailing, sink):
@@ -167,7 +167,7 @@ def test_crisis_mailing_pauses_only_when_more_than_half_bounces(mailing, sink):
     for delivery in campaign.deliveries.all()[:21]:
         assert not Campaign.objects.get().held_because
         record_delivery_bounce(delivery=delivery.pk, kind="gone", status="5.1.1")
-    assert Campaign.objects.get().held_because.startswith("21 lettres sur 40")
+    assert Campaign.objects.get().held_because.startswith("21 e-mails sur 40")
 
 
 def test_bounces_of_site_subscribers_do_not_pause_crisis_mailing(mailing, sink):

@@ -166,7 +166,7 @@ def test_message_deferred_after_cancellation_stays_cancelled(campaign, sink):
 
 
 def test_approval_is_rejected_if_content_changed(campaign):
-    with pytest.raises(BusinessRuleError, match="relisez"):
+    with pytest.raises(BusinessRuleError, match="vérifiez-le"):
         apply_campaign_action(campaign=campaign, what=CampaignAction.APPROVE, seen="0" * 64)
 
 
@@ -232,7 +232,7 @@ def test_in_flight_message_of_dead_sender_is_uncertain(campaign, settings):
 
 def test_empty_issue_cannot_be_prepared(issue, segment):
     issue.body = []
-    with pytest.raises(BusinessRuleError, match="La lettre est vide"):
+    with pytest.raises(BusinessRuleError, match="La newsletter est vide"):
         prepare_campaign(issue=issue, segments=[segment])
 
 
@@ -256,14 +256,14 @@ def test_issue_is_tested_prepared_approved_and_tracked(manager, issue, segment, 
         "moi@exemple.invalid",
         "directrice@exemple.invalid",
     }
-    assert test_emails[0].subject.startswith("[Essai]")
+    assert test_emails[0].subject.startswith("[Test]")
     prepare_url = reverse("letter_prepare", args=[issue.pk])
-    assert "Tout est en ordre" in manager.get(prepare_url).text
+    assert "Aucun problème détecté" in manager.get(prepare_url).text
     response = manager.post(prepare_url, {"segments": [segment.pk]}, follow=True)
     campaign = Campaign.objects.get()
     assert "À approuver" in response.text
     approve = reverse("campaign:envoyer", args=[campaign.pk])
-    assert "5 personnes reçoivent" in manager.get(approve).text.replace("5 p", "5 p")
+    assert "5 personnes recevront" in manager.get(approve).text.replace("5 p", "5 p")
     assert "personnes du réseau (5)." in manager.get(approve).text
     manager.post(approve, {"seen": campaign.fingerprint})
     drain(newsletter_queue)
@@ -295,7 +295,7 @@ def test_copy_is_identical_to_recipient_message(client, staff, campaign, sink):
     copy_url = reverse("campaign:exemplaire", args=[campaign.pk])
     client.post(copy_url, {"reader": "noel3"})
     assert f"RCPT TO:<{manager.email}>".lower() in [line.lower() for line in sink.said]
-    assert "Personne de ce nom" in client.post(copy_url, {"reader": "inconnu"}).text
+    assert "Aucun destinataire de cet envoi" in client.post(copy_url, {"reader": "inconnu"}).text
     send(campaign)
     copied, *sent = sink.taken
     original = next(raw for raw in sent if b"To: pro3@" in raw)
@@ -334,6 +334,6 @@ def test_addresses_are_deduplicated_case_insensitively(issue, sink):
         "anne@exemple.invalid",
     ]
     assert sorted(campaign.deliveries.filter(state="excluded").values_list("why", flat=True)) == [
-        "a la même adresse qu’un autre destinataire",
-        "a une adresse que les serveurs de messagerie refusent",
+        "adresse e-mail non valide",
+        "même adresse qu’un autre destinataire",
     ]

@@ -300,7 +300,7 @@ def test_undo_is_refused_after_later_edits(institute):
     making.session(course)
     with pytest.raises(ImportUndoBlockedError) as blocked:
         undo(batch=batch, user=None)
-    assert "a reçu depuis : session" in " ".join(blocked.value.reasons)
+    assert "a de nouveaux éléments liés : session" in " ".join(blocked.value.reasons)
 
 
 def test_change_since_preview_blocks_confirmation(institute):

@@ -78,7 +78,7 @@ class CrisisInspectView(RecordInspectView):
     def get_sections(self):
         return [
             *super().get_sections(),
-            FieldsSection("Écrit aux contacts", crisis_kit.collect_from_parts("facts", self.object)),
+            FieldsSection("Envois aux contacts", crisis_kit.collect_from_parts("facts", self.object)),
         ]
 
     @property

@@ -1,4 +1,4 @@
-"""The « Qui publie » settings page, where a small network lets authors publish without a review."""
+"""The « Droits de publication » page, where a small network lets authors publish without a review."""
 
 from django import forms
 from django.contrib.auth import get_user_model

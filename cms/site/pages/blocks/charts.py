@@ -13,7 +13,7 @@ MAX_BARS, MAX_POINTS, MAX_CHART_LINES = 15, 40, 4
 class ChartBlock(blocks.StructBlock):
     title = blocks.CharBlock(label="titre du graphique", max_length=160)
     kind = blocks.ChoiceBlock(
-        label="forme",
+        label="type de graphique",
         choices=[("bars", "Barres : comparer"), ("lines", "Courbes : évolution dans le temps")],
         default="bars",
     )

@@ -65,7 +65,7 @@ def clean_pasted_table(text: str, field: str) -> list[list[str]]:
 class PastedTableBlock(blocks.StructBlock):
     caption = blocks.CharBlock(label="titre du tableau", max_length=160)
     cells = blocks.TextBlock(
-        label="cases", rows=8, help_text=f"{PASTE_HELP} La première ligne contient les titres."
+        label="données", rows=8, help_text=f"{PASTE_HELP} La première ligne contient les titres."
     )
     row_titles = blocks.BooleanBlock(
         label="la première colonne contient les titres des lignes", required=False, default=True

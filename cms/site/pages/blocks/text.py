@@ -26,7 +26,7 @@ class ParagraphBlock(blocks.RichTextBlock):
 
 class CalloutBlock(blocks.StructBlock):
     tone = blocks.ChoiceBlock(
-        label="ton",
+        label="type",
         choices=[("info", "Information"), ("warning", "Attention")],
         default="info",
         search_index=False,

@@ -31,7 +31,7 @@ class AlertBanner(LayoutSettings):
         ALERT = "alert", "Alerte"
 
     active = models.BooleanField("affiché", default=False)
-    tone = models.CharField("ton", max_length=10, choices=Tone.choices, default=Tone.INFORMATION)
+    tone = models.CharField("type", max_length=10, choices=Tone.choices, default=Tone.INFORMATION)
     text = models.CharField("texte", max_length=240, blank=True, help_text="Une phrase ou deux.")
     link_label = models.CharField("texte du lien", max_length=60, blank=True)
     link_page = optional_foreign_key("wagtailcore.Page", "vers une page du site")

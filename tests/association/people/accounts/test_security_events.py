@@ -197,7 +197,7 @@ def test_repeated_failures_alert_owner_and_administrators_once(site, staff):
     for number in range(alerts.ACCOUNT_FAILURE_THRESHOLD + 3):
         bad_password(Client(REMOTE_ADDR=f"203.0.113.{number}"), user.email)
     (owner_alert,) = mailed(user.email)
-    assert owner_alert.subject == "Quelqu’un essaie d’entrer dans votre compte"
+    assert owner_alert.subject == "Quelqu’un essaie de se connecter à votre compte"
     (administrator_alert,) = mailed(administrator.email)
     assert str(user) in administrator_alert.subject
 

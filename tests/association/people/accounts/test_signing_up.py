@@ -31,7 +31,7 @@ def test_account_is_usable_after_email_confirmation(client, site):
 def test_name_containing_an_address_is_rejected(client, site, name):
     """E-mails begin with the name and go to whichever address was entered."""
     page = sign_up(client, ADDRESS, first_name=name)
-    assert "sans adresse ni chiffre" in page.text
+    assert "ni adresse ni chiffre" in page.text
     assert not User.objects.exists()
 
 

@@ -56,7 +56,7 @@ def test_invited_colleague_creates_account(office):
     page = invite(office)
     assert "L’invitation est faite." in shown(page)
     assert "Léa Fabre" in shown(page)
-    assert "ses messages restent sur cette machine" in shown(page)
+    assert "aucun serveur d’e-mail n’est configuré" in shown(page)
     body = " ".join(mailed(ADDRESS)[0].text.split())
     assert "Florence Delmas vous invite" in body
     assert "Gestion des formations" in body

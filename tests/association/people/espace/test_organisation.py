@@ -150,8 +150,8 @@ def test_site_representative_cannot_access_legal_entity(client, person, hospital
     [
         ({"phone": "123456"}, "10 chiffres"),
         ({"postcode": "ABC"}, "5 chiffres"),
-        ({"email": "nulle part"}, "pas une adresse e-mail"),
-        ({"website": "pas un site"}, "pas une adresse de site"),
+        ({"email": "nulle part"}, "adresse e-mail n’est pas valide"),
+        ({"website": "pas un site"}, "adresse de site internet n’est pas valide"),
         ({"display_name": ""}, "Champ requis"),
         ({}, "Rien ne change"),
     ],

@@ -91,7 +91,7 @@ def test_administrator_is_warned_without_daily_backup(settings, staff_client):
         )
         advice = administrator.get("/health/").json()["checks"]["backup"].get("advice")
         warning_flags = {
-            "Sauvegarde quotidienne à régler" in home,
+            "Sauvegarde quotidienne à configurer" in home,
             health_checks.NO_BACKUP_ADVICE[:40] in jobs,
             bool(advice),
         }

@@ -76,9 +76,9 @@ def test_restore_refuses_truncated_archive(archive, tmp_path, refused):
     truncated = tmp_path / "cut.tar"
     for length in (0, 100, len(data) // 2, len(data) - 1):
         truncated.write_bytes(data[:length])
-        assert "abîmée" in refused(truncated)
+        assert "endommagée" in refused(truncated)
     truncated.write_bytes(data + b"\0")
-    assert "abîmée" in refused(truncated)
+    assert "endommagée" in refused(truncated)
 
 
 @given(place=st.floats(0, 1, exclude_max=True), bit=st.integers(0, 7))
@@ -86,7 +86,7 @@ def test_restore_detects_any_flipped_bit(archive, tmp_path, refused, place, bit)
     data = bytearray(archive.read_bytes())
     data[int(place * len(data))] ^= 1 << bit
     (tmp_path / "flipped.tar").write_bytes(data)
-    assert "rien n’a été touché" in refused(tmp_path / "flipped.tar")
+    assert "aucune donnée n’a été modifiée" in refused(tmp_path / "flipped.tar")
 
 
 def test_restore_detects_change_in_any_trailing_byte(archive, tmp_path, refused):
@@ -94,7 +94,7 @@ def test_restore_detects_change_in_any_trailing_byte(archive, tmp_path, refused)
     for offset in range(len(data) - 150, len(data)):
         flipped = data[:offset] + bytes([data[offset] ^ 1]) + data[offset + 1 :]
         (tmp_path / "flipped.tar").write_bytes(flipped)
-        assert "rien n’a été touché" in refused(tmp_path / "flipped.tar")
+        assert "aucune donnée n’a été modifiée" in refused(tmp_path / "flipped.tar")
 
 
 @pytest.mark.parametrize(
@@ -140,7 +140,9 @@ def test_restore_refuses_file_not_matching_manifest(archive, tmp_path, stopped):
         name = "files/private/signatures/1.pdf"
         manifest.members[name] = MemberDigest(manifest.members[name].size, "0" * 64)
 
-    assert "abîmée" in stopped(rebuild_archive(archive, tmp_path / "swapped.tar", change=swapped), "--force")
+    assert "endommagée" in stopped(
+        rebuild_archive(archive, tmp_path / "swapped.tar", change=swapped), "--force"
+    )
 
 
 def test_restore_refuses_database_not_matching_manifest(archive, tmp_path, stopped):

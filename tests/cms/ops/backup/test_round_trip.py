@@ -52,7 +52,7 @@ def test_messages_possibly_sent_since_backup_are_held_for_review(house):
     archive = house.back_up()
     code, output = house.restore(archive, "--force")
     assert code == 0, output
-    assert "ne partiront pas d’eux-mêmes" in output
+    assert "ne seront pas renvoyés automatiquement" in output
     assert list(messages.order_by("pk").values_list("state", flat=True)) == [
         "uncertain",
         "uncertain",

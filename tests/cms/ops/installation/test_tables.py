@@ -76,7 +76,7 @@ def test_setup_prints_each_step_and_its_duration(capsys, settings):
     settings.DEMO = False
     call_command("prepare")
     output = capsys.readouterr().err
-    for step in ("Tables de la base", "Rôles du personnel", "Vocabulaires", "Prêt en"):
+    for step in ("Tables de la base", "Rôles du personnel", "Listes de valeurs", "Prêt en"):
         assert step in output
     assert output.count(",") >= 4  # Each duration has a decimal comma, as in "0,3 s".
 

@@ -195,17 +195,15 @@ def test_crisis_is_started_updated_and_ended_in_admin(officer, client, site):
     preview_html, form_data = response.text, dict(response.context["sent"])
     for expected in (
         "Une page « Panne informatique » est créée et publiée",
-        "Un bandeau paraît",
+        "Un bandeau s’affiche",
         "tous les 15 jours",
         "Venez aux heures prévues.",
-        "Aucun e-mail ne part",
+        "Aucun e-mail ne sera envoyé",
         "Publier maintenant",
     ):
         assert expected in preview_html.replace("\u00a0", " "), expected
     assert get_crisis_banner() is None, "nothing is written before the last button"
-    assert (
-        "Voir avant de publier" in officer.post("/admin/crisis/annoncer/", form_data | {"correct": "1"}).text
-    )
+    assert "Prévisualiser" in officer.post("/admin/crisis/annoncer/", form_data | {"correct": "1"}).text
 
     officer.post("/admin/crisis/annoncer/", form_data | {"seen": "1"})
     crisis = Crisis.objects.get()
@@ -291,4 +289,4 @@ def test_ended_crisis_cannot_be_edited(crisis, editor):
     end_crisis(crisis=crisis, user=None)
     data = {"title": "Réécrite", "message": "Autre chose.", "page": crisis.page_id}
     response = editor.post(f"/admin/crisis/edit/{crisis.pk}/", data)
-    assert "elle ne se réécrit plus" in response.text
+    assert "elle n’est plus modifiable" in response.text

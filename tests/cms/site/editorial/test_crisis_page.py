@@ -83,7 +83,7 @@ def test_items_can_be_grouped_by_theme(client, site):
 def test_filter_without_results_shows_message(client, site):
     crisis_page(site, 2)
     text = client.get("/epidemie/?organisme=INCa&public=professionals").text
-    assert "Rien sur ce sujet" in text
+    assert "Aucun résultat" in text
 
 
 @pytest.mark.parametrize(

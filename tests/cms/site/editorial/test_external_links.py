@@ -111,14 +111,14 @@ def test_rejected_head_falls_back_to_get(test_server_is_public):
 def test_redirects_are_followed_up_to_a_limit(test_server_is_public):
     with serve_external_site(un="/deux", deux="/trois", trois=200, sans="/fin", fin="/sans") as site:
         assert fetch_status(f"{site.url}/un") == 200
-        with pytest.raises(UnreachableURLError, match="sans fin"):
+        with pytest.raises(UnreachableURLError, match="boucle de redirections"):
             fetch_status(f"{site.url}/sans")
 
 
 def test_response_body_size_is_limited(test_server_is_public):
     with serve_external_site(vieux="/flux", flux=b"<rss/>", ferme=403) as site:
         assert fetch_content(f"{site.url}/vieux", 6) == (f"{site.url}/flux", b"<rss/>")
-        with pytest.raises(UnreachableURLError, match="trop lourd"):
+        with pytest.raises(UnreachableURLError, match="trop volumineuse"):
             fetch_content(f"{site.url}/flux", 5)
         with pytest.raises(UnreachableURLError, match="403"):
             fetch_content(f"{site.url}/ferme", 5)

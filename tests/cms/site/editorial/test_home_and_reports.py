@@ -59,7 +59,7 @@ def test_each_editorial_task_has_a_panel(client, site, editor):
     assert panels["Pages en retard de relecture"].count == 1
     assert panels["Mes brouillons"].lines[0][0] == "Brouillon 0"
     assert panels["Publications programmées"].lines[0][0] == "Plus tard 0"
-    assert panels["Pages qui quittent le site dans les 30 jours"].count == 1
+    assert panels["Pages dépubliées dans les 30 prochains jours"].count == 1
     assert panels["Liens morts"].count == 1
     assert panels["Images sans description"].count == 1
     assert panels["Pages sans responsable"].count > 1

@@ -90,7 +90,7 @@ def test_a_link_to_a_page_unpublished_or_deleted_is_dead(site):
     [
         (FormPage.unpublish, "Cette page n’est plus publiée."),
         (FormPage.delete, "Cette page a été supprimée."),
-        (reserve, "Ce formulaire est réservé : le bloc ne montre rien."),
+        (reserve, "Ce formulaire est réservé : le bloc ne s’affiche pas."),
     ],
     ids=["unpublished", "deleted", "reserved"],
 )

@@ -42,14 +42,14 @@ def test_publishing_without_approval_can_be_enabled_and_disabled(client, staff, 
     administrator = UserFactory(is_superuser=True)
     settings_url = f"/admin/settings/editorial/publishingrules/{PublishingRules.load().pk}/"
     client.force_login(administrator)
-    assert not get_first_steps(administrator)["Dire qui publie"]
+    assert not get_first_steps(administrator)["Définir les droits de publication"]
     assert "Anaïs Mazars" in client.get(settings_url).text
     client.force_login(officer)
     assert not publishes(client, draft)
 
     client.force_login(administrator)
     client.post(settings_url, {"read_by": "nobody"})
-    assert get_first_steps(administrator)["Dire qui publie"]
+    assert get_first_steps(administrator)["Définir les droits de publication"]
     client.force_login(officer)
     assert "Pages sans responsable" in client.get("/admin/").text, "what nobody else sees to"
     assert publishes(client, draft)
@@ -64,11 +64,11 @@ def test_scheduled_item_is_editable_and_dated_by_go_live(client, staff, draft):
     client.force_login(staff(Role.EDITOR_IN_CHIEF))
     assert not publishes(client, draft, go_live_at=LATER)
     edit_url = reverse("wagtailadmin_pages:edit", args=[draft.pk])
-    assert "paraîtra le 2 janvier 2030 à 8" in client.get(edit_url).text
+    assert "sera publiée le 2 janvier 2030 à 8" in client.get(edit_url).text
     first_scheduled_revision = draft.scheduled_revision
 
     send(client, draft, published_on="", summary="Sans faute.", go_live_at=LATER)
-    assert "la version d’avant paraîtra" in client.get(edit_url).text
+    assert "la version précédente sera publiée" in client.get(edit_url).text
     assert NewsPage.objects.get().scheduled_revision == first_scheduled_revision
     publishes(client, draft, summary="Sans faute.", go_live_at=LATER)
 

@@ -135,7 +135,7 @@ def test_approval_from_editor_saves_no_new_revision(client, officer, editor, dra
     response = approve(client, draft)
     draft.refresh_from_db()
     assert draft.live
-    assert "Approuvée : elle est publiée." in get_flash_messages(response)
+    assert "La page est approuvée et publiée." in get_flash_messages(response)
     assert draft.latest_revision == submitted == draft.live_revision
     assert len(mailed("aline@reseau.invalid")) == 1, "asked once"
 
@@ -148,7 +148,7 @@ def test_page_changed_since_editor_opened_is_not_approved(client, officer, edito
     response = approve(client, draft, loaded_revision_id=opened_revision.pk)
     draft.refresh_from_db()
     assert not draft.live
-    assert any("Rien n’est approuvé" in message for message in get_flash_messages(response))
+    assert any("La page n’a pas été approuvée" in message for message in get_flash_messages(response))
     reloaded_revision_id = draft.latest_revision_id
     draft.save_revision(user=editor)
     approve(client, draft, loaded_revision_id=reloaded_revision_id)
@@ -164,7 +164,9 @@ def test_scheduled_approval_shows_go_live_date(client, officer, editor, draft):
     response = approve(client, draft, **schedule)
     draft.refresh_from_db()
     assert not draft.live
-    assert "Approuvée : elle paraîtra le 2 janvier 2030 à 9 h 30." in get_flash_messages(response)
+    assert "La page est approuvée. Elle sera publiée le 2 janvier 2030 à 9 h 30." in get_flash_messages(
+        response
+    )
 
 
 @pytest.mark.parametrize("when", [{}, {"go_live_at": "2030-01-02 09:30"}])

@@ -37,8 +37,8 @@ def test_statement_lists_checked_and_untested_items(draft):
         "accessibilité selon Lighthouse",
         "validateur du W3C",
         "aucun essai avec un lecteur d’écran",
-        "agrandissement du texte seul, couleurs forcées et commande vocale : non essayés",
-        "balisage des fichiers PDF mis en ligne : non regardé",
+        "agrandissement du texte seul, couleurs forcées et commande vocale : non testés",
+        "balisage des fichiers PDF mis en ligne : non vérifié",
     ):
         assert expected in statement, expected
 

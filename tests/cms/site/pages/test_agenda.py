@@ -30,8 +30,8 @@ def calendar_at(client, path):
 
 
 def test_empty_agenda_shows_message(client, index):
-    assert "Aucun rendez-vous à venir" in client.get("/agenda/").text
-    assert "Aucun rendez-vous passé" in client.get("/agenda/?quand=passes").text
+    assert "Aucun événement à venir" in client.get("/agenda/").text
+    assert "Aucun événement passé" in client.get("/agenda/?quand=passes").text
 
 
 def test_upcoming_and_past_events_are_separate(client, index):
@@ -133,7 +133,7 @@ def test_cancelled_event_is_labelled_everywhere(client, index):
     assert "<title>Annulé – Journée régionale" in page
     assert "S’inscrire" not in page
     assert "Annulé</span>" in client.get("/agenda/").text
-    assert "Prochains rendez-vous" not in client.get("/").text
+    assert "Prochains événements" not in client.get("/").text
     (vevent,) = calendar_at(client, "/agenda/agenda.ics").walk("VEVENT")
     assert str(vevent["status"]) == "CANCELLED"
     assert str(vevent["summary"]) == "ANNULÉ – Journée régionale"
@@ -148,7 +148,7 @@ def test_past_event_offers_no_registration(client, index):
 
 def test_an_event_cannot_end_before_it_starts(index):
     event = EventPage(title="À rebours", slug="a-rebours", starts_at=soon(5), ends_at=soon(4))
-    with pytest.raises(ValidationError, match="La fin vient après le début"):
+    with pytest.raises(ValidationError, match="La fin ne peut pas précéder le début"):
         event.clean()
 
 
@@ -156,7 +156,7 @@ def test_home_page_shows_next_events(client, index):
     for number in range(6):
         add_event(index, f"Rendez-vous {number}", days=number + 1)
     page = client.get("/").text
-    assert "Prochains rendez-vous" in page
+    assert "Prochains événements" in page
     assert "Rendez-vous 3" in page
     assert "Rendez-vous 5" not in page
 

@@ -47,7 +47,7 @@ def get_block_errors(name, value):
     [
         ("Un seul mot", "au moins deux lignes et deux colonnes"),
         ("a\tb\n" + "1\t2\n" * 60, "Pas plus de 60 lignes"),
-        ("Collège\t\tSièges\nUsagers\t1\t2", "une case vide"),
+        ("Collège\t\tSièges\nUsagers\t1\t2", "une cellule vide"),
         ("Collège\tSièges\n\t2", "première colonne"),
     ],
 )
@@ -60,8 +60,8 @@ def test_invalid_table_is_rejected(cells, message):
     ("kind", "cells", "message"),
     [
         ("bars", "Année\tFiches\n2010\tbeaucoup", "« beaucoup » n’est pas un nombre"),
-        ("bars", "Année\tFiches\tAutres\n2010\t1\t2", "une seule série"),
-        ("bars", "Année\tFiches\n2010\t-4", "nombre négatif"),
+        ("bars", "Année\tFiches\tAutres\n2010\t1\t2", "qu’une série"),
+        ("bars", "Année\tFiches\n2010\t-4", "nombres négatifs"),
         ("bars", "Année\tFiches\n" + "x\t1\n" * 16, "Pas plus de 15 barres"),
         ("lines", "Année\tFiches\n2010\t4", "au moins deux points"),
         ("lines", "Année\ta\tb\tc\td\te\n1\t1\t1\t1\t1\t1\n2\t1\t1\t1\t1\t1", "Pas plus de 4 courbes"),
@@ -76,10 +76,10 @@ def test_chart_with_invalid_data_is_rejected(kind, cells, message):
 
 def test_video_requires_one_source_and_text_alternative(db):
     value = {"title": "Film", "film": None, "captions": None, "url": "", "poster": None, "transcript": ""}
-    assert "l’un des deux" in get_block_errors("video", value)["film"]
+    assert "soit un fichier du site, soit une adresse" in get_block_errors("video", value)["film"]
     film = document("Film", "film.mp4")
     assert (
-        "l’un des deux"
+        "soit un fichier du site, soit une adresse"
         in get_block_errors("video", value | {"film": film, "url": "https://a.invalid/"})["film"]
     )
     assert "MP4 ou WebM" in get_block_errors("video", value | {"film": document()})["film"]
@@ -96,7 +96,10 @@ def test_place_requires_valid_coordinates():
 
 
 def test_link_requires_page_or_url():
-    assert "l’une des deux" in get_block_errors("button", {"label": "Ici", "page": None, "url": ""})["page"]
+    assert (
+        "soit une page du site, soit une adresse"
+        in get_block_errors("button", {"label": "Ici", "page": None, "url": ""})["page"]
+    )
 
 
 # Rendering

@@ -51,14 +51,14 @@ def test_bad_request_uses_site_error_page(client, site, ask):
     page = ask(client)
     assert page.status_code == 400
     assert '<html lang="fr">' in page.text
-    assert "<h1>Demande illisible</h1>" in page.text
+    assert "<h1>Demande incorrecte</h1>" in page.text
     assert page["X-Request-Reference"] in page.text
 
 
 def test_bad_request_page_makes_no_query(django_db_blocker):
     with django_db_blocker.block():
         page = views.bad_request(RequestFactory().get("/"))
-    assert (page.status_code, "Demande illisible" in page.text) == (400, True)
+    assert (page.status_code, "Demande incorrecte" in page.text) == (400, True)
 
 
 @pytest.mark.parametrize(
@@ -83,7 +83,7 @@ def test_maintenance_page_makes_no_query(client, settings):
     settings.MAINTENANCE = True
     page = client.get("/")  # This test has no database access, so any query would fail it.
     assert page.status_code == 503
-    assert "Le site revient" in page.text
+    assert "Le site est en maintenance" in page.text
 
 
 def test_demo_notice_is_on_every_page(client, site, settings):

@@ -83,7 +83,7 @@ def test_submission_requires_csrf_token_and_redirects_to_confirmation(site, form
 
 def test_errors_are_shown_on_form_page(client, site, form):
     page = client.post(form.url, ANSWER | {"passage": stamp(form), "email": "non"}).text
-    assert "1 ligne à corriger" in page
+    assert "1 champ à corriger" in page
     assert "<h1>Nous écrire</h1>" in page
 
 

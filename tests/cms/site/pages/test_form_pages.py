@@ -69,8 +69,8 @@ def test_submission_shows_confirmation(client, form):
     response = send(client, form)
     assert response.status_code == 302
     confirmation = client.get(response["Location"]).text
-    assert "C’est envoyé" in confirmation
-    assert "Votre message est bien arrivé" in confirmation
+    assert "Formulaire envoyé" in confirmation
+    assert "Votre message a bien été envoyé" in confirmation
     submission = FormSubmission.objects.get()
     assert submission.form_data["Message"] == "Bonjour, une question."
     assert not {"passage", "site_web", "csrfmiddlewaretoken"} & submission.form_data.keys()
@@ -96,7 +96,7 @@ def test_form_can_notify_another_email(client, form):
 def test_errors_link_to_their_fields(client, form):
     response = send(client, form, nom="", email="pas une adresse", vous_etes="")
     page = response.text
-    assert "3 lignes à corriger" in page
+    assert "3 champs à corriger" in page
     assert "<title>Erreur – Nous écrire" in page
     for anchor in ("id_nom", "id_email", "id_vous_etes_groupe"):
         assert f'href="#{anchor}"' in page
@@ -225,7 +225,7 @@ def test_page_editors_can_read_submissions(staff_client, client, form):
     submission = FormSubmission.objects.get()
     delete_url = f"/admin/forms/submissions/{form.pk}/delete/?selected-submissions={submission.pk}"
     confirmation = staff_client(Role.COMMUNICATION_OFFICER).get(delete_url)
-    assert "1 réponse à ce formulaire sera supprimée pour de bon" in confirmation.text
+    assert "1 réponse à ce formulaire sera supprimée définitivement" in confirmation.text
 
 
 def test_editing_a_form_keeps_each_answer_under_its_question(staff_client, client, form):
@@ -258,7 +258,7 @@ def test_submissions_are_deleted_after_retention_period(client, form):
 
 def test_an_editor_previews_the_form_and_its_confirmation(editor, form):
     form.save_revision()
-    for mode, expected in (("form", "Une question"), ("landing", "C’est envoyé")):
+    for mode, expected in (("form", "Une question"), ("landing", "Formulaire envoyé")):
         response = editor.get(f"/admin/pages/{form.pk}/view_draft/?mode={mode}")
         assert expected in response.text
 

@@ -22,12 +22,12 @@ REFUSED = {
     "a web page named as an image": ("photo.jpg", files.HTML, "image valide"),
     "an image of another nature than its name": ("photo.jpg", png(10, 10), "extension"),
     "an image named as a web page": ("photo.html", png(10, 10), "Formats supportés"),
-    "an image cut short at its head": ("photo.png", png(10, 10)[:20], "abîmée"),
-    "an image cut short in its middle": ("photo.png", png(900, 900)[:-400], "abîmée"),
+    "an image cut short at its head": ("photo.png", png(10, 10)[:20], "endommagé"),
+    "an image cut short in its middle": ("photo.png", png(900, 900)[:-400], "endommagé"),
     "a photograph to be turned, whose notes are torn": (
         "photo.jpg",
         photograph_with_malformed_exif(),
-        "abîmée",
+        "endommagé",
     ),
     "a line of a hundred thousand pixels": ("photo.png", png(100_000, 1), "de côté"),
     "an image of thirty thousand pixels a side": (
@@ -85,7 +85,7 @@ def test_image_too_slow_to_decode_is_rejected(officer, media, monkeypatch):
     PIL.Image.new("L", (2000, 2000)).save(buffer := BytesIO(), "JPEG", progressive=True)
     prefix, marker, last_scan = buffer.getvalue()[:-2].rpartition(b"\xff\xda")
     content = prefix + (marker + last_scan) * 20_000 + b"\xff\xd9"
-    assert "trop lourde" in str(add(officer, "photo.jpg", content).context["form"].errors["file"])
+    assert "trop volumineuse" in str(add(officer, "photo.jpg", content).context["form"].errors["file"])
 
 
 def test_16_bit_greyscale_image_renders(officer, media):

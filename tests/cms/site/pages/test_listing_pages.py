@@ -59,7 +59,7 @@ def links(count):
         (FaqPage, "Pas encore de question"),
         (LinksPage, "Pas encore de lien"),
         (TeamPage, "L’équipe sera bientôt présentée"),
-        (PressPage, "Rien pour la presse aujourd’hui"),
+        (PressPage, "Aucun document de presse"),
     ],
 )
 def test_empty_page_shows_placeholder(client, site, model, words):

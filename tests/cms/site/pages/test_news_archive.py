@@ -46,7 +46,7 @@ def test_empty_category_and_year_shows_message(client, site, life, research):
     add_news(site, 1, year=2025, category=life)
     add_news(site, 1, year=2026, category=research)
     page = client.get("/actualites/?annee=2026&categorie=vie-du-reseau").text
-    assert "Aucune actualité ici" in page
+    assert "Aucune actualité trouvée" in page
     assert "Voir toutes les actualités" in page
 
 

@@ -31,11 +31,11 @@ def test_publish_is_default_action_and_messages_explain_draft_status(editor, sit
         response = editor.post(url, nested_form_data(form) | action)
         return str(list(get_messages(response.wsgi_request))[-1])
 
-    assert "le site ne le montre pas" in said(url)
+    assert "n’est pas visible sur le site" in said(url)
     edit_url = get_edit_url(StandardPage.objects.get(slug="change"))
     assert "a été publiée" in said(edit_url, **{"action-publish": "1"})
     form["title"] = "Le réseau a changé"
-    assert "Le site montre encore la version publiée" in said(edit_url)
+    assert "Le site affiche encore la version publiée" in said(edit_url)
 
 
 def test_news_can_be_created_from_their_listing(editor, site):

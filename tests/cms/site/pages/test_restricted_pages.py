@@ -20,7 +20,7 @@ def reserve(site):
 def test_a_shared_password_opens_the_page(client, reserve):
     reserve(PageViewRestriction.PASSWORD, password="sésame")
     page = client.get("/le-reseau/missions/")
-    assert "Donnez le mot de passe" in page.text
+    assert "Saisissez le mot de passe" in page.text
     assert "Texte réservé" not in page.text
     form = page.context["form"]
     data = {"password": "sésame", "return_url": form.initial["return_url"]}

@@ -53,7 +53,7 @@ def test_user_is_warned_before_detaching_restricted_alias(
 ):
     alias = offline_alias(site)
     response = staff_client(role).get(reverse("wagtailadmin_pages:convert_alias", args=[alias.pk]))
-    assert ("tient son accès réservé" in response.text) is (may and is_restricted)
+    assert ("hérite de l’accès réservé" in response.text) is (may and is_restricted)
 
 
 def test_deleting_alias_source_requires_permission_to_lift_restriction(

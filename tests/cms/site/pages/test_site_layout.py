@@ -103,7 +103,7 @@ def test_footer_helpline_button_and_social_links_are_settings(client, site):
 
 
 def test_button_requires_label_and_url():
-    with pytest.raises(ValidationError, match="un texte et une adresse"):
+    with pytest.raises(ValidationError, match="le texte et l’adresse"):
         NetworkSettings(header_button_label="Dossier").clean()
 
 
@@ -139,14 +139,14 @@ def test_banner_does_not_link_to_restricted_page(client, site):
 
 @pytest.mark.search_index
 def test_footer_omits_restricted_page(client, site):
-    contact = add(site.home, StandardPage(title="Nous joindre", slug="nous-joindre"))
+    contact = add(site.home, StandardPage(title="Nous contacter", slug="nous-joindre"))
     privacy = add(site.home, StandardPage(title="Vos données", slug="vos-donnees"))
     NetworkSettings.objects.update(contact_page=contact, privacy_page=privacy)
     page = client.get("/recherche/?q=introuvable").text
     assert (
         page.count('href="/nous-joindre/"') == 2
     )  # One link is in the footer, the other in the no-results help.
-    assert page.index("Nous joindre") < page.index("Mentions légales") < page.index("Vos données")
+    assert page.index("Nous contacter") < page.index("Mentions légales") < page.index("Vos données")
     for restricted_page in (contact, privacy):
         reserve(restricted_page)
     page = client.get("/recherche/?q=introuvable").text
@@ -169,9 +169,9 @@ def test_banner_respects_its_dates(site):
 @pytest.mark.parametrize(
     ("fields", "message"),
     [
-        ({"text": " "}, "Écrivez ce que dit le bandeau"),
-        ({"link_label": "Lire"}, "un texte et une destination"),
-        ({"link_url": "https://a.invalid/"}, "un texte et une destination"),
+        ({"text": " "}, "Saisissez le texte du bandeau"),
+        ({"link_label": "Lire"}, "le texte et la destination"),
+        ({"link_url": "https://a.invalid/"}, "le texte et la destination"),
     ],
 )
 def test_banner_without_text_or_with_incomplete_link_is_rejected(site, fields, message):
@@ -181,7 +181,7 @@ def test_banner_without_text_or_with_incomplete_link_is_rejected(site, fields, m
 
 def test_a_banner_cannot_end_before_it_begins(site):
     now = timezone.now()
-    with pytest.raises(ValidationError, match="avant d’avoir commencé"):
+    with pytest.raises(ValidationError, match="postérieure à la date de début"):
         alert(starts_at=now, ends_at=now)
 
 

@@ -113,10 +113,10 @@ def test_duplicate_section_registration_is_rejected():
 def test_view_previews_sections_and_locations(officer, site):
     before = Page.objects.count()
     text = officer.get(SCREEN).text
-    assert "Rendez-vous".lower() in text.lower()
+    assert "Événements".lower() in text.lower()
     assert "/referentiels/" in text
     assert text.index("À créer") < text.index("Référentiels")
-    assert text.index("Déjà là") < text.rindex("Actualités")
+    assert text.index("Déjà créées") < text.rindex("Actualités")
     assert "tant que vous ne les publiez pas" in text
     assert Page.objects.count() == before
 
@@ -125,11 +125,11 @@ def test_view_lists_pages_missing_from_menu(officer, site):
     create_missing_sections(names=["governance.governancepage"])
     page = Page.objects.get(slug="instances")
     page.get_latest_revision().publish()
-    assert "Le menu n’y mène pas" not in officer.get(SCREEN).text, "it is ticked for the menu"
+    assert "Absente du menu" not in officer.get(SCREEN).text, "it is ticked for the menu"
     page.refresh_from_db()
     page.show_in_menus = False
     page.save()
-    assert "Le menu n’y mène pas" in officer.get(SCREEN).text
+    assert "Absente du menu" in officer.get(SCREEN).text
 
 
 def test_only_selected_sections_are_created(officer, site):
@@ -157,7 +157,7 @@ def test_stale_form_does_not_create_section_twice(editor, site):
 
 def test_view_shows_message_when_all_sections_exist(editor, site, names):
     create_missing_sections(names=names)
-    assert "Toutes les rubriques sont là" in editor.get(SCREEN).text
+    assert "Toutes les rubriques sont créées" in editor.get(SCREEN).text
 
 
 def test_menu_item_is_hidden_from_non_editors(staff_client, site):

@@ -65,7 +65,7 @@ def test_bulk_publish_is_blocked_by_incomplete_page(editor, site, draft):
     query = f"?id={draft.pk}&id={other.pk}&next=/admin/"
     response = editor.post(url + query, {"include_descendants": ""})
     (message,) = get_messages(response.wsgi_request)
-    assert "Il reste à compléter" in str(message)
+    assert "Pages à compléter" in str(message)
     assert reverse("wagtailadmin_pages:edit", args=[draft.pk]) in str(message)
     assert not StandardPage.objects.filter(pk__in=[draft.pk, other.pk], live=True).exists()
 

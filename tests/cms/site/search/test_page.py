@@ -79,7 +79,7 @@ def test_empty_filtered_results_offer_to_clear_filters(client, library):
 
 def test_no_results_page_offers_help(client, library):
     page = client.get("/recherche/?q=xylophone").text
-    assert "Rien pour «&nbsp;xylophone&nbsp;»" in page
+    assert "Aucun résultat pour «&nbsp;xylophone&nbsp;»" in page
     assert "Vérifiez l’orthographe" in page
     assert '<a href="/actualites/">Actualités</a>' in page
     assert 'href="tel:+33536490000"' in page
@@ -148,7 +148,7 @@ def test_any_query_gets_a_clear_page(client, library, query):
 
 def test_long_query_is_truncated_with_notice(client, library):
     page = client.get("/recherche/", {"q": "traitement " * 50}).text
-    assert "seul son début a été lu" in page
+    assert "seul le début a été pris en compte" in page
 
 
 ADDRESSES = [

@@ -57,8 +57,8 @@ def test_people_are_hidden_once_search_rate_limit_is_reached(client, people, set
     throttled = client.get("/recherche/?q=iris")
     assert throttled.status_code == 200
     assert "Canari" not in throttled.text
-    assert "elles ne sont plus montrées ici pour le moment" in throttled.text
-    assert "Rien pour" not in throttled.text
+    assert "la recherche de personnes est temporairement suspendue" in throttled.text
+    assert "Aucun résultat pour" not in throttled.text
     # Other content is still found, and other visitors still find people.
     assert get_result_titles(client.get("/recherche/?q=missions")) == ["Missions"]
     assert len(get_result_titles(client.get("/recherche/?q=iris", REMOTE_ADDR="198.51.100.7"))) == PER_PAGE
@@ -70,7 +70,7 @@ def test_page_and_news_searches_are_not_throttled(client, site, index, set_rate_
     index()
     for _ in range(2):
         assert len(get_result_titles(client.get("/recherche/?q=nouvelle"))) == PER_PAGE
-    assert "ne sont plus montrées" not in client.get("/recherche/?q=nouvelle").text
+    assert "temporairement suspendue" not in client.get("/recherche/?q=nouvelle").text
 
 
 def test_people_kinds_are_personal_and_refresh_changes_nothing(people):

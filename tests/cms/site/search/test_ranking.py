@@ -71,7 +71,7 @@ def test_valid_word_absent_from_site_is_not_corrected(shelf, client, found):
     shelf.store()
     assert found(q="préservation de la fertilité") == ["Fertilité et cancer"]
     page = client.get("/recherche/", {"q": "préservation de la fertilité"}).text
-    assert "Rien sur le site ne parle de «&nbsp;préservation&nbsp;»" in page
+    assert "Aucun contenu ne mentionne «&nbsp;préservation&nbsp;»" in page
     assert found(q="présentasion") == ["Présentation du réseau"]
     assert found(q="préservations") == []
 
@@ -80,7 +80,7 @@ def test_valid_word_absent_from_site_is_not_corrected(shelf, client, found):
 def test_typo_is_corrected_and_correction_is_shown(library, client, found, asked):
     assert found(q=asked) == ["Dépistage organisé"]
     page = client.get("/recherche/", {"q": f"{asked}"}).text
-    assert f"Aucun pour «&nbsp;{asked}&nbsp;»" in page
+    assert f"Aucun résultat pour «&nbsp;{asked}&nbsp;»" in page
     assert "pour «&nbsp;mammographie&nbsp;»" in page
 
 
@@ -116,13 +116,13 @@ def test_the_latest_news_come_first(shelf, found):
 def test_unknown_word_is_reported_and_others_are_searched(library, client, found):
     assert found(q="mammographie xylophone") == ["Dépistage organisé"]
     page = client.get("/recherche/?q=mammographie+xylophone").text
-    assert "Rien sur le site ne parle de «&nbsp;xylophone&nbsp;»" in page
+    assert "Aucun contenu ne mentionne «&nbsp;xylophone&nbsp;»" in page
 
 
 def test_search_falls_back_to_any_word_when_no_entry_has_all(library, client, found):
     assert sorted(found(q="mammographie oncogeriatrie")) == ["Dépistage organisé", "Oncogériatrie"]
     page = client.get("/recherche/?q=mammographie+oncogeriatrie").text
-    assert "Rien ne contient tous ces mots à la fois" in page
+    assert "Aucun contenu ne contient tous ces mots" in page
 
 
 def test_rare_word_close_to_common_one_suggests_it(shelf, client, found):

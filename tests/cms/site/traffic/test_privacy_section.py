@@ -28,10 +28,10 @@ def test_section_explains_counting_and_opt_out(client, privacy):
     for expected_text in (
         "combien de fois chaque page est ouverte dans la journée",
         "combien de fois chaque document est téléchargé dans le mois",
-        "même quand la page vient d’une mémoire intermédiaire (cache)",
-        "Ni témoin (cookie), ni identifiant, ni service extérieur.",
-        "l’adresse de votre réseau, raccourcie, et le nom de votre navigateur",
-        "le secret est détruit à la fin du mois",
+        "même si la page provient d’un cache",
+        "Ni cookie, ni identifiant, ni service extérieur.",
+        "votre adresse IP tronquée et le nom de votre navigateur",
+        "la clé est détruite à la fin du mois",
         "Do Not Track",
         "Global Privacy Control",
     ):
@@ -51,5 +51,5 @@ def test_section_reflects_disabled_visitor_estimate(client, privacy, settings):
     text = get_page_text(client, privacy)
     assert "Ce site n’estime pas combien de personnes différentes le lisent" in text
     assert "combien de fois chaque page est ouverte" in text
-    assert "raccourcie" not in text
-    assert "un secret tiré" not in text and "le secret est détruit" not in text
+    assert "tronquée" not in text
+    assert "une clé secrète" not in text and "la clé est détruite" not in text

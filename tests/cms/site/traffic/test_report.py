@@ -179,7 +179,7 @@ def test_unknown_period_shows_message(officer, site):
 def test_site_without_visits_shows_message(officer, site):
     page = officer.get(REPORT).text
     assert "Aucune visite comptée sur cette période" in page
-    assert "Rien n’est encore compté, ni saisi" in page
+    assert "Aucun chiffre pour l’instant" in page
 
 
 def test_report_query_count_is_constant(officer, site):
