@@ -240,7 +240,9 @@ class RecordFormat(ImportFormat):
         for key, model_name in find_referencing_models(
             self.model, list(lines), excluded_models=self.child_models
         ):
-            reasons.append(f"Ligne {lines[key]} : « {records.get(key)} » a reçu depuis : {model_name}.")
+            reasons.append(
+                f"Ligne {lines[key]} : « {records.get(key)} » a de nouveaux éléments liés : {model_name}."
+            )
         return reasons
 
     def get_related_changes(self, effects: list[ImportEffect]) -> dict[int, str]:

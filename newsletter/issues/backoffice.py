@@ -73,7 +73,7 @@ PANELS = [
             SlugPanel(help_text=Newsletter._meta.get_field("slug").help_text),
             FieldPanel("description"),
         ],
-        heading="La lettre",
+        heading="Newsletter",
     ),
     MultiFieldPanel(
         [
@@ -84,15 +84,16 @@ PANELS = [
             FieldPanel("in_use"),
             FieldPanel(
                 "is_for_crises",
-                help_text="Celle qu’envoie « Annoncer une crise », à tous les contacts du réseau "
-                "sauf qui l’a refusée, elle ou toutes les lettres. Elle s’arrête avec la crise.",
+                help_text="Envoyée par « Annoncer une crise » à tous les contacts du réseau, sauf ceux "
+                "qui ont refusé cette newsletter ou toutes les newsletters. Elle est "
+                "désactivée à la fin de la crise.",
             ),
         ],
         heading="À qui",
     ),
     MultiFieldPanel(
         [FieldRowPanel([FieldPanel("sender_name"), FieldPanel("reply_to")]), FieldPanel("picture")],
-        heading="De qui, et sous quelle image",
+        heading="Expéditeur et image",
     ),
 ]
 DETAIL_FIELDS = [
@@ -135,7 +136,7 @@ class NewsletterInspectView(RecordInspectView):
         issues = self.object.issues.order_by("-number")[:20]
         return [
             self.build_fields_section(
-                "La lettre",
+                "Newsletter",
                 [("Abonnés", count_subscribers), *DETAIL_FIELDS, ("Modèle", describe_issue_template)],
             ),
             TableSection(
@@ -168,36 +169,36 @@ class NewsletterViewSet(RecordViewSet):
     icon = "mail"
     menu_label = "Lettres"
     menu_order = 100
-    add_label = "Créer une lettre"
+    add_label = "Créer une newsletter"
     panels = PANELS
     inspect_view_class = NewsletterInspectView
     search_fields = ("name", "description")
     ordering = ("name",)
     list_display = [
         "name",
-        Column("get_cadence_display", label="Rythme", sort_key="cadence"),
+        Column("get_cadence_display", label="Fréquence", sort_key="cadence"),
         Column("get_legal_basis_display", label="Destinataires", sort_key="legal_basis", classname="bo-wide"),
         StatusTagColumn(
             "in_use",
-            label="État",
-            accessor=lambda newsletter: "En service" if newsletter.in_use else "Arrêtée",
+            label="Statut",
+            accessor=lambda newsletter: "Active" if newsletter.in_use else "Inactive",
             primary=lambda newsletter: newsletter.in_use,
         ),
     ]
     export = [
-        ("Lettre", "name"),
-        ("Ce qu’on y trouve", "description"),
-        ("Rythme", "get_cadence_display"),
+        ("Newsletter", "name"),
+        ("Description", "description"),
+        ("Fréquence", "get_cadence_display"),
         ("Destinataires", "get_legal_basis_display"),
         ("Répondre à", "reply_to"),
-        ("En service", "in_use"),
+        ("Active", "in_use"),
     ]
 
 
 newsletters = NewsletterViewSet()
 
 
-# « Quoi de neuf » lists the content that readers have not received yet, and adds the ticked items to a draft.
+# « Ajouter des contenus » lists the content that readers have not received, and adds a selection to a draft.
 
 
 class NewContentField(forms.ModelMultipleChoiceField):
@@ -241,10 +242,10 @@ class NewContentView(IssueActionView):
     """
 
     model = IssuePage
-    label, icon = "Ajouter ce qui est nouveau", "plus"
+    label, icon = "Ajouter des contenus", "plus"
     form_class = NewContentForm
     template_name = "backoffice/issues/new_content.html"
-    success_message = "c’est dans le brouillon."
+    success_message = "les contenus sont ajoutés au brouillon."
 
     def dispatch(self, request, *args, **kwargs):
         if not self.issue.permissions_for_user(request.user).can_edit():
@@ -275,8 +276,11 @@ class NewContentView(IssueActionView):
     def get_consequences(self):
         day = french_date(self.new_content.since)
         if not self.new_content.pages and not self.new_content.courses:
-            return [f"Rien de nouveau n’a paru depuis le {day}. Vous pouvez remonter plus loin."]
-        return [f"Paru depuis le {day}, et que ces lecteurs n’ont pas encore reçu dans cette lettre."]
+            return [f"Aucun nouveau contenu depuis le {day}. Vous pouvez choisir une date antérieure."]
+        return [
+            f"Contenus publiés depuis le {day} que ces destinataires n’ont pas encore reçus dans cette "
+            "newsletter."
+        ]
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"new_content": self.new_content}
@@ -306,19 +310,21 @@ def register_url():
 # The views below create an issue, duplicate one, or save one as the template of its newsletter.
 
 MAX_TITLE_LENGTH = IssuePage._meta.get_field("title").max_length
-RESTRICTION_WARNING = "Ce numéro est réservé ; ceux qui reprendront ses textes ne le seront pas."
+RESTRICTION_WARNING = (
+    "L’accès à ce numéro est réservé. Les numéros qui reprendront ses textes ne seront pas réservés."
+)
 
 
 class IssueTitleForm(forms.Form):
     title = forms.CharField(
         label="Titre du nouveau numéro",
         max_length=MAX_TITLE_LENGTH,
-        help_text="C’est aussi l’objet de l’e-mail, si vous n’en donnez pas d’autre.",
+        help_text="Sert aussi d’objet de l’e-mail par défaut.",
     )
 
 
 class CreateIssueForm(IssueTitleForm):
-    newsletter = forms.ModelChoiceField(label="Lettre", queryset=Newsletter.objects.filter(in_use=True))
+    newsletter = forms.ModelChoiceField(label="Newsletter", queryset=Newsletter.objects.filter(in_use=True))
     field_order = ["newsletter", "title"]
 
 
@@ -326,7 +332,7 @@ class CanAddIssueMixin:
     """Mixin that restricts a view to users who may add a page below the newsletter index page."""
 
     model = IssuePage
-    success_message = "c’est un brouillon."
+    success_message = "le brouillon est créé."
 
     def dispatch(self, request, *args, **kwargs):
         index_page = NewsletterIndexPage.objects.first()
@@ -344,8 +350,8 @@ class CreateIssueView(CanAddIssueMixin, ActionView):
     label, icon = "Écrire un numéro", "plus"
     form_class = CreateIssueForm
     consequences = (
-        "Un brouillon s’ouvre, avec le modèle de la lettre si elle en a un. Vous y ajoutez en un clic ce que "
-        "le site a publié.",
+        "Un brouillon sera créé, avec le modèle de la newsletter si elle en a un. Vous pourrez y ajouter "
+        "des contenus du site.",
     )
 
     def get_initial(self):
@@ -357,7 +363,7 @@ class CreateIssueView(CanAddIssueMixin, ActionView):
     def get_breadcrumbs_items(self):
         return [
             *self.breadcrumbs_items,
-            {"url": self.get_back_url(), "label": "Lettres"},
+            {"url": self.get_back_url(), "label": "Newsletters"},
             *self.get_extra_breadcrumbs(),
         ]
 
@@ -372,8 +378,8 @@ class DuplicateIssueView(CanAddIssueMixin, IssueActionView):
     label, icon = "Dupliquer", "copy"
     form_class = IssueTitleForm
     consequences = (
-        "Un brouillon reprend les textes, l’image et les parties de ce numéro, sous le numéro suivant.",
-        "L’accroche reste à écrire : elle dit ce que ce numéro-là a de neuf.",
+        "Un brouillon reprend les textes, l’image et les blocs de ce numéro, sous le numéro suivant.",
+        "Le texte d’aperçu n’est pas copié : pensez à le rédiger.",
     )
 
     def get_detail_url(self, record):
@@ -388,17 +394,17 @@ class SaveAsTemplateView(IssueActionView):
 
     model = Newsletter
     permission_required = "change"
-    label, icon = "En faire le modèle", "clipboard-list"
-    success_message = "les prochains numéros commenceront ainsi."
+    label, icon = "Enregistrer comme modèle", "clipboard-list"
+    success_message = "le modèle est enregistré pour les prochains numéros."
 
     def get_consequences(self):
         newsletter = self.issue.newsletter
         return [
             f"Chaque nouveau numéro de « {newsletter} » commencera comme ce brouillon : mêmes "
-            "textes, mêmes parties, même image.",
-            "Les pages du site et les formations n’y restent pas : « Quoi de neuf » mettra "
-            "les nouvelles à leur place.",
-            *(["Le modèle d’avant est remplacé."] if newsletter.issue_template else []),
+            "textes, mêmes blocs, même image.",
+            "Les pages du site et les formations ne sont pas conservées : utilisez « Ajouter des "
+            "contenus » dans chaque numéro.",
+            *(["Le modèle actuel sera remplacé."] if newsletter.issue_template else []),
             *([RESTRICTION_WARNING] if self.issue.view_restrictions.exists() else []),
         ]
 

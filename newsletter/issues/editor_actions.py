@@ -22,12 +22,12 @@ class EditorAction(NamedTuple):
 
 
 ACTIONS = (
-    EditorAction("issue_new_content", "Quoi de neuf", "plus"),
+    EditorAction("issue_new_content", "Ajouter des contenus", "plus"),
     EditorAction("issue_duplicate", "Dupliquer", "copy"),
     EditorAction(
-        "issue_save_as_template", "En faire le modèle", "clipboard-list", "issues.change_newsletter"
+        "issue_save_as_template", "Enregistrer comme modèle", "clipboard-list", "issues.change_newsletter"
     ),
-    EditorAction("issue_send_test", "Envoyer un essai", "view", "sending.add_campaign"),
+    EditorAction("issue_send_test", "Envoyer un test", "view", "sending.add_campaign"),
     EditorAction("issue_prepare_campaign", "Préparer l’envoi", "mail", "sending.add_campaign", main=True),
 )
 

@@ -45,7 +45,7 @@ if TYPE_CHECKING:
 NAME, SLUG = "Alertes du réseau", "alertes"
 STOPPED_STATE_LABELS = {
     Campaign.State.CANCELLED: ", arrêté",
-    Campaign.State.PAUSED: ", en pause : demandez à qui s’occupe des lettres de le reprendre",
+    Campaign.State.PAUSED: ", en pause : demandez à la personne chargée des newsletters de reprendre l’envoi",
 }
 
 
@@ -63,7 +63,7 @@ class CrisisAlertPart(CrisisPart):
 
     def describe_announcement(self, crisis, announcement):
         if not announcement.audiences:
-            return ["Aucun e-mail ne part."]
+            return ["Aucun e-mail ne sera envoyé."]
         newsletter = get_crisis_newsletter()
         if errors := [
             item.text
@@ -82,13 +82,14 @@ class CrisisAlertPart(CrisisPart):
                 "Personne ne recevrait cet e-mail : changez de destinataires, ou n’en envoyez pas."
             )
         sentences = [
-            f"Un e-mail part tout de suite à {format_large_count(number, 'personne', 'personnes')}.",
+            "Un e-mail sera envoyé immédiatement à "
+            f"{format_large_count(number, 'personne', 'personnes')}.",
             describe_kinds(
                 Counter(recipient.kind for recipient in candidates if not recipient.exclusion_reason)
             ),
         ]
         if exclusions:
-            without = "personne ne le reçoit pas", "personnes ne le reçoivent pas"
+            without = "personne ne le recevra pas", "personnes ne le recevront pas"
             reasons = " ; ".join(
                 f"{reason} : {format_thousands(count)}" for reason, count in exclusions.most_common()
             )
@@ -101,7 +102,7 @@ class CrisisAlertPart(CrisisPart):
         content = render_issue_email(build_alert_issue(get_crisis_newsletter(), crisis, announcement))
         html = personalize_with_sample(content, {"pourquoi": REASON_CRISIS_ALERT}).html
         # Image URLs are made relative, because the back office may not load images from another host.
-        return [("L’e-mail", html.replace(f"{settings.SITE_URL}/", "/"))]
+        return [("E-mail", html.replace(f"{settings.SITE_URL}/", "/"))]
 
     def announce(self, crisis, announcement, user):
         if not announcement.audiences:
@@ -133,7 +134,7 @@ class CrisisAlertPart(CrisisPart):
         return [
             (
                 french_date(at, "j F à H:i"),
-                f"{format_large_count(left, 'e-mail parti', 'e-mails partis')} "
+                f"{format_large_count(left, 'e-mail envoyé', 'e-mails envoyés')} "
                 f"sur {format_thousands(total)}" + STOPPED_STATE_LABELS.get(state, ""),
             )
             for at, left, total, state in rows.values_list("approved_at", "left", "total", "state")
@@ -141,7 +142,7 @@ class CrisisAlertPart(CrisisPart):
 
     def describe_end(self, crisis):
         return [
-            f"La lettre « {newsletter} » ne prend plus d’abonnés ; ses numéros restent lisibles."
+            f"La newsletter « {newsletter} » n’accepte plus d’abonnements ; ses numéros restent consultables."
             for newsletter in Newsletter.objects.filter(is_for_crises=True, in_use=True)
         ]
 

@@ -52,7 +52,7 @@ def test_stopped_mailing_is_resent_only_to_remaining_recipients(issue, press, si
     apply_campaign_action(campaign=first, action=CampaignAction.CANCEL)
     Contact.objects.filter(pk=delivered.contact_id).update(address="ailleurs@chu.invalid")
     second = prepare_campaign(issue=issue, segments=[press])
-    assert outs(second) == {"ailleurs@chu.invalid": "a déjà reçu ce numéro"}
+    assert outs(second) == {"ailleurs@chu.invalid": "numéro déjà reçu"}
     approved(second)
     assert drain(newsletter_queue) == 2
 
@@ -89,7 +89,9 @@ def test_office_hours_mailing_shows_when_it_resumes(issue, press, manager):
         manager.force_login(
             factories.UserFactory(is_superuser=True)
         )  # The first session has expired by then.
-        assert "La suite part lundi 11 janvier 2027, à 8" in manager.get(campaign.get_backoffice_url()).text
+        assert (
+            "L’envoi reprendra lundi 11 janvier 2027, à 8" in manager.get(campaign.get_backoffice_url()).text
+        )
 
 
 def test_address_unknown_to_server_is_suppressed_immediately(issue, press, sink):
@@ -113,11 +115,11 @@ def test_subscribing_lifts_suppression(client, newsletter, reader):
     suppress(address="anne@exemple.invalid", reason="gone")
     client.force_login(reader.user)
     url = reverse("espace_newsletters")
-    assert "Aucune lettre ne part plus à votre adresse" in client.get(url).text
+    assert "Vous ne recevez plus aucune newsletter" in client.get(url).text
     client.post(url, {"newsletters": []})
     assert Suppression.objects.exists(), "who wants none is left alone"
     client.post(url, {"newsletters": [newsletter.pk]})
-    assert "Aucune lettre ne part plus" not in client.get(url).text
+    assert "Vous ne recevez plus aucune newsletter" not in client.get(url).text
     assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [""]
 
 
@@ -127,7 +129,7 @@ def test_opted_out_person_must_confirm_by_email(client, newsletter, reader):
     client.force_login(reader.user)
     url = reverse("espace_newsletters")
     assert "checked" not in client.get(url).text
-    assert "suivez son lien" in client.post(url, {"newsletters": [newsletter.pk]}, follow=True).text
+    assert "cliquez sur son lien" in client.post(url, {"newsletters": [newsletter.pk]}, follow=True).text
     assert Suppression.objects.exists()
     client.post(link_in(mailed("anne@exemple.invalid")[-1], "/lettre/confirmer/"))
     assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [""]
@@ -187,8 +189,8 @@ def test_consent_based_newsletter_reaches_people_with_global_opt_in(newsletter, 
         for recipient in get_recipients(newsletter)
     }
     assert reasons == {
-        "anne@exemple.invalid": "vous y êtes abonné",
-        "paul@exemple.invalid": "vous acceptez les lettres du réseau",
+        "anne@exemple.invalid": "vous avez demandé à la recevoir",
+        "paul@exemple.invalid": "vous acceptez les newsletters du réseau",
     }
 
 
@@ -199,9 +201,9 @@ def test_person_detail_page_shows_bounces_and_preferences(client, staff, issue, 
     client.force_login(staff(Role.NETWORK_ADMINISTRATOR))
     page = client.get(reader.get_backoffice_url()).text
     assert "Tout change en mars" in page
-    assert "Choix de lettres" in page
-    assert "Revenue : boîte pleine" in page
-    assert "Revenues" in client.get(campaign.get_backoffice_url()).text
+    assert "Abonnements aux newsletters" in page
+    assert "Rebond : boîte pleine" in page
+    assert "Rebonds" in client.get(campaign.get_backoffice_url()).text
 
 
 def test_exclusion_view_explains_segment_and_finds_contacts(manager, newsletter, reader, press):
@@ -214,8 +216,8 @@ def test_exclusion_view_explains_segment_and_finds_contacts(manager, newsletter,
         query = {"lettre": newsletter.pk, "segment": segment.pk, "qui": name}
         return manager.get(reverse("segment:reasons"), query).text
 
-    assert "Est écarté par le segment (profession" in explain("noel")
-    assert "Est un contact, et ni le segment" in explain("p1@chu")
+    assert "Exclusion par le segment (profession" in explain("noel")
+    assert "Contact hors segment" in explain("p1@chu")
 
 
 def test_programming_error_pauses_the_mailing_and_keeps_its_messages(issue, press, sink, monkeypatch):
@@ -246,7 +248,7 @@ def test_mailing_with_invalid_return_address_is_paused(issue, press, sink, setti
     settings.NEWSLETTER_BOUNCE_ADDRESS = "pas une adresse"
     drain(newsletter_queue)
     campaign.refresh_from_db()
-    assert "ne peut pas être écrite" in campaign.pause_reason
+    assert "n’est pas valide" in campaign.pause_reason
     assert set(campaign.deliveries.values_list("state", flat=True)) == {"queued"}
 
 
