@@ -83,4 +83,4 @@ def render_signature_proof(online: OnlineSignature) -> bytes:
 
 def format_cancellation_notice(cancellation: Payment) -> str:
     day = french_date(cancellation.recorded_at)
-    return f"Paiement annulé le {day} : ce reçu ne vaut plus. Son numéro reste dans la suite de l’année."
+    return f"Paiement annulé le {day} : ce reçu n’est plus valable. Son numéro n’est pas réattribué."

@@ -26,7 +26,7 @@ def pending_proposal_panels(request: HttpRequest) -> list[EspacePanel]:
     proposals = ChangeProposal.objects.waiting().filter(proposed_by=request.user).visible_to(request.user)
     return [
         EspacePanel(
-            "Vos modifications attendent le réseau",
+            "Vos modifications sont en attente de validation",
             f"Elles concernent {proposal.organisation}. Vous recevrez la réponse par e-mail.",
             reverse("espace_organisation_sheet", args=[proposal.organisation_id]),
         )
@@ -43,7 +43,7 @@ def pending_confirmation_panels(request: HttpRequest) -> list[EspacePanel]:
     )
     return [
         EspacePanel(
-            f"Confirmez ce que le réseau sait de {confirmation.organisation}",
+            f"Confirmez les informations de votre organisation : {confirmation.organisation}",
             "Un clic suffit si tout est exact.",
             ConfirmationLink(confirmation, request.user.person).path,
             action="Voir et confirmer",

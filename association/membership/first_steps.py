@@ -10,19 +10,20 @@ from cms.backoffice import first_steps
     "college:index",
     rank=20,
     permission="membership.add_college",
-    about="Les familles d’adhérents de vos statuts : adhésions, sièges et cotisations en dépendent.",
+    about="Les catégories d’adhérents prévues par vos statuts. Adhésions, sièges et cotisations en "
+    "dépendent.",
 )
 def has_colleges() -> bool:
     return College.objects.exists()
 
 
 @first_steps.register(
-    "Déposer les textes fondateurs",
+    "Ajouter les textes fondateurs",
     "foundingtext:index",
     rank=30,
     permission="membership.add_foundingtext",
-    about="Convention, charte : ce que signe une organisation pour devenir membre. Vos statuts n’en "
-    "demandent pas ? Dites-le dans Paramètres, « Règles d’adhésion ».",
+    about="Les textes à signer pour devenir membre (convention, charte). Si vos statuts n’en prévoient pas, "
+    "indiquez-le dans Paramètres, « Règles d’adhésion ».",
 )
 def has_required_founding_texts() -> bool:
     required = set(MembershipRules.current().required_texts)
@@ -34,7 +35,7 @@ def has_required_founding_texts() -> bool:
     "membership:index",
     rank=50,
     permission="membership.add_membership",
-    about="Qui est membre, dans quel collège et depuis quand : la carte se remplit.",
+    about="Indiquez les membres, leur collège et leur date d’adhésion. Ils apparaîtront sur la carte.",
 )
 def has_active_memberships() -> bool:
     return Membership.objects.active().exists()
@@ -45,8 +46,8 @@ def has_active_memberships() -> bool:
     "representative:index",
     rank=70,
     permission="membership.add_representative",
-    about="Ils reçoivent lettres et convocations pour leur organisation. Un seul geste leur écrit à tous "
-    "comment ouvrir leur espace.",
+    about="Ils reçoivent les e-mails et les convocations de leur organisation. Vous pouvez tous les inviter "
+    "en une fois à créer leur compte.",
 )
 def has_onboarded_representatives() -> bool:
     return services.has_onboarding_started()

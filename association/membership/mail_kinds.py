@@ -20,14 +20,14 @@ kinds.register("membership.application_refused", "Candidature : refus")
 kinds.register(
     "membership.signing_link",
     "Lien de signature des textes fondateurs",
-    instead="Un nouveau lien s’envoie depuis l’adhésion.",
+    instead="Envoyez un nouveau lien depuis l’adhésion.",
 )
 kinds.register(
     "membership.resignature",
     "Nouvelle version d’un texte à signer",
-    instead="Une relance de la campagne envoie un nouveau message.",
+    instead="Relancez la campagne pour envoyer un nouvel e-mail.",
 )
-kinds.register("membership.representative_invitation", "Invitation d’un représentant à ouvrir son espace")
+kinds.register("membership.representative_invitation", "Invitation d’un représentant à créer son compte")
 kinds.register(
     "membership.hearing", "Convocation à une audition", permission="membership.view_exclusionprocedure"
 )

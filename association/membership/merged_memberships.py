@@ -74,7 +74,9 @@ def plan_memberships_merge(sides: Sides) -> list:
         for relation in Membership._meta.related_objects
         for step in _plan_related_rows(relation, survivor, other)
     ]
-    collision = Collision("Une seule adhésion reste, avec les cotisations et les signatures des deux.")
+    collision = Collision(
+        "Une seule adhésion est conservée, avec les cotisations et les signatures des deux."
+    )
     moved = [row for row in sides.absorbed_rows if row not in (survivor, other)]
     return [
         *steps,
@@ -109,8 +111,8 @@ def _plan_related_rows(relation: ForeignObjectRel, survivor: Membership, other: 
         elif duplicate and not _is_disposable(duplicate):
             steps.append(
                 Obstacle(
-                    f"« {row} » : chaque adhésion a la sienne, payée ou prouvée. "
-                    "Mettez fin à l’une d’elles avant de fusionner."
+                    f"« {row} » existe dans les deux adhésions, avec un paiement ou une preuve. Mettez fin "
+                    "à l’une d’elles avant de fusionner."
                 )
             )
         else:

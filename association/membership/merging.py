@@ -41,7 +41,7 @@ def format_coordinates(organisation: Organisation) -> str:
 POSTAL_ADDRESS_FIELDS = ("street", "address_extra", "postcode", "city", "department")
 CHOICES = (
     MergeField("display_name", "Nom affiché", ("display_name",)),
-    MergeField("name", "Nom reçu", ("name",)),
+    MergeField("name", "Raison sociale", ("name",)),
     MergeField("short_name", "Sigle", ("short_name",)),
     MergeField("kind", "Nature et entité juridique", ("kind", "parent")),
     MergeField("type", "Type", ("type",)),
@@ -62,7 +62,7 @@ CHOICES = (
     ),
     MergeField("closed_on", "Fermée le", ("closed_on",)),
     MergeField("suspension", "Activité suspendue", ("suspended_from", "suspended_until")),
-    MergeField("held_fields", "Tenu à la main", ("held_fields",), shown=Organisation.describe_manual_fields),
+    MergeField("held_fields", "Champs protégés", ("held_fields",), shown=Organisation.describe_manual_fields),
     MergeField("source", "Source", ("source", "source_date")),
     MergeField("notes", "Notes internes", ("notes",), both=True),
 )
@@ -87,12 +87,14 @@ def get_merge_obstacles(kept: Organisation, absorbed: Organisation, values: dict
     if kept.parent_id == absorbed.pk or absorbed.parent_id == kept.pk:
         messages.append("L’une dépend de l’autre : ce sont un site et son entité juridique.")
     elif Membership.objects.filter(organisation__in=both_ids, merged_into__in=both_ids).exists():
-        messages.append("L’adhésion de l’une a été reprise par l’autre : ce sont deux organisations.")
+        messages.append(
+            "L’adhésion de l’une a été reprise par l’autre : ce sont deux organisations distinctes."
+        )
     if values["kind"] != LEGAL_ENTITY and Organisation.objects.filter(parent__in=both_ids).exists():
-        messages.append("Des sites sont rattachés : la fiche gardée doit rester une entité juridique.")
+        messages.append("Des sites sont rattachés : la fiche conservée doit rester une entité juridique.")
     if values["parent_id"] and Membership.objects.open().filter(organisation__in=both_ids).exists():
         messages.append(
-            "Une adhésion est en cours : la fiche gardée ne peut pas devenir le site d’une autre entité."
+            "Une adhésion est en cours : la fiche conservée ne peut pas devenir le site d’une autre entité."
         )
     return messages
 
@@ -101,7 +103,9 @@ def plan_proposals_merge(sides: Sides) -> list:
     """Move the change proposals, or block the merge if both organisations have a pending one."""
     waiting = [any(row.state == "waiting" for row in rows) for rows in (sides.kept_rows, sides.absorbed_rows)]
     if all(waiting):
-        return [Obstacle("Deux propositions de modification attendent : répondez d’abord à l’une d’elles.")]
+        return [
+            Obstacle("Deux propositions de modification sont en attente : répondez d’abord à l’une d’elles.")
+        ]
     return move_all_rows(sides)
 
 
@@ -120,7 +124,7 @@ def plan_confirmations_merge(sides: Sides) -> list:
         moved.append(row)
         if duplicate:
             drops.append(Drop(duplicate, into=row))
-    collisions = [Collision(f"« {drop.row} » est notée deux fois : une seule reste.") for drop in drops]
+    collisions = [Collision(f"« {drop.row} » est en double : une seule est conservée.") for drop in drops]
     return [*drops, *([Move(moved)] if moved else []), *collisions]
 
 
@@ -169,14 +173,14 @@ def plan_affiliations_merge(sides: Sides) -> list:
     if duplicates:
         number = len(duplicates)
         people_label = f"de {duplicates[0].row.person}" if number == 1 else f"de {number} personnes"
-        steps.append(Collision(f"L’affiliation {people_label} est notée dans les deux : une seule reste."))
+        steps.append(Collision(f"Le poste {people_label} figure sur les deux fiches : un seul est conservé."))
     return steps
 
 
 def plan_partnerships_merge(sides: Sides) -> list:
     periods = merge_periods(sides, key=lambda row: row.kind, fill=("subject",))
     collisions = [
-        Collision(f"« {period.row.get_kind_display()} » est noté deux fois : un seul reste.")
+        Collision(f"« {period.row.get_kind_display()} » est en double : un seul est conservé.")
         for period in periods
         if period.dropped
     ]
@@ -253,8 +257,8 @@ RELATIONS = (
         "organisation",
         plan_affiliations_merge,
         related=("person",),
-        singular="affiliation",
-        plural="affiliations",
+        singular="poste",
+        plural="postes",
     ),
 )
 
@@ -304,7 +308,7 @@ registry.register(
         remember=lambda kept, absorbed: get_unexpired_terms([kept.pk, absorbed.pk]),
         afterwards=lambda kept, before: notify_previous_holders(before, merged_into=kept.pk),
         separated=lambda kept, absorbed, before, merged_at: notify_previous_holders(before),
-        told="Si l’une des deux est ou fut membre, son représentant titulaire est prévenu par e-mail.",
+        told="Si l’une des deux est ou a été membre, son représentant titulaire est prévenu par e-mail.",
         select_related=("type", "parent", "department"),
     )
 )

@@ -21,16 +21,22 @@ ASSOCIATION_RECORD_POLICY = {
     "why": PURPOSE,
     "kept": "Sans limite : registres de l’association",
     "erasure": Erasure.KEEP,
-    "reason": "C’est un fait de la vie de l’association, qui engage l’organisation et non la personne : il "
-    "reste dans ses registres.",
+    "reason": (
+        "Cette information concerne la vie de l’association et engage l’organisation, "
+        "non la personne : "
+        "elle reste dans les registres."
+    ),
 }
 #: The policy for accounting records. They name organisations, but their free text may mention a person.
 ACCOUNTING_POLICY = {
     "why": "Tenir les comptes des cotisations",
     "kept": "Dix ans : pièces comptables",
     "erasure": Erasure.KEEP,
-    "reason": "C’est une écriture de la comptabilité de l’association, au nom d’une organisation : la "
-    "loi veut qu’elle soit gardée dix ans (code de commerce, art. L123-22).",
+    "reason": (
+        "C’est une écriture de la comptabilité de l’association, "
+        "au nom d’une organisation : la loi impose "
+        "de la conserver dix ans (code de commerce, art. L123-22)."
+    ),
 }
 DIRECTORY_PURPOSE = "Tenir à jour l’annuaire des adhérents"
 

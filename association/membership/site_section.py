@@ -8,7 +8,7 @@ site_sections.register(
         MembersPage,
         title="Adhérents",
         slug="adherents",
-        about="L’annuaire des adhérents, par collège et sur la carte : il se tient à jour seul.",
+        about="L’annuaire des adhérents, par collège et sur la carte, mis à jour automatiquement.",
         rank=10,
         in_menus=True,
     )

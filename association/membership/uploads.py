@@ -24,7 +24,7 @@ def clean_scan(upload: UploadedFile) -> UploadedFile:
         ValidationError: The file is too large, or is not a PDF, PNG or JPEG.
     """
     if upload.size > MAX_SCAN_BYTES:
-        raise ValidationError("Ce fichier dépasse 10 Mo : numérisez-le en plus petit.")
+        raise ValidationError("Ce fichier dépasse 10 Mo : numérisez-le dans une résolution plus basse.")
     kind = detect_pdf_or_image(upload)
     if kind is None:
         raise ValidationError("Ce fichier n’est ni un PDF, ni une image PNG ou JPEG.")

@@ -6,6 +6,6 @@ audit.register(
     {
         "merging.merge": "Fusion : une autre fiche a été absorbée",
         "merging.absorbed": "Fusion : absorbée par une autre fiche",
-        "merging.undo": "Fusion défaite",
+        "merging.undo": "Fusion annulée",
     }
 )

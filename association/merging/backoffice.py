@@ -198,7 +198,7 @@ class DecideView(MergePermissionMixin, View):
 class DismissView(DecideView):
     decide = staticmethod(suspicions.dismiss)
     success_message = (
-        "C’est noté : ces deux fiches ne seront plus proposées. Elles restent parmi les écartés."
+        "Ces deux fiches ne seront plus proposées comme doublons. Vous les retrouverez dans « Ignorés »."
     )
 
 
@@ -215,9 +215,7 @@ class ScanView(MergePermissionMixin, View):
     def post(self, request, kind):
         mergeable = self.get_kind_by_slug(kind)
         scan_now.enqueue(mergeable.label)
-        messages.success(
-            request, "La recherche commence : revenez dans quelques minutes, la liste sera à jour."
-        )
+        messages.success(request, "La recherche est lancée. La liste sera à jour dans quelques minutes.")
         return redirect(reverse("merging", query={"genre": mergeable.words.slug}))
 
 
@@ -250,7 +248,7 @@ class CompareView(BaseMergingView):
         ]
         if not surviving_ids:
             raise Http404(str(error))
-        messages.info(self.request, "Ces deux fiches ont déjà été fusionnées : voici celle qui reste.")
+        messages.info(self.request, "Ces deux fiches ont déjà été fusionnées : voici la fiche conservée.")
         return redirect(get_record_detail_url(self.kind, surviving_ids[0]))
 
     def post(self, request, *args, **kwargs):
@@ -274,8 +272,8 @@ class CompareView(BaseMergingView):
             return self.render_to_response(self.get_context_data(chosen=chosen))
         messages.success(
             request,
-            "Les deux fiches n’en font plus qu’une.",
-            buttons=[messages.button(reverse("merging_undo", args=[merge_row.pk]), "Défaire cette fusion")],
+            "Les deux fiches ont été fusionnées.",
+            buttons=[messages.button(reverse("merging_undo", args=[merge_row.pk]), "Annuler cette fusion")],
         )
         return redirect(get_record_detail_url(self.kind, self.kept.pk))
 
@@ -324,14 +322,14 @@ class MergeWithView(BaseMergingView, FormView):
         foreign_key = next(
             relation.field for relation in self.kind.model._meta.related_objects if not relation.one_to_one
         )
-        field = formfield_for_dbfield(foreign_key, required=True, label="L’autre fiche", help_text="")
+        field = formfield_for_dbfield(foreign_key, required=True, label="Fiche en double", help_text="")
         field.queryset = self.kind.model._base_manager.all()
         return type("OtherForm", (forms.Form,), {"other": field})
 
     def form_valid(self, form):
         other = form.cleaned_data["other"]
         if other.pk == self.record.pk:
-            form.add_error("other", "C’est la même fiche : choisissez l’autre.")
+            form.add_error("other", "Choisissez une autre fiche que celle-ci.")
             return self.form_invalid(form)
         first, second = order_by_completeness(self.kind, self.record, other)
         return redirect(reverse("merging_compare", args=[self.kind.words.slug, first.pk, second.pk]))
@@ -350,7 +348,7 @@ def get_record_detail_url(kind: registry.Mergeable, pk: int) -> str:
     return reverse(detail_url_names[kind.model], args=[pk])
 
 
-# « Fusions faites »: the list of merges, and undoing one.
+# « Historique des fusions »: the list of merges, and undoing one.
 
 
 class MergesView(BaseMergingView):
@@ -370,7 +368,7 @@ class MergesView(BaseMergingView):
         return super().get_context_data(**kwargs) | {"page": page, "merges": merge_rows}
 
     def get_extra_breadcrumbs(self):
-        return [{"url": "", "label": "Fusions faites"}]
+        return [{"url": "", "label": "Historique des fusions"}]
 
 
 class UndoView(BaseMergingView):
@@ -390,9 +388,9 @@ class UndoView(BaseMergingView):
         try:
             separated = undo(merge=self.merge, user=request.user)
         except UndoBlockedError:
-            messages.error(request, "Cette fusion n’a pas été défaite.")
+            messages.error(request, "Cette fusion n’a pas été annulée.")
             return self.render_to_response(self.get_context_data())
-        messages.success(request, f"« {separated} » est de nouveau une fiche à part.")
+        messages.success(request, f"« {separated} » est de nouveau une fiche distincte.")
         return redirect(get_record_detail_url(self.kind, separated.pk))
 
     def get_context_data(self, **kwargs):
@@ -412,5 +410,5 @@ class UndoView(BaseMergingView):
         return str(self.kind.model(**deserialize_values(self.kind.model, values))) if values else ""
 
     def get_extra_breadcrumbs(self):
-        done = {"url": reverse("merging_done"), "label": "Fusions faites"}
-        return [done, {"url": "", "label": "Défaire"}]
+        done = {"url": reverse("merging_done"), "label": "Historique des fusions"}
+        return [done, {"url": "", "label": "Annuler la fusion"}]

@@ -14,7 +14,7 @@ class Suspicion(models.Model):
 
     class State(models.TextChoices):
         WAITING = "waiting", "À examiner"
-        DISMISSED = "dismissed", "Écarté"
+        DISMISSED = "dismissed", "Ignoré"
         MERGED = "merged", "Fusionné"
 
     content_type = models.ForeignKey(ContentType, models.CASCADE, related_name="+", verbose_name="genre")
@@ -24,7 +24,7 @@ class Suspicion(models.Model):
     reasons = models.JSONField("raisons", default=list)
     #: Similarity from 0 to 100. Pairs are reviewed from the highest score down.
     score = models.PositiveSmallIntegerField("ressemblance")
-    state = models.CharField("état", max_length=10, choices=State, default=State.WAITING)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.WAITING)
     found_at = models.DateTimeField("repéré le", auto_now_add=True)
     decided_by = account_field("décidé par", editable=True)
     decided_at = models.DateTimeField("décidé le", null=True, blank=True)
@@ -50,7 +50,7 @@ class Merge(models.Model):
     """The merge of one record into another. The journal holds the undo data and is cleared by an undo."""
 
     content_type = models.ForeignKey(ContentType, models.CASCADE, related_name="+", verbose_name="genre")
-    kept_id = models.BigIntegerField("fiche gardée", db_index=True)
+    kept_id = models.BigIntegerField("fiche conservée", db_index=True)
     absorbed_id = models.BigIntegerField("fiche absorbée", db_index=True)
     journal = models.JSONField(null=True, encoder=DjangoJSONEncoder, editable=False)
     merged_by = models.ForeignKey(

@@ -26,8 +26,8 @@ registry.register_relations_to_any_record(
         kind_field="recipient_type",
         # A message waiting to leave leaves: that is no reason not to undo.
         watched=("recipient_type", "recipient_id"),
-        singular="message envoyé",
-        plural="messages envoyés",
+        singular="e-mail envoyé",
+        plural="e-mails envoyés",
     )
 )
 for (model, field), why in IGNORED_COLUMNS.items():

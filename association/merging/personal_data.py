@@ -107,8 +107,8 @@ def get_subject_suspicions(subject: Subject) -> QuerySet[Suspicion]:
 
 declare_table(
     "merging.Merge",
-    "Fusions de fiches en double : les valeurs d’avant, pour pouvoir les défaire",
-    why="Réparer une fusion faite à tort",
+    "Fusions de fiches en double : anciennes valeurs, conservées pour pouvoir annuler la fusion",
+    why="Annuler une fusion faite par erreur",
     kept="Douze mois pour le détail",
     erasure=Erasure.ANONYMISE,
     rows=get_subject_merges,
@@ -117,12 +117,12 @@ declare_table(
 )
 declare_table(
     "merging.Suspicion",
-    "Fiches qui se ressemblent : leurs numéros et les raisons, sans aucune valeur",
+    "Doublons possibles : numéros des fiches et critères de ressemblance, sans leur contenu",
     why="Ne pas écrire deux fois à la même personne",
     kept="Tant que les deux fiches existent",
     erasure=Erasure.DELETE,
     rows=get_subject_suspicions,
-    describe={"Doublon possible repéré le": "found_at", "État": "state"},
+    describe={"Doublon possible repéré le": "found_at", "Statut": "state"},
 )
 declare_retention(
     "merging.journals",

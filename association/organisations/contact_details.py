@@ -27,7 +27,7 @@ class ContactDetail:
     name: str
     label: str
     clean: Callable[[str], str] = normalize_line
-    missing: str = "Non noté"
+    missing: str = "Non renseigné"
     help: str = ""
     example: str = ""
     aliases: tuple[str, ...] = ()
@@ -43,7 +43,7 @@ CONTACT_DETAILS = (
         aliases=("tél", "numéro de téléphone"),
     ),
     ContactDetail(
-        "email", "Adresse e-mail", clean_email, missing="Non notée", aliases=("e-mail", "courriel")
+        "email", "Adresse e-mail", clean_email, missing="Non renseignée", aliases=("e-mail", "courriel")
     ),
     ContactDetail("website", "Site internet", clean_website),
 )

@@ -8,11 +8,11 @@ from cms.site.pages.models import NetworkSettings
 
 
 @first_steps.register(
-    "Dire qui nous sommes",
+    "Renseigner l’identité du réseau",
     lambda: reverse("wagtailsettings:edit", args=["pages", "networksettings"]),
     rank=10,
     permission="pages.change_networksettings",
-    about="Nom, logo, couleur, région, adresse : le site, la carte et les courriers les reprennent.",
+    about="Nom, logo, couleur, région et adresse, utilisés sur le site, la carte et les courriers.",
 )
 def has_network_identity() -> bool:
     default_name = NetworkSettings._meta.get_field("name").default
@@ -25,8 +25,8 @@ def has_network_identity() -> bool:
     "organisation:index",
     rank=40,
     permission="organisations.add_organisation",
-    about="Hôpitaux, cliniques, associations : à la main, ou par « Imports » depuis votre "
-    "tableur ou le fichier FINESS.",
+    about="Saisissez les hôpitaux, cliniques et associations, ou importez votre tableur ou le fichier "
+    "FINESS.",
 )
 def has_organisations() -> bool:
     return Organisation.objects.exists()

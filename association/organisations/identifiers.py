@@ -24,9 +24,11 @@ def clean_finess(value: str | None) -> str | None:
     if not number:
         return None
     if not FINESS.fullmatch(number):
-        raise ValueError("Un numéro FINESS a 9 caractères : 75 0 00 00 10, par exemple.")
+        raise ValueError("Un numéro FINESS comporte 9 caractères : 75 0 00 00 10, par exemple.")
     if number.isdigit() and not luhn.is_valid(number):
-        raise ValueError("Ce numéro FINESS est mal recopié : sa clé de contrôle ne tombe pas juste.")
+        raise ValueError(
+            "Ce numéro FINESS n’est pas valide (clé de contrôle incorrecte) : vérifiez la saisie."
+        )
     return number
 
 
@@ -42,4 +44,4 @@ def clean_siret(value: str | None) -> str | None:
     try:
         return siret_rules.validate(number)
     except ValidationError:
-        raise ValueError("Un numéro SIRET a 14 chiffres, et sa clé de contrôle doit tomber juste.") from None
+        raise ValueError("Ce numéro SIRET n’est pas valide : vérifiez ses 14 chiffres.") from None

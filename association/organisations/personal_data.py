@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
 
-PURPOSE = "Tenir le registre des adhérents et savoir à qui parler dans chaque organisation"
+PURPOSE = "Tenir le registre des adhérents et connaître les interlocuteurs de chaque organisation"
 
 
 def erase_from_organisations(rows: QuerySet, subject: Subject) -> None:
@@ -25,7 +25,7 @@ declare_table(
     "organisations.OrganisationContact",
     "Contacts d’une organisation à votre nom ou à votre adresse",
     why=PURPOSE,
-    kept="Aussi longtemps que l’organisation les donne",
+    kept="Tant que l’organisation les indique",
     erasure=Erasure.DELETE,
     texts=("label", "email"),
 )

@@ -4,11 +4,11 @@ from cms.core import audit
 
 audit.register(
     {
-        "people.begin_affiliation": "Affiliation ajoutée",
-        "people.end_affiliation": "Affiliation terminée",
-        "people.change_affiliation": "Affiliation changée",
-        "people.correct_affiliation": "Affiliation corrigée",
-        "people.main_affiliation": "Affiliation principale choisie",
+        "people.begin_affiliation": "Poste ajouté",
+        "people.end_affiliation": "Poste terminé",
+        "people.change_affiliation": "Poste modifié",
+        "people.correct_affiliation": "Poste corrigé",
+        "people.main_affiliation": "Poste principal choisi",
         "people.confirm_profile": "Fiche confirmée par la personne",
         "people.add_email": "Adresse ajoutée",
         "people.prove_email": "Adresse confirmée par la personne",
@@ -22,7 +22,7 @@ audit.register(
         "people.gone": "Décès ou départ",
         "people.not_gone": "Décès ou départ annulé",
         "people.recognise": "Identité confirmée",
-        "people.load_rpps": "Fichier RPPS chargé",
+        "people.load_rpps": "Fichier RPPS importé",
         "people.edit_own_profile": "Fiche modifiée par la personne",
     },
     fields={"preferred": "adresse préférée", "emails": "adresses"},

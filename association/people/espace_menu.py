@@ -13,7 +13,7 @@ def has_linked_person(request: HttpRequest) -> bool:
 
 register_entry("Accueil", "espace_home", order=0)
 register_entry("Mon profil", "espace_profile", order=10, shown=has_linked_person)
-register_entry("Mes intérêts", "espace_declarations", order=20, shown=has_linked_person)
+register_entry("Liens d’intérêts", "espace_declarations", order=20, shown=has_linked_person)
 register_entry("Mes consentements", "espace_consents", order=30, shown=has_linked_person)
 register_entry("Ma fiche publique", "espace_public_profile", order=60, shown=has_linked_person)
 register_entry("Sécurité", "espace_security", order=80)

@@ -12,7 +12,7 @@ from cms.backoffice.roles import Role
     "person:index",
     rank=60,
     permission="people.add_person",
-    about="Avec leur adresse e-mail et l’organisation où elles exercent : le réseau peut leur écrire.",
+    about="Indiquez leur adresse e-mail et leur organisation, pour que le réseau puisse leur écrire.",
 )
 def has_affiliations() -> bool:
     return Affiliation.objects.exists()
@@ -23,7 +23,7 @@ def has_affiliations() -> bool:
     "staff_invite",
     rank=110,
     permission="people.manage_roleholding",
-    about="Si vous perdez votre téléphone, quelqu’un d’autre a les clés. Confiez-lui le rôle "
+    about="Cette personne pourra rétablir votre accès si vous perdez votre téléphone. Attribuez-lui le rôle "
     f"« {Role.NETWORK_ADMINISTRATOR.label} ».",
 )
 def has_second_administrator() -> bool:

@@ -18,7 +18,7 @@ class NativeDateField(DateField):
 
 class InterestLinkForm(forms.ModelForm):
     start_on = NativeDateField("Depuis le")
-    end_on = NativeDateField("Jusqu’au", required=False, help_text="Vide si le lien est en cours.")
+    end_on = NativeDateField("Jusqu’au", required=False, help_text="Laissez vide si le lien est en cours.")
 
     class Meta:
         model = InterestLink
@@ -27,7 +27,7 @@ class InterestLinkForm(forms.ModelForm):
     def clean(self):
         data = super().clean()
         if data.get("end_on") and data.get("start_on") and data["end_on"] < data["start_on"]:
-            self.add_error("end_on", "La fin vient après le début.")
+            self.add_error("end_on", "La date de fin doit être postérieure à la date de début.")
         return data
 
     def _post_clean(self):

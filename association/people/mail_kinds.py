@@ -13,7 +13,7 @@ kinds.register(
 )
 kinds.register("people.profile_reminder", "Profil à confirmer")
 kinds.register("people.profile_online", "Fiche publique en ligne")
-kinds.register("people.address_changed", "Changement de l’adresse où le réseau écrit", warning=True)
+kinds.register("people.address_changed", "Changement de l’adresse de contact", warning=True)
 kinds.register(
     "people.declared_for_you",
     "Déclaration d’intérêts enregistrée",
@@ -25,4 +25,4 @@ kinds.register(
     "Déclaration d’intérêts à renouveler",
     permission=VIEW_DECLARATIONS_PERMISSION,
 )
-kinds.register("people.consent_noted", "Accord noté par le réseau", warning=True)
+kinds.register("people.consent_noted", "Consentement enregistré par le réseau", warning=True)

@@ -35,13 +35,13 @@ from cms.core.dated import active_on_q
 from cms.core.french import format_since, french_date
 
 NO_VERIFIED_EMAIL_MESSAGE = (
-    "Seuls des adhérents ou des candidats ont nommé ces deux personnes, et pas avec la même adresse : "
-    "rien ne dit que c’est la même. Demandez-lui son adresse par une voie sûre, ajoutez-la à la fiche qui ne "
-    "l’a pas, puis fusionnez."
+    "Ces deux personnes ont seulement été désignées par des adhérents ou des candidats, avec des adresses "
+    "différentes : rien ne prouve qu’il s’agit de la même. Demandez-lui son adresse par un moyen sûr, "
+    "ajoutez-la à la fiche qui ne l’a pas, puis fusionnez."
 )
 NO_EMAIL_LEFT_MESSAGE = (
-    "La seule adresse connue, {}, n’est pas prouvée : après la fusion le réseau n’écrirait plus à cette "
-    "personne. Demandez-lui son adresse par une voie sûre, ajoutez-la à l’autre fiche, puis fusionnez."
+    "La seule adresse connue, {}, n’est pas vérifiée : après la fusion le réseau n’écrirait plus à cette "
+    "personne. Demandez-lui son adresse par un moyen sûr, ajoutez-la à l’autre fiche, puis fusionnez."
 )
 EMAIL_SUSPENDED_MESSAGE = (
     "Rien ne prouve que {} est à cette personne : le réseau n’y écrira plus, et les liens qui y ont été "
@@ -101,25 +101,32 @@ def merge_to_confirm(kept: Person, absorbed: Person) -> str:
 def get_merge_obstacles(kept: Person, absorbed: Person, values: dict) -> list[str]:
     """Return the French reason why two people cannot be merged, as a list that is empty if they can."""
     if kept.is_erased or absorbed.is_erased:
-        return ["Une fiche effacée ne se fusionne pas : ce qui en reste n’est plus à personne."]
+        return ["Une fiche effacée ne peut pas être fusionnée."]
     if kept.has_departed() != absorbed.has_departed():
         departed, other = (kept, absorbed) if kept.has_departed() else (absorbed, kept)
         return [
-            f"{departed.departure_message} Notez-le aussi sur l’autre "
-            f"fiche ({other.reference}), puis fusionnez."
+            (
+                f"{departed.departure_message} Indiquez-le aussi sur l’autre fiche ({other.reference}), puis "
+                "fusionnez."
+            )
         ]
     if kept.has_departed() and (kept.user_id or absorbed.user_id):
         return [
-            "Un compte lirait les deux fiches, et qui est parti n’en serait pas prévenu. Annulez d’abord le "
-            "départ sur chacune."
+            (
+                "Un compte aurait accès aux deux fiches sans que la "
+                "personne partie en soit prévenue. Annulez "
+                "d’abord le départ sur chaque fiche."
+            )
         ]
     if kept.has_departed() and get_email_before_departure(absorbed) not in (
         None,
         get_email_before_departure(kept),
     ):
         return [
-            "Le réseau n’écrivait pas à la même adresse aux deux fiches, et qui est parti ne serait pas "
-            "prévenu du changement. Annulez d’abord le départ sur chacune."
+            (
+                "Les deux fiches n’ont pas la même adresse de contact, et la personne partie ne serait pas "
+                "prévenue du changement. Annulez d’abord le départ sur chaque fiche."
+            )
         ]
     if kept.rpps and absorbed.rpps and kept.rpps != absorbed.rpps:
         return [
@@ -285,11 +292,11 @@ def describe_affiliation_merge(
             start, end = period.value("start_on"), period.value("end_on")
             until = f" jusqu’au {french_date(end)}" if end else ""
             yield (
-                f"« {period.row} » est sur les deux fiches : une seule affiliation reste, "
+                f"« {period.row} » est sur les deux fiches : un seul poste est conservé, "
                 f"{format_since(start)}{until}."
             )
     if len({index for _, index in main_candidates}) > 1:
-        yield f"L’affiliation principale reste « {periods[main_index].row} »."
+        yield f"Le poste principal reste « {periods[main_index].row} »."
 
 
 def make_self_reported_plan(description: str) -> Callable[[Sides], list]:
@@ -307,8 +314,9 @@ def make_self_reported_plan(description: str) -> Callable[[Sides], list]:
         if not any(row.person_id == unverified_pk for row in (*sides.kept_rows, *sides.absorbed_rows)):
             return move_all_rows(sides)
         warning = (
-            f"Le compte qui est fermé, que personne n’a reconnu, a donné {description} : cela comptera pour "
-            "la fiche gardée. Si ce n’est pas la même personne, ne fusionnez pas."
+            f"Le compte qui sera fermé, dont l’identité n’a pas été vérifiée, a fourni {description} : ces "
+            "éléments passeront sur la fiche conservée. S’il ne s’agit pas de la même personne, ne "
+            "fusionnez pas."
         )
         return [*move_all_rows(sides), Collision(warning)]
 
@@ -321,7 +329,9 @@ def plan_profile_merge(sides: Sides) -> list:
     If it comes from an unverified account that the merge closes, it is unpublished until the person publishes
     it again.
     """
-    notice = "Chacune a une fiche publique : celle de la fiche gardée reste, l’autre disparaît du site."
+    notice = (
+        "Les deux personnes ont une fiche publique : seule celle de la fiche conservée reste sur le site."
+    )
     steps = drop_duplicates(lambda row: "one", lambda row: notice)(sides)
     remaining = next(iter(sides.kept_rows or sides.absorbed_rows), None)
     if remaining is None or remaining.person_id != get_closed_unverified_pk(sides) or not remaining.published:
@@ -340,8 +350,8 @@ RELATIONS = (
         plan_affiliation_merge,
         related=("organisation",),
         watched=("person", "organisation", "function", "service", "start_on", "end_on", "main"),
-        singular="affiliation",
-        plural="affiliations",
+        singular="poste",
+        plural="postes",
     ),
     Relation(
         "people.Consent",
@@ -402,7 +412,7 @@ def get_person_detail_url(person: Person) -> str:
 def get_summary_lines(person: Person, affiliations: dict[int, list[str]]) -> list[str]:
     lines = [person.reference, f"RPPS {person.rpps}" if person.rpps else "Sans n° RPPS"]
     lines.append(", ".join(str(profession) for profession in person.professions.all()))
-    lines += affiliations.get(person.pk, ["Sans affiliation en cours"])[:2]
+    lines += affiliations.get(person.pk, ["Aucun poste en cours"])[:2]
     lines.append(person.preferred_email or "Sans adresse e-mail")
     return [line for line in [*lines, "A un compte" if person.user_id else ""] if line]
 
@@ -435,8 +445,8 @@ registry.register(
         select_related=("user",),
         unwatched=("profile_confirmed_on", "handed_back_at", "updated_at"),
         told="Si le réseau a déjà écrit à l’une des deux fiches, la personne est prévenue par e-mail.",
-        instead="Si la fiche a reçu le compte de quelqu’un d’autre, reprenez-la-lui : « Détacher "
-        "ce compte », sur la fiche.",
+        instead="Si la fiche est reliée au compte de quelqu’un d’autre, utilisez « Détacher ce compte » sur "
+        "la fiche.",
     )
 )
 registry.register_relations("people.Person", *RELATIONS)

@@ -48,7 +48,7 @@ def plan_account_merge(kept: Person, absorbed: Person, compared: dict) -> list:
         ]
     owner, other = (absorbed, kept) if closed == kept.user else (kept, absorbed)
     steps = [
-        Collision(f"Le compte {closed.email} est fermé : une personne n’en a qu’un."),
+        Collision(f"Le compte {closed.email} est fermé : une personne ne peut avoir qu’un compte."),
         *check_account_takeover(owner, other),
     ]
     if closed.is_active:
@@ -66,9 +66,10 @@ def warn_of_revoked_links(kept: Person, absorbed: Person) -> Iterator[Collision]
     for side, other in ((kept, absorbed), (absorbed, kept)):
         if cutoff := _get_link_cutoff(side, other):
             yield Collision(
-                f"La fiche {other.reference} a été reprise à quelqu’un d’autre le {french_date(cutoff)}. Les "
-                f"liens envoyés avant à la fiche {side.reference} (convocations, inscriptions) ne serviront "
-                "plus non plus : la personne en est prévenue, renvoyez ceux dont elle a besoin."
+                f"La fiche {other.reference} a été détachée du compte ou de l’adresse d’un tiers le "
+                f"{french_date(cutoff)}. Les liens envoyés avant à la fiche {side.reference} (convocations, "
+                "inscriptions) seront aussi désactivés : la personne en est prévenue, renvoyez ceux dont "
+                "elle a besoin."
             )
 
 
@@ -231,15 +232,14 @@ def check_account_takeover(owner: Person, other: Person) -> list[Collision | Obs
     if owner.has_unverified_identity:
         return [
             Obstacle(
-                f"Personne n’a reconnu qui a ouvert le compte {owner.user.email}, et aucune adresse commune "
-                "ne prouve que c’est la même personne. Demandez-le-lui à une adresse que le réseau connaît, "
-                "confirmez son identité sur sa fiche, puis fusionnez."
+                f"Personne n’a vérifié l’identité du titulaire du compte {owner.user.email}, et aucune "
+                "adresse commune ne prouve que c’est la même personne. Demandez-le-lui à une adresse que le "
+                "réseau connaît, confirmez son identité sur sa fiche, puis fusionnez."
             )
         ]
     return [
         Collision(
-            f"Le compte {owner.user.email} pourra tout lire et tout faire au nom des deux fiches. Aucune "
-            "adresse commune ne prouve que c’est la même personne : demandez-le-lui à une adresse que "
-            "le réseau connaît."
+            f"Le compte {owner.user.email} aura tous les accès des deux fiches. Aucune adresse commune ne "
+            "prouve que c’est la même personne : demandez-le-lui à une adresse que le réseau connaît."
         )
     ]

@@ -95,7 +95,7 @@ class QueuedEmailDepartureHandler(DepartureHandler):
 
     def lines(self, person):
         count = self.held_by(person).count()
-        return [format_count(count, "message en attente")] if count else []
+        return [format_count(count, "e-mail en attente")] if count else []
 
     def end(self, person, on, user):
         for message in self.held_by(person):

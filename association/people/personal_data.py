@@ -80,8 +80,7 @@ declare_table(
     "Fiche : nom, genre s’il est noté, n° RPPS, professions, téléphone, notes de l’équipe",
     **PARTICIPATION_POLICY,
     erasure=Erasure.ANONYMISE,
-    reason="La fiche est supprimée ; si des lignes conservées s’y rattachent, elle est vidée de tout ce qui "
-    "l’identifie.",
+    reason="La fiche est supprimée ; si des données à conserver y sont rattachées, elle est anonymisée.",
     person=("pk",),
     describe={Person._meta.get_field(name).verbose_name: name for name in EXPORTED_PERSON_FIELDS},
     hidden=("ended_rows",),
@@ -113,7 +112,7 @@ declare_table(
 )
 declare_table(
     "people.PublicProfile",
-    "Fiche publiée sur le site, ligne par ligne",
+    "Fiche publiée sur le site",
     why="Figurer dans l’annuaire public, si vous l’avez choisi",
     kept="Jusqu’à ce que vous la retiriez",
     erasure=Erasure.DELETE,
@@ -125,7 +124,8 @@ declare_table(
     **DECLARATION_POLICY
     | {
         "kept": (
-            f"{DECLARATION_POLICY['kept']}. Ce qui fut déclaré sous une autre adresse se demande au réseau"
+            f"{DECLARATION_POLICY['kept']}. Pour les déclarations faites avec une autre adresse, contactez "
+            "le réseau"
         )
     },
     person=("person",),
@@ -147,7 +147,7 @@ declare_table(
     person=("declaration__person",),
     account=("reader",),
     # The author of a declaration is told who read it, which is the purpose of this table.
-    describe={"Déclaration": "declaration", "Lue par": "reader", "Raison": "reason", "Le": "at"},
+    describe={"Déclaration": "declaration", "Consultée par": "reader", "Motif": "reason", "Le": "at"},
     erase=lambda rows, subject: Mentions(subject).blank(rows, "reason"),
 )
 declare_table(
@@ -156,8 +156,8 @@ declare_table(
     why="Préremplir une fiche sans faute de frappe",
     kept="Six mois après la date du fichier",
     erasure=Erasure.DELETE,
-    reason="Le répertoire est public : un prochain chargement peut ramener la ligne, sans lien avec aucune "
-    "fiche.",
+    reason="Le répertoire est public : ces données peuvent réapparaître au prochain import, sans lien avec "
+    "aucune fiche.",
     rows=lambda subject: RppsEntry.objects.filter(number=subject.rpps or "-"),
     hidden=("search_text",),
 )
@@ -183,13 +183,13 @@ declare_retention(
     "people.rpps_entries",
     "Lignes du répertoire RPPS",
     months=6,
-    basis="Un répertoire ancien induit en erreur ; il sert à préremplir, pas à écrire",
+    basis="Un répertoire ancien n’est plus fiable ; il sert uniquement à préremplir les fiches",
     due=lambda cutoff: RppsEntry.objects.filter(file_date__lt=cutoff.date()),
 )
 declare_retention(
     "people.records_emptied",
-    "Fiches vidées auxquelles plus rien ne se rattache",
+    "Fiches anonymisées sans donnée rattachée",
     months=1,
-    basis="RGPD, art. 5.1.e : plus rien ne justifie de garder la ligne",
+    basis="RGPD, art. 5.1.e : la conservation n’est plus justifiée",
     due=get_unreferenced_erased_people,
 )

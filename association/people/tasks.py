@@ -30,7 +30,7 @@ def read_rpps_file(load_id: int) -> None:
         rpps_loads.process_load(load_id)
     except Exception:
         rpps_loads.mark_load_failed(
-            load_id, "La lecture s’est arrêtée sur une erreur imprévue : prévenez l’administration."
+            load_id, "L’import a été interrompu par une erreur imprévue : prévenez l’administration."
         )
         raise
 
@@ -38,4 +38,4 @@ def read_rpps_file(load_id: int) -> None:
 @on_recovery(read_rpps_file)
 def _fail_load_unless_resumed(recovery, load_id):
     if not recovery.resumed:
-        rpps_loads.mark_load_failed(load_id, f"La lecture n’a pas pu aller au bout. {recovery.message}")
+        rpps_loads.mark_load_failed(load_id, f"L’import n’a pas pu se terminer. {recovery.message}")

@@ -73,7 +73,7 @@ class DataOverviewView(PersonalDataPage, TemplateView):
 class FullDataView(PersonalDataPage, TemplateView):
     """The page that shows every value held about the user."""
 
-    title = "Tout ce que le réseau sait de moi"
+    title = "Détail de mes données"
     template_name = "espace/privacy/everything.html"
 
     def get_context_data(self, **kwargs):

@@ -10,8 +10,8 @@ from association.merging.steps import Obstacle, move_all_rows
 from association.privacy.models import ErasureRequest
 
 PENDING_REQUEST_MESSAGE = (
-    "Une demande d’effacement attend sur l’une des fiches : elle effacerait aussi l’autre, qui n’a rien "
-    "demandé. Répondez-y d’abord."
+    "Une demande d’effacement est en attente sur l’une des fiches : après la fusion, elle s’appliquerait "
+    "aussi à l’autre. Traitez-la d’abord."
 )
 
 
@@ -28,7 +28,7 @@ def get_unmerge_blocker(rows: QuerySet[ErasureRequest]) -> str | None:
     Once the records are split again, nothing would show which person the request belongs to.
     """
     if rows.filter(state=ErasureRequest.State.WAITING, user=None).exists():
-        return "Une demande d’effacement attend sur la fiche : répondez-y d’abord."
+        return "Une demande d’effacement est en attente sur la fiche : traitez-la d’abord."
     return None
 
 

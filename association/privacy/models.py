@@ -76,17 +76,17 @@ class ErasureRequest(models.Model):
         related_name="erasure_requests",
         verbose_name="compte",
     )
-    state = models.CharField("état", max_length=10, choices=State, default=State.WAITING)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.WAITING)
     requested_at = models.DateTimeField("demandé le", auto_now_add=True)
-    due_on = models.DateField("réponse due le")
+    due_on = models.DateField("échéance")
     decided_at = models.DateTimeField("traitée le", null=True, blank=True)
     decided_by = account_field("traitée par", editable=True)
     answer = models.TextField("réponse", blank=True)
     #: {model label: [Erasure value, number of rows]}, filled in by the erasure.
-    outcome = models.JSONField("ce qui a été fait", default=dict, blank=True)
+    outcome = models.JSONField("résultat de l’effacement", default=dict, blank=True)
     #: The rows that still mentioned the person after the erasure, by primary key only
     #: (services/remaining_mentions.py). None means that no search was run.
-    leftovers = models.JSONField("ce qui nomme encore la personne", null=True, blank=True)
+    leftovers = models.JSONField("mentions restantes de la personne", null=True, blank=True)
 
     class Meta:
         verbose_name = "demande d’effacement"
@@ -129,7 +129,7 @@ class RetentionPeriod(models.Model):
 class Purge(models.Model):
     """One run of the purge, with the number of rows purged by each retention rule."""
 
-    ran_at = models.DateTimeField("passée le", auto_now_add=True)
+    ran_at = models.DateTimeField("effectuée le", auto_now_add=True)
     ran_by = models.ForeignKey(
         settings.AUTH_USER_MODEL,
         models.SET_NULL,

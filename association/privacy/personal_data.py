@@ -19,7 +19,7 @@ declare_table(
 )
 declare_table(
     "privacy.InactivityWarning",
-    "Date à laquelle un compte inutilisé a été prévenu",
+    "Date de l’avertissement envoyé pour un compte inutilisé",
     why="Ne pas supprimer un compte sans prévenir",
     kept="Aussi longtemps que le compte",
     erasure=Erasure.DELETE,
@@ -32,7 +32,7 @@ declare_no_personal_data(
 )
 declare_retention(
     "people.former_contacts",
-    "Anciens contacts : plus d’affiliation, de mandat ni de compte",
+    "Anciens contacts : plus de poste, de mandat ni de compte",
     months=36,
     least=12,
     basis="Trois ans après le dernier lien (référentiel CNIL de gestion des contacts)",
@@ -41,10 +41,10 @@ declare_retention(
 )
 declare_retention(
     "people.inactive_accounts",
-    "Comptes sans visite, prévenus un an avant",
+    "Comptes inactifs, un an après l’avertissement",
     months=36,
     least=12,
-    basis="Deux ans sans visite, puis un an pour revenir ; jamais sans avertissement",
+    basis="Deux ans sans connexion, puis un an après un avertissement obligatoire",
     due=inactivity.get_expired_accounts,
     purge=inactivity.delete_accounts,
 )
@@ -52,7 +52,7 @@ declare_retention(
     "people.unconfirmed_accounts",
     "Comptes jamais confirmés",
     days=7,
-    basis="Une adresse que personne n’a confirmée est peut-être celle d’un autre",
+    basis="Une adresse non confirmée peut appartenir à quelqu’un d’autre",
     due=inactivity.get_unconfirmed_accounts,
     purge=inactivity.delete_accounts,
 )

@@ -5,12 +5,16 @@ from association.privacy.services.purge import purge
 from cms.ops.jobs.registry import periodic
 
 
-@periodic("purge", label="Purge de ce qui a été gardé assez longtemps", cron="30 1 * * *")
+@periodic("purge", label="Purge des données arrivées en fin de conservation", cron="30 1 * * *")
 def nightly_purge() -> None:
     inactivity.warn_inactive_accounts()
     purge()
 
 
-@periodic("forget_farewells", label="Oubli des derniers messages aux personnes effacées", cron="*/10 * * * *")
+@periodic(
+    "forget_farewells",
+    label="Suppression des derniers e-mails envoyés aux personnes effacées",
+    cron="*/10 * * * *",
+)
 def anonymise_erasure_notices() -> None:
     erasure_notices.anonymise_settled_notices()

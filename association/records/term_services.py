@@ -215,7 +215,7 @@ class TermService:
             return None
         reason, term = conflict
         if reason == TermConflict.ENDS_FIRST:
-            return "La fin vient après le début."
+            return "La date de fin doit être postérieure à la date de début."
         other = rows[term]
         since = f"depuis le {other.start_on:%d/%m/%Y}"
         since += f" jusqu’au {other.end_on:%d/%m/%Y}" if other.end_on else ""

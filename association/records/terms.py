@@ -23,9 +23,9 @@ HOLDER, DEPUTY = "holder", "deputy"
 class TermConflict(TextChoices):
     """The reasons for which a term is refused."""
 
-    ENDS_FIRST = "ends_first", "la fin vient après le début"
-    TWICE = "twice", "la même personne deux fois le même jour"
-    TAKEN = "taken", "la place est prise ce jour-là"
+    ENDS_FIRST = "ends_first", "la date de fin doit être postérieure à la date de début"
+    TWICE = "twice", "la personne occupe déjà cette fonction à cette date"
+    TAKEN = "taken", "cette fonction est déjà occupée à cette date"
 
 
 @dataclass(frozen=True)

@@ -35,7 +35,7 @@ class VocabularyViewSet(RecordViewSet):
             "label",
             Column("code", label="Code", sort_key="code"),
             *(self.get_own_field_column(name) for name in self.own_fields),
-            BooleanColumn("in_use", label="Proposé", sort_key="in_use"),
+            BooleanColumn("in_use", label="Actif", sort_key="in_use"),
         ]
 
     def get_own_field_column(self, name: str) -> Column:
@@ -55,7 +55,7 @@ class VocabularyViewSet(RecordViewSet):
             ("Libellé", "label"),
             *((self.get_field_heading(name), self.get_display_attribute(name)) for name in self.own_fields),
             ("Ordre", "order"),
-            ("Proposé", "in_use"),
+            ("Actif", "in_use"),
             ("Source", "source"),
         ]
 

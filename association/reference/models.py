@@ -19,7 +19,9 @@ class ReferenceEntry(Shipped):
     label = models.CharField("libellé", max_length=200)
     order = models.PositiveSmallIntegerField("ordre", default=0)
     in_use = models.BooleanField(
-        "proposé", default=True, help_text="Décoché : gardé pour l’historique, plus proposé."
+        "actif",
+        default=True,
+        help_text="Décochez pour ne plus proposer cette valeur. Elle reste dans l’historique.",
     )
     source = models.CharField("source", max_length=200, blank=True)
 

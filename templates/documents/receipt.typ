@@ -17,4 +17,4 @@ la somme de *#data.amount*, le #day(data.received_on), par #data.means#if data.p
 #align(right)[Reçu établi le #day(data.issued_on).]
 
 #v(16pt)
-#text(fill: soft, size: 9pt)[Ce reçu porte le numéro #data.number dans la suite de l’année. Il atteste un paiement~; il n’ouvre pas droit à une réduction d’impôt.]
+#text(fill: soft, size: 9pt)[Ce reçu porte le numéro #data.number dans la série de l’année. Il atteste un paiement~; il n’ouvre pas droit à une réduction d’impôt.]

@@ -57,14 +57,14 @@ def test_professional_signs_up_is_linked_to_record_and_declares_interests(page):
     assert person.user is None, "nothing is linked before the address is confirmed"
 
     follow_email_link(page, "Confirmez votre adresse e-mail")
-    page.get_by_role("button", name="C’est mon adresse").click()
+    page.get_by_role("button", name="Confirmer mon adresse").click()
     expect(page).to_have_url(re.compile("/espace/$"))
     expect(page.locator("main")).to_contain_text("Martin-Roques")
     person.refresh_from_db()
     assert person.user.email == ADDRESS
     assert Person.objects.count() == 1
 
-    page.get_by_role("link", name="Mes intérêts").first.click()
+    page.get_by_role("link", name="Liens d’intérêts").first.click()
     page.get_by_role("link", name=re.compile("[Dd]éclarer")).first.click()
     page.get_by_role("checkbox", name=re.compile("aucun", re.IGNORECASE)).check()
     page.get_by_role("button", name="Déclarer sur l’honneur").click()
@@ -84,20 +84,20 @@ def test_a_colleague_is_invited_sets_a_second_factor_and_signs_in_with_it(page, 
     page.locator("#id_email").fill("lea.fabre@reseau.invalid")
     page.get_by_label("Gestion des formations").check()
     page.locator("main form button[type=submit]").last.click()
-    expect(page.locator(".messages")).to_contain_text("L’invitation est faite.")
+    expect(page.locator(".messages")).to_contain_text("L’invitation est envoyée.")
 
     settings.SECOND_FACTOR_REQUIRED = True
     lea = open_page()
     follow_email_link(lea, "Rejoignez l’équipe du réseau")
-    expect(lea.locator("main")).to_contain_text("Léa Fabre, votre compte sera ouvert")
+    expect(lea.locator("main")).to_contain_text("Léa Fabre, votre compte sera créé")
     lea.get_by_label("Mot de passe", exact=True).fill(CHOSEN)
-    lea.get_by_label("Le même, pour vérifier").fill(CHOSEN)
-    lea.get_by_role("button", name="Ouvrir mon compte").click()
+    lea.get_by_label("Confirmation du mot de passe").fill(CHOSEN)
+    lea.get_by_role("button", name="Créer mon compte").click()
     expect(lea.get_by_role("heading", level=1)).to_have_text("Protégez votre compte")
     lea.goto("/admin/pages/")
     expect(lea.get_by_role("heading", level=1)).to_have_text("Protégez votre compte")
 
-    lea.get_by_role("link", name="Utiliser une application de codes").click()
+    lea.get_by_role("link", name="Utiliser une application d’authentification").click()
     secret = set_up_totp(lea)
     expect(lea.get_by_role("heading", level=1)).to_have_text("Codes de secours")
     expect(lea.locator(".codes li")).to_have_count(10)
@@ -107,9 +107,9 @@ def test_a_colleague_is_invited_sets_a_second_factor_and_signs_in_with_it(page, 
     cache.clear()  # Lets the single-use code be reused.
     new_page = open_page()
     submit_login_form(new_page, "lea.fabre@reseau.invalid", CHOSEN)
-    expect(new_page.get_by_role("heading", level=1)).to_have_text("Second facteur")
+    expect(new_page.get_by_role("heading", level=1)).to_have_text("Double authentification")
     new_page.goto("/admin/")
-    expect(new_page.get_by_role("heading", level=1)).to_have_text("Second facteur")
+    expect(new_page.get_by_role("heading", level=1)).to_have_text("Double authentification")
     new_page.get_by_label("Code").fill(code(secret))
     new_page.get_by_role("button", name="Se connecter").click()
     expect(new_page).to_have_url(re.compile("/admin/$"))
@@ -129,7 +129,7 @@ def test_two_factor_sign_in_works_by_keyboard(open_page, staff, settings):
     tab_to(page, "#id_password")
     page.keyboard.type(PASSWORD)
     page.keyboard.press("Enter")
-    expect(page.get_by_role("heading", level=1)).to_have_text("Second facteur")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Double authentification")
     tab_to(page, "#id_code")
     page.keyboard.type(code())
     page.keyboard.press("Tab")

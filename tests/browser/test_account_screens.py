@@ -156,7 +156,7 @@ def test_second_factor_prompt_is_accessible(page, wrongs):
     user = factories.UserFactory()
     activate_totp(user)
     submit_login_form(page, user.email)
-    page.get_by_role("heading", name="Second facteur").wait_for()
+    page.get_by_role("heading", name="Double authentification").wait_for()
     problems = wrongs.look("second factor")
     page.get_by_label("Code").fill("000000")
     page.get_by_role("button", name="Se connecter").click()

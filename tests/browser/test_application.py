@@ -60,10 +60,10 @@ def test_online_application_leads_to_membership(open_page, staff, sound):
         "Fonction": "Présidente",
         "Adresse e-mail": "anne@rubans.invalid",
     }
-    fill(applicant_page, "La personne à qui nous répondons", **person)
+    fill(applicant_page, "Personne à contacter", **person)
     fill(applicant_page, "Le futur représentant titulaire", **person)
     applicant_page.get_by_role("button", name="Déposer la demande").click()
-    expect(applicant_page.locator("main")).to_contain_text("Il reste quelque chose à corriger")
+    expect(applicant_page.locator("main")).to_contain_text("Le formulaire contient des erreurs")
     applicant_page.get_by_label("Notre organisation a pris connaissance").check()
     applicant_page.get_by_role("button", name="Déposer la demande").click()
     expect(applicant_page.get_by_role("heading", level=1)).to_have_text("Consultez votre messagerie")
@@ -96,7 +96,7 @@ def test_online_application_leads_to_membership(open_page, staff, sound):
     applicant_page.get_by_label("Qualité").fill("Présidente")
     applicant_page.get_by_label("J’ai lu ces textes").check()
     applicant_page.get_by_role("button", name="Signer au nom de l’organisation").click()
-    expect(applicant_page.locator("main")).to_contain_text("C’est signé")
+    expect(applicant_page.locator("main")).to_contain_text("Signature enregistrée")
     sound(applicant_page)
     membership.refresh_from_db()
     assert membership.status == "active"

@@ -39,15 +39,15 @@ def test_duplicate_records_are_merged_then_unmerged(enter, twice, sound):
     sound(page)
     page.get_by_label("05 61 00 00 02").check()
     page.get_by_role("button", name="Fusionner").press("Enter")
-    expect(page.locator(".messages")).to_contain_text("Défaire cette fusion")
+    expect(page.locator(".messages")).to_contain_text("Annuler cette fusion")
     assert phones() == {"05 61 00 00 02"}
     expect(page.locator("main")).to_contain_text("Cheffe de service")
 
-    page.get_by_role("link", name="Défaire cette fusion").click()
-    expect(page.locator("main")).to_contain_text("redevient une fiche à part")
+    page.get_by_role("link", name="Annuler cette fusion").click()
+    expect(page.locator("main")).to_contain_text("redevient une fiche distincte")
     sound(page)
-    page.get_by_role("button", name="Défaire la fusion").press("Enter")
-    expect(page.locator(".messages")).to_contain_text("de nouveau une fiche à part")
+    page.get_by_role("button", name="Annuler la fusion").press("Enter")
+    expect(page.locator(".messages")).to_contain_text("de nouveau une fiche distincte")
     assert phones() == {"05 61 00 00 01", "05 61 00 00 02"}
 
 

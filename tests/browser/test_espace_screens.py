@@ -107,8 +107,8 @@ def test_back_office_person_screens_are_accessible(enter, defects_at_both_widths
         page.goto(url)
         problems += defects_at_both_widths(page)
     page.goto(reverse("declaration_read", args=[declaration.pk]))
-    page.get_by_label("Pour quelle raison").fill("Relecture du référentiel")
+    page.get_by_label("Motif de la consultation").fill("Relecture du référentiel")
     page.get_by_role("button", name="Consulter").click()
-    expect(page.get_by_text("Votre consultation est notée")).to_be_visible()
+    expect(page.get_by_text("Votre consultation est enregistrée")).to_be_visible()
     problems += defects_at_both_widths(page)
     assert problems == []

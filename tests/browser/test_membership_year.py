@@ -75,7 +75,7 @@ def test_member_corrects_data_by_confirmation_link_and_staff_accept(open_page, s
     expect(main).to_contain_text("anne@clinique.invalid")
     sound(staff_page)
     deadline = timezone.localdate() + timedelta(days=30)
-    staff_page.get_by_label("Dernier jour pour répondre").fill(f"{deadline:%d/%m/%Y}")
+    staff_page.get_by_label("Date limite de réponse").fill(f"{deadline:%d/%m/%Y}")
     # The field's date picker covers the button.
     staff_page.get_by_role("button", name="Ouvrir la confirmation annuelle").dispatch_event("click")
     expect(main).to_contain_text("la confirmation est ouverte, ")
@@ -101,7 +101,7 @@ def test_member_corrects_data_by_confirmation_link_and_staff_accept(open_page, s
     sound(staff_page)
     staff_page.get_by_role("link", name="Voir et décider").click()
     staff_page.get_by_role("link", name="Accepter").first.click()
-    staff_page.get_by_role("button", name="Accepter ce qui est coché").click()
+    staff_page.get_by_role("button", name="Accepter la sélection").click()
     expect(main).to_contain_text("Acceptée")
     staff_page.goto(Confirmation.objects.get().get_backoffice_url())
     staff_page.get_by_role("link", name="Traiter les changements de personnes").first.click()

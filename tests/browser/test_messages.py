@@ -53,7 +53,7 @@ def test_a_message_is_read_and_its_link_followed(open_page, letter):
     email_frame = page.frame_locator("iframe")
     expect(email_frame.get_by_role("heading", level=1)).to_have_text("Rejoignez l’équipe du réseau")
     with page.expect_popup() as popup:
-        email_frame.get_by_role("link", name="Ouvrir mon compte").click()
+        email_frame.get_by_role("link", name="Créer mon compte").click()
     expect(popup.value.get_by_role("heading", level=1)).to_be_visible()
 
 

@@ -27,13 +27,13 @@ def test_user_exports_data_then_requests_erasure(page, eva, sound):
     sign_in(page, eva, "/espace/$")
     page.get_by_role("link", name="Mes données").click()
     sound(page)
-    page.get_by_role("link", name="Tout lire").click()
+    page.get_by_role("link", name="Voir le détail").click()
     page.get_by_label("Mot de passe", exact=True).fill(PASSWORD)
     page.get_by_role("button", name="Continuer").click()
     expect(page.locator("main")).to_contain_text("Infirmière de coordination")
     sound(page)
     with page.expect_download() as download:
-        page.get_by_role("link", name="Télécharger (JSON)").click()
+        page.get_by_role("link", name="Télécharger mes données").click()
     export_data = json.loads(Path(download.value.path()).read_text(encoding="utf-8"))
     assert export_data["format"] == "maillage-mes-donnees"
     assert "Infirmière de coordination" in json.dumps(export_data, ensure_ascii=False)

@@ -33,9 +33,9 @@ def test_proposed_address_is_accepted_and_published(open_page, staff, clinic, an
     member_page.get_by_label("Adresse", exact=False).first.fill("2 rue Neuve")
     member_page.get_by_label("Code postal").fill("30000")
     member_page.get_by_label("Commune").fill("Nîmes")
-    member_page.get_by_label("Un mot pour le réseau").fill("Depuis lundi.")
-    member_page.get_by_role("button", name="Transmettre au réseau").click()
-    expect(member_page.locator("main")).to_contain_text("attendent la réponse du réseau")
+    member_page.get_by_label("Message au réseau").fill("Depuis lundi.")
+    member_page.get_by_role("button", name="Envoyer au réseau").click()
+    expect(member_page.locator("main")).to_contain_text("Modifications en attente de validation")
     sound(member_page)
 
     visitor = open_page()
@@ -51,7 +51,7 @@ def test_proposed_address_is_accepted_and_published(open_page, staff, clinic, an
     staff_page.get_by_role("link", name="Accepter").first.click()
     expect(staff_page.get_by_label("Accepter : code postal")).to_be_checked()
     sound(staff_page)
-    staff_page.get_by_role("button", name="Accepter ce qui est coché").click()
+    staff_page.get_by_role("button", name="Accepter la sélection").click()
     expect(main).to_contain_text("Acceptée")
     assert ChangeProposal.objects.get().state == "accepted"
 

@@ -63,7 +63,7 @@ def test_skip_link_moves_focus_to_content(page, site):
 def test_member_search_works_without_javascript(open_page, site):
     page = open_page(javascript=False)
     page.goto("/adherents/")
-    expect(page.get_by_text("La carte demande JavaScript")).to_be_visible()
+    expect(page.get_by_text("La carte nécessite JavaScript")).to_be_visible()
     page.get_by_label("Nom, ville ou n° FINESS").fill("hopital")
     page.get_by_label("Département").select_option("Gard")
     page.get_by_role("button", name="Chercher").click()

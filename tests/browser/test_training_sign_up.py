@@ -92,7 +92,7 @@ def test_registration_without_account_resumes_after_confirmation(session, open_p
     visitor = open_course_page(open_page, session.course)
     visitor.page.goto(open_account(visitor))
     sound(visitor.page, fits=True)
-    visitor.tap("button", "C’est mon adresse")
+    visitor.tap("button", "Confirmer mon adresse")
     sign_up(visitor)
     assert (visitor.taps, visitor.fields) == (6, 5)
 
@@ -101,7 +101,7 @@ def test_registration_resumes_after_confirmation_on_another_device(session, open
     link = open_account(open_course_page(open_page, session.course))
     other_device = MobileUser(open_page(NARROW))
     other_device.page.goto(link)
-    other_device.tap("button", "C’est mon adresse")
+    other_device.tap("button", "Confirmer mon adresse")
     other_device.fill("E-mail", ADDRESS)
     other_device.fill("Mot de passe", CHOSEN)
     other_device.tap("button", "Se connecter")

@@ -104,5 +104,5 @@ def test_document_signed_by_members_is_locked(site, editor, read):
     read()
     assert "il reste ce qu’ils ont lu" in replace(editor, "wagtaildocs", file, new).text
     text.document = document("Autre", "autre.pdf", b"%PDF-1.4 autre")
-    with pytest.raises(ValidationError, match="ajoutez-en une nouvelle version"):
+    with pytest.raises(ValidationError, match="ajoutez une nouvelle version"):
         text.full_clean()

@@ -191,7 +191,7 @@ def test_affiliations_and_public_profile_consents_are_limited(client, site, monk
         f"/espace/profil/exercice/{factories.OrganisationFactory().pk}/",
         {"function": "Cadre", "start_on": "05/01/2026"},
     )
-    assert "déjà beaucoup de lieux" in page.text
+    assert "Vous avez atteint le nombre maximal de lieux" in page.text
     responses = [
         client.post("/espace/fiche-publique/", form_data) for form_data in ({"published": "on"}, {}) * 2
     ]

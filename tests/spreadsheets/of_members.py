@@ -72,7 +72,7 @@ SPREADSHEETS = [
         {
             2: {"Fiche": f"Claude Durand, {PAIMPOL}", "Qualité": "Titulaire"},
             3: {"Fiche": f"Claude Petit, {PAIMPOL}", "Qualité": "Suppléant", "À partir du": "01/01/2024"},
-            4: "À la ligne 2, la place est prise ce jour-là",
+            4: "À la ligne 2, cette fonction est déjà occupée à cette date",
         },
         records=staff,
         columns={"Représentant": "Personne"},

@@ -7,7 +7,7 @@ from openpyxl import Workbook
 from tests.cms.imports.files import xlsx_bytes
 from tests.spreadsheets.spreadsheet import Spreadsheet
 
-HEADINGS = ["N° FINESS", "N° SIRET", "Nom reçu", "Nature", "Commune", "Téléphone"]
+HEADINGS = ["N° FINESS", "N° SIRET", "Raison sociale", "Nature", "Commune", "Téléphone"]
 LAKE = [
     "31 078 140 6",
     "356 000 000 00048",
@@ -87,7 +87,7 @@ SPREADSHEETS = [
         "filtered before it was sent",
         "organisations",
         workbook([HEADINGS, LAKE, HILL, [*HILL[:2], "CLINIQUE DE LA COLLINE", *HILL[3:]]], filtered),
-        {2: {"Nom reçu": "CLINIQUE DU LAC"}, 4: {"Nom reçu": "CLINIQUE DE LA COLLINE"}},
+        {2: {"Raison sociale": "CLINIQUE DU LAC"}, 4: {"Raison sociale": "CLINIQUE DE LA COLLINE"}},
         notes=("laissé de côté : ligne 3.", "laissé de côté : colonne F."),
         file_name="adherents.xlsx",
     ),
@@ -110,7 +110,7 @@ SPREADSHEETS = [
         "with a cover, and a sheet a year",
         "organisations",
         workbook([HEADINGS, LAKE], add_other_worksheets),
-        {2: {"Nom reçu": "CLINIQUE DU LAC"}},
+        {2: {"Raison sociale": "CLINIQUE DU LAC"}},
         notes=("Seule la feuille « Adhérents 2026 » est lue", "À déposer à part : « Adhérents 2025 »"),
         file_name="adherents.xlsx",
     ),

@@ -50,7 +50,7 @@ class CollegeViewSet(RecordViewSet):
                 FieldPanel("voting_right"),
                 FieldPanel("in_use"),
             ],
-            heading="Place dans le réseau",
+            heading="Droits dans le réseau",
         ),
     ]
     list_display = [
@@ -72,7 +72,7 @@ class CollegeViewSet(RecordViewSet):
     ]
     sections = [
         ("Identité", ["name", "short_name", "description"]),
-        ("Place dans le réseau", ["order", "voting_right", "board_seats", "in_use"]),
+        ("Droits dans le réseau", ["order", "voting_right", "board_seats", "in_use"]),
     ]
 
     def get_queryset(self, request):

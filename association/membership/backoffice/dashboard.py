@@ -56,7 +56,9 @@ def get_organisation_name(record: ChangeProposal | Confirmation) -> str:
 def pending_applications_panel(user: User) -> dashboard.DashboardPanel:
     waiting = Membership.objects.filter(status=Status.CANDIDATE).select_related("organisation")
     waiting = waiting.order_by("created_at")
-    return build_list_panel("Candidatures à décider", waiting, "membership:index", status=Status.CANDIDATE)
+    return build_list_panel(
+        "Candidatures en attente de décision", waiting, "membership:index", status=Status.CANDIDATE
+    )
 
 
 @dashboard.register(permission="membership.sign_membership")
@@ -144,7 +146,7 @@ def build_representatives_panel(title: str, watch: str, **filters: bool) -> dash
 @dashboard.register(permission="membership.change_representative")
 def departed_representatives_panel(user: User) -> dashboard.DashboardPanel:
     return build_representatives_panel(
-        "Représentants qui n’exercent plus à leur organisation", "left", works_there=False
+        "Représentants qui n’exercent plus dans leur organisation", "left", works_there=False
     )
 
 

@@ -75,9 +75,9 @@ class MembershipFilterSet(AsOfDateFilterSet):
     )
     college = college_filter()
     missing = django_filters.ChoiceFilter(
-        label="Il manque",
+        label="Éléments manquants",
         method="filter_missing",
-        empty_label="Peu importe",
+        empty_label="Tous",
         choices=get_requirement_choices,
     )
     department = RelatedRecordsFilter(

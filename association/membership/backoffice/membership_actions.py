@@ -11,9 +11,7 @@ from association.membership.services import memberships
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.french import format_list
 
-REPRESENTATION_ENDS_NOTICE = (
-    "Ses représentants, s’il y en a, cessent de l’être : rien ne s’ouvre plus à ce titre."
-)
+REPRESENTATION_ENDS_NOTICE = "Les mandats de ses représentants prennent fin, ainsi que les accès associés."
 
 
 class ApplyView(ActionView):
@@ -35,7 +33,7 @@ class ApplyView(ActionView):
         )
         return [
             "L’organisation devient candidate ; elle ne figure pas encore parmi les membres.",
-            f"Pour être membre, il lui faudra : {format_list(needed)}. L’ordre est libre.",
+            f"Pour devenir membre, il lui faudra, dans n’importe quel ordre : {format_list(needed)}.",
         ]
 
     def perform(self, data):
@@ -77,10 +75,10 @@ class SignView(MembershipTransition):
     def consequences(self):
         lacking = get_missing_requirements(self.object)
         if not lacking:
-            return ["La signature s’ajoute au dossier ; le statut de l’adhésion ne change pas."]
+            return ["La signature est ajoutée au dossier. Le statut de l’adhésion ne change pas."]
         return [
             f"Il manque aujourd’hui : {format_list(lacking)}.",
-            "L’adhésion devient active d’elle-même quand plus rien ne manque.",
+            "L’adhésion devient active automatiquement dès que le dossier est complet.",
         ]
 
 
@@ -101,15 +99,15 @@ class AdmitView(MembershipTransition):
                 self.describe_email(),
             ]
         return [
-            "L’organisation est admise, et membre aussitôt : aucune signature ne manque.",
+            "L’organisation est admise et devient membre immédiatement : aucune signature ne manque.",
             "Elle apparaît sur le site public, dans la liste et sur la carte.",
         ]
 
     def describe_email(self) -> str:
         recipient = signing.get_signing_recipient(self.object)
         if recipient is None:
-            return "Aucune adresse e-mail n’est connue : le lien de signature ne partira pas."
-        return f"Le lien pour signer en ligne part aussitôt à {recipient.name}, {recipient.address}."
+            return "Aucune adresse e-mail n’est connue : le lien de signature ne sera pas envoyé."
+        return f"Le lien de signature en ligne sera envoyé à {recipient.name}, {recipient.address}."
 
 
 class SendLinkView(MembershipTransition):
@@ -118,7 +116,7 @@ class SendLinkView(MembershipTransition):
     icon = "mail"
     permission_required = "sign"
     service = staticmethod(signing.send_signing_link)
-    done_message = "un nouveau lien de signature est fait."
+    done_message = "un nouveau lien de signature a été créé."
 
     statuses = (Status.ADMITTED,)
 
@@ -126,8 +124,8 @@ class SendLinkView(MembershipTransition):
         recipient = signing.get_signing_recipient(self.object)
         to = f"{recipient.name}, {recipient.address}" if recipient else "personne : aucune adresse connue"
         return [
-            f"Le lien part à {to}.",
-            "Les liens envoyés auparavant pour cette admission ne marchent plus.",
+            f"Le lien sera envoyé à {to}.",
+            "Les liens envoyés auparavant pour cette admission ne seront plus valables.",
         ]
 
 
@@ -151,8 +149,8 @@ class RefuseView(MembershipTransition):
     def describe_email(self) -> str:
         application = getattr(self.object, "application", None)
         if application is None:
-            return "Aucun message n’est envoyé : prévenez l’organisation."
-        return f"Votre motif part par e-mail à {application.contact_name}, {application.contact_email}."
+            return "Aucun e-mail n’est envoyé : prévenez l’organisation."
+        return f"Le motif sera envoyé par e-mail à {application.contact_name}, {application.contact_email}."
 
 
 class SuspendView(MembershipTransition):
@@ -167,10 +165,10 @@ class SuspendView(MembershipTransition):
     def consequences(self):
         return [
             "L’organisation ne compte plus parmi les membres, jusqu’à la levée de la suspension.",
-            "Elle disparaît de la liste et de la carte publiques ; le motif n’est jamais montré.",
+            "Elle est retirée de la liste et de la carte publiques. Le motif n’est pas publié.",
             "Ses RCP et ses offres de soins restent dans les annuaires. Si elle interrompt son activité, "
             "indiquez-le sur la fiche de l’organisation.",
-            "Qui la représente en est prévenu, sans le motif, si le réseau a son adresse.",
+            "Ses représentants sont prévenus par e-mail, sans le motif, si leur adresse est connue.",
         ]
 
 
@@ -185,7 +183,7 @@ class ReinstateView(MembershipTransition):
     done_message = "la suspension est levée."
 
     def consequences(self):
-        return ["L’organisation est de nouveau membre, et de nouveau montrée au public."]
+        return ["L’organisation redevient membre et réapparaît sur le site public."]
 
 
 class ChangeCollegeView(MembershipTransition):
@@ -201,10 +199,10 @@ class ChangeCollegeView(MembershipTransition):
     def consequences(self):
         current_college = self.object.college_name
         return [
-            f"L’organisation quitte le collège « {current_college} » le jour choisi, pour le nouveau."
+            f"L’organisation quitte le collège « {current_college} » et rejoint le nouveau à la date choisie."
             if current_college
             else "L’organisation entre dans ce collège le jour choisi.",
-            "Les deux périodes restent dans l’histoire de l’adhésion.",
+            "Les deux périodes restent dans l’historique de l’adhésion.",
         ]
 
 
@@ -218,7 +216,7 @@ class EndingView(MembershipTransition):
         return [
             "L’adhésion prend fin le jour choisi : l’organisation est membre jusqu’à la veille.",
             REPRESENTATION_ENDS_NOTICE,
-            "Son histoire est gardée. Pour revenir, elle déposera une nouvelle candidature.",
+            "Son historique est conservé. Pour adhérer de nouveau, elle devra déposer une candidature.",
         ]
 
 
@@ -246,9 +244,9 @@ class OpenExclusionView(MembershipTransition):
 
     def consequences(self):
         return [
-            "L’adhérent reste membre. Rien ne lui est encore envoyé.",
+            "L’adhérent reste membre. Aucun e-mail ne lui est envoyé à cette étape.",
             "Il est ensuite convoqué par e-mail, avec le motif et le rendez-vous, puis entendu.",
-            "La radiation se décide après l’audition, ou la procédure est abandonnée.",
+            "Après l’audition, vous pourrez enregistrer la radiation ou abandonner la procédure.",
         ]
 
 
@@ -281,7 +279,7 @@ class MergeView(EndingView):
 class EntryNetworkView(TransitionView):
     """The form that records the local network through which a member joined."""
 
-    slug, label, icon = "reseau", "Noter le réseau d’entrée", "link"
+    slug, label, icon = "reseau", "Indiquer le réseau d’entrée", "link"
     permission_required = "decide"
     service, subject = staticmethod(memberships.set_territorial_network), "membership"
     form_class = forms.EntryNetworkForm

@@ -54,9 +54,10 @@ class ResignationForm(OptionalReasonForm):
     letter_on = DatePickerField("Lettre du")
     received_on = DatePickerField("Reçue le", initial=timezone.localdate)
     on = DatePickerField(
-        "Effet le",
+        "Date d’effet",
         initial=timezone.localdate,
-        help_text="Membre jusqu’à la veille. Le jour peut être à venir : fin de l’année, préavis.",
+        help_text="L’organisation reste membre jusqu’à la veille. La date peut être future (fin d’année, "
+        "préavis).",
     )
     signatory = forms.CharField(label="Signée par", max_length=120, help_text="Prénom et nom.")
     capacity = forms.CharField(label="Qualité", max_length=120, required=False)
@@ -66,7 +67,7 @@ class ResignationForm(OptionalReasonForm):
 class MergerForm(OptionalReasonForm):
     field_order = ["into", "on", "reason"]
 
-    into = forms.ModelChoiceField(label="Fusionne dans", queryset=Organisation.objects.all())
+    into = forms.ModelChoiceField(label="Organisation absorbante", queryset=Organisation.objects.all())
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
@@ -99,9 +100,11 @@ class SignatureForm(forms.Form):
         label="Qualité",
         max_length=120,
         required=False,
-        help_text="À quel titre : directrice générale, président…",
+        help_text="Par exemple : directrice générale, président…",
     )
-    nobody_knows = forms.BooleanField(label="Signé avant ce site, on ne sait plus par qui", required=False)
+    nobody_knows = forms.BooleanField(
+        label="Signataire inconnu (signature antérieure à ce site)", required=False
+    )
     scan = ScanField("Exemplaire signé")
 
     def __init__(self, *args, membership, **kwargs):
@@ -113,7 +116,7 @@ class SignatureForm(forms.Form):
         if not data.pop("nobody_knows"):
             for name in ("signatory", "capacity"):
                 if not data.get(name):
-                    self.add_error(name, "Dites-le, ou cochez la case : on ne sait plus.")
+                    self.add_error(name, "Remplissez ce champ, ou cochez « Signataire inconnu ».")
         return data
 
 
@@ -122,5 +125,5 @@ class EntryNetworkForm(forms.Form):
         label="Réseau territorial",
         max_length=200,
         required=False,
-        help_text="Vide : l’adhésion est directe.",
+        help_text="Laissez vide pour une adhésion directe.",
     )

@@ -74,18 +74,18 @@ class MembershipRulesView(ActionView):
         if self.previewed is None:
             return []
         joining, leaving = len(self.effects.joining), len(self.effects.leaving)
-        sentences = ["Rien n’est encore enregistré."]
+        sentences = ["Les modifications ne sont pas encore enregistrées."]
         if joining:
             sentences.append(
-                f"{format_count(joining, 'organisation')} en plus parmi les membres, sur le site aussi."
+                f"{format_count(joining, 'organisation')} en plus parmi les membres, y compris sur le site "
+                "public."
             )
         if leaving:
             added = set(self.previewed) - set(MembershipRules.current().required_texts)
             lacking = format_list(get_missing_requirements(Status.ADMITTED, added))
             sentences.append(
-                f"{format_count(leaving, 'organisation')} en moins parmi "
-                "les membres, sur le site aussi, tant que "
-                f"leur dossier n’a pas {lacking}."
+                f"{format_count(leaving, 'organisation')} en moins parmi les membres, y compris sur le site "
+                f"public, tant que leur dossier n’a pas {lacking}."
             )
         return sentences
 
@@ -93,7 +93,7 @@ class MembershipRulesView(ActionView):
         is_preview = self.previewed is not None
         changes = (("Devient membre", self.effects.joining), ("N’est plus membre", self.effects.leaving))
         return super().get_context_data(**kwargs) | {
-            "headings": ("Organisation", "Ce qui change"),
+            "headings": ("Organisation", "Changement"),
             "rows": [[str(member), change] for change, rows in changes for member in rows]
             if is_preview
             else [],

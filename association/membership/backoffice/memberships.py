@@ -107,12 +107,15 @@ class DeleteMistakeView(TransitionView):
     def consequences(self):
         events = ", ".join(str(event) for event in self.object.events.all())
         sentences = [
-            f"L’adhésion, saisie par erreur, reste {TRASH_RETENTION.days} jours dans la corbeille, puis est "
-            f"effacée, avec son histoire : {events}.",
-            f"La fiche de l’organisation reste. {REPRESENTATION_ENDS_NOTICE}",
+            (
+                "L’adhésion, saisie par erreur, "
+                f"reste {TRASH_RETENTION.days} jours dans la corbeille, puis est "
+                f"effacée, avec son historique : {events}."
+            ),
+            f"La fiche de l’organisation est conservée. {REPRESENTATION_ENDS_NOTICE}",
         ]
         if links := self.object.signing_links.count():
-            sentences.append(f"{format_count(links, 'lien')} de signature ne marche plus.")
+            sentences.append(f"Liens de signature désactivés : {format_count(links, 'lien')}.")
         return sentences
 
     def get_detail_url(self, record):
@@ -153,7 +156,7 @@ class MembershipInspectView(RecordInspectView):
         if lacking := get_missing_requirements(membership):
             notices.append(Notice(f"Il manque : {format_list(lacking)}."))
         if membership.organisation.is_site_without_parent:
-            notices.append(Notice("Site sans entité juridique : il adhère pour lui-même."))
+            notices.append(Notice("Site sans entité juridique : il adhère en son nom propre."))
         if membership.ended_on and membership.status in Status.open():
             notices.append(
                 Notice(f"Cette adhésion se termine le {french_date(membership.ended_on)}.", "info")
@@ -183,7 +186,9 @@ class MembershipInspectView(RecordInspectView):
             self.colleges_section(periods),
             *([dues_section(membership)] if self.request.user.has_perm(VIEW_DUES_PERMISSION) else []),
             *detail_sections.get_joining_sections(membership, self.request.user),
-            TimelineSection("Histoire", build_timeline(events, signatures, periods, with_reasons=can_decide)),
+            TimelineSection(
+                "Historique", build_timeline(events, signatures, periods, with_reasons=can_decide)
+            ),
         ]
 
     def signatures_section(self, signatures: list[Signature]) -> TableSection:
@@ -201,7 +206,7 @@ class MembershipInspectView(RecordInspectView):
             ]
             for signature in signatures
         ]
-        headings = ["Texte", "Signé le", "Signataire", "Comment", "Exemplaire signé"]
+        headings = ["Texte", "Signé le", "Signataire", "Mode de signature", "Exemplaire signé"]
         return TableSection("Signatures", headings, rows, "Aucun texte signé.")
 
     def colleges_section(self, periods: list[CollegePeriod]) -> TableSection:
@@ -228,7 +233,7 @@ def dues_section(membership: Membership) -> TableSection:
         ]
         for due in membership.dues.with_account()
     ]
-    headings = ["Année", "Montant", "Reçu", "Reste dû", "État"]
+    headings = ["Année", "Montant", "Reçu", "Reste dû", "Statut"]
     return TableSection("Cotisations", headings, rows, "Aucune cotisation.")
 
 
@@ -249,9 +254,9 @@ def describe_signing_method(signature: Signature, online_id: int | None, can_dow
 
 def scan_link(signature: Signature, can_download: bool) -> str:
     if not signature.scan:
-        return "non versé"
+        return "non joint"
     if not can_download:
-        return "versé"
+        return "joint"
     label = f"Télécharger l’exemplaire signé : {signature.text}"
     url = reverse("membership:scan", args=[signature.pk])
     return format_html('<a href="{}" aria-label="{}">Télécharger</a>', url, label)
@@ -301,7 +306,9 @@ class MembershipViewSet(RecordViewSet):
             classname="bo-wide",
         ),
         AbsoluteDateColumn("ended_on", label="Jusqu’au", sort_key="ended_on", classname="bo-wide"),
-        Column("lacking", label="Il manque", accessor=format_missing_requirements, classname="bo-wide"),
+        Column(
+            "lacking", label="Éléments manquants", accessor=format_missing_requirements, classname="bo-wide"
+        ),
     ]
     export = [
         ("Référence", "organisation.reference"),
@@ -313,7 +320,7 @@ class MembershipViewSet(RecordViewSet):
         ("Statut", get_status_label),
         ("Membre depuis le", "active_from"),
         ("Jusqu’au", "ended_on"),
-        ("Il manque", format_missing_requirements),
+        ("Éléments manquants", format_missing_requirements),
         ("Entrée par le réseau", "through"),
     ]
 

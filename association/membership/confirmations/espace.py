@@ -30,7 +30,9 @@ def _build_char_field(name: str, label: str, **options) -> forms.CharField:
 
 
 class ProposalForm(forms.Form):
-    display_name = _build_char_field("display_name", "Nom affiché", help_text="Celui que lit le public.")
+    display_name = _build_char_field(
+        "display_name", "Nom affiché", help_text="Nom affiché sur le site public."
+    )
     short_name = _build_char_field("short_name", "Sigle")
     street = _build_char_field("street", "Adresse", help_text="Numéro et rue.")
     address_extra = _build_char_field("address_extra", "Complément d’adresse")
@@ -38,11 +40,11 @@ class ProposalForm(forms.Form):
     city = _build_char_field("city", "Commune")
     locals().update({detail.name: _build_char_field(detail.name, detail.label) for detail in CONTACT_DETAILS})
     comment = forms.CharField(
-        label="Un mot pour le réseau",
+        label="Message au réseau",
         max_length=1000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
-        help_text="Par exemple depuis quand c’est vrai.",
+        help_text="Par exemple, la date du changement.",
     )
 
     def __init__(self, *args, present, **kwargs):
@@ -73,7 +75,7 @@ class ContactForm(forms.Form):
     label = forms.CharField(label="Service ou fonction", max_length=120, required=False)
     phone = forms.CharField(label="Téléphone", max_length=30, required=False)
     email = forms.CharField(label="Adresse e-mail", max_length=254, required=False)
-    public = forms.BooleanField(label="Montrer au public", required=False)
+    public = forms.BooleanField(label="Afficher sur le site public", required=False)
 
     def clean(self):
         data = super().clean()

@@ -37,7 +37,7 @@ class ChangeProposal(models.Model):
     #: {field: [value when proposed, new value]}
     values = models.JSONField("valeurs", default=dict)
     comment = models.TextField("commentaire", blank=True)
-    state = models.CharField("état", max_length=10, choices=State, default=State.WAITING)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.WAITING)
     #: Names of the fields that were accepted.
     accepted = models.JSONField("champs acceptés", default=list, blank=True)
     answer = models.TextField("réponse", blank=True)
@@ -82,7 +82,7 @@ class ConfirmationCampaign(models.Model):
         "année", unique=True, error_messages={"unique": "La confirmation de cette année est déjà ouverte."}
     )
     deadline = models.DateField(
-        "dernier jour pour répondre", help_text="Ce jour compris : ensuite, les liens se ferment."
+        "date limite de réponse", help_text="Date incluse. Les liens de réponse expirent ensuite."
     )
     opened_at = models.DateTimeField("ouverte le", auto_now_add=True)
     opened_by = account_field("ouverte par")

@@ -68,7 +68,7 @@ def format_proposal_value(name: str, value: str | list[dict]) -> list[str]:
 
 def _format_contact(contact: dict) -> str:
     parts = [contact["label"], contact["phone"], contact["email"]]
-    visibility = "montré au public" if contact["public"] else "pour le réseau seulement"
+    visibility = "affiché sur le site public" if contact["public"] else "réservé au réseau"
     return ", ".join([*filter(None, parts), visibility])
 
 
@@ -78,7 +78,7 @@ def _clean_text(name: str, value: str | None) -> str:
         text = CLEANERS[name](text)
     max_length = Organisation._meta.get_field(name).max_length
     if len(text) > max_length:
-        raise ValueError(f"Ce texte a {len(text)} caractères : le maximum est de {max_length}.")
+        raise ValueError(f"Ce texte contient {len(text)} caractères : le maximum est de {max_length}.")
     if name == "display_name" and not text:
         raise ValueError("Le nom affiché ne peut pas être vide.")
     return text
@@ -92,9 +92,9 @@ def _clean_contact(row: dict) -> dict:
     label = " ".join((row.get("label") or "").split())
     phone, email = (row.get("phone") or "").strip(), (row.get("email") or "").strip()
     if not label or not (phone or email):
-        raise ValueError("Un service à contacter a un nom, et un téléphone ou une adresse e-mail.")
+        raise ValueError("Indiquez le nom du service à contacter, et un téléphone ou une adresse e-mail.")
     if len(label) > OrganisationContact._meta.get_field("label").max_length:
-        raise ValueError("Le nom d’un service a 120 caractères au plus.")
+        raise ValueError("Le nom d’un service ne doit pas dépasser 120 caractères.")
     return {
         "label": label,
         "phone": clean_phone(phone) if phone else "",

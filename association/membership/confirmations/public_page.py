@@ -35,7 +35,8 @@ class RemarksForm(forms.Form):
         max_length=2000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 4}),
-        help_text="Qui part, qui arrive, depuis quand, et la lettre qui le décide. Le réseau vous répondra.",
+        help_text="Indiquez les départs et les arrivées, leur date et la lettre de désignation. Le réseau "
+        "vous répondra.",
     )
 
 

@@ -85,7 +85,7 @@ class DueResource(resources.Resource):
         asked=True,
         proposed=suggest_year,
         exact=True,  # « Année d’adhésion » is not the year of the dues.
-        help="Celle pour laquelle la cotisation est due.",
+        help="Année de la cotisation.",
         example="2024",
         aliases=("année de cotisation", "exercice"),
     )
@@ -93,7 +93,7 @@ class DueResource(resources.Resource):
         "Montant",
         "amount",
         widget=Euros(MAX_AMOUNT_EUROS),
-        help="En euros. Vide : celui que paie le collège cette année-là.",
+        help="En euros. Par défaut, le montant du collège pour cette année.",
         example="250,00",
         aliases=("cotisation", "montant dû"),
     )
@@ -101,7 +101,7 @@ class DueResource(resources.Resource):
         "Appelée le",
         "called_on",
         widget=DateCellWidget(),
-        help="jj/mm/aaaa. Le jour où l’appel est parti, par courrier ou e-mail : il ne repart pas.",
+        help="jj/mm/aaaa. Date d’envoi de l’appel, par courrier ou par e-mail. Il ne sera pas renvoyé.",
         example="15/01/2024",
         aliases=("date d’appel", "appel"),
     )
@@ -109,7 +109,7 @@ class DueResource(resources.Resource):
         "À payer avant le",
         "due_on",
         widget=DateCellWidget(),
-        help="jj/mm/aaaa. Vide : d’après les réglages des cotisations.",
+        help="jj/mm/aaaa. Par défaut, calculée d’après les paramètres des cotisations.",
         example="31/03/2024",
         aliases=("échéance",),
     )
@@ -117,7 +117,7 @@ class DueResource(resources.Resource):
         "Reçu",
         "paid",
         widget=PaidAmountWidget(MAX_AMOUNT_EUROS),
-        help="En euros, tout ce qui est reçu pour l’année ; ou « oui » si tout est payé.",
+        help="Total reçu pour l’année, en euros, ou « oui » si tout est payé.",
         example="250,00",
         aliases=("payé", "réglé", "montant reçu", "montant payé"),
     )
@@ -125,7 +125,7 @@ class DueResource(resources.Resource):
         "Reçu le",
         "paid_on",
         widget=DateCellWidget(),
-        help="jj/mm/aaaa. Vide : le jour de l’import.",
+        help="jj/mm/aaaa. Par défaut, la date de l’import.",
         example="12/02/2024",
         aliases=("payé le", "réglé le", "date de paiement", "date de règlement", "date règlement"),
     )
@@ -140,7 +140,7 @@ class DueResource(resources.Resource):
         "Référence du paiement",
         "payment_reference",
         widget=TextCellWidget(100),
-        help="Du virement, ou numéro du chèque.",
+        help="Référence du virement ou numéro du chèque.",
     )
 
 
@@ -156,9 +156,8 @@ class DuesFormat(RecordFormat):
     name = "dues"
     label = "Cotisations (notre tableur)"
     description = (
-        "Les cotisations d’une année déjà commencée : ce que chacun doit, les appels déjà envoyés, ce "
-        "qui est déjà reçu. Les adhésions doivent déjà être enregistrées. Aucune lettre ne part, aucun reçu "
-        "n’est établi."
+        "Importe les cotisations d’une année en cours : montants dus, appels envoyés et paiements reçus. "
+        "Les adhésions doivent déjà être enregistrées. Aucun e-mail n’est envoyé, aucun reçu n’est établi."
     )
     model = Due
     resource_class = DueResource
@@ -182,7 +181,7 @@ class DuesFormat(RecordFormat):
         """Warn about the dates that the file may lack: those of calls sent on paper, and of payments."""
         count = rows.filter(values__called_on=None, values__received="").count()
         uncalled = f"{format_count(count, 'cotisation')} {'restent' if count > 1 else 'reste'} à appeler"
-        advice = "si l’appel est déjà parti, donnez-en le jour à toutes les lignes (« Appelée le »)"
+        advice = "si l’appel a déjà été envoyé, remplissez la colonne « Appelée le » sur toutes les lignes"
         warnings = [f"{uncalled} : {advice}."] if count else []
         if undated := rows.filter(values__paid_on=timezone.localdate().isoformat()).count():
             warnings.append(

@@ -33,7 +33,7 @@ class DuesRate(models.Model):
     year = models.PositiveSmallIntegerField("année")
     amount = euro_field("montant", help_text="En euros. 0 si ce collège ne paie rien.")
     decision = models.CharField(
-        "décision", max_length=200, help_text="L’assemblée générale qui l’a fixé, sa date, le numéro."
+        "décision", max_length=200, help_text="Assemblée générale, date et numéro de la résolution."
     )
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
@@ -50,12 +50,12 @@ class DuesRate(models.Model):
             models.CheckConstraint(
                 condition=Q(amount__gte=0),
                 name="dues_rate_not_negative",
-                violation_error_message="Un montant n’est jamais négatif.",
+                violation_error_message="Le montant ne peut pas être négatif.",
             ),
             models.CheckConstraint(
                 condition=Q(year__range=(FIRST_YEAR, LAST_YEAR)),
                 name="dues_rate_year_in_range",
-                violation_error_message="Une année s’écrit avec quatre chiffres.",
+                violation_error_message="L’année doit comporter quatre chiffres.",
             ),
         ]
 
@@ -227,10 +227,10 @@ class DuesSettings(BankDetailsAlertMixin, BaseGenericSetting):
     """The settings for dues: payment terms, reminders, and the statutes' rule on arrears."""
 
     payment_days = models.PositiveSmallIntegerField(
-        "jours pour payer", default=60, help_text="Entre l’appel et le dernier jour pour payer."
+        "délai de paiement, en jours", default=60, help_text="Entre l’appel de cotisation et l’échéance."
     )
     reminder_days = models.PositiveSmallIntegerField(
-        "jours entre deux relances", default=21, help_text="Un adhérent n’est jamais relancé deux fois avant."
+        "jours entre deux relances", default=21, help_text="Délai minimal avant une nouvelle relance."
     )
     how_to_pay = models.TextField(
         "comment payer", blank=True, help_text="Imprimé sur l’appel : IBAN, ordre du chèque, adresse."
@@ -238,13 +238,13 @@ class DuesSettings(BankDetailsAlertMixin, BaseGenericSetting):
     arrears_suspend_vote = models.BooleanField(
         "un retard de cotisation suspend le droit de vote",
         default=False,
-        help_text="Selon les statuts. Le statut de l’adhésion, lui, ne change jamais de lui-même.",
+        help_text="Selon vos statuts. Le statut de l’adhésion n’est pas modifié.",
     )
     article = models.TextField(
         "article des statuts", blank=True, help_text="Cité tel quel dans l’explication donnée à l’adhérent."
     )
     grace_days = models.PositiveSmallIntegerField(
-        "délai de grâce, en jours", default=0, help_text="Après le dernier jour pour payer."
+        "délai de grâce, en jours", default=0, help_text="À compter de l’échéance."
     )
 
     panels = [
@@ -267,7 +267,7 @@ class DuesSettings(BankDetailsAlertMixin, BaseGenericSetting):
     def clean(self):
         super().clean()
         if self.arrears_suspend_vote and not self.article.strip():
-            raise ValidationError({"article": "Citez l’article qui suspend le vote."})
+            raise ValidationError({"article": "Indiquez l’article des statuts qui suspend le droit de vote."})
 
     @property
     def has_payment_instructions(self) -> bool:

@@ -60,11 +60,11 @@ def evaluate_voting_right(overdue: Iterable[UnpaidDue], rule: ArrearsRule, on: d
     """
     late = sorted((due for due in overdue if due.outstanding > 0 and due.due_on < on), key=_oldest_first_key)
     if not late:
-        return VotingRight(True, "À jour de ses cotisations : le droit de vote est entier.")
+        return VotingRight(True, "À jour de ses cotisations : le droit de vote est maintenu.")
     owed = format_list([f"{euros(due.outstanding)} pour {due.year}" for due in late])
     if not rule.suspends:
         return VotingRight(
-            True, f"Il reste dû {owed} : d’après les réglages, un retard ne suspend pas le vote.", late
+            True, f"Il reste dû {owed} : d’après les paramètres, un retard ne suspend pas le vote.", late
         )
     article = f" ({rule.article})" if rule.article else ""
     end_on = late[0].due_on + timedelta(days=rule.grace_days)
@@ -233,20 +233,20 @@ def _set_call(
     recorded = present or DueAccount(result.amount)
     for imported_date, recorded_date, message in (
         (imported.called_on, recorded.called_on, "L’appel est enregistré au"),
-        (imported.due_on, recorded.due_on, "Le dernier jour pour payer est enregistré au"),
+        (imported.due_on, recorded.due_on, "L’échéance est enregistrée au"),
     ):
         if imported_date and recorded_date and imported_date != recorded_date:
             result.reasons.append(f"{message} {recorded_date:%d/%m/%Y}.")
     result.called_on = recorded.called_on or imported.called_on
     if result.called_on is None:
         if imported.due_on:
-            result.reasons.append("Il y a un dernier jour pour payer : indiquez aussi celui de l’appel.")
+            result.reasons.append("Une échéance est indiquée : précisez aussi la date de l’appel.")
         return
     result.due_on = recorded.due_on or imported.due_on or result.called_on + timedelta(days=payment_days)
     if result.called_on > today:
-        result.reasons.append("Le jour de l’appel est dans l’avenir.")
+        result.reasons.append("La date de l’appel ne peut pas être dans le futur.")
     if result.due_on < result.called_on:
-        result.reasons.append("Le dernier jour pour payer précède l’appel.")
+        result.reasons.append("L’échéance ne peut pas précéder la date de l’appel.")
 
 
 def _add_payment(
@@ -260,16 +260,17 @@ def _add_payment(
         return
     if total < already_paid:
         result.reasons.append(
-            f"{euros(already_paid)} sont déjà reçus : un paiement s’annule sur la fiche de la cotisation."
+            f"{euros(already_paid)} ont déjà été reçus. Pour annuler un paiement, ouvrez la fiche de la "
+            "cotisation."
         )
         return
     account = DueAccount(result.amount, already_paid, exempt=bool(present and present.exempt))
     result.received, result.received_on = total - already_paid, imported.paid_on or today
     if result.received_on > today:
-        result.reasons.append("Le jour du paiement est dans l’avenir.")
+        result.reasons.append("La date du paiement ne peut pas être dans le futur.")
     if error_code := get_payment_error_code(account, result.received):
         result.reasons.append(
             "Cette cotisation est exonérée : levez d’abord l’exonération."
             if error_code == "exempt"
-            else f"C’est plus que les {euros(result.amount)} dus."
+            else f"Le paiement dépasse les {euros(result.amount)} dus."
         )

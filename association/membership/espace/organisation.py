@@ -29,10 +29,10 @@ MAX_PROPOSALS_SHOWN = 10
 
 #: The sentence that explains each membership status to the member.
 MEMBERSHIP_STATUS_MESSAGES = {
-    Status.CANDIDATE: "Candidature reçue, que le réseau n’a pas encore décidée.",
+    Status.CANDIDATE: "Candidature reçue, en attente de décision.",
     Status.ADMITTED: "Admise : il manque encore la signature des textes fondateurs.",
     Status.ACTIVE: "Membre du réseau.",
-    Status.SUSPENDED: "Adhésion suspendue. Écrivez au réseau pour en parler.",
+    Status.SUSPENDED: "Adhésion suspendue. Contactez le réseau pour en savoir plus.",
 }
 
 
@@ -137,7 +137,7 @@ class SignatureProofView(PersonalAreaMixin, View):
 class OrganisationPeopleView(OrganisationPage, TemplateView):
     """The list of affiliated professionals. It shows their names and job titles, and no other details."""
 
-    title = "Professionnels affiliés"
+    title = "Professionnels rattachés"
     template_name = "espace/organisation/people.html"
 
     def get_context_data(self, **kwargs):

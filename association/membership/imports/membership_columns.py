@@ -50,7 +50,7 @@ def signature_columns(name: str) -> tuple[Column, Column, Column, Column]:
             f"{label} : version",
             f"{name}_version",
             widget=TextCellWidget(30),
-            help="Vide s’il n’y en a qu’une d’enregistrée.",
+            help="Facultatif si une seule version est enregistrée.",
             example="1",
         ),
         Column(
@@ -64,7 +64,7 @@ def signature_columns(name: str) -> tuple[Column, Column, Column, Column]:
             f"{label} : signataire",
             f"{name}_by",
             widget=TextCellWidget(120),
-            help="Vide, comme sa qualité, si l’on ne sait plus qui a signé.",
+            help="Laissez vide, ainsi que sa qualité, si le signataire est inconnu.",
             example="Camille Exemple",
         ),
         Column(f"{label} : qualité", f"{name}_as", widget=TextCellWidget(120), example="directrice générale"),
@@ -93,7 +93,7 @@ class MembershipResource(resources.Resource):
         widget=TextCellWidget(),
         help=ORGANISATION_NAME_HELP,
         example="Centre hospitalier d’Exemple",
-        aliases=("nom", "nom reçu", "établissement", "structure", "adhérent"),
+        aliases=("nom", "raison sociale", "nom reçu", "établissement", "structure", "adhérent"),
     )
     city = Column("Commune", "city", widget=TextCellWidget(), aliases=TOWN_HEADING_ALIASES[1:])
     college = Column(
@@ -108,7 +108,8 @@ class MembershipResource(resources.Resource):
         "college_since",
         widget=StartDateCellWidget(),
         help=(
-            f"{DATE_FORMAT_HELP} Nécessaire pour changer de collège ; vide, c’est le jour de la candidature."
+            f"{DATE_FORMAT_HELP} Obligatoire pour un changement de collège. Par défaut, la date de "
+            "candidature."
         ),
     )
     college_decision = Column("Décision sur le collège", "college_decision", widget=TextCellWidget(200))
@@ -116,7 +117,7 @@ class MembershipResource(resources.Resource):
         "Candidature le",
         "applied_on",
         widget=StartDateCellWidget(),
-        help=f"{DATE_FORMAT_HELP} Vide : le jour de l’admission.",
+        help=f"{DATE_FORMAT_HELP} Par défaut, la date d’admission.",
         example="10/01/2024",
     )
     admitted_on = Column(
@@ -124,7 +125,7 @@ class MembershipResource(resources.Resource):
         "admitted_on",
         widget=StartDateCellWidget(),
         asked=True,
-        help=f"{DATE_FORMAT_HELP} Vide tant que la candidature attend.",
+        help=f"{DATE_FORMAT_HELP} Laissez vide si la candidature est en attente.",
         example="15/03/2024",
         aliases=("adhérent depuis", "membre depuis", "date d’adhésion", "adhésion le"),
     )
@@ -143,7 +144,8 @@ class MembershipResource(resources.Resource):
         "Fin : nature",
         "ending",
         widget=ChoiceCellWidget(EndingChoices),
-        help=", ".join(kind.label for kind in ENDING_EVENTS) + ". Une fusion se saisit sur la fiche.",
+        help=", ".join(kind.label for kind in ENDING_EVENTS)
+        + ". Pour une fusion, utilisez la fiche de l’adhésion.",
     )
     ended_on = Column(
         "Fin le", "ended_on", widget=DateCellWidget(), help=f"{DATE_FORMAT_HELP} Membre jusqu’à la veille."

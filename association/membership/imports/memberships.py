@@ -45,9 +45,9 @@ class MembershipsFormat(RecordFormat):
     name = "memberships"
     label = "Adhésions (notre tableur)"
     description = (
-        "La vie de chaque adhésion : collège, candidature, admission, signatures, fin. Les organisations "
-        "doivent déjà être enregistrées. Ce qui est enregistré n’est jamais "
-        "réécrit : une ligne ajoute, ou est refusée."
+        "Importe les adhésions : collège, candidature, admission, signatures et fin. Les organisations "
+        "doivent déjà être enregistrées. L’import ajoute des informations, sans modifier celles qui "
+        "existent."
     )
     model = Membership
     resource_class = MembershipResource
@@ -121,7 +121,7 @@ class MembershipsFormat(RecordFormat):
             f"{'membres' if count > 1 else 'membre'}, parce qu’il manque {format_list(missing)}."
             for missing, count in counts.most_common()
         ]
-        hint = 'Les textes à signer se choisissent dans les <a href="{}">règles d’adhésion</a>.'
+        hint = 'Choisissez les textes à signer dans les <a href="{}">règles d’adhésion</a>.'
         return [*warnings, format_html(hint, rules_url)]
 
     def write(self, rows, trace):
@@ -224,9 +224,7 @@ class MembershipReader(LineReader):
             if kind and cells.get(day):
                 events.append(EventData(kind, cells[day], cells.get(decision) or "", cells.get(reason) or ""))
         if bool(cells.get("ending")) != bool(cells.get("ended_on")):
-            finding.refuse(
-                "La fin d’une adhésion a une nature et une date : il en manque une.", "Fin : nature"
-            )
+            finding.refuse("Indiquez à la fois la nature et la date de la fin d’adhésion.", "Fin : nature")
         signings = [
             signing
             for name in SIGNATURE_COLUMN_TEXTS
@@ -245,7 +243,7 @@ class MembershipReader(LineReader):
         if not any([version, day, *signatory_parts]):
             return None
         if not day:
-            finding.refuse("Une signature a une date, au moins.", f"{label} : {signed} le")
+            finding.refuse("Indiquez la date de la signature.", f"{label} : {signed} le")
             return None
         versions = [text for (text_kind, _), text in self.texts.items() if text_kind == kind]
         text = (

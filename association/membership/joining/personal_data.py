@@ -112,7 +112,7 @@ declare_retention(
     "membership.applications_unconfirmed",
     "Demandes d’adhésion jamais confirmées",
     months=1,
-    basis="Un mois : personne n’a prouvé les avoir écrites",
+    basis="Un mois : l’adresse e-mail du demandeur n’a pas été confirmée",
     due=lambda cutoff: Application.objects.filter(state=State.UNCONFIRMED, created_at__lt=cutoff),
 )
 declare_retention(

@@ -34,28 +34,26 @@ class HearingForm(forms.Form):
     account = forms.CharField(
         label="Compte rendu",
         widget=forms.Textarea(attrs={"rows": 5}),
-        help_text="Qui était là, ce que l’adhérent a dit. Jamais de donnée de santé.",
+        help_text="Personnes présentes et explications de l’adhérent. N’indiquez aucune donnée de santé.",
     )
 
 
 class AbsenceForm(HearingForm):
-    account = forms.CharField(
-        label="Ce qui s’est passé", required=False, widget=forms.Textarea(attrs={"rows": 3})
-    )
+    account = forms.CharField(label="Circonstances", required=False, widget=forms.Textarea(attrs={"rows": 3}))
 
 
 class ExcludeMemberForm(forms.Form):
     decided_on = DatePickerField("Décidée le", initial=timezone.localdate)
     decision = forms.CharField(label="Décision", max_length=200, help_text="Instance, date et numéro.")
     on = DatePickerField(
-        "Effet le",
+        "Date d’effet",
         initial=timezone.localdate,
         help_text="Membre jusqu’à la veille.",
     )
 
 
 class DropForm(forms.Form):
-    reason = forms.CharField(label="Pourquoi", widget=forms.Textarea(attrs={"rows": 3}))
+    reason = forms.CharField(label="Motif", widget=forms.Textarea(attrs={"rows": 3}))
 
 
 class ProcedureTransitionView(TransitionView):
@@ -95,7 +93,7 @@ class SummonView(ProcedureTransitionView):
             for recipient in services.get_hearing_recipients(self.object.membership)
         ]
         sentences = [
-            f"La convocation part à {format_list(people)}, avec le motif et le rendez-vous pour l’agenda."
+            f"La convocation sera envoyée à {format_list(people)}, avec le motif et une invitation d’agenda."
             if people
             else "Aucune adresse e-mail n’est connue : envoyez la convocation par courrier.",
             f"Le préavis est de {notice} jours : pas d’audition avant le {french_date(earliest_date)}.",
@@ -114,7 +112,7 @@ class HeardView(ProcedureTransitionView):
     done_message = "l’audition est enregistrée."
 
     def consequences(self):
-        return ["Le compte rendu entre au dossier. La décision peut ensuite être enregistrée."]
+        return ["Le compte rendu est ajouté au dossier. La décision peut ensuite être enregistrée."]
 
 
 class AbsentView(HeardView):
@@ -140,8 +138,11 @@ class ExcludeMemberView(ProcedureTransitionView):
     def consequences(self):
         return [
             "L’adhésion prend fin le jour choisi : l’organisation est membre jusqu’à la veille.",
-            "Le motif, l’audition et la décision restent dans son histoire. Aucun message n’est "
-            "envoyé : notifiez la décision par courrier.",
+            (
+                "Le motif, l’audition et la décision restent dans son historique. "
+                "Aucun e-mail n’est envoyé : "
+                "notifiez la décision par courrier."
+            ),
         ]
 
 
@@ -153,9 +154,11 @@ class DropView(ProcedureTransitionView):
     done_message = "la procédure est abandonnée."
 
     def consequences(self):
-        sentences = ["L’organisation reste membre. La procédure reste au dossier, avec votre raison."]
+        sentences = [
+            "L’organisation reste membre. La procédure reste au dossier, avec le motif de l’abandon."
+        ]
         if self.object.state == State.SUMMONED:
-            sentences.append("Si l’audition est à venir, un e-mail l’annule et dit pourquoi.")
+            sentences.append("Si l’audition n’a pas eu lieu, un e-mail annonce son annulation et le motif.")
         return sentences
 
 
@@ -167,10 +170,13 @@ class ExclusionInspectView(RecordInspectView):
         procedure = self.object
         if procedure.is_open and procedure.membership.ended_on:
             return [
-                Notice("L’adhésion se termine par ailleurs : la procédure est sans objet, abandonnez-la.")
+                Notice(
+                    "L’adhésion prend fin pour un autre motif : abandonnez cette procédure, devenue sans "
+                    "objet."
+                )
             ]
         if procedure.state == State.SUMMONED and procedure.hearing_at <= timezone.now():
-            return [Notice("L’heure de l’audition est passée : dites si l’adhérent a été entendu.")]
+            return [Notice("L’heure de l’audition est passée : indiquez si l’adhérent a été entendu.")]
         return []
 
     def get_sections(self):
@@ -182,7 +188,7 @@ class ExclusionInspectView(RecordInspectView):
 
 
 class ExclusionFilterSet(WagtailFilterSet):
-    state = django_filters.MultipleChoiceFilter(label="État", choices=State, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
 
     class Meta:
         model = ExclusionProcedure
@@ -209,14 +215,17 @@ class ExclusionViewSet(RecordViewSet):
         AbsoluteDateColumn("opened_on", label="Ouverte le", sort_key="opened_on"),
         AbsoluteDateColumn("hearing_at", label="Audition le", sort_key="hearing_at"),
         StatusTagColumn(
-            "get_state_display", label="État", sort_key="state", primary=lambda one: one.state in OPEN_STATES
+            "get_state_display",
+            label="Statut",
+            sort_key="state",
+            primary=lambda one: one.state in OPEN_STATES,
         ),
     ]
     export = [
         ("Organisation", "membership.organisation.display_name"),
         ("Ouverte le", "opened_on"),
         ("Audition le", "hearing_at"),
-        ("État", "get_state_display"),
+        ("Statut", "get_state_display"),
         ("Décidée le", "decided_on"),
         ("Décision", "decision"),
     ]

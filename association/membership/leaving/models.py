@@ -18,7 +18,7 @@ class Resignation(models.Model):
     )
     letter_on = models.DateField("lettre du")
     received_on = models.DateField("reçue le")
-    effect_on = models.DateField("effet le")
+    effect_on = models.DateField("date d’effet")
     signatory = models.CharField("signataire", max_length=120)
     capacity = models.CharField("qualité", max_length=120, blank=True)
     letter = models.FileField("lettre", upload_to="resignations/", storage=private_storage, blank=True)
@@ -32,7 +32,7 @@ class Resignation(models.Model):
             models.CheckConstraint(
                 condition=Q(letter_on__lte=models.F("received_on")),
                 name="resignation_written_before_received",
-                violation_error_message="La lettre est écrite avant d’être reçue.",
+                violation_error_message="La date de réception ne peut pas précéder la date de la lettre.",
             )
         ]
 
@@ -48,7 +48,7 @@ class ExclusionProcedure(models.Model):
     membership = models.ForeignKey(
         Membership, models.CASCADE, related_name="exclusions", verbose_name="adhésion"
     )
-    state = models.CharField("état", max_length=10, choices=State, default=State.OPENED)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.OPENED)
     reason = models.TextField("motif")
     opened_on = models.DateField("ouverte le")
     opened_by = account_field("ouverte par", editable=True)

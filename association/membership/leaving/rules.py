@@ -29,10 +29,10 @@ SOURCE_STATES = {
 class ExclusionObstacle(TextChoices):
     """The reasons for which a step of the procedure is not allowed."""
 
-    STATE = "state", "la procédure n’en est pas là"
-    NOTICE = "notice", "le préavis n’est pas tenu"
+    STATE = "state", "cette étape n’est pas disponible"
+    NOTICE = "notice", "le préavis n’est pas respecté"
     NOT_YET = "not_yet", "l’audition n’a pas encore eu lieu"
-    BEFORE_HEARING = "before_hearing", "la décision vient après l’audition"
+    BEFORE_HEARING = "before_hearing", "la décision doit suivre l’audition"
 
 
 @dataclass(frozen=True)

@@ -61,11 +61,11 @@ def record_resignation(
     """
     today = timezone.localdate()
     if received_on > today:
-        raise BusinessRuleError("La lettre ne peut pas être reçue dans l’avenir.")
+        raise BusinessRuleError("La date de réception ne peut pas être dans le futur.")
     if letter_on > received_on:
-        raise BusinessRuleError("La lettre est écrite avant d’être reçue.")
+        raise BusinessRuleError("La date de réception ne peut pas précéder la date de la lettre.")
     if on < letter_on:
-        raise BusinessRuleError("La démission prend effet après la lettre, pas avant.")
+        raise BusinessRuleError("La date d’effet ne peut pas précéder la date de la lettre.")
     membership = memberships.resign(membership=membership, on=on, reason=reason, user=user)
     Resignation.objects.create(
         membership=membership,
@@ -89,9 +89,9 @@ def open_procedure(*, membership: Membership, reason: str, on: date, user: User 
     """
     membership = memberships.lock_membership(membership)
     if membership.ended_on or membership.status not in ALLOWED_STATUSES_BY_EVENT[EventKind.EXCLUSION]:
-        raise BusinessRuleError(f"« {membership} » n’est pas un adhérent que l’on peut radier.")
+        raise BusinessRuleError(f"L’adhésion de « {membership} » ne peut pas faire l’objet d’une radiation.")
     if on > timezone.localdate():
-        raise BusinessRuleError("Cette date est dans l’avenir.")
+        raise BusinessRuleError("Cette date ne peut pas être dans le futur.")
     if membership.exclusions.filter(state__in=OPEN_STATES).exists():
         raise BusinessRuleError("Une procédure de radiation est déjà ouverte pour cet adhérent.")
     procedure = ExclusionProcedure.objects.create(
@@ -191,9 +191,9 @@ def exclude_member(
     procedure = _lock_procedure(procedure)
     _raise_if_error(check_exclusion(_make_snapshot(procedure), decided_on, timezone.now()), procedure)
     if decided_on > timezone.localdate():
-        raise BusinessRuleError("La date de la décision est dans l’avenir.")
+        raise BusinessRuleError("La date de la décision ne peut pas être dans le futur.")
     if on < decided_on:
-        raise BusinessRuleError("La radiation prend effet après la décision, pas avant.")
+        raise BusinessRuleError("La date d’effet ne peut pas précéder la décision.")
     heard = "Entendu le" if procedure.state == State.HEARD else "Absent à l’audition du"
     day = french_date(timezone.localdate(procedure.hearing_at))
     memberships.exclude(
@@ -276,9 +276,9 @@ def _raise_if_error(
             f"L’audition est prévue le {start:%d/%m/%Y} à {start:%H h %M} : attendez qu’elle ait eu lieu."
         )
     if error == ExclusionObstacle.BEFORE_HEARING:
-        raise BusinessRuleError("La décision vient après l’audition, pas avant.")
+        raise BusinessRuleError("La décision ne peut pas précéder l’audition.")
     state = procedure.get_state_display().lower()
-    raise BusinessRuleError(f"Ce n’est pas possible : la procédure est « {state} ».")
+    raise BusinessRuleError(f"Action impossible : la procédure est au statut « {state} ».")
 
 
 def _lock_procedure(procedure: ExclusionProcedure) -> ExclusionProcedure:

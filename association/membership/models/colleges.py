@@ -18,7 +18,7 @@ class College(models.Model):
     order = models.PositiveSmallIntegerField("ordre", default=0)
     voting_right = models.CharField("voix", max_length=10, choices=VotingRight, default=VotingRight.VOTING)
     board_seats = models.PositiveSmallIntegerField("sièges au conseil d’administration", default=0)
-    description = models.TextField("qui en fait partie", blank=True)
+    description = models.TextField("composition", blank=True)
     in_use = models.BooleanField("en vigueur", default=True)
 
     objects = CollegeQuerySet.as_manager()

@@ -26,7 +26,8 @@ class MembershipRules(BaseGenericSetting):
     hearing_notice = models.PositiveSmallIntegerField(
         "préavis d’audition, en jours",
         default=15,
-        help_text="Entre la convocation d’un adhérent menacé de radiation et son audition. Voir vos statuts.",
+        help_text="Délai entre la convocation et l’audition, dans une procédure de radiation. Voir vos "
+        "statuts.",
     )
 
     class Meta:

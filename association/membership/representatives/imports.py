@@ -43,9 +43,9 @@ class RepresentativesFormat(TermFormat):
     name = "representatives"
     label = "Représentants (notre tableur)"
     description = (
-        "Qui représente chaque adhérent, titulaire ou suppléant, et depuis quand. Les organisations et les "
-        "personnes doivent déjà être enregistrées. Un titulaire nouveau met fin au précédent, le même jour. "
-        "Le titulaire en place est prévenu par e-mail de ce qui change."
+        "Importe les représentants des adhérents, titulaires et suppléants. Les organisations et les "
+        "personnes doivent déjà être enregistrées. Un nouveau titulaire remplace le précédent à la même "
+        "date. Le titulaire actuel est prévenu par e-mail des changements."
     )
     model, terms = Representative, representatives
     resource_class = RepresentativeResource
@@ -65,7 +65,7 @@ class RepresentativesFormat(TermFormat):
 
     def warn(self, record, known, finding):
         if (record.person_id, record.organisation_id) not in known.works:
-            finding.warn(f"{record.person} n’a pas d’affiliation à cette organisation : vérifiez-le.")
+            finding.warn(f"{record.person} n’a pas de poste dans cette organisation : vérifiez-le.")
         super().warn(record, known, finding)
 
     def write(self, rows, trace):

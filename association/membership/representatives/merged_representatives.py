@@ -136,7 +136,7 @@ def _describe_collisions(
     terms: list[MergedTerm], pieces: dict[int, list[MergedTerm]], rows: dict[int, Representative]
 ) -> Iterator[Collision]:
     for _, kept in _find_duplicates(terms, pieces, rows):
-        yield Collision(f"« {kept} » est noté deux fois : le mandat n’en fait plus qu’un.")
+        yield Collision(f"« {kept} » est en double : les deux mandats sont fusionnés.")
     for term in terms:
         demoted = [piece for piece in pieces[term.key] if term.role == HOLDER != piece.role]
         if demoted:

@@ -158,10 +158,11 @@ def _get_obstacle(invitation: Invitation, owners: dict[str, set[int]], sent_at: 
     if not invitation.address:
         return "sans adresse e-mail : ne recevra rien"
     if owners[invitation.address] - {invitation.person.pk}:
-        return f"{invitation.address}, partagée : un compte veut une adresse à soi"
+        return f"{invitation.address}, partagée : un compte nécessite une adresse personnelle"
     if invitation.person.pk in sent_at:
         return (
-            f"{invitation.address}, déjà invité le {timezone.localtime(sent_at[invitation.person.pk]):%d/%m}"
+            f"{invitation.address}, invitation déjà envoyée le "
+            f"{timezone.localtime(sent_at[invitation.person.pk]):%d/%m}"
         )
     return ""
 
@@ -197,7 +198,7 @@ def invite_all(*, user: User | None) -> int:
     """
     invited = [invitation for invitation in get_invitations() if not invitation.obstacle]
     if not invited:
-        raise BusinessRuleError("Personne n’est à inviter aujourd’hui.")
+        raise BusinessRuleError("Aucun représentant à inviter aujourd’hui.")
     for invitation in invited:
         queue_email(
             kind=INVITATION_EMAIL_KIND,
@@ -329,17 +330,29 @@ class RepresentativeService(TermService):
     corrected = "membership.correct_representative"
     logged = ("organisation", "person")
     refusals = {
-        TermConflict.TWICE: "Cette personne représente déjà cette organisation comme {role} : "
-        "{row.person}, {since}.",
-        TermConflict.TAKEN: "Cette organisation a déjà un titulaire : {row.person}, {since}. "
-        "Remplacez-le, ou terminez-le.",
+        TermConflict.TWICE: (
+            "Cette personne représente déjà cette organisation comme {role} : {row.person}, {since}."
+        ),
+        TermConflict.TAKEN: (
+            "Cette organisation a déjà un titulaire : {row.person}, "
+            "{since}. Remplacez-le ou terminez son "
+            "mandat."
+        ),
         "over": "Cette représentation se termine déjà le {row.end_on:%d/%m/%Y}.",
-        "early": "{row.person} représente l’organisation depuis le {row.start_on:%d/%m/%Y} : "
-        "la fin vient après.",
-        "not_replaced": "Seul un titulaire est remplacé : un suppléant est désigné ou terminé.",
+        "early": (
+            "{row.person} représente l’organisation depuis le {row.start_on:%d/%m/%Y} : "
+            "la date de fin doit "
+            "être postérieure."
+        ),
+        "not_replaced": (
+            "Seul un titulaire peut être remplacé. Pour un suppléant, "
+            "terminez son mandat et désignez-en un "
+            "autre."
+        ),
         "same": "{person} est déjà titulaire.",
-        "replaced_early": "{row.person} est titulaire depuis le {row.start_on:%d/%m/%Y} : "
-        "choisissez un jour plus tard.",
+        "replaced_early": (
+            "{row.person} est titulaire depuis le {row.start_on:%d/%m/%Y} : choisissez une date ultérieure."
+        ),
     }
 
     def is_superseded_by(self, other: Representative, row: Representative) -> bool:
@@ -367,7 +380,7 @@ class RepresentativeService(TermService):
         warnings = []
         if not Person.objects.working_at(organisation).filter(pk=person.pk).exists():
             warnings.append(
-                f"{person} n’a pas d’affiliation en cours à cette organisation, ni à l’un de ses sites."
+                f"{person} n’a pas de poste en cours dans cette organisation, ni dans l’un de ses sites."
             )
         if person.preferred_email is None:
             warnings.append(f"{person} n’a pas d’adresse e-mail : le réseau ne pourra pas lui écrire.")

@@ -127,7 +127,8 @@ def compute_additions(
     _add_period(history, row, today, result)
     if result and history.ended_on and not result.reasons:
         result.reasons.append(
-            f"Cette adhésion est terminée depuis le {_format_date(history.ended_on)} : rien ne s’y ajoute."
+            f"Cette adhésion est terminée depuis le {_format_date(history.ended_on)} : elle ne peut plus "
+            "être complétée."
         )
     if not result.reasons:
         result.reasons += _validate_event_sequence(history, result, today, required)
@@ -144,7 +145,8 @@ def _add_events(history: MembershipHistory, row: MembershipRowData, result: Memb
         label = EventKind(event.kind).label
         if saved is None and event.kind in ENDING_EVENTS and history.ended_on:
             result.reasons.append(
-                f"Cette adhésion est déjà terminée, autrement, depuis le {_format_date(history.ended_on)}."
+                "Cette adhésion est déjà terminée, avec un autre motif ou une autre date, depuis le "
+                f"{_format_date(history.ended_on)}."
             )
         elif saved is None:
             result.happenings.append(event)
@@ -155,7 +157,7 @@ def _add_events(history: MembershipHistory, row: MembershipRowData, result: Memb
         else:
             for new_text, saved_text in ((event.decision, saved.decision), (event.reason, saved.reason)):
                 if new_text and new_text != saved_text:
-                    result.reasons.append(f"{label} : il est déjà écrit « {saved_text} ».")
+                    result.reasons.append(f"{label} : la valeur déjà enregistrée est « {saved_text} ».")
 
 
 def _add_signatures(
@@ -171,7 +173,7 @@ def _add_signatures(
         if saved is None:
             result.signings.append(signature)
             if signature.on > today:
-                result.reasons.append(f"La signature du {_format_date(signature.on)} est dans l’avenir.")
+                result.reasons.append(f"La signature du {_format_date(signature.on)} est dans le futur.")
             if signature.on < adopted[signature.text]:
                 result.reasons.append(
                     f"Ce texte n’a été adopté que le {_format_date(adopted[signature.text])}."
@@ -196,7 +198,7 @@ def _add_period(
     elif row.college_since and row.college_since != history.period.start_on:
         result.reasons.append(f"Ce collège est enregistré depuis le {_format_date(history.period.start_on)}.")
     if result.period and result.period.start_on > today:
-        result.reasons.append("L’entrée dans le collège est dans l’avenir.")
+        result.reasons.append("L’entrée dans le collège est dans le futur.")
 
 
 def _enter_college(row: MembershipRowData, result: MembershipAdditions) -> None:
@@ -215,7 +217,7 @@ def _change_college(
         result.reasons.append("Le collège change : indiquez « Collège depuis le ».")
     elif current and row.college_since <= current.start_on:
         day = _format_date(current.start_on)
-        result.reasons.append(f"Le collège actuel court depuis le {day} : choisissez un jour plus tard.")
+        result.reasons.append(f"Le collège actuel court depuis le {day} : choisissez une date ultérieure.")
     else:
         result.period = CollegePeriodData(row.college, row.college_since)
 
@@ -229,7 +231,7 @@ def _validate_event_sequence(
     for event in result.happenings:
         label = EventKind(event.kind).label
         if event.on > today and event.kind not in EVENTS_ALLOWED_IN_FUTURE:
-            yield f"{label} : le {_format_date(event.on)} est dans l’avenir."
+            yield f"{label} : le {_format_date(event.on)} est dans le futur."
             return
         if past and event.on < past[-1].on:
             last = f"{EventKind(past[-1].kind).label.lower()}, {_format_date(past[-1].on)}"
@@ -246,7 +248,7 @@ def _validate_event_sequence(
                 return
         start = get_activation_date(past, MembershipHistory(signings=signings).signed(), required)
         if event.kind in ENDING_EVENTS and start and event.on <= start:
-            yield f"Membre depuis le {_format_date(start)} : la fin vient après."
+            yield f"Membre depuis le {_format_date(start)} : la date de fin doit être postérieure."
             return
         past.append(event)
     yield from _validate_end_date(history, past, result)
@@ -261,7 +263,8 @@ def _validate_end_date(
         return
     if history.period and history.period.start_on >= end:
         yield (
-            f"Le collège actuel court depuis le {_format_date(history.period.start_on)} : la fin vient après."
+            f"Le collège actuel court depuis le {_format_date(history.period.start_on)} : la date de fin "
+            "doit être postérieure."
         )
     if any(signing.on >= end for signing in result.signings):
         yield f"Une signature ne peut pas suivre la fin de l’adhésion ({_format_date(end)})."

@@ -50,8 +50,8 @@ def get_deletion_error(membership: Membership) -> str:
     if not (usages := get_usages(membership)):
         return ""
     return (
-        f"Cette adhésion a servi ({format_list(usages)}) : elle reste dans les registres. "
-        "Mettez-y plutôt fin, ou fusionnez les deux organisations si l’une est en double."
+        f"Cette adhésion est utilisée ({format_list(usages)}) : elle reste dans les registres. Mettez-y "
+        "plutôt fin, ou fusionnez les deux organisations si l’une est en double."
     )
 
 

@@ -307,7 +307,7 @@ def find_undo_blockers(written: Mapping[int, dict]) -> dict[int, str]:
         A French message by primary key, in which "{}" stands for the name of the member.
     """
     reasons = {
-        pk: f"« {{}} » a reçu depuis : {label}."
+        pk: f"« {{}} » a été modifiée depuis : {label}."
         for pk, rows in _get_other_references(list(written)).items()
         for label, last_pk in rows
         if [label, last_pk] not in written[pk].get("attached", ())
@@ -319,7 +319,7 @@ def find_undo_blockers(written: Mapping[int, dict]) -> dict[int, str]:
             reasons[pk] = "un exemplaire signé a été joint à l’adhésion de « {} »."
     for pk, rows in child_ids.items():
         if rows != written[pk]["under"]:
-            reasons[pk] = "l’adhésion de « {} » a reçu ou perdu des faits depuis."
+            reasons[pk] = "l’adhésion de « {} » a été modifiée depuis."
     return reasons
 
 

@@ -174,7 +174,7 @@ def merge(
 ) -> Membership:
     """End the membership of an organisation that is absorbed by the organisation `into`."""
     if into.pk == membership.organisation_id:
-        raise BusinessRuleError("Une organisation ne fusionne pas avec elle-même.")
+        raise BusinessRuleError("Une organisation ne peut pas fusionner avec elle-même.")
     membership = _apply_event(membership, EventKind.MERGER, on, reason=reason, user=user, allow_future=True)
     membership.merged_into = into
     membership.save(update_fields=["merged_into", "updated_at"])
@@ -200,7 +200,7 @@ def change_college(
     if current and on <= current.start_on:
         raise BusinessRuleError(
             f"« {membership} » est dans le collège « {current.college} » depuis le "
-            f"{current.start_on:%d/%m/%Y} : choisissez un jour plus tard."
+            f"{current.start_on:%d/%m/%Y} : choisissez une date ultérieure."
         )
     if not College.objects.filter(pk=college.pk, in_use=True).exists():
         raise BusinessRuleError(f"Le collège « {college} » n’est plus en vigueur.")
@@ -262,7 +262,9 @@ def _apply_event(
             f"{last_event.on:%d/%m/%Y} : la date ne peut pas être plus ancienne."
         )
     if kind in ENDING_EVENTS and membership.active_from and on <= membership.active_from:
-        raise BusinessRuleError(f"Membre depuis le {membership.active_from:%d/%m/%Y} : la fin vient après.")
+        raise BusinessRuleError(
+            f"Membre depuis le {membership.active_from:%d/%m/%Y} : la date de fin doit être postérieure."
+        )
     if kind in ENDING_EVENTS:
         _check_end_not_before_college(membership, on)
         representatives.end_with_membership(organisation=membership.organisation, on=on, user=user)
@@ -278,8 +280,8 @@ def _check_end_not_before_college(membership: Membership, on: date) -> None:
     current = _get_open_period(membership)
     if current and on < current.start_on:
         raise BusinessRuleError(
-            f"Dans le collège « {current.college} » depuis le {current.start_on:%d/%m/%Y} : "
-            "la fin vient après."
+            f"Dans le collège « {current.college} » depuis le {current.start_on:%d/%m/%Y} : la date de fin "
+            "doit être postérieure."
         )
 
 
@@ -323,7 +325,7 @@ def _check_no_end_date(membership: Membership) -> None:
 
 def _check_not_in_future(day: date) -> None:
     if day > timezone.localdate():
-        raise BusinessRuleError("Cette date est dans l’avenir.")
+        raise BusinessRuleError("Cette date ne peut pas être dans le futur.")
 
 
 @transaction.atomic

@@ -90,7 +90,7 @@ def get_record_pair(
 ) -> tuple[Model, Model]:
     """Return (kept, absorbed). Raise BusinessRuleError if one no longer exists or they are the same."""
     if kept_id == absorbed_id:
-        raise BusinessRuleError("Une fiche ne se fusionne pas avec elle-même.")
+        raise BusinessRuleError("Une fiche ne peut pas être fusionnée avec elle-même.")
     rows = mergeable.model._base_manager.select_related(*mergeable.select_related)
     if lock:
         rows = rows.select_for_update(of=("self",))

@@ -34,7 +34,7 @@ class FieldComparison:
     def options(self) -> list[tuple[str, object]]:
         """Return the (code, label) options that resolve a conflict."""
         options = [(KEPT, self.kept_shown), (ABSORBED, self.absorbed_shown)]
-        return [*options, (BOTH, "Les deux, l’un après l’autre")] if self.choice.both else options
+        return [*options, (BOTH, "Les deux valeurs, à la suite")] if self.choice.both else options
 
     def values(self) -> tuple:
         """Return the values that the field's columns will have in the kept record after the merge."""
@@ -62,7 +62,7 @@ class MergePlan:
         return [comparison for comparison in self.compared if comparison.conflict]
 
     def following(self) -> list[tuple[int, str]]:
-        """Return (count, French name) for the rows that move to the kept record: (3, "affiliations")."""
+        """Return (count, French name) for the rows that move to the kept record: (3, "postes")."""
         counts = {}
         for relation, step in self.steps:
             if isinstance(step, Move) and relation.plural:

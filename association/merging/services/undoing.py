@@ -27,11 +27,11 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
 
-JOURNAL_ERASED_MESSAGE = "Le détail de cette fusion a été effacé : elle ne peut plus être défaite."
-ROW_CONFLICT_MESSAGE = "Une ligne ajoutée depuis occupe la place : retirez-la d’abord."
+JOURNAL_ERASED_MESSAGE = "Le détail de cette fusion a été effacé : elle ne peut plus être annulée."
+ROW_CONFLICT_MESSAGE = "Un élément ajouté depuis la fusion empêche de l’annuler : supprimez-le d’abord."
 #: This many changed rows are named for each table. The others are only counted.
 MAX_NAMED_ROWS = 3
-ALREADY_UNDONE_MESSAGE = "Cette fusion a déjà été défaite."
+ALREADY_UNDONE_MESSAGE = "Cette fusion a déjà été annulée."
 
 
 class UndoBlockedError(BusinessRuleError):
@@ -159,8 +159,8 @@ def _check_later_merges(merge: Merge) -> list[str]:
         pk__gt=merge.pk,
     ).order_by("-pk")
     return [
-        f"Une fusion plus récente, du {timezone.localtime(row.merged_at):%d/%m/%Y à %H:%M}, concerne la même "
-        "fiche : défaites-la d’abord."
+        f"Une fusion plus récente, du {timezone.localtime(row.merged_at):%d/%m/%Y à %H:%M}, concerne la "
+        "même fiche : annulez-la d’abord."
         for row in later_merges[:3]
     ]
 
@@ -189,7 +189,7 @@ def _describe_changed_row(
 ) -> str:
     kind = str(model._meta.verbose_name)
     if model is merge.content_type.model_class() and key == merge.kept_id:
-        name = "La fiche gardée"
+        name = "La fiche conservée"
     else:
         name = f"« {row} » ({kind})" if row and can_view_model(model) else f"Une ligne ({kind})"
     if row is None:
@@ -256,8 +256,7 @@ def find_missing_references(entries: list[dict], merge: Merge) -> tuple[list[str
                 continue
             missing.add((target._meta.label_lower, value))
             messages += [
-                f"Ce dont dépendait une ligne ({model._meta.verbose_name}, {column.verbose_name}) "
-                "a été supprimé."
+                f"Un élément lié ({model._meta.verbose_name}, {column.verbose_name}) a été supprimé."
                 for model, column in references
                 if not column.null
             ]

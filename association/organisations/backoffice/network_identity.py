@@ -37,7 +37,7 @@ class IdentityForm(WagtailAdminModelForm):
 
 
 IDENTITY_PANEL, *OTHER_PANELS = NetworkSettings.panels
-TERRITORY_PANEL = MultiFieldPanel([FieldPanel(name) for name in TERRITORY_FIELDS], heading="Son territoire")
+TERRITORY_PANEL = MultiFieldPanel([FieldPanel(name) for name in TERRITORY_FIELDS], heading="Territoire")
 NetworkSettings.edit_handler = ObjectList(
     [IDENTITY_PANEL, TERRITORY_PANEL, *OTHER_PANELS], base_form_class=IdentityForm
 )

@@ -44,7 +44,7 @@ class DeleteMistakeView(TransitionView):
     outcome = [
         f"La fiche, créée par erreur, reste {TRASH_RETENTION.days} jours "
         "dans la corbeille, puis est effacée.",
-        "Rien d’autre ne s’y rattache.",
+        "Aucun autre élément n’y est rattaché.",
     ]
     done_message = "la fiche est supprimée."
     service, subject = staticmethod(deletion.delete_unused_organisation), "organisation"
@@ -72,7 +72,7 @@ class OrganisationForm(WagtailAdminModelForm):
     """
 
     held_fields = forms.MultipleChoiceField(
-        label="Tenu à la main",
+        label="Champs protégés",
         choices=Organisation.Held,
         required=False,
         widget=forms.CheckboxSelectMultiple,
@@ -155,7 +155,7 @@ PANELS = [
 def format_position(organisation: Organisation) -> str:
     """Format the coordinates as French text, or say that the map falls back on the town centre."""
     if not organisation.has_position:
-        return "Le centre de la commune, faute de mieux" if organisation.map_position else ""
+        return "Centre de la commune (position approximative)" if organisation.map_position else ""
     latitude, longitude = organisation.latitude, organisation.longitude
     north = "nord" if latitude >= 0 else "sud"
     east = "est" if longitude >= 0 else "ouest"
@@ -166,7 +166,7 @@ TRACKING_FIELDS = [
     "notes",
     "source",
     "source_date",
-    ("Tenu à la main", Organisation.describe_manual_fields),
+    ("Champs protégés", Organisation.describe_manual_fields),
     "created_at",
     "updated_at",
 ]
@@ -190,7 +190,7 @@ class OrganisationInspectView(RecordInspectView):
         organisation = self.object
         notices = []
         if organisation.is_site_without_parent:
-            notices.append(Notice("Site sans entité juridique : il adhère pour lui-même."))
+            notices.append(Notice("Site sans entité juridique : il adhère en son nom propre."))
         if organisation.closed_on:
             notices.append(Notice(f"Fermée depuis le {french_date(organisation.closed_on)}."))
         notices += [Notice(str(suspension)) for suspension in organisation.announced_suspensions]
@@ -204,7 +204,7 @@ class OrganisationInspectView(RecordInspectView):
         organisation = self.object
         sections = [
             self.facts("Identité", ["display_name", "name", "short_name", "kind", "type", "parent"]),
-            self.facts("Identifiants", [("Notre référence", "reference"), "finess", "siret", "rna"]),
+            self.facts("Identifiants", [("Référence interne", "reference"), "finess", "siret", "rna"]),
             self.facts("Activité", ["sector", ("Statut en cancérologie", "cancer_status"), "regional_pole"]),
             self.facts(
                 "Adresse", [("Adresse", format_postal_address), "department", ("Position", format_position)]
@@ -234,7 +234,7 @@ class OrganisationInspectView(RecordInspectView):
             [contact.label, contact.phone, mailto(contact.email), "Oui" if contact.public else "Non"]
             for contact in self.object.contacts.all()
         ]
-        headings = ["Service", "Téléphone", "Adresse e-mail", "Montré au public"]
+        headings = ["Service", "Téléphone", "Adresse e-mail", "Public"]
         return TableSection("Services à contacter", headings, rows, "Aucun.")
 
     def partnerships_section(self) -> TableSection:
@@ -264,7 +264,7 @@ def licences_section(organisation: Organisation) -> TableSection:
         for licence in sorted(licences, key=lambda row: row.end_on is not None)
     ]
     headings = ["Activité", "N° d’autorisation", "Depuis le", "Jusqu’au", "Source"]
-    return TableSection("Autorisations en cancérologie", headings, rows, "Aucune enregistrée.")
+    return TableSection("Autorisations en cancérologie", headings, rows, "Aucune autorisation enregistrée.")
 
 
 def format_activity(activity: CancerActivity) -> str:
@@ -306,7 +306,7 @@ class OrganisationViewSet(RecordViewSet):
     export = [
         ("Référence", "reference"),
         ("Nom affiché", "display_name"),
-        ("Nom reçu", "name"),
+        ("Raison sociale", "name"),
         ("Sigle", "short_name"),
         ("Nature", "get_kind_display"),
         ("Type", "type"),

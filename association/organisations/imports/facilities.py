@@ -37,7 +37,7 @@ class FacilityResource(resources.Resource):
         "hospital_name",
         widget=TextCellWidget(200),
         required=True,
-        help="Nom du site, gardé tel quel ; un nom à afficher en est tiré.",
+        help="Nom du site, conservé tel quel. Le nom affiché en est déduit.",
         example="CENTRE HOSPITALIER D'EXEMPLE",
     )
     site_name = Column(
@@ -83,8 +83,9 @@ class FacilitiesFormat(BaseOrganisationFormat):
     name = "facilities"
     label = "Établissements de santé (fichier publié d’après FINESS)"
     description = (
-        "Le fichier européen des établissements de santé, tel que publié. Chaque ligne est un site ; elle "
-        "retrouve sa fiche par le n° FINESS. Les noms affichés, natures et types en place sont laissés."
+        "Le fichier européen des établissements de santé, tel que publié. Chaque ligne est un site, "
+        "identifié par son n° FINESS. Les noms affichés, natures et types déjà enregistrés ne sont pas "
+        "modifiés."
     )
     icon = "site"
     resource_class = FacilityResource
@@ -95,8 +96,10 @@ class FacilitiesFormat(BaseOrganisationFormat):
     def notes(self, found, unused):
         return [
             *super().notes(found, unused),
-            "Le fichier ne donne que des sites : leur entité juridique n’y est pas, elle se rattache "
-            "ensuite, sur la fiche de chaque site.",
+            (
+                "Ce fichier ne contient pas les entités juridiques : indiquez-les ensuite sur la fiche de "
+                "chaque site."
+            ),
         ]
 
     def reader(self, headings):
@@ -137,7 +140,7 @@ class FacilitiesFormat(BaseOrganisationFormat):
         code = get_postcode_department(values["postcode"])
         if code not in reader.departments:
             finding.warn(
-                f"Département {code} inconnu : écartez la ligne, ou corrigez-la.",
+                f"Département {code} inconnu : ignorez la ligne ou corrigez-la.",
                 "postcode",
                 values["postcode"],
             )

@@ -30,7 +30,7 @@ class FinessStructuresResource(resources.Resource):
     email = Column("Adresse e-mail", widget=ValidatedCellWidget(clean_email))
     category = Column("Catégorie", widget=TextCellWidget(10), help="Code FINESS de la catégorie.")
     closed_on = Column("Fermé le", widget=DateCellWidget(), help="jj/mm/aaaa.")
-    state = Column("État", widget=TextCellWidget(), help="« inactif », ou rien.")
+    state = Column("Statut", widget=TextCellWidget(), help="« inactif », ou rien.")
     source = Column("Source", widget=TextCellWidget(200))
     source_date = Column("Date du fichier", widget=DateCellWidget())
 

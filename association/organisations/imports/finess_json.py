@@ -135,7 +135,7 @@ def iter_legal_entities(file: File, error_message: str) -> Iterator[tuple[int, J
     except (ijson.JSONError, ValueError, RecursionError, OverflowError):
         progress = f" après {position} entités juridiques" if position else ""
         raise BusinessRuleError(
-            f"Ce fichier JSON est incomplet ou abîmé{progress} : téléchargez-le à nouveau."
+            f"Ce fichier JSON est incomplet ou endommagé{progress} : téléchargez-le à nouveau."
         ) from None
     if not position:
         raise BusinessRuleError(error_message)

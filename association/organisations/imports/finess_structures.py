@@ -62,7 +62,11 @@ class FinessStructuresStream:
             f"Fichier FINESS+{format_file_date_suffix(self._day)} : "
             f"{format_count_with_noun(site_count, 'site lu', 'sites lus')}, "
             f"{format_count_with_noun(self.rows, 'ligne retenue', 'lignes retenues')}.",
-            "Un site ne se rattache pas de lui-même à son entité juridique : cela se fait sur sa fiche.",
+            (
+                "Les sites ne sont pas rattachés automatiquement à leur entité juridique : "
+                "indiquez-la sur leur "
+                "fiche."
+            ),
         ]
 
     def lines(self) -> Iterator[FileLine]:

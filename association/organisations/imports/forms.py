@@ -14,7 +14,7 @@ class DepartmentsUploadForm(UploadForm):
 
     departments = forms.MultipleChoiceField(
         label="Départements",
-        help_text="Ceux du réseau sont cochés ; le reste du fichier est laissé de côté.",
+        help_text="Les départements du réseau sont cochés. Les autres ne sont pas importés.",
         widget=forms.CheckboxSelectMultiple,
         error_messages={"required": "Choisissez au moins un département."},
     )
@@ -37,7 +37,7 @@ class SitesUploadForm(DepartmentsUploadForm):
     """An upload form that also asks whether to import all health facilities or only the existing sites."""
 
     scope = forms.ChoiceField(
-        label="Sites à lire",
+        label="Sites à importer",
         initial=SCOPE_FACILITIES,
         widget=forms.RadioSelect,
         choices=[

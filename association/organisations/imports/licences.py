@@ -38,7 +38,7 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
     description = (
         "Le fichier « finess-activites » de l’Agence du numérique en santé, .json ou .json.gz. Les sites "
         "enregistrés qui exercent une activité autorisée de traitement du cancer deviennent « Autorisés » ; "
-        "leurs autorisations sont notées avec leurs dates. Importez les structures d’abord."
+        "leurs autorisations sont enregistrées avec leurs dates. Importez les structures d’abord."
     )
     resource_class = LicenceResource
     upload_form_class = DepartmentsUploadForm
@@ -141,7 +141,8 @@ class LicenceReader(KeyedReader):
                 lines[code, number] = [self.activities[code], number, start, end]
             else:
                 finding.warn(
-                    "Activité hors de notre vocabulaire : ajoutez-la, puis déposez à nouveau le fichier.",
+                    "Activité absente de la liste de valeurs : ajoutez-la, puis importez de nouveau le "
+                    "fichier.",
                     "",
                     code,
                 )

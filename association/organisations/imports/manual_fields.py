@@ -16,7 +16,7 @@ def skip_manual_fields(values: dict, record: Organisation | None, finding: LineR
         for name in skipped:
             del values[name]
         if differing:
-            finding.say(INFO, f"Tenu à la main sur la fiche, laissé : {group.label.lower()}.")
+            finding.say(INFO, f"Champ protégé sur la fiche, non modifié : {group.label.lower()}.")
 
 
 def _differs(value: object, record: Organisation, name: str) -> bool:

@@ -51,12 +51,14 @@ from cms.imports.widgets import (
     YesNoCellWidget,
 )
 
-POSITION_HELP = "Degrés WGS84, virgule ou point ; les deux ensemble. Vides : le centre de la commune."
+POSITION_HELP = (
+    "Degrés WGS84, avec virgule ou point. Indiquez les deux valeurs ; par défaut, le centre de la commune."
+)
 #: The everyday words that spreadsheets use for each kind of organisation.
 KIND_SYNONYMS = {
     **dict.fromkeys(("établissement", "association", "société", "organisme"), Organisation.Kind.LEGAL_ENTITY),
     **dict.fromkeys(("site", "antenne"), Organisation.Kind.SITE),
-    **dict.fromkeys(("autre", "collectif", "de fait"), Organisation.Kind.OTHER),
+    **dict.fromkeys(("autre", "collectif", "de fait", "autre (de fait)"), Organisation.Kind.OTHER),
 }
 
 
@@ -78,7 +80,8 @@ class OrganisationResource(resources.Resource):
         "Référence",
         "pk",
         widget=ReferenceOrNewWidget(),
-        help="La nôtre (O00012). Vide, ou « nouvelle », pour une organisation nouvelle.",
+        help="Référence interne (O00012). Pour une nouvelle organisation, laissez vide ou écrivez "
+        "« nouvelle ».",
         aliases=("référence organisation",),
     )
     finess = Column(
@@ -104,19 +107,19 @@ class OrganisationResource(resources.Resource):
         aliases=("rna", "numéro rna"),
     )
     name = Column(
-        "Nom reçu",
+        "Raison sociale",
         "name",
         widget=TextCellWidget(200),
         required=True,
-        help="Tel que l’organisation l’écrit. Obligatoire pour une organisation nouvelle.",
+        help="Nom officiel. Obligatoire pour une nouvelle organisation.",
         example="CENTRE HOSPITALIER D’EXEMPLE",
-        aliases=("organisation", "établissement", "structure", "adhérent", "raison sociale", "nom"),
+        aliases=("organisation", "établissement", "structure", "adhérent", "nom reçu", "nom"),
     )
     display_name = Column(
         "Nom affiché",
         "display_name",
         widget=TextCellWidget(200),
-        help="Celui que lit le public ; vide, il est proposé d’après le nom reçu.",
+        help="Nom affiché sur le site public. Par défaut, il est déduit de la raison sociale.",
         example="Centre hospitalier d’Exemple",
     )
     short_name = Column("Sigle", "short_name", widget=TextCellWidget(40), example="CH Exemple")
@@ -125,16 +128,16 @@ class OrganisationResource(resources.Resource):
         "kind",
         widget=ChoiceCellWidget(Organisation.Kind, synonyms=KIND_SYNONYMS, asks=True),
         asked=True,
-        help="Entité juridique : un établissement, une association. Site géographique : l’une des "
-        "adresses d’un établissement. Autre (de fait) : un collectif sans statuts. Vide, elle est "
-        "déduite du nom s’il la dit ; sinon, elle est demandée.",
+        help="Entité juridique : un établissement, une association. Site géographique : l’une des adresses "
+        "d’un établissement. Sans personnalité morale : un collectif sans statuts. Si la cellule est "
+        "vide, la nature est déduite du nom ou vous est demandée.",
         example="Entité juridique",
     )
     type = Column(
         "Type",
         "type_id",
         widget=LookupCellWidget(OrganisationType, by=("label", "code"), asks=True),
-        help="Un libellé ou un code du vocabulaire « Types d’organisation ».",
+        help="Un libellé ou un code de la liste « Types d’organisation ».",
     )
     parent = Column(
         "Entité juridique",
@@ -153,7 +156,7 @@ class OrganisationResource(resources.Resource):
         "Statut en cancérologie",
         "cancer_status",
         widget=ChoiceCellWidget(Organisation.CancerStatus),
-        help="Autorisé, Associé, Ni autorisé ni associé, Non renseigné. Jamais montré au public.",
+        help="Autorisé, Associé, Ni autorisé ni associé, Non renseigné. Jamais affiché sur le site public.",
     )
     regional_pole = Column(
         "Pôle régional de recours", "regional_pole", widget=YesNoCellWidget(), help="oui ou non."
@@ -173,13 +176,13 @@ class OrganisationResource(resources.Resource):
         "Département",
         "department_id",
         widget=DepartmentWidget(),
-        help="Nom ou numéro ; vide, il est déduit du code postal ou de la commune.",
+        help="Nom ou numéro. Par défaut, il est déduit du code postal ou de la commune.",
     )
     latitude = Column("Latitude", "latitude", widget=Number(5, -90, 90), help=POSITION_HELP)
     longitude = Column("Longitude", "longitude", widget=Number(5, -180, 180), help=POSITION_HELP)
     locals().update({detail.name: build_contact_column(detail) for detail in CONTACT_DETAILS})
     closed_on = Column("Fermé le", "closed_on", widget=DateCellWidget(), help="jj/mm/aaaa.")
-    source = Column("Source", "source", widget=TextCellWidget(200), help="D’où vient l’information.")
+    source = Column("Source", "source", widget=TextCellWidget(200), help="Origine de l’information.")
     source_date = Column("Date de la source", "source_date", widget=DateCellWidget(), help="jj/mm/aaaa.")
     notes = Column("Notes internes", "notes", widget=MultilineTextCellWidget())
 
@@ -223,7 +226,7 @@ class BaseOrganisationFormat(KeyedFormat):
             values.get(name, getattr(record, name, None)) for name in ("latitude", "longitude")
         )
         if (latitude is None) != (longitude is None):
-            finding.refuse("Latitude et longitude vont ensemble : il en manque une.")
+            finding.refuse("Indiquez à la fois la latitude et la longitude.")
 
 
 class LocatedLineReader(KeyedReader):
@@ -248,8 +251,8 @@ class OrganisationsFormat(BaseOrganisationFormat):
     name = "organisations"
     label = "Organisations (notre tableur)"
     description = (
-        "Toutes les fiches d’organisations, une par ligne. Une ligne retrouve sa fiche par la référence, "
-        "sinon le FINESS, le SIRET ou le RNA, sinon par le nom et la commune."
+        "Importe les organisations, une par ligne. Chaque fiche est identifiée par sa référence, sinon par "
+        "son n° FINESS, SIRET ou RNA, sinon par son nom et sa commune."
     )
     resource_class = OrganisationResource
     exportable = True
@@ -295,14 +298,14 @@ class OrganisationsFormat(BaseOrganisationFormat):
         if record is None:
             self._deduce_kind(values, finding, reader)
             if not values.get("name"):
-                finding.refuse("À remplir pour une organisation nouvelle.", "Nom reçu")
+                finding.refuse("Obligatoire pour une nouvelle organisation.", "Raison sociale")
         self._check_parent(values, record, finding)
         self._deduce_department(values, record, finding, reader)
         super().check_record(values, record, finding, reader)
         town = [values.get(name) or "" for name in ("postcode", "city", "department")]
         if record is None and town[1] and not values.get("latitude") and find_town(*town) is None:
             finding.warn(
-                "Elle ne sera pas sur la carte : corrigez la commune, ou son code postal.",
+                "L’organisation n’apparaîtra pas sur la carte : corrigez la commune, ou son code postal.",
                 "Commune",
                 town[1],
             )
@@ -321,7 +324,7 @@ class OrganisationsFormat(BaseOrganisationFormat):
             finding.say(INFO, "Nature déduite du nom : entité juridique.", "Nature")
         elif not finding.has_error_in(("Référence", "Nature")):
             ambiguity = AmbiguousCellError(
-                "Quelle est sa nature ? Son nom ne la dit pas.", Kind.labels, likely=False
+                "Quelle est sa nature ? Elle ne peut pas être déduite du nom.", Kind.labels, likely=False
             )
             subject = ", ".join(filter(None, _get_name_and_town(values))) if values.get("name") else ""
             values.update(reader.meant("kind", subject, ambiguity, finding))
@@ -353,17 +356,17 @@ class OrganisationsFormat(BaseOrganisationFormat):
         if not parent:
             return
         if kind and kind != Kind.SITE:
-            finding.refuse("Seul un site dépend d’une entité juridique.", "Entité juridique")
+            finding.refuse("Seul un site peut dépendre d’une entité juridique.", "Entité juridique")
         if record and parent == record.pk:
-            finding.refuse("Une organisation ne dépend pas d’elle-même.", "Entité juridique")
+            finding.refuse("Une organisation ne peut pas dépendre d’elle-même.", "Entité juridique")
 
     def compare_namesakes(self, finding, earlier, line):
         if finding.object_id or "reference" in finding.values:
             return
         if can_be_same_organisation(_build_features(finding.values), _build_features(earlier)):
             finding.ask(
-                f"C’est sans doute l’organisation de la ligne {line} : une seule est créée, si vous ne "
-                "répondez rien.",
+                f"C’est sans doute l’organisation de la ligne {line} : sans réponse de votre part, une "
+                "seule sera créée.",
                 "Référence",
                 [(NEW_ORGANISATION_ANSWER, "Non : ce sont deux organisations")],
                 value=", ".join(filter(None, _get_name_and_town(finding.values))),

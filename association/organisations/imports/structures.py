@@ -35,7 +35,7 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
     label = "FINESS+ : structures (fichier national JSON)"
     description = (
         "Le fichier « finess-structures » de l’Agence du numérique en santé, .json ou .json.gz, tel que "
-        "publié chaque jour. Chaque site retrouve sa fiche par le n° FINESS, sinon par le SIRET ; une entité "
+        "publié chaque jour. Chaque site est identifié par son n° FINESS, sinon par son SIRET ; une entité "
         "juridique déjà enregistrée est mise à jour, aucune n’est créée."
     )
     extensions = (".json", ".json.gz")
@@ -61,7 +61,7 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
             finding.say(INFO, "Plusieurs sites portent ce n° SIRET : il n’est pas repris.", "N° SIRET")
         if cells.get("state") == INACTIVE_CELL and "closed_on" not in values:
             finding.warn(
-                "Inactif dans le fichier, sans date de fermeture : écartez la ligne s’il est fermé.", "État"
+                "Inactif dans le fichier, sans date de fermeture : ignorez la ligne s’il est fermé.", "Statut"
             )
         if values["kind"] == Kind.SITE:
             self._set_address(cells, values)
@@ -88,7 +88,8 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
         )
         if code not in reader.departments:
             finding.warn(
-                f"Le département {code} n’existe pas ici : écartez la ligne, ou corrigez-la.", "Département"
+                f"Le département {code} n’est pas enregistré : ignorez la ligne ou corrigez-la.",
+                "Département",
             )
             return
         values["department"] = code
@@ -118,7 +119,7 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
     def check_record(self, values, record, finding, reader):
         if record and record.closed_on and values.get("name") and not values.get("closed_on"):
             finding.warn(
-                "Ouvert dans le fichier, mais notre fiche le dit fermé : vérifiez lequel dit vrai.",
+                "Ce site est ouvert d’après le fichier, mais fermé d’après sa fiche : vérifiez sa situation.",
                 "Fermé le",
             )
         if record and record.closed_on and values.get("closed_on"):

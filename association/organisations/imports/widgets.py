@@ -13,7 +13,7 @@ REFERENCE_PATTERN = re.compile(r"O0*([1-9]\d{0,9})(?:\s*[–-].*)?", re.IGNORECA
 NEW_ORGANISATION_ANSWER = "nouvelle"
 #: The help text and heading aliases shared by the « Organisation » and « Commune » columns of spreadsheets.
 ORGANISATION_NAME_HELP = (
-    "Son nom : c’est par lui, et par la commune, qu’elle est trouvée quand la ligne n’a aucun numéro."
+    "Nom de l’organisation. Avec la commune, il sert à l’identifier si la ligne n’a aucun numéro."
 )
 TOWN_HEADING_ALIASES = ("commune", "ville", "localité")
 

@@ -28,7 +28,7 @@ class Organisation(ClusterableModel):
     class Kind(models.TextChoices):
         LEGAL_ENTITY = "legal_entity", "Entité juridique"
         SITE = "site", "Site géographique"
-        OTHER = "other", "Autre (de fait)"
+        OTHER = "other", "Sans personnalité morale"
 
     class Sector(models.TextChoices):
         PUBLIC = "public", "Public"
@@ -45,7 +45,7 @@ class Organisation(ClusterableModel):
     class Held(models.TextChoices):
         """The groups of fields that staff can maintain by hand, which imports of published files skip."""
 
-        NAME = "name", "Nom reçu"
+        NAME = "name", "Raison sociale"
         SIRET = "siret", "N° SIRET"
         SECTOR = "sector", "Secteur"
         CANCER_STATUS = "cancer_status", "Statut en cancérologie"
@@ -85,11 +85,9 @@ class Organisation(ClusterableModel):
         limit_choices_to={"kind": Kind.LEGAL_ENTITY},
         help_text="Pour un site : l’entité juridique dont il dépend.",
     )
-    name = models.CharField(
-        "nom reçu", max_length=200, help_text="Tel que le fichier ou l’adhérent l’a donné."
-    )
+    name = models.CharField("raison sociale", max_length=200, help_text="Nom officiel de l’organisation.")
     display_name = models.CharField(
-        "nom affiché", max_length=200, blank=True, help_text="Celui que lit le public."
+        "nom affiché", max_length=200, blank=True, help_text="Nom affiché sur le site public."
     )
     short_name = models.CharField("sigle", max_length=40, blank=True)
 
@@ -127,7 +125,7 @@ class Organisation(ClusterableModel):
         max_length=12,
         choices=CancerStatus,
         default=CancerStatus.UNKNOWN,
-        help_text="Usage interne : jamais montré au public.",
+        help_text="Usage interne : jamais affiché sur le site public.",
     )
     regional_pole = models.BooleanField("pôle régional de recours", default=False)
 
@@ -162,20 +160,23 @@ class Organisation(ClusterableModel):
         "Chaque site géographique a ses propres dates.",
     )
     suspended_until = models.DateField(
-        "reprise de l’activité le", null=True, blank=True, help_text="Vide si la date n’est pas connue."
+        "reprise de l’activité le",
+        null=True,
+        blank=True,
+        help_text="Laissez vide si la date n’est pas connue.",
     )
     source = models.CharField("source", max_length=200, blank=True)
     source_date = models.DateField("date de la source", null=True, blank=True)
     notes = models.TextField("notes internes", blank=True)
 
     held_fields = models.JSONField(
-        "tenu à la main",
+        "champs protégés",
         default=list,
         blank=True,
-        help_text="Les imports de fichiers publiés (FINESS) laissent ces champs tels quels.",
+        help_text="Les imports de fichiers publiés (FINESS) ne modifient pas ces champs.",
     )
 
-    slug = models.SlugField("adresse de la fiche", max_length=220, unique=True, editable=False)
+    slug = models.SlugField("adresse web de la fiche", max_length=220, unique=True, editable=False)
     search_text = models.TextField(editable=False, default="")
     created_at = models.DateTimeField("créée le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
@@ -190,18 +191,18 @@ class Organisation(ClusterableModel):
             models.CheckConstraint(
                 condition=models.Q(kind="site") | models.Q(parent__isnull=True),
                 name="organisation_parent_only_for_sites",
-                violation_error_message="Seul un site dépend d’une entité juridique.",
+                violation_error_message="Seul un site peut dépendre d’une entité juridique.",
             ),
             models.CheckConstraint(
                 condition=~models.Q(parent=models.F("id")),
                 name="organisation_not_its_own_parent",
-                violation_error_message="Une organisation ne dépend pas d’elle-même.",
+                violation_error_message="Une organisation ne peut pas dépendre d’elle-même.",
             ),
             models.CheckConstraint(
                 condition=models.Q(latitude__isnull=True, longitude__isnull=True)
                 | models.Q(latitude__range=(-90, 90), longitude__range=(-180, 180)),
                 name="organisation_position_whole_and_in_range",
-                violation_error_message="Latitude et longitude vont ensemble, en degrés.",
+                violation_error_message="Indiquez à la fois la latitude et la longitude, en degrés.",
             ),
             models.CheckConstraint(
                 condition=models.Q(suspended_until__isnull=True)
@@ -312,7 +313,7 @@ class OrganisationContact(Orderable):
     label = models.CharField("service ou fonction", max_length=120)
     phone = CleanedField("téléphone", cleaner=clean_phone, max_length=20, blank=True)
     email = models.EmailField("adresse e-mail", blank=True)
-    public = models.BooleanField("montré au public", default=False)
+    public = models.BooleanField("affiché sur le site public", default=False)
 
     class Meta(Orderable.Meta):
         verbose_name = "contact"

@@ -40,7 +40,7 @@ class Partnership(models.Model):
             models.CheckConstraint(
                 condition=Q(end_on__isnull=True) | Q(end_on__gt=F("start_on")),
                 name="partnership_ends_after_it_starts",
-                violation_error_message="La fin vient après le début.",
+                violation_error_message="La date de fin doit être postérieure à la date de début.",
             ),
         ]
 

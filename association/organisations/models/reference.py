@@ -53,7 +53,7 @@ class Authority(Shipped):
         blank=True,
         related_name="authorities",
         verbose_name="région",
-        help_text="Vide pour une autorité nationale.",
+        help_text="Laissez vide pour une autorité nationale.",
     )
     start_on = models.DateField("depuis le", null=True, blank=True)
     end_on = models.DateField("jusqu’au", null=True, blank=True)

@@ -30,7 +30,9 @@ def delete_unused_organisation(*, organisation: Organisation, user: AbstractUser
     """
     Organisation.objects.select_for_update(of=("self",)).get(pk=organisation.pk)
     if not has_no_related_records(organisation):
-        raise BusinessRuleError("D’autres fiches s’y rattachent : dites plutôt quand elle a fermé.")
+        raise BusinessRuleError(
+            "D’autres fiches sont rattachées à cette organisation : indiquez plutôt sa date de fermeture."
+        )
     copy_to_trash(record=organisation, user=user)
     log(organisation, "wagtail.delete", user=user, deleted=True)
     organisation.delete()

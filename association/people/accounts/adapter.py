@@ -215,7 +215,10 @@ class AccountAdapter(DefaultAccountAdapter):
         if user.pk and not user.is_active:  # The link predates the closing of the account.
             raise ImmediateHttpResponse(redirect("account_inactive"))
         if user.pk and not User.objects.select_for_update().filter(pk=user.pk, password=user.password):
-            messages.warning(self.request, "Le mot de passe vient déjà d’être changé : il reste tel quel.")
+            messages.warning(
+                self.request,
+                "Le mot de passe vient d’être changé : cette nouvelle modification n’a pas été enregistrée.",
+            )
             raise ImmediateHttpResponse(redirect("espace_security"))
         super().set_password(user, password)
         if user.pk and not has_verified_email(user, user.email):
@@ -224,7 +227,8 @@ class AccountAdapter(DefaultAccountAdapter):
         staff.end_sessions(user=user, but=self.request.session.session_key)
         if staff.revoke_sent_invitations(user=user):
             messages.warning(
-                self.request, "Par prudence, vos invitations en attente sont annulées : refaites-les."
+                self.request,
+                "Par sécurité, vos invitations en attente ont été annulées : envoyez-les de nouveau.",
             )
 
     def get_login_redirect_url(self, request):
@@ -293,8 +297,8 @@ class AccountAdapter(DefaultAccountAdapter):
             request.session[CLAIMED_EMAIL_KEY] = (email_address.pk, time.time())
             messages.warning(
                 request,
-                "Connectez-vous d’abord dans ce navigateur : votre adresse sera confirmée. Si vous "
-                "n’avez rien demandé, ne faites rien.",
+                "Connectez-vous dans ce navigateur pour confirmer votre adresse. Si vous n’avez rien "
+                "demandé, fermez cette page.",
             )
             return False
         confirmed = super().confirm_email(request, email_address)

@@ -33,8 +33,8 @@ def check_wrong_code_limit(user: User) -> None:
     """Raise ValidationError if browsers of this type, known or new, have sent MAX_WRONG_CODES wrong codes."""
     if _count_wrong_codes(user) >= MAX_WRONG_CODES:
         raise ValidationError(
-            "Trop de codes faux ont été essayés depuis un mois. Passez par votre navigateur habituel ou une "
-            "clé d’accès ; sinon, demandez au réseau de retirer votre second facteur.",
+            "Trop de codes incorrects ont été saisis depuis un mois. Utilisez votre navigateur habituel ou "
+            "une clé d’accès ; sinon, demandez au réseau de retirer votre second facteur.",
             code="too_many_login_attempts",
         )
 

@@ -20,7 +20,7 @@ class SignupForm(forms.Form):
         max_length=80,
         required=False,
         widget=forms.TextInput(attrs={"autocomplete": "given-name"}),
-        help_text="Vide si vous n’avez qu’un nom.",
+        help_text="Laissez vide si vous n’avez pas de prénom.",
     )
     last_name = forms.CharField(
         label="Nom", max_length=80, widget=forms.TextInput(attrs={"autocomplete": "family-name"})
@@ -50,14 +50,14 @@ class AddWebAuthnForm(ValidatedCredentialForm, AllauthAddWebAuthnForm):
         super().__init__(*args, **kwargs)
         self.fields["name"].label = "Nom de la clé"
         passwordless = self.fields["passwordless"]
-        passwordless.label = "Cette clé seule ouvre mon compte"
-        passwordless.help_text = (
-            "Sans mot de passe : elle demande alors votre empreinte, votre visage ou son code."
-        )
+        passwordless.label = "Me connecter avec cette clé sans mot de passe"
+        passwordless.help_text = "La clé demandera votre empreinte digitale, votre visage ou son code."
 
     def clean(self):
         if self.user.authenticator_set.filter(type="webauthn").count() >= MAX_PASSKEYS:
-            raise forms.ValidationError(f"Un compte a {MAX_PASSKEYS} clés au plus : retirez-en une d’abord.")
+            raise forms.ValidationError(
+                f"Un compte est limité à {MAX_PASSKEYS} clés : supprimez-en une d’abord."
+            )
         data = super().clean()
         if "credential" in data:
             # allauth reads this value to decide whether the key is passwordless. It must reflect the owner's
@@ -82,7 +82,7 @@ class InvitationForm(forms.Form):
         help_text=password_validators_help_text_html,
     )
     password2 = forms.CharField(
-        label="Le même, pour vérifier",
+        label="Confirmation du mot de passe",
         strip=False,
         widget=forms.PasswordInput(attrs={"autocomplete": "new-password"}),
     )
@@ -90,7 +90,7 @@ class InvitationForm(forms.Form):
     def clean(self):
         data = super().clean()
         if data.get("password1") != data.get("password2"):
-            self.add_error("password2", "Les deux mots de passe diffèrent.")
+            self.add_error("password2", "Les deux mots de passe ne correspondent pas.")
         return data
 
 

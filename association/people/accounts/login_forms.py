@@ -40,7 +40,7 @@ class TimingSafeSignupForm(forms.SignupForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         # The other password rules are shown only when one is broken.
-        self.fields["password1"].help_text = "Douze caractères au moins : une phrase convient bien."
+        self.fields["password1"].help_text = "Douze caractères au moins. Vous pouvez utiliser une phrase."
 
     def try_save(self, request):
         if self.account_already_exists:

@@ -26,10 +26,12 @@ kinds.register(
     instead="La personne en demande un autre depuis la page de connexion, « Mot de passe oublié ».",
 )
 # This is secret like the password reset e-mail, or its text would show staff who has an account.
-kinds.register("people.no_new_account", "Mot de passe ou compte demandé en vain", secret=True, unproven=True)
+kinds.register(
+    "people.no_new_account", "Demande de mot de passe ou de compte sans suite", secret=True, unproven=True
+)
 kinds.register(
     "people.prove_presence",
-    "Code pour confirmer que c’est vous",
+    "Code de vérification",
     secret=True,
     instead="La personne en demande un autre depuis la page où elle était.",
 )
@@ -39,4 +41,4 @@ kinds.register(
     secret=True,
     instead="Renvoyez l’invitation depuis l’écran de l’équipe.",
 )
-kinds.register("people.account_notice", "Changement d’un compte", warning=True)
+kinds.register("people.account_notice", "Modification d’un compte", warning=True)

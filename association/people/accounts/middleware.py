@@ -139,7 +139,7 @@ class SessionAgeMiddleware:
             return None
         security_log.record(SecurityEvent.Kind.SESSIONS_ENDED, user=request.user, sessions=1)
         logout(request)
-        messages.warning(request, "Après tant d’essais, cette session est fermée : reconnectez-vous.")
+        messages.warning(request, "Votre session a été fermée après trop de tentatives : reconnectez-vous.")
         return redirect("account_login")
 
     @staticmethod
@@ -288,7 +288,9 @@ def get_reauthentication_redirect(request: HttpRequest, next_url: str | None = N
     if not is_reauthentication_required(request, app=""):
         return None
     if request.method not in ("GET", "HEAD"):
-        messages.warning(request, "Rien n’est enregistré : confirmez que c’est bien vous, puis recommencez.")
+        messages.warning(
+            request, "Votre action n’a pas été enregistrée : confirmez votre identité, puis recommencez."
+        )
     method_url = get_adapter().get_reauthentication_methods(request.user)[0]["url"]
     return redirect(f"{method_url}?{urlencode({'next': next_url or request.get_full_path()})}")
 

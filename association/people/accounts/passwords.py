@@ -41,7 +41,7 @@ class MaximumLengthValidator:
             )
 
     def get_help_text(self):
-        return f"Votre mot de passe a {MAX_PASSWORD_LENGTH} caractères au plus."
+        return f"Votre mot de passe ne doit pas dépasser {MAX_PASSWORD_LENGTH} caractères."
 
 
 class StaffLengthValidator:
@@ -53,8 +53,8 @@ class StaffLengthValidator:
 
     def get_help_text(self):
         return (
-            "Pour les membres de l’équipe, il en a au moins "
-            f"{MIN_STAFF_PASSWORD_LENGTH} : une phrase convient bien."
+            f"Pour les membres de l’équipe, il doit contenir au moins {MIN_STAFF_PASSWORD_LENGTH} "
+            "caractères. Vous pouvez utiliser une phrase."
         )
 
 
@@ -75,10 +75,10 @@ class GuessableWordsValidator:
             remainder != normalised
             and sum(character.isalpha() for character in remainder) < MIN_REMAINING_LETTERS
         ):
-            raise ValidationError("Ce mot de passe ne contient presque que des mots qu’on essaie en premier.")
+            raise ValidationError("Ce mot de passe est composé de mots trop faciles à deviner.")
 
     def get_help_text(self):
-        return "Il ne se réduit pas aux mots qu’on essaie en premier, comme « cancérologie » ou « azerty »."
+        return "Il ne doit pas se limiter à des mots faciles à deviner, comme « cancérologie » ou « azerty »."
 
 
 def _get_place_names() -> set[str]:

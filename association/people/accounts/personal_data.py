@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 SIGN_IN_POLICY = {
-    "why": "Permettre à la personne, et à elle seule, d’entrer dans son compte",
+    "why": "Sécuriser l’accès de la personne à son compte",
     "kept": "Aussi longtemps que le compte",
     "erasure": Erasure.DELETE,
 }
@@ -71,7 +71,7 @@ declare_table(
     "Seconds facteurs",
     **SIGN_IN_POLICY,
     account=("user",),
-    describe={"Genre": "type", "Ajouté le": "created_at", "Utilisé le": "last_used_at"},
+    describe={"Type": "type", "Ajouté le": "created_at", "Utilisé le": "last_used_at"},
 )
 declare_table(
     "socialaccount.SocialAccount",
@@ -102,7 +102,7 @@ declare_table(
         "Adresse IP": "ip",
         "Navigateur": "user_agent",
         "Ouverte le": "created_at",
-        "Vue le": "last_seen_at",
+        "Dernière activité": "last_seen_at",
     },
 )
 declare_table(
@@ -115,8 +115,8 @@ declare_table(
 )
 declare_table(
     "people.RoleHolding",
-    "Rôles confiés dans l’équipe du réseau",
-    why="Donner à chacun les droits de sa fonction, et eux seuls",
+    "Rôles attribués dans l’équipe du réseau",
+    why="Limiter les droits de chacun à ceux de sa fonction",
     kept=SIGN_IN_POLICY["kept"],
     erasure=Erasure.DELETE,
     account=("user",),

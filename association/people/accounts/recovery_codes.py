@@ -22,7 +22,7 @@ def redirect_if_codes_unreadable(view: Callable[..., HttpResponseBase]) -> Calla
             return view(request, *args, **kwargs)
         except SecretDecryptionError:
             messages.warning(
-                request, "Le site ne peut plus lire vos codes de secours : demandez-en de nouveaux."
+                request, "Vos codes de secours ne sont plus utilisables : générez-en de nouveaux."
             )
             return redirect("mfa_generate_recovery_codes")
 

@@ -96,9 +96,8 @@ class RecoveryCodeFallbackMixin:
         except second_factors.SecretDecryptionError:
             pass
         raise ValidationError(
-            "Le site ne peut plus lire le secret de votre application : ses codes ne servent plus. "
-            "Donnez un code de secours ou utilisez une clé d’accès ; sinon, écrivez à la personne qui "
-            "administre le site."
+            "Les codes de votre application d’authentification ne peuvent plus être vérifiés. Utilisez un "
+            "code de secours ou une clé d’accès, ou contactez la personne qui administre le site."
         )
 
 
@@ -151,5 +150,5 @@ class PasskeyLoginForm(PasskeyCheckMixin, keys.LoginWebAuthnForm):
         key = super().clean_credential()
         if key.wrap().is_passwordless is False:
             record_rejected_passkey(key.user)
-            raise ValidationError("Cette clé ne sert qu’après votre mot de passe.")
+            raise ValidationError("Cette clé ne peut être utilisée qu’après la saisie de votre mot de passe.")
         return key

@@ -66,8 +66,8 @@ class EmailView(AllauthEmailView):
         except IntegrityError:
             messages.error(
                 request,
-                "Un autre compte a été commencé à cette adresse : elle ouvre bien le vôtre, mais ne "
-                "peut pas devenir la principale tant qu’il existe. Écrivez au réseau.",
+                "Un autre compte est en cours de création avec cette adresse. Elle permet de vous "
+                "connecter, mais ne peut pas devenir votre adresse principale. Contactez le réseau.",
             )
             return redirect("account_email")
 
@@ -144,7 +144,7 @@ class AcceptInvitationView(FormView):
         except BusinessRuleError as error:
             form.add_error("password1", str(error))
             return self.form_invalid(form)
-        messages.success(self.request, f"Bienvenue, {user.get_full_name()} : votre compte est ouvert.")
+        messages.success(self.request, f"Bienvenue, {user.get_full_name()} : votre compte est créé.")
         return sign_in_to_back_office(self.request, user)
 
 

@@ -122,7 +122,7 @@ def prevent_editing_own_account(request, user):
     """Stop superusers from editing their own account: one about to be demoted could take a role."""
     if user.pk != request.user.pk:
         return None
-    messages.warning(request, "On ne change pas ses propres droits : demandez à un collègue.")
+    messages.warning(request, "Vous ne pouvez pas modifier vos propres droits : demandez à un collègue.")
     return redirect("wagtailadmin_account")
 
 
@@ -137,8 +137,8 @@ def prevent_account_deletion(request, user):
     """Block deletion, so that past actions keep their author. An account is closed or erased instead."""
     messages.error(
         request,
-        f"Le compte de « {user} » ne se supprime pas ici : fermez-le. Si la personne demande "
-        "à être effacée, passez par « Vie privée ».",
+        f"Le compte de « {user} » ne peut pas être supprimé ici : fermez-le. Si la personne demande "
+        "l’effacement de ses données, passez par « Vie privée ».",
     )
     return redirect("staff_account", user.pk)
 

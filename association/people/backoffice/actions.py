@@ -34,7 +34,7 @@ class BeginAffiliationForm(forms.ModelForm):
 class ChooseAffiliationForm(forms.Form):
     """A form to choose one of the person's open-ended affiliations."""
 
-    affiliation = forms.ModelChoiceField(label="Affiliation", queryset=Affiliation.objects.none())
+    affiliation = forms.ModelChoiceField(label="Poste", queryset=Affiliation.objects.none())
 
     def __init__(self, *args, person: Person, **kwargs) -> None:
         super().__init__(*args, **kwargs)
@@ -45,7 +45,7 @@ class ChooseAffiliationForm(forms.Form):
 
 
 class EndAffiliationForm(ChooseAffiliationForm):
-    on = DatePickerField("Jusqu’au", help_text="Ce jour-là, la personne n’y est plus.", initial=today)
+    on = DatePickerField("Jusqu’au", help_text="Le poste prend fin la veille de cette date.", initial=today)
 
 
 class ChangeAffiliationForm(ChooseAffiliationForm):
@@ -66,7 +66,7 @@ class ConsentForm(forms.Form):
         label="Recueillie par",
         choices=[(one.value, one.label) for one in (Consent.Source.PAPER, Consent.Source.SPOKEN)],
     )
-    on = DatePickerField("Le", initial=today)
+    on = DatePickerField("Date", initial=today)
 
 
 class PersonActionView(TransitionView):
@@ -109,19 +109,25 @@ class ConfirmIdentityView(PersonActionView):
             item.address for item in person.emails.all() if item.is_unverified_third_party
         ]
         return [
-            f"Voici ce que cette personne dit d’elle : {', '.join(declared_details)}. Vérifiez-le d’abord.",
+            (
+                f"Informations déclarées par cette personne : {', '.join(declared_details)}. Vérifiez-les "
+                "d’abord."
+            ),
             *([f"Vérifiez aussi que {person.user.email} est bien son adresse."] if person.user_id else []),
             *(
-                f"L’adresse {address} a été donnée par un tiers. Vérifiez que c’est la sienne : "
-                "qui lit cette boîte pourra ouvrir un compte à son nom."
+                f"L’adresse {address} a été donnée par un tiers. Vérifiez que c’est la sienne : toute "
+                "personne ayant accès à cette boîte pourra créer un compte à son nom."
                 for address in third_party_addresses
             ),
             *(
-                f"La fiche {item.reference} est déjà celle de {item} : n’importe qui peut prendre le nom "
-                "d’un collègue. Demandez-lui, à une adresse que le réseau connaît, si c’est bien son compte."
+                f"La fiche {item.reference} est déjà celle de {item} : il peut s’agir d’une usurpation "
+                "d’identité. Demandez-lui, à une adresse que le réseau connaît, si c’est bien son compte."
                 for item in namesakes
             ),
-            "Sa fiche publique, si elle en a demandé une, paraît sur le site, et elle en est prévenue.",
+            (
+                "Si la personne a demandé une fiche publique, celle-ci est publiée et la personne en est "
+                "prévenue."
+            ),
         ]
 
     @classmethod
@@ -130,10 +136,10 @@ class ConfirmIdentityView(PersonActionView):
 
 
 class BeginAffiliationView(PersonActionView):
-    slug, label, icon = "affilier", "Ajouter une affiliation", "plus"
+    slug, label, icon = "affilier", "Ajouter un poste", "plus"
     form_class = BeginAffiliationForm
     main = True
-    done_message = "l’affiliation est notée."
+    done_message = "le poste est enregistré."
 
     def perform(self, data):
         return affiliations.begin_affiliation(person=self.object, user=self.request.user, **data).person
@@ -142,7 +148,7 @@ class BeginAffiliationView(PersonActionView):
 class ChangeAffiliationView(PersonActionView):
     slug, label, icon = "changer-de-fonction", "Changer de fonction", "edit"
     form_class = ChangeAffiliationForm
-    done_message = "la nouvelle fonction est notée."
+    done_message = "la nouvelle fonction est enregistrée."
 
     def consequences(self):
         return ["L’ancienne fonction prend fin ce jour-là et reste dans l’historique."]
@@ -156,10 +162,10 @@ class ChangeAffiliationView(PersonActionView):
 
 
 class EndAffiliationView(PersonActionView):
-    slug, label, icon = "terminer-affiliation", "Terminer une affiliation", "cross"
+    slug, label, icon = "terminer-affiliation", "Terminer un poste", "cross"
     form_class = EndAffiliationForm
     serious = True
-    done_message = "l’affiliation est terminée."
+    done_message = "le poste est terminé."
 
     def perform(self, data):
         ended = affiliations.end_affiliation(
@@ -169,9 +175,9 @@ class EndAffiliationView(PersonActionView):
 
 
 class MainAffiliationView(PersonActionView):
-    slug, label, icon = "affiliation-principale", "Choisir l’affiliation principale", "pick"
+    slug, label, icon = "affiliation-principale", "Choisir le poste principal", "pick"
     form_class = ChooseAffiliationForm
-    done_message = "l’affiliation principale est choisie."
+    done_message = "le poste principal est enregistré."
 
     def perform(self, data):
         return affiliations.set_main_affiliation(
@@ -182,7 +188,7 @@ class MainAffiliationView(PersonActionView):
 class RecordConsentView(PersonActionView):
     slug, label, icon = "consentement", "Enregistrer un consentement", "check"
     form_class = ConsentForm
-    done_message = "la réponse est notée."
+    done_message = "la réponse est enregistrée."
 
     def consequences(self):
         return ["La réponse vaut pour le texte en vigueur ce jour-là. Gardez le document signé, s’il existe."]

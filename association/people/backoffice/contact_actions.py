@@ -15,7 +15,7 @@ from cms.core.dated import today
 class AddressForm(forms.Form):
     address = forms.EmailField(label="Adresse e-mail")
     source = forms.CharField(
-        label="Source", max_length=200, required=False, help_text="D’où vient l’adresse."
+        label="Source", max_length=200, required=False, help_text="Origine de l’adresse."
     )
 
 
@@ -29,21 +29,21 @@ class ChooseAddressForm(forms.Form):
 
 class RemoveAddressForm(ChooseAddressForm):
     not_theirs = forms.BooleanField(
-        label="Quelqu’un d’autre lit cette boîte",
+        label="Quelqu’un d’autre a accès à cette boîte e-mail",
         required=False,
-        help_text="Les liens déjà envoyés à la personne (convocations, inscriptions) cessent de servir, et "
-        "sa fiche publique quitte le site. Si un recueil de données ou une fiche d’annuaire porte aussi "
-        "cette adresse, changez-l’y.",
+        help_text="Les liens déjà envoyés à la personne (convocations, inscriptions) sont désactivés et sa "
+        "fiche publique est dépubliée. Si un recueil de données ou une fiche d’annuaire utilise "
+        "aussi cette adresse, modifiez-les.",
     )
 
 
 class ConfirmProfileForm(forms.Form):
     how = forms.ChoiceField(
-        label="Comment",
+        label="Mode de confirmation",
         choices=[("phone", "Au téléphone"), ("paper", "Par écrit")],
         widget=forms.RadioSelect,
     )
-    on = DatePickerField("Le", initial=today)
+    on = DatePickerField("Date", initial=today)
 
 
 class AddEmailView(PersonActionView):
@@ -94,8 +94,11 @@ class RemoveEmailView(PersonEmailActionView):
 
     def consequences(self):
         return [
-            "Le réseau n’écrit plus à cette adresse : un dernier message l’y dit.",
-            "Une adresse qui ouvre son compte ne se retire pas ici : la personne la remplace elle-même.",
+            "Le réseau n’écrira plus à cette adresse. Un dernier e-mail y est envoyé pour le signaler.",
+            (
+                "Une adresse de connexion ne peut pas être retirée ici : la personne doit la remplacer "
+                "elle-même."
+            ),
         ]
 
     def perform(self, data):
@@ -104,12 +107,18 @@ class RemoveEmailView(PersonEmailActionView):
 
 
 class ConfirmProfileView(PersonActionView):
-    slug, label, icon = "confirmer", "Noter une confirmation", "check"
+    slug, label, icon = "confirmer", "Enregistrer une confirmation", "check"
     form_class = ConfirmProfileForm
-    done_message = "la confirmation est notée."
+    done_message = "la confirmation est enregistrée."
 
     def consequences(self):
-        return ["Coordonnées et affiliations sont exactes, a dit la personne. On le redemandera dans un an."]
+        return [
+            (
+                "La personne a confirmé ses coordonnées et ses postes. "
+                "Une nouvelle confirmation sera demandée "
+                "dans un an."
+            )
+        ]
 
     def perform(self, data):
         return affiliations.confirm_affiliations(person=self.object, user=self.request.user, **data)

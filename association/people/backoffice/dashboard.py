@@ -15,7 +15,7 @@ def people_without_email_panel(user: User) -> dashboard.DashboardPanel:
     current_affiliations = Affiliation.objects.filter(active_on_q(), person=OuterRef("pk"))
     people = Person.objects.filter(Exists(current_affiliations), emails=None)
     return dashboard.DashboardPanel(
-        "Personnes affiliées sans adresse e-mail",
+        "Personnes en poste sans adresse e-mail",
         people.count(),
         reverse("person:index", query={"lacking": "email"}),
         [(str(person), person.get_backoffice_url()) for person in people[:5]],
@@ -26,7 +26,7 @@ def people_without_email_panel(user: User) -> dashboard.DashboardPanel:
 def pending_profiles_panel(user: User) -> dashboard.DashboardPanel:
     people = Person.objects.exclude(to_confirm="").filter(public_profile__published=True)
     return dashboard.DashboardPanel(
-        "Fiches publiques qui attendent que vous confirmiez l’identité de la personne",
+        "Fiches publiques en attente de confirmation d’identité",
         people.count(),
         reverse("person:index", query={"lacking": "recognition"}),
         [(str(person), person.get_backoffice_url()) for person in people[:5]],
@@ -48,7 +48,7 @@ def expired_declarations_panel(user: User) -> dashboard.DashboardPanel:
 def unlinked_accounts_panel(user: User) -> dashboard.DashboardPanel:
     accounts = get_unlinked_accounts()
     return dashboard.DashboardPanel(
-        "Comptes qu’aucune fiche ne reconnaît",
+        "Comptes sans fiche associée",
         accounts.count(),
         reverse("staff_unlinked"),
         [(account.email, reverse("staff_unlinked")) for account in accounts[:5]],

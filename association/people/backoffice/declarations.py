@@ -106,7 +106,7 @@ class DeclarationListView(DeclarationViewMixin, TemplateView):
         return self.export() if request.GET.get("export") == "csv" else super().get(request, *args, **kwargs)
 
     def export(self):
-        headings = ["Référence", "Nom", "Prénom", "Déclarée le", "Valable jusqu’au", "État"]
+        headings = ["Référence", "Nom", "Prénom", "Déclarée le", "Valable jusqu’au", "Statut"]
         rows = (
             [
                 person.reference,
@@ -162,16 +162,18 @@ class RequestDeclarationView(PermissionCheckedMixin, View):
         except BusinessRuleError as error:
             messages.error(request, str(error))
         else:
-            messages.success(request, f"Un message est écrit à {person}, avec un lien pour déclarer.")
+            messages.success(
+                request, f"Un e-mail est envoyé à {person}, avec un lien pour remplir sa déclaration."
+            )
             warn_if_emails_not_sent(request, since=started_at)
         return redirect("declarations")
 
 
 class ReasonForm(forms.Form):
     reason = forms.CharField(
-        label="Pour quelle raison la consultez-vous ?",
+        label="Motif de la consultation",
         max_length=200,
-        help_text="La personne verra votre nom, la date et cette raison.",
+        help_text="La personne verra votre nom, la date et ce motif.",
     )
 
 
@@ -225,7 +227,7 @@ class EnterSignedDeclarationView(PersonActionView):
     slug, label, icon = "declaration", "Saisir une déclaration d’intérêts", "doc-full-inverse"
     form_class = SignedDeclarationForm
     template_name = "backoffice/declarations/record.html"
-    done_message = "la déclaration est notée pour un an."
+    done_message = "la déclaration est enregistrée pour un an."
     permission_required = "add"
 
     @classmethod

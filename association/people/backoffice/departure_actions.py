@@ -10,24 +10,30 @@ from cms.core.dated import today
 
 
 class DepartureForm(forms.Form):
-    because = forms.ChoiceField(label="Ce qui est arrivé", choices=Person.Gone, widget=forms.RadioSelect)
+    because = forms.ChoiceField(label="Motif", choices=Person.Gone, widget=forms.RadioSelect)
     on = DatePickerField(
-        "Depuis le", initial=today, help_text="Ce jour-là, la personne ne participe plus au réseau."
+        "Depuis le",
+        initial=today,
+        help_text="À partir de cette date, la personne ne participe plus au réseau.",
     )
 
 
 class RecordDepartureView(TransitionView):
-    slug, label, icon = "deces-ou-depart", "Noter un décès ou un départ", "cross"
+    slug, label, icon = "deces-ou-depart", "Enregistrer un décès ou un départ", "cross"
     form_class = DepartureForm
     serious = True
     service, subject = staticmethod(departures.record_departure), "person"
     done_message = "tout a pris fin."
     template_name = "backoffice/people/gone.html"
     outcome = [
-        "Tout ce qui suit prend fin ce jour-là, et plus aucun message ne part à cette personne.",
-        "Sauf si elle représente un adhérent ou occupe un siège : son adresse reçoit un avis de fin de "
-        "fonctions, sans le motif, puis un autre si quelqu’un use de sa voix là où elle était convoquée.",
-        "Son compte est fermé si elle est décédée ; sinon, elle y garde ses certificats.",
+        "Les éléments ci-dessous prennent fin à cette date. La personne ne reçoit plus aucun e-mail.",
+        (
+            "Exception : si elle représente un adhérent ou occupe un siège, "
+            "un avis de fin de fonctions, sans "
+            "le motif, est envoyé à son adresse. Un autre avis est envoyé si quelqu’un vote à sa place à une "
+            "séance où elle était convoquée."
+        ),
+        "En cas de décès, son compte est fermé. Sinon, elle y garde l’accès à ses certificats.",
     ]
 
     @classmethod
@@ -42,10 +48,16 @@ class RecordDepartureView(TransitionView):
 class UndoDepartureView(TransitionView):
     slug, label, icon = "annuler-le-depart", "Annuler le décès ou le départ", "rotate"
     outcome = [
-        "Ses affiliations, représentations, sièges et rôles reprennent comme avant, sauf ceux que quelqu’un "
-        "d’autre a pris depuis.",
-        "Ses inscriptions aux formations et ses invitations ne reviennent pas : refaites-les.",
-        "Un e-mail lui dit que sa fiche avait été fermée par erreur.",
+        (
+            "Ses postes, représentations, sièges et rôles sont rétablis, "
+            "sauf ceux attribués depuis à quelqu’un "
+            "d’autre."
+        ),
+        (
+            "Ses inscriptions aux formations et ses invitations ne sont pas rétablies : saisissez-les de "
+            "nouveau."
+        ),
+        "Un e-mail l’informe que sa fiche avait été fermée par erreur.",
     ]
 
     @classmethod
@@ -54,5 +66,5 @@ class UndoDepartureView(TransitionView):
 
     def perform(self, data):
         person, not_restored = departures.cancel_departure(person=self.object, user=self.request.user)
-        self.done_message = " ".join(["c’était une erreur, tout reprend.", *not_restored])
+        self.done_message = " ".join(["le décès ou le départ est annulé.", *not_restored])
         return person

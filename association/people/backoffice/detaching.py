@@ -13,8 +13,8 @@ class DetachForm(forms.Form):
         queryset=None,
         required=False,
         widget=forms.CheckboxSelectMultiple,
-        help_text="Ne cochez que celles qui sont bien à cette personne : qui les lit peut rouvrir sa "
-        "fiche. Les autres sont retirées.",
+        help_text="Cochez uniquement les adresses de cette personne : elles donnent accès à sa fiche. Les "
+        "autres sont retirées.",
     )
 
     def __init__(self, *args, person, **kwargs):
@@ -47,18 +47,24 @@ class DetachAccountView(ReauthenticationRequiredMixin, PersonActionView):
         person, account = self.object, self.object.user
         removed_emails = account_detaching.get_emails_verified_by_account(person)
         sentences = [
-            f"Le compte {account.email} ne lit plus cette fiche et n’agit plus au nom de {person}. Il reste "
-            "ouvert, et un e-mail le lui dit.",
+            (
+                f"Le compte {account.email} n’a plus accès à cette fiche et ne peut plus agir au nom de "
+                f"{person}. Il reste ouvert, et son titulaire est prévenu par e-mail."
+            ),
             *(
-                f"L’adresse {email} est retirée de la fiche : elle les relierait de nouveau."
+                f"L’adresse {email} est retirée de la fiche, pour que le compte n’y soit pas relié de "
+                "nouveau."
                 for email in removed_emails
             ),
-            "La fiche publique, s’il y en a une, quitte le site. Les liens personnels déjà envoyés "
-            "(convocation, inscription…) ne servent plus : renvoyez ceux dont elle a besoin.",
+            (
+                "La fiche publique, s’il y en a une, est dépubliée. Les liens personnels déjà envoyés "
+                "(convocation, inscription…) ne sont plus valables : renvoyez ceux dont elle a besoin."
+            ),
         ]
         if account.socialaccount_set.exists():
             sentences.append(
-                "La carte Pro Santé Connect n’ouvre plus ce compte : qui la détient la relie au sien."
+                "La carte Pro Santé Connect ne donne plus accès à ce compte. Son titulaire pourra la relier "
+                "au sien."
             )
         if person.rpps:
             sentences.append(
@@ -66,15 +72,16 @@ class DetachAccountView(ReauthenticationRequiredMixin, PersonActionView):
             )
         if person.emails.trusted().exclude(pk__in=removed_emails).exists():
             sentences.append(
-                f"Si vous lui gardez une adresse, {person} y reçoit un e-mail et peut y ouvrir son propre "
-                "compte."
+                f"Si vous conservez une adresse, {person} y reçoit un e-mail et peut créer son propre compte."
             )
         else:
-            sentences.append("Il ne reste aucune adresse où lui écrire : ajoutez la sienne ensuite.")
+            sentences.append(
+                "Il ne restera aucune adresse e-mail sur la fiche : ajoutez ensuite celle de la personne."
+            )
         if action_counts := account_detaching.count_audited_actions(person):
             listed = ", ".join(f"{label} ({times})" for label, times in action_counts)
             sentences.append(
-                "Ce qui a été fait par ce compte ou par un lien personnel reste, et est à vérifier : "
+                "Vérifiez les actions effectuées avec ce compte ou un lien personnel, qui sont conservées : "
                 f"{listed}."
             )
         return sentences

@@ -60,12 +60,12 @@ class PersonFilterSet(AsOfDateFilterSet):
         choices=[("valid", "En cours de validité"), ("expired", "Expirée"), ("none", "Jamais faite")],
     )
     lacking = django_filters.ChoiceFilter(
-        label="Il manque",
+        label="Éléments manquants",
         method="filter_lacking",
         empty_label="Sans objet",
         choices=[
             ("email", "Une adresse e-mail"),
-            ("affiliation", "Une affiliation en cours"),
+            ("affiliation", "Un poste en cours"),
             ("recognition", "La confirmation de son identité"),
         ],
     )

@@ -40,13 +40,13 @@ class NewPersonForm(forms.Form):
         label="Adresse e-mail",
         max_length=254,
         required=False,
-        help_text="Sans elle, le réseau ne peut pas lui écrire.",
+        help_text="Nécessaire pour lui envoyer des e-mails.",
     )
     workplace = forms.CharField(
         label="Lieu d’exercice",
         max_length=150,
         required=False,
-        help_text="Quelques mots de son nom, ou sa commune : « hôpital albi ».",
+        help_text="Saisissez une partie du nom ou la commune, par exemple « hôpital albi ».",
     )
 
     def clean(self):
@@ -70,8 +70,8 @@ class NewPersonForm(forms.Form):
         if not query or len(matches) == 1:
             return matches[0] if matches else None
         if not matches or len(matches) > MAX_WORKPLACE_CHOICES:
-            error = "Beaucoup d’organisations ont ces mots : ajoutez-en un." if matches else (
-                "Aucune organisation enregistrée n’a ces mots : changez-les, ou laissez vide."
+            error = "Trop d’organisations correspondent : précisez votre recherche." if matches else (
+                "Aucune organisation ne correspond : modifiez votre recherche ou laissez ce champ vide."
             )  # fmt: skip
             self.add_error("workplace", error)
             return None
@@ -79,7 +79,7 @@ class NewPersonForm(forms.Form):
             (str(organisation.pk), ", ".join(filter(None, (str(organisation), organisation.town))))
             for organisation in matches
         ]
-        key = self.answer("which_workplace", "Où, exactement ?", choices)
+        key = self.answer("which_workplace", "Organisation correspondante", choices)
         return next((organisation for organisation in matches if str(organisation.pk) == key), None)
 
     def recognised(self, data: Mapping[str, Any]) -> Person | None:

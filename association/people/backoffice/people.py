@@ -37,10 +37,12 @@ from cms.core.french import format_start_date, french_date
 from cms.mail import kinds
 from cms.mail.models import Message
 
-NOTES_HELP_TEXT = "Lues par l’équipe, et par la personne dans « Mes données ». Jamais de donnée de santé."
+NOTES_HELP_TEXT = (
+    "Visibles par l’équipe, et par la personne dans « Mes données ». N’indiquez aucune donnée de santé."
+)
 DOUBTFUL_ACCOUNT_MESSAGE = (
-    "Son compte a été ouvert depuis une adresse donnée par un tiers. Si ce n’est pas la sienne, utilisez "
-    "« Détacher ce compte » : jusque-là, il agit en son nom et ses liens restent ouverts."
+    "Son compte a été créé avec une adresse donnée par un tiers. Si ce n’est pas la sienne, utilisez "
+    "« Détacher ce compte » : d’ici là, ce compte peut agir en son nom et ses liens restent valables."
 )
 
 MAX_MESSAGES_SHOWN = 10
@@ -124,15 +126,20 @@ class PersonInspectView(RecordInspectView):
 
     def get_notices(self):
         if self.object.is_erased:
-            return [Notice("Fiche effacée : il n’en reste que ce qui doit être conservé.", tone="info")]
+            return [
+                Notice(
+                    "Fiche effacée : seules les données à conserver obligatoirement subsistent.", tone="info"
+                )
+            ]
         if self.object.has_departed():
             departure = f"{self.object.get_gone_because_display()} : {self.object.departure_message}"
-            return [Notice(f"{departure} Rien ne lui est plus écrit.", tone="info")]
+            return [Notice(f"{departure} Plus aucun e-mail ne lui est envoyé.", tone="info")]
         notices = []
         if self.object.needs_staff_confirmation:
             notices.append(
                 Notice(
-                    f"{self.object.get_to_confirm_display()} à confirmer : elle seule le dit.",
+                    f"{self.object.get_to_confirm_display()} à confirmer : information déclarée par la "
+                    "personne, non vérifiée.",
                     tone="info",
                 )
             )
@@ -141,7 +148,7 @@ class PersonInspectView(RecordInspectView):
         if not self.object.emails.all():
             notices.append(Notice("Sans adresse e-mail : le réseau ne peut pas lui écrire.", tone="info"))
         if not any(affiliation.holds() for affiliation in self.affiliations):
-            notices.append(Notice("Sans affiliation en cours.", tone="info"))
+            notices.append(Notice("Aucun poste en cours.", tone="info"))
         return notices
 
     def has_doubtful_account(self):
@@ -177,7 +184,7 @@ class PersonInspectView(RecordInspectView):
                     ("Professions", format_professions),
                     ("Spécialités", format_specialties),
                     "phone",
-                    ("Notre référence", "reference"),
+                    ("Référence interne", "reference"),
                 ],
             ),
             self.emails_section(),
@@ -214,7 +221,7 @@ class PersonInspectView(RecordInspectView):
             for affiliation in self.affiliations
         ]
         headings = ["Organisation", "Fonction", "Depuis", "Jusqu’au", "Confirmée le"]
-        return TableSection("Affiliations", headings, rows, "Aucune.")
+        return TableSection("Postes", headings, rows, "Aucune.")
 
     def declarations_section(self) -> TableSection:
         rows = [
@@ -227,7 +234,7 @@ class PersonInspectView(RecordInspectView):
             for declaration in self.object.declarations.all()
         ]
         return TableSection(
-            "Déclarations d’intérêts", ["Du", "Valable jusqu’au", "État", "Contenu"], rows, "Jamais faite."
+            "Déclarations d’intérêts", ["Du", "Valable jusqu’au", "Statut", "Contenu"], rows, "Jamais faite."
         )
 
     def consents_section(self) -> TableSection:
@@ -242,7 +249,7 @@ class PersonInspectView(RecordInspectView):
             if status.answer
         ]
         return TableSection(
-            "Consentements", ["Finalité", "Réponse", "Le", "Recueillie par"], rows, "Aucune réponse."
+            "Consentements", ["Finalité", "Réponse", "Date", "Recueillie par"], rows, "Aucune réponse."
         )
 
     def account_section(self) -> FieldsSection:
@@ -269,7 +276,7 @@ class PersonInspectView(RecordInspectView):
             ]
             for message in sent.defer("text", "html")[:MAX_MESSAGES_SHOWN]
         ]
-        return TableSection("Derniers messages envoyés", ["Objet", "Le", "État"], rows, "Aucun.")
+        return TableSection("Derniers e-mails envoyés", ["Objet", "Date", "Statut"], rows, "Aucun.")
 
 
 class PersonCreateView(PrefillFromRppsMixin, RecordCreateView):
@@ -282,7 +289,7 @@ class PersonCreateView(PrefillFromRppsMixin, RecordCreateView):
         for person in Person.objects.with_main_post().filter(pk__in=similar_ids):
             messages.warning(
                 self.request,
-                f"Une fiche lui ressemble : {format_person_with_work(person)}. Est-ce la même personne ?",
+                f"Une fiche similaire existe : {format_person_with_work(person)}. Est-ce la même personne ?",
                 buttons=[messages.button(person.get_backoffice_url(), "Voir cette fiche")],
             )
         return super().save_instance()
@@ -291,7 +298,7 @@ class PersonCreateView(PrefillFromRppsMixin, RecordCreateView):
 class PersonEditView(PrefillFromRppsMixin, RecordEditView):
     def post(self, request, *args, **kwargs):
         if self.get_object().is_erased:
-            messages.error(request, "Cette fiche est effacée : elle ne se modifie plus.")
+            messages.error(request, "Cette fiche est effacée : elle ne peut plus être modifiée.")
             return redirect("person:inspect", self.kwargs["pk"])
         return super().post(request, *args, **kwargs)
 

@@ -99,13 +99,13 @@ class RppsFileView(BaseRppsView):
             file
         ):  # A small archive may expand to gigabytes.
             read_rpps_file.enqueue(load.pk)
-            messages.success(self.request, "Le fichier est reçu : sa lecture commence.")
+            messages.success(self.request, "Le fichier est reçu : l’import a commencé.")
             return
         read_rpps_file.call(load.pk)
         load.refresh_from_db()
         if load.status == RppsLoad.Status.DONE:
             messages.success(
-                self.request, f"Le fichier est en place : {format_professional_count(load.kept)}."
+                self.request, f"Le fichier est importé : {format_professional_count(load.kept)}."
             )
         else:
             messages.error(self.request, load.error)
@@ -230,7 +230,7 @@ def build_rpps_comparison_section(person: Person, user: User) -> TableSection | 
         link = format_html('<a href="{}">Modifier la fiche avec les valeurs du RPPS</a>', edit_url)
         rows.append([link, "", ""])
     return TableSection(
-        heading, ["Ce qui diffère", "Notre fiche", "RPPS"], rows, "Rien ne diffère de la fiche."
+        heading, ["Différences", "Notre fiche", "RPPS"], rows, "Aucune différence avec la fiche."
     )
 
 

@@ -43,9 +43,7 @@ class ConfirmWarningsForm(forms.Form):
         if remarks:
             self.fields["anyway"].widget = forms.CheckboxInput()
         if not data.pop("anyway", False) and remarks:
-            self.add_error(
-                None, [*remarks, "Si c’est bien ce que vous voulez, cochez la case et recommencez."]
-            )
+            self.add_error(None, [*remarks, "Pour confirmer, cochez la case et validez de nouveau."])
         return data
 
 
@@ -132,7 +130,7 @@ class CorrectView(TermActionView):
 
     def consequences(self):
         return [
-            "Pour une erreur de saisie : la ligne est réécrite, et le journal garde ce qu’elle disait.",
+            "À utiliser pour une erreur de saisie. L’ancienne valeur reste dans l’historique.",
             f"Pour un changement, {self.instead}",
         ]
 

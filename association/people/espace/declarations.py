@@ -70,7 +70,7 @@ def declaration_panel(request: HttpRequest) -> EspacePanel | None:
 
 
 class DeclarationsView(PersonalAreaMixin, TemplateView):
-    title = "Mes intérêts"
+    title = "Mes liens d’intérêts"
     template_name = "espace/declarations.html"
     needs_person = True
 
@@ -104,7 +104,7 @@ class DeclarationView(PersonalAreaMixin, TemplateView):
 class DeclareView(PersonalAreaMixin, TemplateView):
     """The form for a new declaration, pre-filled with the links of the latest one."""
 
-    title = "Déclarer mes intérêts"
+    title = "Déclarer mes liens d’intérêts"
     needs_person = True
     template_name = "espace/declare.html"
 

@@ -20,7 +20,7 @@ class ProfileForm(forms.ModelForm):
         queryset=Specialty.objects.filter(in_use=True),
         required=False,
         widget=forms.SelectMultiple(attrs={"size": 8}),
-        help_text="Plusieurs : maintenez la touche Ctrl (ou Cmd).",
+        help_text="Pour en choisir plusieurs, maintenez la touche Ctrl (ou Cmd).",
     )
 
     # The field is longer than the number because people type spaces between groups of digits.
@@ -61,7 +61,9 @@ class AffiliationForm(forms.Form):
 
 
 class EndOwnAffiliationForm(forms.Form):
-    on = NativeDateField("Jusqu’au", initial=timezone.localdate, help_text="Ce jour-là, vous n’y êtes plus.")
+    on = NativeDateField(
+        "Jusqu’au", initial=timezone.localdate, help_text="Votre poste prend fin la veille de cette date."
+    )
 
 
 class PublicProfileForm(forms.Form):

@@ -97,7 +97,7 @@ class ProfileView(ProfileViewMixin, TemplateView):
 class ServiceFormView(ProfileViewMixin, FormView):
     """A form view whose perform() calls a service. A BusinessRuleError is shown as a form error."""
 
-    done = "C’est enregistré."
+    done = "Vos modifications sont enregistrées."
 
     @locks_own_person
     def form_valid(self, form):
@@ -110,7 +110,9 @@ class ServiceFormView(ProfileViewMixin, FormView):
             return self.form_invalid(form)
         messages.success(self.request, self.done)
         if was_published and not published.exists():
-            messages.info(self.request, "Votre fiche publique reparaîtra quand le réseau l’aura confirmé.")
+            messages.info(
+                self.request, "Votre fiche publique sera de nouveau visible après validation par le réseau."
+            )
         return redirect(self.get_success_url())
 
 
@@ -139,7 +141,7 @@ class AddEmailView(ServiceFormView):
     title = "Ajouter une adresse"
     template_name = "espace/form.html"
     form_class = EmailForm
-    done = "Reste à la confirmer : ouvrez le lien du message écrit à cette adresse."
+    done = "Pour confirmer cette adresse, ouvrez le lien envoyé par e-mail."
 
     def perform(self, data):
         email_verification.add_own_email(person=self.person, address=data["address"], user=self.request.user)
@@ -218,7 +220,9 @@ class BeginAffiliationView(ServiceFormView):
 
     def perform(self, data):
         if self.person.affiliations.count() >= MAX_AFFILIATIONS_PER_PERSON:
-            raise BusinessRuleError("Votre fiche a déjà beaucoup de lieux d’exercice : écrivez au réseau.")
+            raise BusinessRuleError(
+                "Vous avez atteint le nombre maximal de lieux d’exercice : contactez le réseau."
+            )
         affiliations.begin_affiliation(
             person=self.person,
             organisation=self.organisation,
@@ -232,7 +236,7 @@ class EndAffiliationView(ServiceFormView):
     title = "Je n’y travaille plus"
     template_name = "espace/form.html"
     form_class = EndOwnAffiliationForm
-    done = "La fin est notée."
+    done = "La date de fin est enregistrée."
 
     @property
     def affiliation(self):

@@ -48,6 +48,8 @@ class PublicProfileView(PersonalAreaMixin, FormView):
         profile = set_public_profile(person=self.person, user=self.request.user, **form.cleaned_data)
         message = "Votre fiche est publiée." if profile.published else "Votre fiche n’est pas publiée."
         if profile.published and self.person.needs_staff_confirmation:
-            message = "Votre fiche est prête : elle paraîtra quand le réseau aura confirmé votre identité."
+            message = (
+                "Votre fiche est prête : elle sera publiée quand le réseau aura confirmé votre identité."
+            )
         messages.success(self.request, message)
         return redirect(reverse("espace_public_profile"))

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 prefer_email_view = profile.EmailActionView.as_view(
-    act=emails.set_preferred_email, done="C’est l’adresse à utiliser."
+    act=emails.set_preferred_email, done="Votre adresse préférée est enregistrée."
 )
 remove_email_view = profile.EmailActionView.as_view(act=emails.remove_email, done="L’adresse est retirée.")
 
@@ -27,7 +27,7 @@ def resend_verification(*, email: PersonEmail, user: User) -> None:
 
 
 resend_verification_view = profile.EmailActionView.as_view(
-    act=resend_verification, done="Un autre message est écrit à cette adresse."
+    act=resend_verification, done="Un nouvel e-mail est envoyé à cette adresse."
 )
 
 urlpatterns = [

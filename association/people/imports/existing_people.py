@@ -133,9 +133,9 @@ class ExistingPeople:
             )
         # Anybody can sign up under any name and claim to work there, or make that claim for somebody else.
         if candidates and candidates[0].has_unverified_identity:
-            reason = "n’a pas encore été reconnue par le réseau"
+            reason = "n’a pas encore été vérifiée par le réseau"
         elif candidates and candidates[0].user_id and cells.get("emails"):
-            reason = "a un compte, et aucune de ces adresses"
+            reason = "a un compte, mais aucune de ces adresses"
         else:
             return candidates[0] if candidates else None
         finding.refuse(

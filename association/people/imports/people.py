@@ -41,15 +41,15 @@ class PeopleFormat(RecordFormat):
     name = "people"
     label = "Personnes (notre tableur)"
     description = (
-        "Les personnes et leurs postes, un poste par ligne. Une ligne retrouve sa fiche par la référence, "
-        "sinon le n° RPPS, l’adresse e-mail, ou le nom et l’organisation. Les organisations doivent déjà "
-        "être enregistrées. Aucun compte n’est ouvert."
+        "Importe les personnes et leurs postes, un poste par ligne. Chaque fiche est identifiée par sa "
+        "référence, sinon par le n° RPPS, l’adresse e-mail, ou le nom et l’organisation. Les organisations "
+        "doivent déjà être enregistrées. Aucun compte n’est créé."
     )
     model = Person
     resource_class = PersonResource
     exportable = True
     dated = True
-    one, many, feminine = "personne ou affiliation", "personnes ou affiliations", True
+    one, many, feminine = "personne ou poste", "personnes ou postes", True
     icon = "user"
 
     children = (PersonEmail, Affiliation)
@@ -93,7 +93,10 @@ class PeopleFormat(RecordFormat):
             ) and earlier_plan.identity.startswith(RPPS_IDENTITY_PREFIX)
             if both_exist or (both_have_rpps and plan.identity != earlier_plan.identity):
                 return ""
-            return f"Sans doute la personne de la ligne {line}, sans référence, numéro ni adresse qui le dise"
+            return (
+                f"Sans doute la personne de la ligne {line}, sans référence, numéro ni adresse pour le "
+                "confirmer"
+            )
         changes, earlier_changes = plan.fields | plan.lists, earlier_plan.fields | earlier_plan.lists
         if differing := [
             name
@@ -102,7 +105,7 @@ class PeopleFormat(RecordFormat):
         ]:
             columns = PersonResource().fields
             names = format_list([f"« {columns[name].column_name} »" for name in differing])
-            return f"La ligne {line} dit autre chose de cette personne, dans {names}"
+            return f"La ligne {line} donne d’autres valeurs pour cette personne, dans {names}"
         if plan.post and earlier_plan.post:
             return (
                 f"Même poste qu’à la ligne {line}"
@@ -215,7 +218,7 @@ class PersonReader(LineReader):
         if person and organisation and person.has_departed(cells.get("end_on")):
             finding.refuse(person.departure_message)
         if person and person.is_erased:
-            finding.refuse("Cette fiche est effacée : elle ne se modifie plus.")
+            finding.refuse("Cette fiche est effacée : elle ne peut plus être modifiée.")
         elif cells.get("source") == Person.ERASED:
             finding.refuse(Person.RESERVED_SOURCE_MESSAGE, "Source")
         identities = _get_identities(cells)
@@ -237,9 +240,9 @@ class PersonReader(LineReader):
         self, plan: PersonPlan, cells: dict, person: Person | None, finding: LineResult
     ) -> None:
         if not cells.get("last_name") and (person is None or "last_name" in cells):
-            finding.refuse("Une personne a un nom.", "Nom")
+            finding.refuse("Le nom est obligatoire.", "Nom")
         elif person is None and not cells.get("first_name"):
-            finding.warn("Sans prénom : est-ce son seul nom ?", "Prénom")
+            finding.warn("Le prénom est vide : vérifiez qu’il ne s’agit pas d’un oubli.", "Prénom")
         for name in (*TEXT_FIELDS, "palliative_care"):
             current = getattr(person, name, None)
             if name in cells and not _is_same_value(name, cells[name], current):
@@ -249,7 +252,8 @@ class PersonReader(LineReader):
                 plan.fields["rpps"] = [None, rpps]
             elif person.rpps != rpps:
                 finding.refuse(
-                    f"La fiche de « {person} » ({person.reference}) a un autre n° RPPS : il se corrige là.",
+                    f"La fiche de « {person} » ({person.reference}) a un autre n° RPPS : corrigez-le sur "
+                    "cette fiche.",
                     "N° RPPS",
                     rpps,
                 )
@@ -275,8 +279,8 @@ class PersonReader(LineReader):
             and person.preferred_contact.is_unverified_third_party
         ):
             finding.warn(
-                f"Le réseau ne lui écrira plus à {person.preferred_email}, que seul un adhérent ou un "
-                "candidat a donnée : un message l’y dira.",
+                f"Le réseau ne lui écrira plus à {person.preferred_email}, adresse fournie uniquement par "
+                "un adhérent ou un candidat. Un e-mail y sera envoyé pour le signaler.",
                 "Adresses e-mail",
             )
         for address in plan.emails:
@@ -370,6 +374,6 @@ def _describe_affiliation(affiliation: dict, columns: Mapping[str, Column]) -> l
         parts.append(dict(Affiliation.PracticeMode.choices).get(affiliation["practice_mode"]))
         parts.append(format_since(date.fromisoformat(affiliation["start_on"])))
         parts.append(affiliation["end_on"] and f"jusqu’au {columns['end_on'].display(affiliation['end_on'])}")
-        return [("Affiliation", "", ", ".join(filter(None, parts)))]
+        return [("Poste", "", ", ".join(filter(None, parts)))]
     shown = format_changes_for_display(affiliation["changes"], columns)
     return [(f"{affiliation['name']} : {columns[name].column_name}", *pair) for name, pair in shown.items()]

@@ -62,7 +62,7 @@ class PersonResource(resources.Resource):
         "Référence",
         "person_reference",
         widget=PersonReference("Une référence"),
-        help="La nôtre (P00012). Vide pour une personne nouvelle.",
+        help="Référence interne (P00012). Laissez vide pour une nouvelle personne.",
         aliases=("référence personne",),
     )
     title = Column(
@@ -94,13 +94,13 @@ class PersonResource(resources.Resource):
         "Genre",
         "gender",
         widget=ChoiceCellWidget(Person.Gender, synonyms=GENDER_SYNONYMS),
-        help="Femme ou Homme, si c’est dit.",
+        help="Femme ou Homme. Facultatif.",
     )
     rpps = Column(
         "N° RPPS",
         "rpps",
         widget=ValidatedCellWidget(clean_rpps),
-        help="11 chiffres. Une ligne complète une fiche qui n’en a pas, et n’en change aucun.",
+        help="11 chiffres. L’import ne remplace pas un numéro déjà enregistré.",
         aliases=("rpps", "numéro rpps"),
     )
     professions = Column(
@@ -133,7 +133,8 @@ class PersonResource(resources.Resource):
         "Adresses e-mail",
         "emails",
         widget=EmailListWidget(),
-        help="Séparées par des points-virgules, la préférée d’abord. Ajoutées ; aucune n’est retirée.",
+        help="Séparées par des points-virgules, l’adresse préférée en premier. Les adresses existantes sont "
+        "conservées.",
         example="camille.exemple@exemple.invalid",
         aliases=("adresse e-mail", "e-mail", "courriel", "mail", "email"),
     )
@@ -162,7 +163,7 @@ class PersonResource(resources.Resource):
         widget=TextCellWidget(),
         help=ORGANISATION_NAME_HELP,
         example="Centre hospitalier d’Exemple",
-        aliases=("établissement", "structure", "employeur", "nom reçu"),
+        aliases=("établissement", "structure", "employeur", "raison sociale", "nom reçu"),
     )
     city = Column("Organisation : commune", "city", widget=TextCellWidget(), aliases=TOWN_HEADING_ALIASES)
     function = Column("Fonction", "function", widget=TextCellWidget(120), example="Praticien hospitalier")
@@ -178,15 +179,15 @@ class PersonResource(resources.Resource):
         "Depuis le",
         "start_on",
         widget=StartDateCellWidget(),
-        help="jj/mm/aaaa, ou l’année. Vide : date inconnue.",
+        help="jj/mm/aaaa, ou l’année. Laissez vide si la date est inconnue.",
     )
     end_on = Column(
         "Jusqu’au",
         "end_on",
         widget=DateCellWidget(),
-        help="jj/mm/aaaa. Ce jour-là, la personne n’y est plus.",
+        help="jj/mm/aaaa. Le poste prend fin la veille de cette date.",
     )
-    source = Column("Source", "source", widget=TextCellWidget(200), help="D’où vient l’information.")
+    source = Column("Source", "source", widget=TextCellWidget(200), help="Origine de l’information.")
     notes = Column(
-        "Notes internes", "notes", widget=MultilineTextCellWidget(), help="Jamais de donnée de santé."
+        "Notes internes", "notes", widget=MultilineTextCellWidget(), help="N’indiquez aucune donnée de santé."
     )

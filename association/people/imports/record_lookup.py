@@ -155,7 +155,7 @@ def reject_untrusted_rpps(person: Person, cells: dict, finding: LineResult) -> N
     """Reject a line that identifies a person by an RPPS number that only they themselves typed."""
     if not is_rpps_trusted(person):
         finding.refuse(
-            f"« {person} » ({person.reference}) a tapé ce numéro dans son espace, et rien ne le prouve : "
+            f"« {person} » ({person.reference}) a saisi ce numéro dans son espace, sans vérification : "
             "indiquez sa référence si c’est bien cette personne.",
             RPPS_COLUMN,
             cells["rpps"],
@@ -168,7 +168,7 @@ def _get_column_values(cells_list: list[dict], key: str) -> set:
 
 def _describe_candidate(person: Person) -> str:
     """Return the label of a person among the choices offered for a line."""
-    warning = ", jamais reconnue par le réseau" if person.has_unverified_identity else ""
+    warning = ", identité non vérifiée" if person.has_unverified_identity else ""
     return f"{person}, {person.preferred_email or 'sans adresse'}{warning}"
 
 

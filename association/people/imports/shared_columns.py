@@ -13,7 +13,7 @@ from cms.core.cleaners import clean_email, clean_rna
 from cms.imports.columns import Column
 from cms.imports.widgets import DateCellWidget, TextCellWidget, ValidatedCellWidget
 
-NOT_IMPORTED_HELP_TEXT = "Pour la relecture : il n’est pas importé."
+NOT_IMPORTED_HELP_TEXT = "Pour information : cette colonne n’est pas importée."
 ON_BEHALF_PREFIX = "Au titre de : "
 IDENTIFIER_CLEANERS = {"finess": clean_and_pad_finess, "siret": clean_siret, "rna": clean_rna}
 
@@ -36,7 +36,7 @@ def organisation_columns() -> tuple[Column, ...]:
             widget=TextCellWidget(),
             help=ORGANISATION_NAME_HELP,
             example="Centre hospitalier d’Exemple",
-            aliases=("établissement", "structure", "adhérent", "nom reçu"),
+            aliases=("établissement", "structure", "adhérent", "raison sociale", "nom reçu"),
         ),
         Column("Commune", "organisation__city", widget=TextCellWidget(), aliases=TOWN_HEADING_ALIASES[1:]),
     )
@@ -91,11 +91,11 @@ def person_columns() -> tuple[Column, ...]:
             "Personne",
             "person",
             widget=TextCellWidget(),
-            help="Son nom : c’est par lui qu’elle est trouvée quand la ligne n’a ni numéro ni adresse.",
+            help="Nom de la personne. Il sert à l’identifier si la ligne n’a ni numéro ni adresse e-mail.",
             example="Camille Exemple",
             aliases=("nom", "nom et prénom"),
         ),
-        Column("Prénom", widget=TextCellWidget(), help="S’il a sa colonne."),
+        Column("Prénom", widget=TextCellWidget(), help="Si le prénom est dans une colonne séparée."),
     )
 
 

@@ -35,8 +35,8 @@ class Affiliation(Dated):
     source = models.CharField("source", max_length=200, blank=True, editable=False)
 
     class Meta:
-        verbose_name = "affiliation"
-        verbose_name_plural = "affiliations"
+        verbose_name = "poste"
+        verbose_name_plural = "postes"
         ordering = ["-main", "-start_on", "id"]
         constraints = [
             end_after_start_constraint("affiliation_ends_after_it_starts"),
@@ -44,16 +44,16 @@ class Affiliation(Dated):
                 fields=["person", "organisation", "function"],
                 condition=Q(end_on__isnull=True),
                 name="affiliation_open_once",
-                violation_error_message="Cette affiliation est déjà en cours.",
+                violation_error_message="Ce poste est déjà en cours.",
             ),
             models.UniqueConstraint(
                 fields=["person"],
                 condition=Q(main=True, end_on__isnull=True),
                 name="affiliation_one_main",
-                violation_error_message="Une seule affiliation est principale.",
+                violation_error_message="Une personne ne peut avoir qu’un poste principal.",
             ),
         ]
         indexes = [models.Index(fields=["organisation", "end_on"])]
 
     def __str__(self):
-        return f"{self.function or 'Affiliation'}, {self.organisation}"
+        return f"{self.function or 'Poste'}, {self.organisation}"

@@ -9,7 +9,7 @@ from cms.core.account_field import account_field
 
 class ConsentPurpose(models.TextChoices):
     PUBLIC_PROFILE = "public_profile", "Figurer dans l’annuaire public"
-    NEWSLETTERS = "newsletters", "Recevoir les lettres d’information"
+    NEWSLETTERS = "newsletters", "Recevoir les newsletters"
     SURVEYS = "surveys", "Être sollicité pour des enquêtes"
     IMAGE = "image", "Apparaître sur des photographies et des films"
 

@@ -99,7 +99,7 @@ class InterestLink(models.Model):
         UNDER_5000 = "under_5000", "De 1 000 à moins de 5 000 €"
         UNDER_10000 = "under_10000", "De 5 000 à moins de 10 000 €"
         OVER_10000 = "over_10000", "10 000 € ou plus"
-        UNKNOWN = "unknown", "Montant non connu"
+        UNKNOWN = "unknown", "Montant inconnu"
 
     declaration = models.ForeignKey(
         InterestDeclaration, models.CASCADE, related_name="links", verbose_name="déclaration"
@@ -108,7 +108,9 @@ class InterestLink(models.Model):
     nature = models.CharField("nature du lien", max_length=12, choices=Nature)
     subject = models.CharField("objet", max_length=200, blank=True)
     start_on = models.DateField("depuis le")
-    end_on = models.DateField("jusqu’au", null=True, blank=True, help_text="Vide : le lien est en cours.")
+    end_on = models.DateField(
+        "jusqu’au", null=True, blank=True, help_text="Laissez vide si le lien est en cours."
+    )
     amount_band = models.CharField("montant annuel", max_length=12, choices=AmountBand)
 
     class Meta:
@@ -119,7 +121,7 @@ class InterestLink(models.Model):
             models.CheckConstraint(
                 condition=Q(end_on__isnull=True) | Q(end_on__gte=F("start_on")),
                 name="interest_link_ends_after_it_starts",
-                violation_error_message="La fin vient après le début.",
+                violation_error_message="La date de fin doit être postérieure à la date de début.",
             )
         ]
         default_permissions = ()
@@ -135,9 +137,9 @@ class InterestReading(models.Model):
         InterestDeclaration, models.CASCADE, related_name="readings", verbose_name="déclaration"
     )
     reader = models.ForeignKey(
-        settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="lue par"
+        settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="consultée par"
     )
-    reason = models.CharField("pour quelle raison", max_length=200)
+    reason = models.CharField("motif", max_length=200)
     at = models.DateTimeField("le", auto_now_add=True)
 
     class Meta:

@@ -29,7 +29,9 @@ class Person(ClusterableModel):
 
     #: The name and `source` of an anonymised person, whose row remains because other rows refer to it.
     ERASED = "Personne effacée"
-    RESERVED_SOURCE_MESSAGE = "Ces mots marquent une fiche effacée : pour effacer, passez par « Vie privée »."
+    RESERVED_SOURCE_MESSAGE = (
+        "Ce nom est réservé aux fiches effacées. Pour effacer une personne, passez par « Vie privée »."
+    )
     #: The `source` of a person who signed up on the website.
     SIGNED_UP = "Inscription sur le site"
 
@@ -56,16 +58,17 @@ class Person(ClusterableModel):
         LEFT = "left", "Départ de la profession"
 
     title = models.CharField("civilité", max_length=3, choices=Title, blank=True)
-    last_name = models.CharField("nom d’exercice", max_length=80)
+    last_name = models.CharField("nom", max_length=80)
     first_name = models.CharField(
-        "prénom d’exercice", max_length=80, blank=True, help_text="Vide pour qui n’a qu’un nom."
+        "prénom", max_length=80, blank=True, help_text="Laissez vide si la personne n’a pas de prénom."
     )
     gender = models.CharField(
         "genre",
         max_length=1,
         choices=Gender,
         blank=True,
-        help_text="Facultatif, pour les chiffres des groupes seulement. Jamais déduit d’un prénom.",
+        help_text="Facultatif, utilisé uniquement pour les statistiques des groupes. Ne le déduisez pas du "
+        "prénom.",
     )
     rpps = CleanedField(
         "n° RPPS",
@@ -100,14 +103,16 @@ class Person(ClusterableModel):
     )
     profile_confirmed_on = models.DateField("fiche confirmée le", null=True, blank=True, editable=False)
     #: When somebody else's account or mailbox was last detached. Personal links sent earlier are invalid.
-    handed_back_at = models.DateTimeField("reprise à un autre compte le", null=True, editable=False)
+    handed_back_at = models.DateTimeField("détachée d’un autre compte le", null=True, editable=False)
     gone_on = models.DateField("ne participe plus depuis le", null=True, blank=True, editable=False)
     gone_because = models.CharField("parce que", max_length=4, choices=Gone, blank=True, editable=False)
     #: The rows ended by the death or departure, so that they can be restored if it was a mistake.
     ended_rows = models.JSONField(null=True, editable=False)
     source = models.CharField("source", max_length=200, blank=True)
     notes = models.TextField(
-        "notes internes", blank=True, help_text="Lues par l’équipe seule. Jamais de donnée de santé."
+        "notes internes",
+        blank=True,
+        help_text="Visibles par l’équipe uniquement. N’indiquez aucune donnée de santé.",
     )
     search_text = models.CharField(max_length=250, editable=False, default="", db_index=True)
     name_key = models.CharField(max_length=200, editable=False, default="", db_index=True)
@@ -260,7 +265,7 @@ class PersonEmail(models.Model):
 
     person = ParentalKey(Person, on_delete=models.CASCADE, related_name="emails", verbose_name="personne")
     address = models.EmailField("adresse e-mail")
-    preferred = models.BooleanField("à utiliser de préférence", default=False)
+    preferred = models.BooleanField("adresse préférée", default=False)
     verified_at = models.DateTimeField("vérifiée le", null=True, blank=True, editable=False)
     source = models.CharField("source", max_length=200, blank=True)
 
@@ -275,13 +280,13 @@ class PersonEmail(models.Model):
                 "person",
                 Lower("address"),
                 name="person_email_once",
-                violation_error_message="Cette adresse est déjà notée pour cette personne.",
+                violation_error_message="Cette adresse est déjà enregistrée pour cette personne.",
             ),
             models.UniqueConstraint(
                 fields=["person"],
                 condition=Q(preferred=True),
                 name="person_email_one_preferred",
-                violation_error_message="Une seule adresse est à utiliser de préférence.",
+                violation_error_message="Une personne ne peut avoir qu’une adresse préférée.",
             ),
         ]
         indexes = [models.Index(Lower("address"), name="person_email_address")]

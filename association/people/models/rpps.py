@@ -42,27 +42,27 @@ class RppsLoad(models.Model):
 
     class Status(models.TextChoices):
         WAITING = "waiting", "En attente"
-        READING = "reading", "Lecture en cours"
-        DONE = "done", "Chargé"
+        READING = "reading", "Import en cours"
+        DONE = "done", "Importé"
         FAILED = "failed", "Refusé"
 
     file = models.FileField("fichier", upload_to="rpps/", storage=private_storage, blank=True)
     file_name = models.CharField("nom du fichier", max_length=200)
     file_date = models.DateField("date du fichier")
-    status = models.CharField("état", max_length=10, choices=Status, default=Status.WAITING)
+    status = models.CharField("statut", max_length=10, choices=Status, default=Status.WAITING)
     lines = models.PositiveIntegerField("lignes lues", default=0)
-    kept = models.PositiveIntegerField("professionnels gardés", default=0)
+    kept = models.PositiveIntegerField("professionnels importés", default=0)
     unreadable = models.PositiveIntegerField("lignes illisibles", default=0)
     error = models.TextField("erreur", blank=True)
     created_by = models.ForeignKey(
-        settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="chargé par"
+        settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="importé par"
     )
     created_at = models.DateTimeField("demandé le", auto_now_add=True)
     finished_at = models.DateTimeField("terminé le", null=True)
 
     class Meta:
-        verbose_name = "chargement du fichier RPPS"
-        verbose_name_plural = "chargements du fichier RPPS"
+        verbose_name = "import du fichier RPPS"
+        verbose_name_plural = "imports du fichier RPPS"
         ordering = ["-created_at", "-id"]
         default_permissions = ()
 

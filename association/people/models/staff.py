@@ -16,11 +16,11 @@ class RoleHolding(Dated):
         settings.AUTH_USER_MODEL, models.CASCADE, related_name="role_holdings", verbose_name="compte"
     )
     role = models.CharField("rôle", max_length=30, choices=Role)
-    granted_by = account_field("confié par", editable=True)
+    granted_by = account_field("attribué par", editable=True)
 
     class Meta:
-        verbose_name = "rôle confié"
-        verbose_name_plural = "rôles confiés"
+        verbose_name = "rôle attribué"
+        verbose_name_plural = "rôles attribués"
         ordering = ["role", "-start_on", "id"]
         constraints = [
             end_after_start_constraint("role_holding_ends_after_it_starts"),
@@ -28,7 +28,7 @@ class RoleHolding(Dated):
                 fields=["user", "role"],
                 condition=Q(end_on__isnull=True),
                 name="role_holding_open_once",
-                violation_error_message="Ce rôle est déjà confié à cette personne.",
+                violation_error_message="Ce rôle est déjà attribué à cette personne.",
             ),
         ]
         permissions = [("manage_roleholding", "Gérer équipe")]
@@ -69,7 +69,7 @@ class Invitation(models.Model):
                 fields=["email"],
                 condition=Q(accepted_at__isnull=True, revoked_at__isnull=True),
                 name="invitation_one_waiting_per_address",
-                violation_error_message="Une invitation attend déjà à cette adresse.",
+                violation_error_message="Une invitation est déjà en attente pour cette adresse.",
             )
         ]
 

@@ -13,7 +13,7 @@ from typing import Any
 
 from cms.core.french import UNKNOWN_DATE
 
-OVERLAP_MESSAGE = "Ce poste est déjà noté pour une partie de ces dates."
+OVERLAP_MESSAGE = "Ce poste est déjà enregistré pour une partie de ces dates."
 START_DATE_REQUIRED_MESSAGE = (
     "La personne a déjà occupé ce poste : indiquez depuis quand elle l’occupe à nouveau."
 )
@@ -72,7 +72,7 @@ def compare_affiliation(
         return outcome
     new_affiliation = replace(imported, start_on=imported.start_on or UNKNOWN_DATE)
     if new_affiliation.end_on and new_affiliation.end_on <= new_affiliation.start_on:
-        outcome.reasons.append("La fin vient après le début.")
+        outcome.reasons.append("La date de fin doit être postérieure à la date de début.")
     elif any(_periods_overlap(affiliation, new_affiliation) for affiliation in same_position):
         outcome.reasons.append(OVERLAP_MESSAGE if imported.start_on else START_DATE_REQUIRED_MESSAGE)
     else:
@@ -104,7 +104,7 @@ def _collect_changes(outcome: AffiliationComparison, imported: AffiliationData) 
         if target.end_on:
             outcome.reasons.append(f"Ce poste est déjà terminé, le {target.end_on:%d/%m/%Y}.")
         elif imported.end_on <= target.start_on:
-            outcome.reasons.append("La fin vient après le début.")
+            outcome.reasons.append("La date de fin doit être postérieure à la date de début.")
         else:
             outcome.changes["end_on"] = [None, imported.end_on]
     for name, label in FILLABLE_FIELDS.items():
@@ -113,7 +113,8 @@ def _collect_changes(outcome: AffiliationComparison, imported: AffiliationData) 
             continue
         if before:
             outcome.reasons.append(
-                f"Un autre {label} est noté pour ce poste : un changement, daté, se saisit sur la fiche."
+                f"Un autre {label} est enregistré pour ce poste : saisissez le changement et sa date sur la "
+                "fiche."
             )
         else:
             outcome.changes[name] = [before, after]

@@ -22,7 +22,7 @@ def clean_rpps(value: str | None) -> str | None:
     if len(number) == 12 and number.startswith("8"):
         number = number[1:]
     if len(number) != 11 or not (number.isascii() and number.isdigit()):
-        raise ValueError("Un numéro RPPS a 11 chiffres.")
+        raise ValueError("Un numéro RPPS comporte 11 chiffres.")
     if not luhn.is_valid(number):
-        raise ValueError("Ce numéro RPPS est mal recopié : sa clé de contrôle ne tombe pas juste.")
+        raise ValueError("Ce numéro RPPS n’est pas valide (clé de contrôle incorrecte) : vérifiez la saisie.")
     return number

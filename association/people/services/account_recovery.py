@@ -39,7 +39,8 @@ def recover_account(*, user: User, theirs: Iterable[str], by: User, intruded: bo
     kept_addresses = get_sign_in_addresses(user) & set(theirs)
     if not kept_addresses:
         raise BusinessRuleError(
-            "Aucune des adresses cochées n’ouvre ce compte : fermez-le, ou détachez-le de sa fiche."
+            "Aucune des adresses cochées ne permet de se connecter à ce compte : fermez-le, ou détachez-le "
+            "de sa fiche."
         )
     person = Person.objects.select_for_update().filter(user=user).first()
     staff.revoke_received_invitations(user=user)

@@ -43,7 +43,7 @@ def begin_affiliation(
     if person.has_departed(end_on):
         raise BusinessRuleError(person.departure_message)
     if end_on and end_on <= start_on:
-        raise BusinessRuleError("La fin vient après le début.")
+        raise BusinessRuleError("La date de fin doit être postérieure à la date de début.")
     _check_no_overlap(person, organisation, function, start_on, end_on)
     is_open_ended = end_on is None
     if is_open_ended and not person.affiliations.filter(main=True, end_on=None).exists():
@@ -78,12 +78,10 @@ def end_affiliation(*, affiliation: Affiliation, on: date, user: User | None = N
     person = Person.objects.locked(affiliation.person)
     affiliation = Affiliation.objects.select_for_update(of=("self",)).get(pk=affiliation.pk, person=person)
     if affiliation.end_on and affiliation.end_on <= on:
-        raise BusinessRuleError(
-            f"Cette affiliation est déjà terminée depuis le {affiliation.end_on:%d/%m/%Y}."
-        )
+        raise BusinessRuleError(f"Ce poste est déjà terminé depuis le {affiliation.end_on:%d/%m/%Y}.")
     if on <= affiliation.start_on:
         raise BusinessRuleError(
-            f"Cette affiliation commence le {affiliation.start_on:%d/%m/%Y} : la fin vient après."
+            f"Ce poste commence le {affiliation.start_on:%d/%m/%Y} : la date de fin doit être postérieure."
         )
     affiliation.end_on = on
     affiliation.save(update_fields=["end_on"])
@@ -111,7 +109,7 @@ def change_affiliation(
     if not changes:
         raise BusinessRuleError("Rien ne change.")
     if affiliation.end_on and affiliation.end_on <= on:
-        raise BusinessRuleError("Cette affiliation est terminée.")
+        raise BusinessRuleError("Ce poste est terminé.")
     new_values = {
         name: getattr(affiliation, name) for name in ("function", "service", "practice_mode")
     } | changes
@@ -152,7 +150,7 @@ def set_main_affiliation(*, affiliation: Affiliation, user: User | None = None) 
     person = Person.objects.locked(affiliation.person)
     affiliation = Affiliation.objects.select_for_update(of=("self",)).get(pk=affiliation.pk, person=person)
     if affiliation.end_on is not None:
-        raise BusinessRuleError("Une affiliation qui se termine n’est pas la principale.")
+        raise BusinessRuleError("Un poste qui se termine ne peut pas être le poste principal.")
     person.affiliations.filter(main=True, end_on=None).update(main=False)
     affiliation.main = True
     affiliation.save(update_fields=["main"])
@@ -175,7 +173,7 @@ def confirm_affiliations(
     """
     on = on or today()
     if on > today():
-        raise BusinessRuleError("Une confirmation ne se date pas dans le futur.")
+        raise BusinessRuleError("La date de confirmation ne peut pas être dans le futur.")
     person = Person.objects.locked(person)
     person.affiliations.active(on).update(confirmed_on=on)
     person.profile_confirmed_on = on
@@ -201,7 +199,7 @@ def _check_no_overlap(
     if excluding is not None:
         overlapping = overlapping.exclude(pk=excluding.pk)
     if overlapping.exists():
-        raise BusinessRuleError("Cette affiliation est déjà notée pour ces dates.")
+        raise BusinessRuleError("Ce poste est déjà enregistré pour ces dates.")
 
 
 def _log(affiliation: Affiliation, action: str, user: User | None) -> None:

@@ -64,7 +64,7 @@ def record_consent(
     """
     at = at or timezone.now()
     if at > timezone.now():
-        raise BusinessRuleError("Un consentement ne se date pas dans le futur.")
+        raise BusinessRuleError("La date du consentement ne peut pas être dans le futur.")
     person = Person.objects.locked(person)
     text = get_consent_text(purpose, timezone.localtime(at).date())
     previous = person.consents.filter(purpose=purpose).first()

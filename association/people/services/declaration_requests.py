@@ -54,7 +54,7 @@ def request_declaration(*, person: Person, user: User) -> Person:
         )
     address = person.preferred_email
     if not address:
-        raise BusinessRuleError(f"{person} n’a pas d’adresse e-mail : notez-en une sur sa fiche.")
+        raise BusinessRuleError(f"{person} n’a pas d’adresse e-mail : ajoutez-en une sur sa fiche.")
     queue_email(
         kind="people.declaration_request",
         to=address,

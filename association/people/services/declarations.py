@@ -52,13 +52,13 @@ def declare_interests(
     person = Person.objects.locked(person)
     links = list(links)
     if nothing_to_declare and links:
-        raise BusinessRuleError("Déclarez vos liens, ou l’absence de lien : pas les deux.")
+        raise BusinessRuleError("Vous ne pouvez pas à la fois déclarer des liens et n’en déclarer aucun.")
     if not nothing_to_declare and not links:
         raise BusinessRuleError("Ajoutez au moins un lien, ou déclarez n’en avoir aucun.")
     if on > today():
-        raise BusinessRuleError("Une déclaration ne se date pas dans le futur.")
+        raise BusinessRuleError("La date de la déclaration ne peut pas être dans le futur.")
     if any(link.get("end_on") and link["end_on"] < link["start_on"] for link in links):
-        raise BusinessRuleError("La fin d’un lien vient après son début.")
+        raise BusinessRuleError("La date de fin d’un lien doit être postérieure à sa date de début.")
     declarant_email = person.user.email if person.user_id else person.preferred_email
     declaration = InterestDeclaration.objects.create(
         person=person,
@@ -97,7 +97,7 @@ def log_declaration_access(*, declaration: InterestDeclaration, reader: User, re
         BusinessRuleError: The reason is blank.
     """
     if not reason.strip():
-        raise BusinessRuleError("Dites pour quelle raison vous consultez cette déclaration.")
+        raise BusinessRuleError("Indiquez le motif de la consultation.")
     reading = InterestReading.objects.create(declaration=declaration, reader=reader, reason=reason.strip())
     audit.record(
         declaration.person, "people.read_interests", user=reader, data={"declaration": declaration.pk}

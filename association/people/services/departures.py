@@ -42,7 +42,7 @@ def record_departure(*, person: Person, because: str, on: date, user: User | Non
     if person.has_departed():
         raise BusinessRuleError(person.departure_message)
     if on > today():
-        raise BusinessRuleError("Ce jour n’est pas encore venu : notez-le alors.")
+        raise BusinessRuleError("La date ne peut pas être dans le futur.")
     check_not_staff(person.user)
     email = person.preferred_email
     offices = [line for ending in get_departure_handlers() if ending.votes for line in ending.lines(person)]
@@ -75,7 +75,7 @@ def cancel_departure(*, person: Person, user: User | None = None) -> tuple[Perso
     """
     person = Person.objects.locked(person)
     if not person.has_departed():
-        raise BusinessRuleError("Aucun départ n’est noté pour cette personne.")
+        raise BusinessRuleError("Aucun départ n’est enregistré pour cette personne.")
     undo_data, departed_on = person.ended_rows or {}, person.gone_on
     person.gone_on, person.gone_because, person.ended_rows = None, "", None
     person.save(update_fields=DEPARTURE_FIELDS)

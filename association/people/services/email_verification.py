@@ -38,7 +38,7 @@ def add_own_email(*, person: Person, address: str, user: User) -> PersonEmail:
             send_verification_link() refuses.
     """
     if person.emails.count() >= MAX_EMAILS_PER_PERSON:
-        raise BusinessRuleError("Votre fiche a déjà beaucoup d’adresses : retirez-en une d’abord.")
+        raise BusinessRuleError("Vous avez atteint le nombre maximal d’adresses : retirez-en une d’abord.")
     email = add_email(person=person, address=address, source=PersonEmail.FROM_SPACE, user=user)
     send_verification_link(email=email)
     return email
@@ -57,7 +57,7 @@ def send_verification_link(*, email: PersonEmail) -> None:
     since = timezone.now() - timedelta(days=1)
     sent = Message.objects.filter(kind=VERIFICATION_EMAIL_KIND, recipient_id=person.pk, created_at__gte=since)
     if sent.count() >= MAX_VERIFICATIONS_PER_DAY:
-        raise BusinessRuleError("Trop de messages de confirmation sont partis : réessayez demain.")
+        raise BusinessRuleError("Trop d’e-mails de confirmation ont été envoyés : réessayez demain.")
     queue_email(
         kind=VERIFICATION_EMAIL_KIND,
         to=email.address,

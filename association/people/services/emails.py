@@ -31,9 +31,9 @@ def add_email(*, person: Person, address: str, source: str = "", user: User | No
     try:
         validate_email(address)
     except ValidationError:
-        raise BusinessRuleError("Ce n’est pas une adresse e-mail.") from None
+        raise BusinessRuleError("Cette adresse e-mail n’est pas valide.") from None
     if person.emails.filter(address=address).exists():
-        raise BusinessRuleError("Cette adresse est déjà notée.")
+        raise BusinessRuleError("Cette adresse est déjà enregistrée.")
     previous_email = person.preferred_email
     email = PersonEmail.objects.create(
         person=person,
@@ -59,7 +59,7 @@ def set_preferred_email(*, email: PersonEmail, user: User | None = None) -> Pers
     email = PersonEmail.objects.get(pk=email.pk, person=person)
     if email.awaits_proof:
         raise BusinessRuleError(
-            "Cette adresse attend d’être confirmée : le lien est dans le message qui y est parti."
+            "Cette adresse n’est pas encore confirmée : ouvrez le lien envoyé par e-mail."
         )
     previous_email = person.preferred_email
     person.emails.filter(preferred=True).update(preferred=False)
@@ -120,12 +120,12 @@ def check_not_sign_in_address(person: Person, address: str, user: User | None) -
         return
     if user and user.pk == person.user_id:
         raise BusinessRuleError(
-            "Cette adresse ouvre votre compte : remplacez-la dans « Sécurité ». Retirée "
-            "là, elle quitte aussi votre fiche."
+            "Cette adresse sert à vous connecter : remplacez-la dans « Sécurité ». Elle sera alors aussi "
+            "retirée de votre fiche."
         )
     raise BusinessRuleError(
-        f"{address} ouvre le compte de cette personne, qui la remplace elle-même dans Mon espace, "
-        "« Sécurité ». Si quelqu’un d’autre lit cette boîte, détachez ou fermez le compte."
+        f"{address} est l’adresse de connexion de cette personne, qui doit la remplacer elle-même dans Mon "
+        "espace, « Sécurité ». Si quelqu’un d’autre a accès à cette boîte, détachez ou fermez le compte."
     )
 
 

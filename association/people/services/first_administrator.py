@@ -44,10 +44,10 @@ def create_first_administrator(*, key: str, email: str, password: str) -> User:
     if is_setup_key_valid(key):
         list(Group.objects.select_for_update().order_by("pk"))
     if not is_setup_key_valid(key):
-        raise BusinessRuleError("Ce lien ne sert plus.")
+        raise BusinessRuleError("Ce lien n’est plus valable.")
     email = User.objects.normalize_email(email)
     if User.objects.filter(email=email).exists():
-        raise BusinessRuleError("Un compte porte déjà cette adresse.")
+        raise BusinessRuleError("Un compte utilise déjà cette adresse.")
     check_staff_password(password, User(email=email))
     user = User.objects.create_superuser(email, password)
     # The installer is trusted about this address, so it needs no verification e-mail.

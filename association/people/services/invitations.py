@@ -52,15 +52,17 @@ def invite(
     if not roles:
         raise BusinessRuleError("Choisissez au moins un rôle.")
     if not all(staff_ranks.can_grant_role(staff.get_user_rank(by), role) for role in roles):
-        raise BusinessRuleError("Vous ne pouvez pas confier un rôle plus élevé que le vôtre.")
+        raise BusinessRuleError("Vous ne pouvez pas attribuer un rôle plus élevé que le vôtre.")
     if roles_end_on and roles_end_on <= timezone.localdate():
-        raise BusinessRuleError("La fin des rôles est déjà passée.")
+        raise BusinessRuleError("La date de fin des rôles est déjà passée.")
     if to_envelope_address(email) is None:  # Normalisation turns some letters into symbols.
         raise BusinessRuleError("Cette adresse e-mail n’est pas valable.")
     if email == by.email:
-        raise BusinessRuleError("On ne s’invite pas soi-même.")
+        raise BusinessRuleError("Vous ne pouvez pas vous inviter vous-même.")
     if Invitation.objects.filter(email=email, accepted_at=None, revoked_at=None).exists():
-        raise BusinessRuleError("Une invitation attend déjà à cette adresse : renvoyez-la ou annulez-la.")
+        raise BusinessRuleError(
+            "Une invitation est déjà en attente pour cette adresse : renvoyez-la ou annulez-la."
+        )
     key = secrets.token_urlsafe(32)
     invitation = Invitation.objects.create(
         email=email,
@@ -182,7 +184,8 @@ def join_with_account(*, key: str, user: User, password: str) -> User:
         )
     if user.email != invitation.email and is_primary_account_email(invitation.email):
         raise BusinessRuleError(
-            "Un autre compte a été commencé à cette adresse : faites-vous inviter à la vôtre."
+            "Un autre compte est en cours de création avec cette adresse : demandez une invitation à "
+            "l’adresse de votre compte."
         )
     if other_emails := sorted(_get_account_emails(user) - {invitation.email}):
         remove_addresses(user, other_emails, main=invitation.email, by=user)
@@ -220,7 +223,7 @@ def _complete_invitation(invitation: Invitation, user: User) -> User:
         staff_ranks.can_grant_role(staff.get_user_rank(inviter), role) for role in invitation.roles
     ):
         raise BusinessRuleError(
-            "La personne qui vous a invité ne peut plus confier ces rôles : demandez au réseau."
+            "L’auteur de l’invitation ne peut plus attribuer ces rôles : demandez au réseau."
         )
     account_names.set_verified_name(user=user, named=invitation)
     current_roles = staff.get_roles(user)
@@ -247,7 +250,7 @@ def _lock_invitation_by_key(key: str) -> Invitation:
         )
     if not invitation or invitation.accepted_at or invitation.revoked_at:
         raise BusinessRuleError(
-            "Cette invitation ne sert plus : demandez au réseau de vous en envoyer une autre."
+            "Cette invitation n’est plus valable : demandez au réseau de vous en envoyer une autre."
         )
     return invitation
 
@@ -264,7 +267,7 @@ def _lock_pending_invitation(invitation: Invitation) -> Invitation:
 
 def _check_can_grant_roles(invitation: Invitation, by: User) -> None:
     if not all(staff_ranks.can_grant_role(staff.get_user_rank(by), role) for role in invitation.roles):
-        raise BusinessRuleError("Cette invitation confie un rôle plus élevé que le vôtre.")
+        raise BusinessRuleError("Cette invitation attribue un rôle plus élevé que le vôtre.")
 
 
 def _hash_key(key: str) -> str:

@@ -66,9 +66,7 @@ def edit_own_profile(
     renamed = _get_comparable_names(person) != previous_names or _sets_academic_title(changes)
     is_known = not person.has_unverified_identity or person.source == PersonEmail.FROM_APPLICATION
     if renamed and (is_known or Organisation.objects.represented_by(user).exists()):
-        raise BusinessRuleError(
-            "Le réseau vous connaît sous un autre nom ou titre : écrivez-lui pour en changer."
-        )
+        raise BusinessRuleError("Pour modifier votre nom ou votre titre, contactez le réseau.")
     if number:  # This check is last, so that probing a number saves it unless another person has it.
         _check_rpps_is_unused(number)
         person.rpps, changes["rpps"] = number, [None, number]
@@ -90,7 +88,9 @@ def _check_daily_edit_limit(person: Person) -> None:
     """Limit edits per day, because each stays a year in the audit log, which every erasure scans in full."""
     edits = AuditEntry.objects.for_instance(person).filter(action="people.edit_own_profile")
     if edits.filter(timestamp__gt=timezone.now() - timedelta(days=1)).count() >= MAX_PROFILE_EDITS_PER_DAY:
-        raise BusinessRuleError("Votre profil a beaucoup changé aujourd’hui : continuez demain.")
+        raise BusinessRuleError(
+            "Vous avez atteint le nombre maximal de modifications pour aujourd’hui : réessayez demain."
+        )
 
 
 def _get_comparable_names(person: Person) -> list[tuple[str, list[str]]]:
@@ -111,7 +111,7 @@ def _sets_academic_title(changes: dict[str, list]) -> bool:
 
 def _check_rpps_is_unused(number: str) -> None:
     if Person.objects.filter(rpps=number).exists():
-        raise BusinessRuleError("Ce numéro RPPS est déjà noté sur une autre fiche : écrivez au réseau.")
+        raise BusinessRuleError("Ce numéro RPPS est déjà enregistré sur une autre fiche : écrivez au réseau.")
 
 
 def _validate_rpps(value: str) -> str:

@@ -76,7 +76,7 @@ def confirm_identity(*, person: Person, seen: str | None = None, user: User | No
         raise BusinessRuleError(f"L’identité de {person} est déjà confirmée.")
     if seen and seen != person.updated_at.isoformat():
         raise BusinessRuleError(
-            "Cette personne vient de changer ce qu’elle dit d’elle : relisez, puis confirmez."
+            "Cette personne vient de modifier ses informations : vérifiez-les, puis confirmez."
         )
     person.to_confirm = ""
     person.save(update_fields=["to_confirm", "updated_at"])

@@ -1,4 +1,4 @@
-"""The actions « Confier un rôle » and « Terminer le rôle », with an e-mail to the account's owner."""
+"""The actions « Attribuer un rôle » and « Terminer le rôle », with an e-mail to the account's owner."""
 
 from __future__ import annotations
 

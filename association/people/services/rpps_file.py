@@ -80,7 +80,8 @@ def load_rpps(
     """
     if not departments:
         raise BusinessRuleError(
-            "Choisissez d’abord la région (Paramètres, « Identité du réseau ») : elle dit qui garder."
+            "Choisissez d’abord la région (Paramètres, « Identité du réseau ») : elle détermine les "
+            "professionnels à importer."
         )
     counts = RppsLoadCounts()
     with tempfile.TemporaryDirectory() as folder:
@@ -126,11 +127,11 @@ def open_register_file(stream: BinaryIO) -> IO[bytes]:
             raise zipfile.BadZipFile("compressed in a way that would be unfolded whole")
         if entry.file_size > MAX_UNZIPPED_BYTES:
             raise BusinessRuleError(
-                "Une fois décompressé, ce fichier est plus long que le registre lui-même."
+                "Une fois décompressé, ce fichier est trop volumineux pour être celui du RPPS."
             )
         return archive.open(entry)
     except (zipfile.BadZipFile, NotImplementedError):
-        raise BusinessRuleError("Cette archive est abîmée : téléchargez-la à nouveau.") from None
+        raise BusinessRuleError("Cette archive est endommagée : téléchargez-la à nouveau.") from None
 
 
 def _find_register_entry(archive: zipfile.ZipFile) -> zipfile.ZipInfo:
@@ -166,13 +167,13 @@ def _iter_lines(file: IO[bytes]) -> Iterator[str]:
                 "Ce fichier n’est pas en UTF-8 : ce n’est pas celui de l’Annuaire Santé."
             ) from None
         except (zipfile.BadZipFile, zipfile.zlib.error, EOFError):
-            raise BusinessRuleError("Cette archive est abîmée : téléchargez-la à nouveau.") from None
+            raise BusinessRuleError("Cette archive est endommagée : téléchargez-la à nouveau.") from None
         if not line:
             return
         bytes_read += len(line)
         if len(line) == MAX_LINE_BYTES or bytes_read > MAX_UNZIPPED_BYTES:
             raise BusinessRuleError(
-                "Ce fichier n’a pas la forme du registre : une de ses lignes est trop longue."
+                "Ce fichier n’est pas au format du RPPS : une de ses lignes est trop longue."
             )
         yield text
 
@@ -224,7 +225,9 @@ def _replace_entries(staging_db: sqlite3.Connection, file_date: date, counts: Rp
             entries, buffered_activities = [], 0
     RppsEntry.objects.bulk_create(entries)
     if not counts.kept:
-        raise BusinessRuleError("Personne de ces départements n’est dans ce fichier : rien n’a été remplacé.")
+        raise BusinessRuleError(
+            "Ce fichier ne contient aucun professionnel de ces départements : rien n’a été remplacé."
+        )
 
 
 def _build_entry(activities: list[Activity], file_date: date) -> RppsEntry:

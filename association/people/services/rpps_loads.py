@@ -43,10 +43,11 @@ def store_upload(*, file: UploadedFile, user: User) -> RppsLoad:
         )
     if not department_codes():
         raise BusinessRuleError(
-            "Choisissez d’abord la région (Paramètres, « Identité du réseau ») : elle dit qui garder."
+            "Choisissez d’abord la région (Paramètres, « Identité du réseau ») : elle détermine les "
+            "professionnels à importer."
         )
     if RppsLoad.objects.filter(status__in=(Status.WAITING, Status.READING)).exists():
-        raise BusinessRuleError("Un fichier est déjà en cours de lecture : attendez qu’il soit fini.")
+        raise BusinessRuleError("Un import est déjà en cours : attendez qu’il soit terminé.")
     load = RppsLoad(file_name=file.name[:200], file_date=get_file_date(file.name), created_by=user)
     check_header(file)
     load.file.save(PurePath(file.name).name[-60:], file, save=False)

@@ -95,7 +95,7 @@ def grant_role(
     if by is not None:
         _check_can_act_on(by, user)
         if not staff_ranks.can_grant_role(get_user_rank(by), role):
-            raise BusinessRuleError("Vous ne pouvez pas confier un rôle plus élevé que le vôtre.")
+            raise BusinessRuleError("Vous ne pouvez pas attribuer un rôle plus élevé que le vôtre.")
     if not user.is_active:
         raise BusinessRuleError("Ce compte est fermé : rouvrez-le d’abord.")
     if by is not None and user.name_unchecked:
@@ -103,12 +103,12 @@ def grant_role(
             "Personne n’a vérifié le nom de ce compte : confirmez d’abord son identité, ou invitez-le."
         )
     if end_on and end_on <= start_on:
-        raise BusinessRuleError("La fin du rôle vient après son début.")
+        raise BusinessRuleError("La date de fin du rôle doit être postérieure à sa date de début.")
     overlapping = user.role_holdings.filter(role=role).exclude(end_on__lte=start_on)
     if end_on:
         overlapping = overlapping.filter(start_on__lt=end_on)
     if overlapping.exists():
-        raise BusinessRuleError(f"« {Role(role).label} » est déjà confié à {user}.")
+        raise BusinessRuleError(f"« {Role(role).label} » est déjà attribué à {user}.")
     holding = RoleHolding.objects.create(
         user=user, role=role, start_on=start_on, end_on=end_on, granted_by=by
     )
@@ -146,7 +146,7 @@ def end_role(*, holding: RoleHolding, by: User, on: date | None = None) -> User:
     if holding.end_on and holding.end_on <= today():
         raise BusinessRuleError("Ce rôle est déjà terminé.")
     if on < today():
-        raise BusinessRuleError("Un rôle ne se termine pas dans le passé.")
+        raise BusinessRuleError("La date de fin du rôle ne peut pas être dans le passé.")
     if holding.role == Role.NETWORK_ADMINISTRATOR:
         _check_other_administrator_remains(user)
     if on <= holding.start_on:
@@ -390,7 +390,7 @@ def lock_accounts(user: User, by: User | None) -> tuple[User, User | None]:
 def _check_can_act_on(by: User, user: User) -> None:
     """Raise BusinessRuleError if `by` acts on their own account or on one of higher rank."""
     if by.pk == user.pk:
-        raise BusinessRuleError("On ne change pas ses propres droits : demandez à un collègue.")
+        raise BusinessRuleError("Vous ne pouvez pas modifier vos propres droits : demandez à un collègue.")
     check_rank_allows_action(by, user)
 
 
@@ -398,7 +398,7 @@ def check_rank_allows_action(by: User, user: User) -> None:
     """Raise BusinessRuleError unless `by` manages the staff and ranks at least as high as the user."""
     if not staff_ranks.can_manage_account(get_user_rank(by), get_rank_if_active(user)):
         raise BusinessRuleError(
-            "Vous ne pouvez pas agir sur ce compte : son rang est plus élevé que le vôtre."
+            "Vous ne pouvez pas modifier ce compte : ses droits sont plus élevés que les vôtres."
         )
 
 
@@ -408,5 +408,5 @@ def _check_other_administrator_remains(user: User) -> None:
     administrators = RoleHolding.objects.active().filter(role=Role.NETWORK_ADMINISTRATOR, user__in=others)
     if not administrators.exists() and not others.filter(is_superuser=True).exists():
         raise BusinessRuleError(
-            "C’est la dernière personne qui administre le réseau : nommez d’abord une autre."
+            "C’est la dernière personne qui administre le réseau : nommez-en d’abord une autre."
         )

@@ -33,4 +33,4 @@ def awaited_act(context: template.Context) -> str:
     url_name, post_data = resolve(pending_request["path_info"]).url_name, QueryDict(pending_request["POST"])
     if url_name == "account_email" and "action_add" in post_data:
         return f"ajouter à ce compte l’adresse {post_data.get('email', '')}"
-    return ACTION_LABELS_BY_URL_NAME.get(url_name, "terminer ce qui a été commencé ici")
+    return ACTION_LABELS_BY_URL_NAME.get(url_name, "terminer l’action en cours")

@@ -41,7 +41,7 @@ if TYPE_CHECKING:
 
 
 CONFIRMATION_WORD = "EFFACER"
-HAS_LETTERS = RegexValidator(r"[^\W\d_]", "Un nom a des lettres.")
+HAS_LETTERS = RegexValidator(r"[^\W\d_]", "Le nom doit contenir des lettres.")
 WAITING, DONE = ErasureRequest.State.WAITING, ErasureRequest.State.DONE
 MANUAL_CORRECTION_NOTICE = (
     "Un texte que vous corrigez à la main reste dans son historique : quand tout est corrigé, "
@@ -75,14 +75,15 @@ def describe_name_redaction(subject: Subject) -> str:
     """Explain in French which name the erasure will remove from free text, or why it will remove none."""
     if not subject.names:
         return (
-            "Personne n’a confirmé son nom : il n’est pas effacé des textes libres, mais vous lirez où "
-            "il reste. Pour l’en effacer aussi, confirmez d’abord son identité sur sa fiche."
+            "Son identité n’est pas confirmée : son nom ne sera pas effacé des textes libres, mais ses "
+            "occurrences seront listées. Pour l’en effacer aussi, confirmez d’abord son identité sur sa "
+            "fiche."
         )
     names = ", ".join(" ".join(name) for name in subject.names if all(name))
     if not names:
         return (
-            "Sa fiche n’a pas de prénom : son nom seul n’est pas effacé des textes libres, mais vous "
-            "lirez où il reste. Pour l’en effacer aussi, notez d’abord son prénom sur sa fiche."
+            "Sa fiche n’a pas de prénom : son nom seul n’est pas effacé des textes libres, mais ses "
+            "occurrences seront listées. Pour l’en effacer aussi, ajoutez d’abord son prénom sur sa fiche."
         )
     return f"« {names} » est effacé des textes libres, même s’il y désigne un homonyme."
 
@@ -99,7 +100,13 @@ class RequestInspectView(RecordInspectView):
             return [Notice(MANUAL_CORRECTION_NOTICE, "info")] if request.leftovers else []
         remaining = format_time_left(request.due_on, today())
         tone = "warning" if is_request_urgent(request.due_on, today()) else "info"
-        notices = [Notice(f"Réponse due le {request.due_on:%d/%m/%Y} : {remaining} (RGPD, art. 12.3).", tone)]
+        notices = [
+            Notice(
+                f"Réponse à donner au plus tard le {request.due_on:%d/%m/%Y} : "
+                f"{remaining} (RGPD, art. 12.3).",
+                tone,
+            )
+        ]
         if request.person and not (request.person.preferred_email or request.user):
             notices.append(Notice("Sans adresse e-mail : répondez par courrier.", "info"))
         return notices
@@ -126,7 +133,7 @@ class RequestInspectView(RecordInspectView):
     def get_plan_sections(self) -> list[TableSection]:
         """Return the sections that preview the erasure, table by table."""
         plan = get_erasure_plan(build_subject(person=self.object.person, user=self.object.user))
-        headings = ["Ce qui est gardé", "Lignes", "Précision"]
+        headings = ["Données", "Lignes", "Précision"]
         return [
             TableSection(
                 heading,
@@ -146,7 +153,7 @@ class RequestInspectView(RecordInspectView):
             return []
         return [
             *self.get_remaining_mention_sections(),
-            TableSection("Ce qui a été fait", ["Effet", "Ce qui était gardé", "Lignes", "Précision"], rows),
+            TableSection("Résultat de l’effacement", ["Effet", "Données", "Lignes", "Précision"], rows),
         ]
 
     def get_remaining_mention_sections(self) -> list[TableSection]:
@@ -161,13 +168,12 @@ class RequestInspectView(RecordInspectView):
                 [table_label, links, ", ".join(mention.fields), mention.reason or "À relire, et à corriger"]
             )
         empty_message = (
-            "Nulle part : son nom, ses adresses et ses numéros ont été cherchés dans toute la base. "
-            "Une adresse partagée avec quelqu’un d’autre ne l’est pas. "
-            "Des initiales, un nom seul ou mal écrit, les liens d’intérêts et le contenu des fichiers "
-            "échappent à cette recherche."
+            "Aucune mention trouvée : son nom, ses adresses et ses numéros ont été recherchés dans toute la "
+            "base. La recherche ne couvre pas les adresses partagées, les initiales, un nom seul ou mal "
+            "orthographié, les liens d’intérêts ni le contenu des fichiers."
         )
-        headings = ["Quoi", "Où", "Dans", "Que faire"]
-        return [TableSection("Où la personne est encore nommée", headings, rows, empty_message)]
+        headings = ["Donnée trouvée", "Emplacement", "Champ", "Action à mener"]
+        return [TableSection("Mentions restantes de la personne", headings, rows, empty_message)]
 
 
 class ErasureDecisionView(TransitionView):
@@ -186,20 +192,20 @@ class ErasureDecisionView(TransitionView):
 
 class EraseForm(forms.Form):
     confirmation = forms.CharField(
-        label=f"Écrivez {CONFIRMATION_WORD} pour confirmer",
+        label=f"Saisissez {CONFIRMATION_WORD} pour confirmer",
         widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "characters"}),
     )
 
     def clean_confirmation(self):
         if self.cleaned_data["confirmation"].strip().upper() != CONFIRMATION_WORD:
-            raise forms.ValidationError(f"Écrivez {CONFIRMATION_WORD}, en toutes lettres.")
+            raise forms.ValidationError(f"Saisissez {CONFIRMATION_WORD}, en toutes lettres.")
         return CONFIRMATION_WORD
 
 
 class EraseView(ReauthenticationRequiredMixin, ErasureDecisionView):
-    slug, label, icon, main = "effacer", "Effacer la personne", "bin", True
+    slug, label, icon, main = "effacer", "Effacer les données de la personne", "bin", True
     form_class = EraseForm
-    done_message = "l’effacement est fait."
+    done_message = "les données sont effacées."
 
     def consequences(self):
         subject = build_subject(person=self.object.person, user=self.object.user)
@@ -209,9 +215,9 @@ class EraseView(ReauthenticationRequiredMixin, ErasureDecisionView):
             f"Lignes supprimées : {counts[Erasure.DELETE]}. Rendues anonymes : {counts[Erasure.ANONYMISE]}. "
             f"Conservées : {counts[Erasure.KEEP]}.",
             describe_name_redaction(subject),
-            "Le compte est supprimé et ses sessions se ferment aussitôt.",
-            "Un dernier message dit à la personne ce qui a été fait.",
-            "Rien de tout cela ne s’annule.",
+            "Le compte est supprimé et ses sessions sont fermées immédiatement.",
+            "Un dernier e-mail informe la personne du résultat.",
+            "Cette action est irréversible.",
         ]
 
     def perform(self, data):
@@ -237,7 +243,7 @@ class ClearHistoriesForm(forms.Form):
         except ValueError as error:
             raise forms.ValidationError(str(error)) from None
         if 0 < len(phone) < 10:  # A short number such as « 15 » would match dates.
-            raise forms.ValidationError("Un numéro court n’est celui de personne.")
+            raise forms.ValidationError("Ce numéro est trop court.")
         return phone
 
 
@@ -252,12 +258,18 @@ class ClearHistoriesView(ReauthenticationRequiredMixin, ErasureDecisionView):
 
     def consequences(self):
         return [
-            "Le site ne sait plus son nom : écrivez-le comme dans les textes corrigés.",
-            "Il quitte les journaux et les anciennes versions des pages, même s’il y désigne un homonyme.",
-            "Les éléments de la corbeille, les redirections et les modifications d’annuaire en attente qui "
-            "le portent sont supprimés.",
-            "Il est ensuite cherché dans toute la base : vous lirez où il reste.",
-            "Rien de tout cela ne s’annule.",
+            "Son nom n’est plus enregistré : saisissez-le tel qu’il figurait dans les textes corrigés.",
+            (
+                "Il est effacé des journaux et des anciennes versions des pages, même s’il y désigne un "
+                "homonyme."
+            ),
+            (
+                "Les éléments de la corbeille, "
+                "les redirections et les modifications d’annuaire en attente qui "
+                "le contiennent sont supprimés."
+            ),
+            "Il est ensuite recherché dans toute la base, et les mentions restantes sont listées.",
+            "Cette action est irréversible.",
         ]
 
     def perform(self, data):
@@ -266,14 +278,14 @@ class ClearHistoriesView(ReauthenticationRequiredMixin, ErasureDecisionView):
             capfirst(mention.model._meta.verbose_name_plural)
             for mention in remaining_mentions.load_remaining_mentions(remaining)
         ]:
-            message = f"Ce que vous avez écrit se trouve encore dans : {', '.join(map(str, tables))}."
+            message = f"Les informations saisies figurent encore dans : {', '.join(map(str, tables))}."
             messages.warning(self.request, message)
         return self.object
 
 
 class RefuseForm(forms.Form):
     reason = forms.CharField(
-        label="Raison", widget=forms.Textarea(attrs={"rows": 4}), help_text="La personne la lira."
+        label="Motif", widget=forms.Textarea(attrs={"rows": 4}), help_text="Il sera communiqué à la personne."
     )
 
 
@@ -285,7 +297,7 @@ class RefuseView(ErasureDecisionView):
     def consequences(self):
         return [
             "Rien n’est effacé.",
-            "La raison est envoyée à la personne, avec ses recours (CNIL, juge).",
+            "Le motif est envoyé à la personne, avec les voies de recours (CNIL, juge).",
         ]
 
     def perform(self, data):
@@ -297,7 +309,8 @@ class RecordErasureRequestForm(forms.Form):
     received_on = DatePickerField(
         "Reçue le",
         initial=timezone.localdate,
-        help_text="Le délai d’un mois court de ce jour. Assurez-vous de l’identité de la personne.",
+        help_text="Le délai d’un mois court à partir de cette date. Assurez-vous de l’identité de la "
+        "personne.",
     )
 
 
@@ -306,7 +319,7 @@ class RecordErasureRequestView(ActionView):
 
     model = ErasureRequest
     permission_required = "decide"
-    label, icon, header_icon = "Noter une demande reçue", "plus", "bin"
+    label, icon, header_icon = "Enregistrer une demande", "plus", "bin"
     form_class = RecordErasureRequestForm
     done_message = "la demande est enregistrée."
     index_url_name = "erasurerequest:index"
@@ -314,8 +327,8 @@ class RecordErasureRequestView(ActionView):
 
     def consequences(self):
         return [
-            "La demande rejoint la liste, avec son délai de réponse.",
-            "La personne en est prévenue par e-mail, si une adresse est notée.",
+            "La demande est ajoutée à la liste, avec son délai de réponse.",
+            "La personne en est prévenue par e-mail, si une adresse est enregistrée.",
         ]
 
     def get_page_subtitle(self):
@@ -331,7 +344,7 @@ class RequestIndexView(RecordIndexView):
         buttons = list(super().header_buttons)
         if self.user_has_permission("decide"):
             buttons.append(
-                HeaderButton("Noter une demande reçue", url=reverse("erasure_receive"), icon_name="plus")
+                HeaderButton("Enregistrer une demande", url=reverse("erasure_receive"), icon_name="plus")
             )
         return buttons
 
@@ -354,17 +367,17 @@ class RequestViewSet(RecordViewSet):
         AbsoluteDateColumn(
             "requested_at", label="Demandé le", accessor=get_request_date, sort_key="requested_at"
         ),
-        AbsoluteDateColumn("due_on", label="Réponse due le", sort_key="due_on"),
+        AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on"),
         Column("left", label="Délai", accessor=get_time_left_display),
         StatusTagColumn(
-            "state", label="État", accessor="get_state_display", primary=lambda one: one.state == WAITING
+            "state", label="Statut", accessor="get_state_display", primary=lambda one: one.state == WAITING
         ),
     ]
     export = [
         ("N°", "pk"),
         ("Demandé le", "requested_at"),
-        ("Réponse due le", "due_on"),
-        ("État", "get_state_display"),
+        ("Échéance", "due_on"),
+        ("Statut", "get_state_display"),
         ("Traitée le", "decided_at"),
     ]
 

@@ -51,5 +51,5 @@ def erasure_requests_section(person: Person, user: User) -> TableSection | None:
         ]
         for request in person.erasure_requests.all()
     ]
-    headings = ["Demande", "Reçue le", "État", "Réponse due le"]
+    headings = ["Demande", "Reçue le", "Statut", "Échéance"]
     return TableSection("Demandes d’effacement", headings, rows) if rows else None

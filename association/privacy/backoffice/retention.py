@@ -53,9 +53,9 @@ class RetentionLengthForm(forms.Form):
 class ChangePeriodView(ReauthenticationRequiredMixin, ActionView):
     model = RetentionPeriod
     permission_required = "change"
-    label, icon, header_icon = "Changer la durée", "edit", "time"
+    label, icon, header_icon = "Modifier la durée", "edit", "time"
     form_class = RetentionLengthForm
-    done_message = "La durée est changée."
+    done_message = "La durée est modifiée."
 
     @property
     def rule(self) -> RetentionRule:
@@ -75,7 +75,7 @@ class ChangePeriodView(ReauthenticationRequiredMixin, ActionView):
         return form
 
     def consequences(self):
-        return ["Dès la prochaine nuit, ce qui a été gardé plus longtemps que cette durée est effacé."]
+        return ["Dès la nuit prochaine, les données plus anciennes que cette durée seront effacées."]
 
     def get_page_subtitle(self):
         return self.rule.label
@@ -97,7 +97,7 @@ class PurgeNowView(ReauthenticationRequiredMixin, ActionView):
     label, icon, header_icon, serious = "Purger maintenant", "bin", "bin", True
     index_url_name = "retention_periods"
     inspect_url_name = "purge:inspect"
-    done_message = "c’est fait."
+    done_message = "la purge est terminée."
 
     def dispatch(self, request, *args, **kwargs):
         if not request.user.has_perm("privacy.run_purge"):
@@ -110,9 +110,11 @@ class PurgeNowView(ReauthenticationRequiredMixin, ActionView):
     def consequences(self):
         counts = [(expired, number) for expired in get_expired_rows() if (number := expired.number)]
         if not counts:
-            return ["Rien n’a été gardé trop longtemps : il n’y a rien à effacer aujourd’hui."]
+            return [
+                "Aucune donnée n’a dépassé sa durée de conservation : il n’y a rien à effacer aujourd’hui."
+            ]
         lines = [f"{expired.rule.label} (plus de {expired.period}) : {number}" for expired, number in counts]
-        return [*lines, "Ce qui est effacé ne revient pas."]
+        return [*lines, "Cette action est irréversible."]
 
     def perform(self, data):
         return purge(by=self.request.user)
@@ -120,11 +122,11 @@ class PurgeNowView(ReauthenticationRequiredMixin, ActionView):
 
 class PurgeInspectView(RecordInspectView):
     def get_summary(self):
-        return f"Par {self.object.ran_by}" if self.object.ran_by else "Passage automatique"
+        return f"Par {self.object.ran_by}" if self.object.ran_by else "Purge automatique"
 
     def get_sections(self):
         rows = [[get_rule_label(code), number] for code, number in self.object.counts.items()]
-        return [TableSection("Ce qui a été effacé", ["Règle", "Lignes"], rows, "Rien.")]
+        return [TableSection("Données effacées", ["Règle", "Lignes"], rows, "Rien.")]
 
 
 def get_rule_label(code: str) -> str:
@@ -142,7 +144,7 @@ def count_purged_rows(purge: Purge) -> int:
 class PurgeViewSet(RecordViewSet):
     model = Purge
     icon = "history"
-    menu_label = "Purges passées"
+    menu_label = "Historique des purges"
     add_enabled = edit_enabled = False
     exclude_form_fields = ["id"]
     inspect_view_class = PurgeInspectView
@@ -152,7 +154,7 @@ class PurgeViewSet(RecordViewSet):
         Column("ran_by", label="Lancée par", accessor=lambda one: one.ran_by or "Automatique"),
         Column("total", label="Lignes effacées", accessor=count_purged_rows),
     ]
-    export = [("Passée le", "ran_at"), ("Lignes effacées", count_purged_rows)]
+    export = [("Date", "ran_at"), ("Lignes effacées", count_purged_rows)]
 
 
 purges = PurgeViewSet()

@@ -43,9 +43,9 @@ class ErasurePlan:
     def groups(self) -> list[tuple[str, list[ErasurePlanLine]]]:
         """The non-empty (heading, lines) groups, in the order deleted, anonymised, kept."""
         headings = (
-            (Erasure.DELETE, "Ce qui est supprimé"),
-            (Erasure.ANONYMISE, "Ce qui est rendu anonyme"),
-            (Erasure.KEEP, "Ce qui est conservé, et pourquoi"),
+            (Erasure.DELETE, "Données supprimées"),
+            (Erasure.ANONYMISE, "Données anonymisées"),
+            (Erasure.KEEP, "Données conservées, avec le motif"),
         )
         return [(heading, lines) for erasure, heading in headings if (lines := self.under(erasure))]
 
@@ -77,7 +77,8 @@ def erase_person(*, person: Person | None = None, user: User | None = None) -> d
     ).first()  # This waits for any edit in progress.
     if get_unsent_warnings(subject).exists():
         raise BusinessRuleError(
-            "Un avertissement sur cette fiche attend de partir : réessayez dans une minute."
+            "Un e-mail d’avertissement concernant cette fiche est en cours d’envoi : réessayez dans une "
+            "minute."
         )
     outcome = {}
     for linked_subject in get_linked_subjects(subject):

@@ -85,7 +85,7 @@ def _export_rows(policy: TablePolicy, subject: Subject) -> Iterator[dict]:
             yield values
         else:
             dates = {label: value for label, value in values.items() if handled and isinstance(value, date)}
-            yield dates or {"Vous cite": "Le réseau vous envoie le passage sur demande."}
+            yield dates or {"Texte qui vous mentionne": "Le réseau vous envoie le passage sur demande."}
 
 
 def _read_rows(rows: QuerySet, columns: dict, bounded: bool) -> tuple[list[tuple[object, dict]], bool]:

@@ -59,13 +59,13 @@ def clear_histories(
     """
     request = ErasureRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
     if request.state != ErasureRequest.State.DONE:
-        raise BusinessRuleError("Cet effacement n’est pas fait.")
+        raise BusinessRuleError("Cet effacement n’a pas encore été effectué.")
     recent_runs = AuditEntry.objects.filter(
         action=AUDIT_ACTION, timestamp__gt=timezone.now() - timedelta(days=1)
     )
     if recent_runs.count() >= MAX_CLEANUPS_PER_DAY:
         raise BusinessRuleError(
-            f"Cela se fait {MAX_CLEANUPS_PER_DAY} fois par jour au plus : continuez demain."
+            f"Cette action est limitée à {MAX_CLEANUPS_PER_DAY} fois par jour : réessayez demain."
         )
     subject = Subject(
         names=((first_name, last_name),),

@@ -44,7 +44,7 @@ def set_retention_period(*, code: str, length: int, by: User | None) -> Retentio
     """
     rule = get_retention_rule(code)
     if not rule.least <= length <= MAX_PERIOD_LENGTH:
-        raise BusinessRuleError(f"La durée va de {rule.least} à 1 200.")
+        raise BusinessRuleError(f"La durée doit être comprise entre {rule.least} et 1 200.")
     period, _ = RetentionPeriod.objects.select_for_update().get_or_create(
         code=code, defaults={"length": rule.default}
     )

@@ -54,7 +54,7 @@ def receive_request(*, person: Person, received_on: date, by: User) -> ErasureRe
     )  # Same lock as in request_erasure().
     person = Person.objects.locked(person)
     if received_on > today():
-        raise BusinessRuleError("Une demande ne se reçoit pas dans le futur.")
+        raise BusinessRuleError("La date de réception ne peut pas être dans le futur.")
     if ErasureRequest.objects.filter(person=person, state=ErasureRequest.State.WAITING).exists():
         raise BusinessRuleError("Une demande de cette personne est déjà en attente.")
     return _create_request(person=person, user=person.user, received_on=received_on, by=by)
@@ -86,7 +86,7 @@ def refuse_request(*, request: ErasureRequest, reason: str, by: User) -> Erasure
         BusinessRuleError: The reason is blank, or the request is no longer pending.
     """
     if not reason.strip():
-        raise BusinessRuleError("Dites pourquoi : la personne lira cette raison.")
+        raise BusinessRuleError("Indiquez le motif : il sera communiqué à la personne.")
     request = _lock_pending_request(request)
     request.answer = reason.strip()
     decided = _close_request(request, ErasureRequest.State.REFUSED, "privacy.refuse_request", by)
@@ -108,8 +108,8 @@ def grant_request(*, request: ErasureRequest, by: User) -> ErasureRequest:
     request = _lock_pending_request(request)
     if request.user_id and Person.objects.filter(user=request.user_id).first() != request.person:
         raise BusinessRuleError(
-            "Le compte qui a fait cette demande a changé de fiche depuis : elle effacerait "
-            "quelqu’un d’autre. Refusez-la, et notez-en une sur la bonne fiche."
+            "Le compte qui a fait cette demande a changé de fiche depuis : elle effacerait quelqu’un "
+            "d’autre. Refusez-la, et enregistrez-en une sur la bonne fiche."
         )
     account = request.user or (request.person and request.person.user)
     if account and account.is_superuser:

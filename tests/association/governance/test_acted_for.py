@@ -240,7 +240,7 @@ def test_holder_is_notified_of_any_member_merge(hers):
         absorbed_id=hers.organisation_id,
         user=None,
     )
-    assert "réunie à une autre" in mailed(hers.person.preferred_email)[-1].subject
+    assert "fusionnée avec une autre" in mailed(hers.person.preferred_email)[-1].subject
 
 
 def test_parallel_membership_application_does_not_suppress_warning(hers):

@@ -43,7 +43,7 @@ def test_application_waits_for_email_confirmation(visitor, staffer):
     assert application.state == "unconfirmed"
     assert set(application.texts.values_list("kind", flat=True)) == {"founding_agreement", "network_charter"}
     page = staffer.get(accepting(application), follow=True)
-    assert "pas encore confirmée" in shown(page)
+    assert "pas encore confirmé" in shown(page)
     with pytest.raises(BusinessRuleError):
         applications.refuse(application=application, answer="Non", user=None)
     assert "Confirmez votre adresse" in shown(visitor.get(link))
@@ -104,12 +104,12 @@ def test_link_pages_are_not_cached(visitor):
 @pytest.mark.parametrize(
     ("changes", "said"),
     [
-        ({"siret": "12345678901234"}, "Un numéro SIRET a 14 chiffres"),
-        ({"finess": "310781400"}, "mal recopié"),
+        ({"siret": "12345678901234"}, "Ce numéro SIRET n’est pas valide : vérifiez ses 14 chiffres"),
+        ({"finess": "310781400"}, "n’est pas valide"),
         ({"postcode": "3100A"}, "Un code postal a 5 chiffres"),
         ({"name": "\u200b\u202e "}, "Champ requis."),
-        ({"joining": "network"}, "Dites à travers quel réseau territorial."),
-        ({"deputy_last_name": "Seul"}, "Complétez le suppléant"),
+        ({"joining": "network"}, "Indiquez le réseau territorial."),
+        ({"deputy_last_name": "Seul"}, "Remplissez les quatre champs du suppléant"),
         ({"commitments": ""}, "Cochez cette case"),
         ({"contact_email": "pas une adresse"}, "Saisissez une adresse"),
     ],

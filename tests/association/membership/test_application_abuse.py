@@ -28,7 +28,7 @@ FORM = "/adherer/demande/"
 )
 def test_url_in_name_is_refused(visitor, name, link):
     page = visitor.post(FORM, typed(**{name: f"Gagnez {link}"}))
-    assert "Pas d’adresse de site ni d’e-mail ici." in shown(page)
+    assert "Ce champ ne doit contenir ni adresse web ni adresse e-mail." in shown(page)
     assert not Application.objects.exists()
     assert not Message.objects.exists()
 
@@ -37,7 +37,7 @@ def test_url_in_corrected_name_is_refused(visitor):
     application, link = confirmed(visitor)
     applications.ask_correction(application=application, answer="Votre nom ?", user=None)
     page = visitor.post(f"{link}corriger/", typed(name="Voir www.pub.invalid"))
-    assert "Pas d’adresse de site ni d’e-mail ici." in shown(page)
+    assert "Ce champ ne doit contenir ni adresse web ni adresse e-mail." in shown(page)
 
 
 def test_message_to_network_may_contain_url(visitor):
@@ -61,7 +61,7 @@ def test_plus_addressed_email_counts_as_same_mailbox(visitor):
         visitor.post(FORM, typed(contact_email=f"anne{tag}@essais.invalid")) for tag in ("", "+1", "+2", "+3")
     ]
     assert [response.status_code for response in responses] == [302, 302, 302, 200]
-    assert "3 demandes sont déjà parties à cette adresse" in shown(responses[-1]), (
+    assert "3 e-mails ont déjà été envoyés à cette adresse" in shown(responses[-1]), (
         "whoever waits for a link is told"
     )
     assert Message.objects.count() == applications.MAX_APPLICATION_LINKS_PER_DAY

@@ -35,7 +35,7 @@ def test_concurrent_correction_must_be_reviewed_first(visitor, staffer):
     applications.ask_correction(application=application, answer="Qui est le titulaire ?", user=None)
     visitor.post(f"{link}corriger/", typed(holder_last_name="Autre"))
     page = shown(staffer.post(accepting(application), stale_data))
-    assert "a changé pendant que vous lisiez" in page
+    assert "entre-temps" in page
     assert "Autre" in page
     assert not Membership.objects.exists()
     assert not Organisation.objects.exists()
@@ -49,7 +49,7 @@ def test_organisation_edited_during_review_must_be_reviewed_again(visitor, staff
     known.street = "1 rue Nouvelle"
     known.save()
     response = staffer.post(accepting(application), data)
-    assert "a changé pendant que vous lisiez" in shown(response)
+    assert "entre-temps" in shown(response)
     assert "1 rue Nouvelle" in shown(response)
     assert not Membership.objects.exists()
     staffer.post(accepting(application), data | {"seen": response.context["form"]["seen"].value()})

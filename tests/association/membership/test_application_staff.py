@@ -131,7 +131,7 @@ def test_admitted_applicant_signs_by_link_and_becomes_member(visitor, staffer):
     application, link = confirmed(visitor)
     membership = accepted(application).membership
     page = shown(staffer.get(reverse("membership:admit", args=[membership.pk])))
-    assert "Le lien pour signer en ligne part aussitôt à Paul Titulaire" in page
+    assert "Le lien de signature en ligne sera envoyé à Paul Titulaire" in page
     decided = {"on": f"{timezone.localdate():%d/%m/%Y}", "decision": "CA du jour"}
     staffer.post(reverse("membership:admit", args=[membership.pk]), decided)
     assert "Votre organisation est admise" in shown(visitor.get(link))
@@ -141,7 +141,7 @@ def test_admitted_applicant_signs_by_link_and_becomes_member(visitor, staffer):
     assert "Cochez cette case pour signer." in shown(visitor.post(signing_url, data))
     signed_page = shown(visitor.post(signing_url, data | {"agreed": "on"}, follow=True))
     for expected in (
-        "C’est signé",
+        "Signature enregistrée",
         "Paul Titulaire, Président",
         "Convention constitutive",
         "paul@essais.invalid",
@@ -151,7 +151,7 @@ def test_admitted_applicant_signs_by_link_and_becomes_member(visitor, staffer):
     assert membership.status == "active"
     assert "membre du réseau" in shown(visitor.get(link))
     second_response = visitor.post(signing_url, data | {"agreed": "on"})
-    assert "C’est signé" in shown(second_response)
+    assert "Signature enregistrée" in shown(second_response)
     assert membership.signatures.count() == 2
     detail = shown(staffer.get(reverse("membership:inspect", args=[membership.pk])))
     for expected in ("Candidature en ligne", "Liens de signature", "en ligne"):
@@ -186,7 +186,7 @@ def test_signature_requires_text_to_have_been_shown(visitor):
     membership, link = admitted(visitor)
     displayed_texts = signing.get_texts_to_sign(link)
     factories.FoundingTextFactory(kind="network_charter", version="2", adopted_on=timezone.localdate())
-    with pytest.raises(BusinessRuleError, match="Un texte a changé"):
+    with pytest.raises(BusinessRuleError, match="Un texte a été modifié entre-temps"):
         signing.sign_online(link=link, texts=displayed_texts, signatory="P", capacity="D")
     assert not membership.signatures.exists()
 

@@ -74,7 +74,7 @@ def test_an_organisation_becomes_candidate_then_member(staffer):
         signature = {"signed_on": "01/02/2024", "signatory": "Dominique Petit", "capacity": "directrice"}
         staffer.post(address("sign", membership), signature | {"text": text.pk})
     page = shown(staffer.get(address("admit", membership)))
-    assert "membre aussitôt" in page
+    assert "membre immédiatement" in page
     staffer.post(address("admit", membership), {"on": "15/03/2024", "decision": "CA du 15 mars 2024"})
 
     membership.refresh_from_db()
@@ -104,7 +104,7 @@ def test_only_applicable_actions_are_offered(staffer, status, expected):
     if status == "refused":
         memberships.refuse(membership=membership, on=date(2024, 5, 1), reason="Hors territoire")
     endings = {"Enregistrer une démission", "Enregistrer une dissolution", "Enregistrer une fusion"}
-    common_actions = endings | {"Noter le réseau d’entrée"}
+    common_actions = endings | {"Indiquer le réseau d’entrée"}
     assert set(acts(staffer, membership)) == (expected | common_actions if expected else set())
 
 
@@ -160,7 +160,7 @@ def test_business_rule_error_is_shown_and_nothing_changes(staffer):
     tomorrow = timezone.localdate() + timedelta(days=1)
     data = {"on": f"{tomorrow:%d/%m/%Y}", "reason": "Cotisation"}
     response = staffer.post(address("suspend", membership), data)
-    assert "Cette date est dans l’avenir." in shown(response)
+    assert "Cette date ne peut pas être dans le futur." in shown(response)
     membership.refresh_from_db()
     assert membership.status == Status.ACTIVE
 

@@ -154,7 +154,7 @@ def test_contact_point_link_is_revoked_once_representative_exists(client):
 def test_mon_espace_shows_link_until_representative_confirms(client, address, clinic):
     client.force_login(clinic.representatives.get().person.user)
     page = shown(client.get(reverse("espace_home")))
-    assert "Confirmez ce que le réseau sait" in page
+    assert "Confirmez les informations" in page
     client.post(re.search(r'href="(/confirmation/[^"]+)"', page)[1], {"exact": "oui"})
     assert "/confirmation/" not in shown(client.get(reverse("espace_home")))
     detail = shown(client.get(reverse("espace_organisation_sheet", args=[clinic.pk])))

@@ -89,11 +89,11 @@ def test_non_respondents_are_reminded_and_campaign_is_closed(staffer):
     a_member(email="a@essai.invalid")
     campaign = opened()
     remind_url = reverse("confirmationcampaign:relancer", args=[campaign.pk])
-    assert "Personne n’est à relancer" in shown(staffer.post(remind_url))
+    assert "Aucun adhérent à relancer" in shown(staffer.post(remind_url))
     Confirmation.objects.update(asked_on=timezone.localdate() - timedelta(days=20))
     assert "a@essai.invalid" in shown(staffer.get(remind_url))
     Message.objects.all().delete()
-    assert "les rappels sont faits" in shown(staffer.post(remind_url, follow=True))
+    assert "les rappels sont envoyés" in shown(staffer.post(remind_url, follow=True))
     assert Message.objects.count() == 1
     close_url = reverse("confirmationcampaign:clore", args=[campaign.pk])
     assert "la confirmation est close" in shown(staffer.post(close_url, follow=True))

@@ -77,7 +77,7 @@ def test_only_one_campaign_per_year_and_one_open_at_a_time(clinic):
     campaign = opened()
     with pytest.raises(BusinessRuleError, match="déjà ouverte"):
         opened()
-    with pytest.raises(BusinessRuleError, match="fermez-la d’abord"):
+    with pytest.raises(BusinessRuleError, match="clôturez-la d’abord"):
         opened(year=2027)
     confirmations.close_campaign(campaign=campaign)
     assert opened(year=2027).year == 2027
@@ -191,7 +191,7 @@ def test_only_non_respondents_are_reminded_once_per_fortnight(clinic):
     factories.member(organisation=answered)
     campaign = opened()
     confirmations.confirm(confirmation=of(answered))
-    with pytest.raises(BusinessRuleError, match="Personne n’est à relancer"):
+    with pytest.raises(BusinessRuleError, match="Aucun adhérent à relancer"):
         confirmations.send_confirmation_reminders(campaign=campaign)
     Confirmation.objects.update(asked_on=TODAY() - timedelta(days=14))
     Message.objects.all().delete()

@@ -37,7 +37,7 @@ def test_only_unused_membership_can_be_deleted(staff_client):
     for used, reason in ((signed, "signature"), (convened, "convocation à une assemblée")):
         assert button(used) not in sheet(used)
         text = shown(staffer.post(button(used), follow=True))
-        assert f"Cette adhésion a servi ({reason})" in text and "Mettez-y plutôt fin" in text
+        assert f"Cette adhésion est utilisée ({reason})" in text and "Mettez-y plutôt fin" in text
     response = staffer.post(button(mistake), follow=True)
     assert "l’adhésion saisie par erreur est supprimée" in shown(response)
     assert response.redirect_chain[-1][0] == mistake.organisation.get_backoffice_url()

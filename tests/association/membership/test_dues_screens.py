@@ -79,9 +79,9 @@ def test_yearly_actions_explain_why_nothing_was_done(staffer):
     assert f"aucun n’est fixé pour {YEAR - 1}" in shown(staffer.post(year("copy_rates"), {"decision": AG}))
     owing(), owing()
     refused = shown(staffer.post(year("call_all"), {"due_on": "2020-01-01"}))
-    assert refused.count("Le dernier jour pour payer ne peut pas être passé.") == 1
+    assert refused.count("L’échéance ne peut pas être dans le passé.") == 1
     assert "1 adhérent sans adresse" not in refused
-    assert "2 adhérents sans adresse : désignez un représentant" in refused
+    assert "2 adhérents sans adresse e-mail : ajoutez celle d’un représentant" in refused
     assert not Due.objects.exclude(called_on=None).exists()
 
 
@@ -144,8 +144,8 @@ def test_staff_call_remind_exempt_and_lift_exemption_of_one_due(staffer):
     staffer.post(on("appeler", due), {"due_on": "2100-01-01"})
     Due.objects.update(called_on=date(2026, 1, 1), due_on=date(2026, 1, 31))
     assert "a@essai.invalid" in shown(staffer.get(on("relancer", due)))
-    assert "le rappel est fait" in shown(staffer.post(on("relancer", due), follow=True))
-    assert "jamais deux fois" in shown(staffer.post(on("relancer", due)))
+    assert "le rappel est envoyé" in shown(staffer.post(on("relancer", due), follow=True))
+    assert "une relance au plus" in shown(staffer.post(on("relancer", due)))
     staffer.post(on("exonerer", due), {"reason": "En création"})
     assert read(due).state == "exempt"
     staffer.post(on("lever", due))
@@ -157,7 +157,7 @@ def test_overdue_members_are_reminded_in_bulk_after_preview(staffer):
     preview = shown(staffer.get(year("remind_all")))
     assert "a@essai.invalid" in preview
     assert "1 rappel parti" in shown(staffer.post(year("remind_all"), follow=True))
-    assert "ont été relancés il y a moins de 21 jours" in shown(staffer.post(year("remind_all")))
+    assert "ont été relancées il y a moins de 21 jours" in shown(staffer.post(year("remind_all")))
 
 
 def test_membership_page_shows_dues_and_voting_right(staffer):
@@ -194,7 +194,7 @@ def test_reminders_on_person_page_require_dues_permission(staff_client, role, re
     person = representative_of(organisation).person
     services.send_dues_reminder(due=called(organisation=organisation, due_on=date(2026, 1, 31)))
     page = shown(staff_client(role).get(reverse("person:inspect", args=[person.pk])))
-    assert "Derniers messages envoyés" in page
+    assert "Derniers e-mails envoyés" in page
     assert ("cotisation 2026 de Clinique des Essais" in page) is reads
 
 

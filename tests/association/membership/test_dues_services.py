@@ -32,7 +32,7 @@ def test_previous_rates_are_copied_under_current_decision():
         (first, Decimal("250.50"), AG)
     ]
     assert DuesRate.objects.get(college=second, year=2026).amount == Decimal("10.00")
-    with pytest.raises(BusinessRuleError, match="2026 a déjà tous les siens"):
+    with pytest.raises(BusinessRuleError, match="2026 a déjà un montant pour chaque collège"):
         dues.copy_rates(year=2026, decision=AG)
 
 
@@ -164,7 +164,7 @@ def test_second_reminder_is_refused_within_configured_interval():
     assert dues.get_dues_to_remind(2026) == [late]
     dues.send_dues_reminder(due=late, on=day)
     assert Message.objects.filter(kind="membership.dues_reminder").count() == 1
-    with pytest.raises(BusinessRuleError, match="jamais deux fois en 21 jours"):
+    with pytest.raises(BusinessRuleError, match="une relance au plus tous les 21 jours"):
         dues.send_dues_reminder(due=late, on=day + timedelta(days=20))
     dues.send_dues_reminder(due=late, on=day + timedelta(days=21))
     assert Message.objects.filter(kind="membership.dues_reminder").count() == 2
@@ -172,10 +172,10 @@ def test_second_reminder_is_refused_within_configured_interval():
 
 def test_unreachable_member_is_not_marked_reminded():
     late = called(due_on=date(2026, 2, 1))
-    with pytest.raises(BusinessRuleError, match="aucune adresse"):
+    with pytest.raises(BusinessRuleError, match="Aucune adresse e-mail n’est connue"):
         dues.send_dues_reminder(due=late)
     assert read(late).reminded_on is None
-    with pytest.raises(BusinessRuleError, match="aucune adresse"):
+    with pytest.raises(BusinessRuleError, match="Aucune adresse e-mail n’est connue"):
         dues.remind_all(year=2026)
 
 

@@ -123,7 +123,7 @@ def test_member_cannot_be_excluded_before_hearing(procedure):
 def test_absence_from_hearing_allows_decision(procedure):
     later(summoned(procedure))
     services.record_hearing(procedure=procedure, came=False, account="", user=None)
-    with pytest.raises(BusinessRuleError, match="après l’audition"):
+    with pytest.raises(BusinessRuleError, match="précéder l’audition"):
         services.exclude_member(
             procedure=procedure, decided_on=today() - timedelta(days=9), on=today(), decision="CA", user=None
         )
@@ -193,9 +193,9 @@ def test_resignation_stores_uploaded_letter(staffer, member):
 @pytest.mark.parametrize(
     ("field", "in_days", "said"),
     [
-        ("letter_on", 1, "avant d’être reçue"),
-        ("received_on", 1, "dans l’avenir"),
-        ("on", -9, "après la lettre"),
+        ("letter_on", 1, "date de réception ne peut pas précéder"),
+        ("received_on", 1, "dans le futur"),
+        ("on", -9, "précéder la date de la lettre"),
     ],
 )
 def test_resignation_with_dates_out_of_order_is_rejected(staffer, member, field, in_days, said):

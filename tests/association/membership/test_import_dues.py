@@ -136,10 +136,10 @@ def test_row_adds_data_and_never_overwrites(clinic):
     assert read(due).paid == Decimal("50.00")
     assert states(staged("dues", line(organisation, Reçu="50"))) == {"unchanged": 1}
     for cells, expected in (
-        ({"Reçu": "30"}, "50,00 € sont déjà reçus"),
-        ({"Reçu": "500"}, "C’est plus que les 120,00 € dus"),
+        ({"Reçu": "30"}, "50,00 € ont déjà été reçus"),
+        ({"Reçu": "500"}, "Le paiement dépasse les 120,00 € dus"),
         ({"Montant": "80"}, "enregistrée à 120,00 €, et déjà appelée, payée ou exonérée"),
-        ({"À payer avant le": "31/03/2026"}, "indiquez aussi celui de l’appel"),
+        ({"À payer avant le": "31/03/2026"}, "précisez aussi la date de l’appel"),
         ({"Année": "2019"}, "n’était pas membre en 2019"),
     ):
         assert expected in join_row_messages(staged("dues", line(organisation, **cells)).rows.get())

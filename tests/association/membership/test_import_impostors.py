@@ -33,7 +33,7 @@ def test_self_declared_identifier_gains_nothing_from_import():
     account = factories.UserFactory()
     intruder = factories.person(user=account)
     own_profile.edit_own_profile(person=intruder, user=account, rpps=rpps(1))
-    assert "rien ne le prouve" in refusal(staged(**{"N° RPPS": rpps(1)}))
+    assert "sans vérification" in refusal(staged(**{"N° RPPS": rpps(1)}))
 
 
 def test_account_with_same_name_gains_nothing_from_import():
@@ -58,12 +58,12 @@ def made_up():
 def test_record_created_by_third_party_gains_nothing_from_import(made_up):
     """A row without any e-mail address could still add an RPPS number or a phone number to the record."""
     batch = staged(**POST, **{"N° RPPS": rpps(1), "Adresses e-mail": ""})
-    assert "pas encore été reconnue" in refusal(batch)
+    assert "pas encore été vérifiée" in refusal(batch)
     hospital = made_up.affiliations.get().organisation
     row = [hospital.reference, "Éva Durand", "eva@chu.invalid", "Titulaire", "01/09/2026"]
     headings = ["Organisation : référence", "Personne", "Adresse e-mail", "Qualité", "À partir du"]
     (question,) = upload("representatives", [headings, row]).rows.get().messages
-    assert "moi@exemple.invalid, jamais reconnue par le réseau" in question["choices"][0][1]
+    assert "moi@exemple.invalid, identité non vérifiée" in question["choices"][0][1]
     assert not question["likely"]
 
 

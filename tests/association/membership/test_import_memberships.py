@@ -186,12 +186,12 @@ def test_imported_membership_end_ends_representations(network):
         ({"Candidature le": "", "Admission le": ""}, "Indiquez la date d’admission"),
         ({"Candidature le": "hier"}, "jj/mm/aaaa"),
         ({"Admission le": "01/01/2024"}, "plus ancienne que l’événement précédent"),
-        ({"Fin : nature": "Démission"}, "il en manque une"),
+        ({"Fin : nature": "Démission"}, "à la fois la nature et la date"),
         ({"Fin : nature": "Radiation", "Fin le": "01/02/2024"}, "Radiation impossible"),
         ({"Fin : nature": "Refus", "Fin le": "16/03/2024"} | ADMITTED, "Refus impossible"),
-        ({"Fin : nature": "Démission", "Fin le": "15/03/2024"} | ADMITTED | SIGNED, "la fin vient après"),
+        ({"Fin : nature": "Démission", "Fin le": "15/03/2024"} | ADMITTED | SIGNED, "doit être postérieure"),
         (SIGNED | {"Convention : version": "9"}, "n’est pas enregistrée"),
-        (SIGNED | {"Charte : signée le": ""}, "Une signature a une date"),
+        (SIGNED | {"Charte : signée le": ""}, "Indiquez la date de la signature"),
         (SIGNED | {"Charte : signée le": "31/12/2017"}, "n’a été adopté que le"),
         ({"Collège depuis le": "01/01/2024"}, "ne peut pas précéder la candidature"),
     ],
@@ -202,8 +202,8 @@ def test_invalid_row_is_refused_with_reason(network, cells, said):
 
 def test_only_end_date_may_be_in_future(network):
     tomorrow = f"{timezone.localdate() + timedelta(days=1):%d/%m/%Y}"
-    assert "dans l’avenir" in refusal(**{"Candidature le": tomorrow})
-    assert "dans l’avenir" in refusal(**{"Admission le": tomorrow})
+    assert "dans le futur" in refusal(**{"Candidature le": tomorrow})
+    assert "dans le futur" in refusal(**{"Admission le": tomorrow})
     row = ADMITTED | SIGNED | {"Fin : nature": "Démission", "Fin le": tomorrow}
     imported(line(network, **row))
     assert Membership.objects.get().status == "active"
@@ -215,10 +215,12 @@ def test_row_contradicting_existing_membership_is_refused(network):
         **{"Candidature le": "11/01/2024"}
     )
     assert "enregistrée le 15/03/2024" in refusal(**{"Admission le": "16/03/2024"})
-    assert "il est déjà écrit « CA n° 3 »" in refusal(**ADMITTED | {"Décision d’admission": "CA n° 4"})
+    assert "la valeur déjà enregistrée est « CA n° 3 »" in refusal(
+        **ADMITTED | {"Décision d’admission": "CA n° 4"}
+    )
     assert "déjà signée, le 01/02/2024" in refusal(**SIGNED | {"Charte : signataire": "Autre"})
     assert "indiquez « Collège depuis le »" in refusal(Collège="Usagers")
-    assert "choisissez un jour plus tard" in refusal(
+    assert "choisissez une date ultérieure" in refusal(
         **{"Collège": "Usagers", "Collège depuis le": "10/01/2024"}
     )
     assert "enregistré depuis le 10/01/2024" in refusal(**{"Collège depuis le": "11/01/2024"})

@@ -43,8 +43,8 @@ def test_bulk_invitation_lists_unreachable_representatives(staffer):
     assert message.address == "anne@clinique.invalid"
     for expected in ("Clinique des Essais", "Clinique du Lac", reverse("account_signup")):
         assert expected in message.text, expected
-    assert "déjà invité le" in shown(staffer.get(ADDRESS))
-    assert "Personne n’est à inviter aujourd’hui" in shown(staffer.post(ADDRESS))
+    assert "déjà envoyée le" in shown(staffer.get(ADDRESS))
+    assert "Aucun représentant à inviter aujourd’hui" in shown(staffer.post(ADDRESS))
     assert Message.objects.count() == 1
 
 

@@ -48,7 +48,7 @@ def test_unsigned_import_warns_then_activates_if_no_text_required(staffer, rules
     for fragment in (
         "2 organisations en plus parmi les membres",
         "Clinique A",
-        "Rien n’est encore enregistré",
+        "Les modifications ne sont pas encore enregistrées",
     ):
         assert fragment in impact_preview, fragment
     assert names() == []

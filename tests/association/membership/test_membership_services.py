@@ -134,7 +134,7 @@ def test_action_at_invalid_time_is_refused():
     with pytest.raises(BusinessRuleError, match="ne peut pas être plus ancienne"):
         memberships.resign(membership=membership, on=date(2024, 3, 1))
     memberships.change_college(membership=membership, college=CollegeFactory(), on=date(2025, 1, 1))
-    with pytest.raises(BusinessRuleError, match="la fin vient après"):
+    with pytest.raises(BusinessRuleError, match="doit être postérieure"):
         memberships.resign(membership=membership, on=date(2024, 6, 1))
 
 

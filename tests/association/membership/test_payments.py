@@ -37,7 +37,7 @@ def test_overpayment_is_refused_with_balance():
 @pytest.mark.django_db
 @pytest.mark.parametrize("amount", ["0.00", "-1.00", "1.001"])
 def test_only_positive_amounts_in_whole_cents_are_recorded(amount):
-    with pytest.raises(BusinessRuleError, match="au centime près"):
+    with pytest.raises(BusinessRuleError, match="deux décimales au plus"):
         pay(called(), amount)
 
 
@@ -57,7 +57,7 @@ def test_payment_is_cancelled_by_reversal_with_reason():
     assert read(due).outstanding == Decimal("120.00")
     payment.refresh_from_db()
     assert payment.amount == Decimal("120.00")
-    for target, message in ((payment, "déjà annulé"), (reversal, "déjà une annulation")):
+    for target, message in ((payment, "déjà annulé"), (reversal, "est une annulation")):
         with pytest.raises(BusinessRuleError, match=message):
             cancel_payment(payment=target, reason="Encore")
     actions = list(AuditEntry.objects.for_instance(due).values_list("action", flat=True))

@@ -62,7 +62,7 @@ def test_all_changes_are_preselected_and_accepted_in_one_click(staffer, proposal
 
 def test_partial_acceptance_requires_reason(staffer, proposal, hospital):
     page = answer(staffer, "accepter", proposal, ["phone"])
-    assert "Dites au représentant pourquoi" in shown(page)
+    assert "Indiquez au représentant pourquoi" in shown(page)
     answer(staffer, "accepter", proposal, ["phone"], "L’adresse est celle du siège.")
     hospital.refresh_from_db()
     assert (hospital.street, hospital.phone) == ("1 rue Vieille", "05 36 49 00 02")
@@ -72,7 +72,7 @@ def test_partial_acceptance_requires_reason(staffer, proposal, hospital):
 
 
 def test_accepting_with_nothing_selected_is_refused(staffer, proposal):
-    assert "Cochez ce que vous acceptez" in shown(answer(staffer, "accepter", proposal))
+    assert "Cochez les modifications à accepter" in shown(answer(staffer, "accepter", proposal))
     assert ChangeProposal.objects.get().is_waiting
 
 
@@ -93,7 +93,7 @@ def test_overwriting_newer_value_requires_confirmation(staffer, proposal, hospit
     page = staffer.get(address("accepter", proposal))
     assert page.context["form"].initial["accepted"] == ["phone"], "a conflict is not ticked by itself"
     text = shown(page)
-    for expected in ("3 place Changée", "Changée depuis la proposition", "1 rue Vieille"):
+    for expected in ("3 place Changée", "Modifiée depuis la proposition", "1 rue Vieille"):
         assert expected in text, expected
     answer(staffer, "accepter", proposal, ["phone", "street"])
     hospital.refresh_from_db()
@@ -106,7 +106,7 @@ def test_change_during_review_is_shown_and_blocks_decision(staffer, proposal, ho
     for action in ("accepter", "refuser"):
         data = {"seen": stale_hash, "accepted": ["street", "phone"], "answer": "Vu."}
         page = staffer.post(address(action, proposal), data, follow=True)
-        assert "a changé pendant que vous lisiez" in shown(page)
+        assert "entre-temps" in shown(page)
         assert "3 place Changée" in shown(page)
     assert ChangeProposal.objects.get().is_waiting
     hospital.refresh_from_db()
@@ -115,7 +115,7 @@ def test_change_during_review_is_shown_and_blocks_decision(staffer, proposal, ho
 
 def test_already_applied_change_is_labelled(staffer, proposal, hospital):
     Organisation.objects.filter(pk=hospital.pk).update(phone="05 36 49 00 02")
-    assert "La fiche dit déjà cela." in shown(staffer.get(address("accepter", proposal)))
+    assert "Cette valeur est déjà enregistrée." in shown(staffer.get(address("accepter", proposal)))
 
 
 def test_second_decision_shows_already_answered_message(staffer, proposal):

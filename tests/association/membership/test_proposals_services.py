@@ -133,7 +133,7 @@ def test_full_acceptance_updates_fields_and_derives_department(hospital, proposa
 def test_organisation_edited_during_review_blocks_decision(hospital, proposal):
     stale_hash = seen(proposal)
     Organisation.objects.filter(pk=hospital.pk).update(street="3 place Changée")
-    with pytest.raises(BusinessRuleError, match="a changé pendant que vous lisiez"):
+    with pytest.raises(BusinessRuleError, match="entre-temps"):
         decide(proposal, *proposal.values, seen=stale_hash)
     hospital.refresh_from_db()
     assert hospital.street == "3 place Changée"
@@ -145,7 +145,7 @@ def test_organisation_edited_during_review_blocks_decision(hospital, proposal):
 def test_proposal_edited_during_review_blocks_decision(proposal, user):
     stale_hash = seen(proposal)
     proposals.revise(proposal=proposal, values={"city": "Albi"}, user=user)
-    with pytest.raises(BusinessRuleError, match="a changé pendant que vous lisiez"):
+    with pytest.raises(BusinessRuleError, match="entre-temps"):
         decide(proposal, "city", seen=stale_hash)
 
 
@@ -172,7 +172,7 @@ def test_proposer_is_notified_once(proposal, user):
     message = Message.objects.get(kind="membership.proposal_answer")
     assert message.address == user.person.preferred_email
     text = " ".join(message.text.split())
-    assert "a accepté ce que vous proposiez" in text.replace("\u00a0", " ")
+    assert "a accepté les modifications suivantes" in text.replace("\u00a0", " ")
     assert "téléphone" in text
     assert "adresse, code postal et commune" in text
     assert "L’adresse est celle du siège." in text

@@ -219,7 +219,7 @@ def test_a_member_is_found_by_the_department_or_the_name_of_a_site(client, site)
 def test_search_without_results_links_to_all_members(client, site):
     add_member("Hôpital")
     page = client.get("/adherents/?q=introuvable").text
-    assert "Rien ne correspond" in page
+    assert "Aucun résultat" in page
     assert "Voir tous les adhérents" in page
 
 

@@ -62,7 +62,7 @@ def test_unusual_designation_shows_warning_and_needs_confirmation(staffer, hospi
     url = reverse("representative:add")
     data = {"organisation": hospital.pk, "person": person.pk, "kind": "deputy", "start_on": "01/01/2024"}
     page = shown(staffer.post(url, data))
-    for expected in ("pas d’affiliation en cours", "pas d’adresse e-mail", "membre depuis le 15/03/2024"):
+    for expected in ("pas de poste en cours", "pas d’adresse e-mail", "membre depuis le 15/03/2024"):
         assert expected in page, expected
     assert "Désigner quand même" in page
     assert not Representative.objects.exists()
@@ -123,7 +123,7 @@ def test_a_representation_is_ended_once(staffer, hospital):
     assert "n’est pas possible" in shown(second_response)
     row.refresh_from_db()
     assert row.end_on == date(2025, 5, 1)
-    assert "Ne représente plus depuis le 1er mai 2025" in sheet(staffer, row)
+    assert "Mandat terminé depuis le 1er mai 2025" in sheet(staffer, row)
 
 
 def test_correction_logs_previous_values(staffer, hospital):
@@ -191,7 +191,7 @@ def cards(client):
         title
         for title in (
             "Membres sans représentant",
-            "Représentants qui n’exercent plus à leur organisation",
+            "Représentants qui n’exercent plus dans leur organisation",
             "Représentants sans adresse e-mail",
         )
         if title in page
@@ -204,7 +204,7 @@ def test_dashboard_lists_representations_to_verify(staffer, hospital):
     assert list(page.context["object_list"]) == [hospital]
     factories.representative(factories.PersonFactory(), hospital)
     assert cards(staffer) == [
-        "Représentants qui n’exercent plus à leur organisation",
+        "Représentants qui n’exercent plus dans leur organisation",
         "Représentants sans adresse e-mail",
     ]
 
@@ -212,7 +212,7 @@ def test_dashboard_lists_representations_to_verify(staffer, hospital):
 def test_future_representative_is_labelled(staffer, hospital):
     tomorrow = timezone.localdate() + timedelta(days=1)
     row = factories.representative(known(hospital=hospital), hospital, start_on=tomorrow)
-    assert "Représente à partir du" in sheet(staffer, row)
+    assert "Mandat à partir du" in sheet(staffer, row)
 
 
 def test_read_only_user_sees_no_actions(staff_client, hospital):

@@ -87,7 +87,7 @@ def test_promoting_deputy_to_holder_ends_deputy_term(hospital):
 
 
 @pytest.mark.parametrize(
-    ("on", "said"), [(JANUARY, "choisissez un jour plus tard"), (JULY, "se termine déjà le 01/07/2025")]
+    ("on", "said"), [(JANUARY, "choisissez une date ultérieure"), (JULY, "se termine déjà le 01/07/2025")]
 )
 def test_a_holder_is_replaced_during_the_term_only(hospital, on, said):
     holder = designate(hospital, end_on=JULY)
@@ -119,7 +119,7 @@ def test_representation_ends_once_and_only_after_its_start(hospital):
     with pytest.raises(BusinessRuleError, match="se termine déjà"):
         representatives.end(row=row, on=MAY)
     other = designate(hospital, start_on=JULY)
-    with pytest.raises(BusinessRuleError, match="la fin vient après"):
+    with pytest.raises(BusinessRuleError, match="doit être postérieure"):
         representatives.end(row=other, on=JULY)
 
 
@@ -133,7 +133,7 @@ def test_representation_is_corrected_under_same_rules(hospital):
         representatives.correct(row=row, **values)
     with pytest.raises(BusinessRuleError, match="déjà un titulaire"):
         representatives.correct(row=deputy, **values)
-    with pytest.raises(BusinessRuleError, match="La fin vient après"):
+    with pytest.raises(BusinessRuleError, match="doit être postérieure"):
         representatives.correct(row=row, **values | {"end_on": JANUARY})
 
 

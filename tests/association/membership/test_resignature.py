@@ -77,7 +77,7 @@ def test_staff_create_preview_and_open_campaign(staffer, new_text):
     staffer.post(reverse("signaturecampaign:add"), data)
     campaign = SignatureCampaign.objects.get()
     detail = shown(staffer.get(campaign.get_backoffice_url()))
-    for expected in ("Qui recevra la lettre", "alpha@essais.invalid", "par courrier", "En préparation"):
+    for expected in ("Destinataires", "alpha@essais.invalid", "par courrier", "En préparation"):
         assert expected in detail, expected
     assert not Message.objects.exists(), "a preview sends nothing"
     page = shown(staffer.get(reverse("signaturecampaign:ouvrir", args=[campaign.pk])))
@@ -113,7 +113,7 @@ def test_member_signs_by_link_and_keeps_membership(campaign, members):
     alpha = members[0]
     since = alpha.active_from
     page = shown(sign(alpha))
-    assert "C’est signé" in page
+    assert "Signature enregistrée" in page
     signature = alpha.signatures.get(text=campaign.text)
     assert (signature.signatory, signature.capacity) == ("Rep Alpha", "Directrice")
     assert signature.online.address == "alpha@essais.invalid"
@@ -125,7 +125,7 @@ def test_progress_page_and_export_show_who_has_not_signed(staffer, campaign, mem
     campaigns.open_campaign(campaign=campaign, user=None)
     sign(members[0])
     detail = shown(staffer.get(campaign.get_backoffice_url()))
-    missing = detail.rsplit("Qui n’a pas signé", 1)[1]
+    missing = detail.rsplit("Signatures manquantes", 1)[1]
     assert "Beta" in missing
     assert "Muette" in missing
     assert "Alpha" not in missing
@@ -138,7 +138,7 @@ def test_progress_page_and_export_show_who_has_not_signed(staffer, campaign, mem
 
 def test_reminder_skips_signed_and_recently_emailed_members(campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
-    with pytest.raises(BusinessRuleError, match="Personne à relancer"):
+    with pytest.raises(BusinessRuleError, match="Aucun adhérent à relancer"):
         campaigns.remind(campaign=campaign, user=None)
     sign(members[0])
     SigningLink.objects.update(sent_at=timezone.now() - timedelta(days=5))
@@ -217,6 +217,6 @@ def test_open_campaign_cannot_be_edited(staffer, campaign, members):
     later = today() + timedelta(days=90)
     data = {"text": campaign.text_id, "deadline": f"{later:%d/%m/%Y}", "message": "Autre chose"}
     page = staffer.post(reverse("signaturecampaign:edit", args=[campaign.pk]), data)
-    assert "elle ne change plus" in shown(page)
+    assert "n’est plus modifiable" in shown(page)
     campaign.refresh_from_db()
     assert campaign.message == "L’article 4 change."

@@ -81,7 +81,7 @@ def assert_link_signs_nothing(link, sent, membership):
     before = membership.signatures.count()
     page = Client().post(get_link_path(link), sent, follow=True)
     text = shown(page)
-    assert "C’est signé" not in text
+    assert "Signature enregistrée" not in text
     assert "n’est plus valable" in text or "ne représente plus l’organisation" in text
     assert membership.signatures.count() == before
     assert Client().get(get_link_path(link)).status_code == 404
@@ -191,14 +191,14 @@ def test_a_deputy_who_becomes_holder_still_signs(holder, bruno, membership, camp
     link = membership.signing_links.get()
     representatives.replace(row=holder, person=bruno, on=today())
     data = get_signing_form_data(link)
-    assert "C’est signé" in shown(Client().post(get_link_path(link), data, follow=True))
+    assert "Signature enregistrée" in shown(Client().post(get_link_path(link), data, follow=True))
 
 
 def test_signed_page_stays_available_after_mandate(holder, bruno, membership, campaign):
     link = membership.signing_links.get()
     Client().post(get_link_path(link), get_signing_form_data(link))
     representatives.replace(row=holder, person=bruno, on=today())
-    assert "C’est signé" in shown(Client().get(get_link_path(link)))
+    assert "Signature enregistrée" in shown(Client().get(get_link_path(link)))
 
 
 def test_links_of_other_members_stay_valid(holder, bruno, membership):
@@ -218,7 +218,7 @@ def test_merged_duplicate_representative_signs_once(anne, membership, campaign):
     merge(model=Person, kept_id=duplicate.pk, absorbed_id=anne.pk, user=factories.UserFactory())
     link.refresh_from_db()
     assert link.person == duplicate
-    assert "C’est signé" in shown(Client().post(get_link_path(link), data, follow=True))
+    assert "Signature enregistrée" in shown(Client().post(get_link_path(link), data, follow=True))
     assert membership.signatures.filter(text=campaign.text).count() == 1
 
 
@@ -226,7 +226,7 @@ def test_clicking_twice_signs_once(membership, campaign):
     link = membership.signing_links.get()
     data = get_signing_form_data(link)
     for _ in range(2):
-        assert "C’est signé" in shown(Client().post(get_link_path(link), data, follow=True))
+        assert "Signature enregistrée" in shown(Client().post(get_link_path(link), data, follow=True))
     assert membership.signatures.filter(text=campaign.text).count() == 1
     with pytest.raises(BusinessRuleError, match="déjà signé"):
         signing.sign_online(link=link, texts=[campaign.text], signatory="Anne", capacity="Directrice")

@@ -37,13 +37,13 @@ def test_account_unrelated_to_other_record_is_flagged(twice):
     mergeable = registry.get_mergeable(Person)
     for pair in ((survivor, absorbed), (absorbed, survivor)):
         (warning,) = plan_merge(mergeable, *pair).collisions
-        assert f"Le compte {account.email} pourra tout lire" in warning
+        assert f"Le compte {account.email} aura tous les accès" in warning
     Person.objects.filter(pk=survivor.pk).update(user=factories.UserFactory())
     survivor.refresh_from_db()
     assert "serait fermé" in str(plan_merge(mergeable, survivor, absorbed).obstacles)
     PersonEmail.objects.create(person=survivor, address=account.email)
     plan = plan_merge(mergeable, absorbed, survivor)
-    assert (plan.obstacles, "pourra tout lire" in str(plan.collisions)) == ([], False)
+    assert (plan.obstacles, "aura tous les accès" in str(plan.collisions)) == ([], False)
 
 
 @pytest.mark.parametrize("made_up_stays", [True, False])
@@ -168,7 +168,7 @@ def test_unverified_email_is_not_used_even_when_no_other_is_known():
     PersonEmail.objects.create(
         person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING, preferred=True
     )
-    with pytest.raises(BusinessRuleError, match="n’est pas prouvée"):
+    with pytest.raises(BusinessRuleError, match="n’est pas vérifiée"):
         merge(model="people.Person", kept_id=real.pk, absorbed_id=fake.pk, user=None)
     link_by_verified_address(user=factories.UserFactory(email="moi@exemple.invalid"))
     real = Person.objects.get(pk=real.pk)

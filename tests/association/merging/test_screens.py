@@ -82,7 +82,7 @@ def test_merge_keeps_chosen_values_and_moves_related_rows(staffer, twice, suspec
     response = staffer.post(
         compare(survivor, absorbed), {"mark": records_hash, "choix_phone": "absorbed"}, follow=True
     )
-    assert "n’en font plus qu’une" in response.text
+    assert "ont été fusionnées" in response.text
     assert response.redirect_chain[-1][0] == f"/admin/person/inspect/{survivor.pk}/"
     survivor.refresh_from_db()
     assert (str(survivor), survivor.phone, survivor.rpps) == ("Éva Durand", "05 36 49 00 02", "10001234567")
@@ -158,16 +158,16 @@ def test_undo_previews_its_effects_then_applies_them(staffer, twice, merged):
     assert "1 adresse e-mail retourne" in page.text
     assert "1 affiliation d’après la fusion reste" in page.text
     response = staffer.post(f"/admin/doublons/fusions/{merged.pk}/", follow=True)
-    assert "de nouveau une fiche à part" in response.text
+    assert "de nouveau une fiche distincte" in response.text
     assert Person.objects.get(pk=absorbed.pk).preferred_email == "eva@exemple.invalid"
-    assert "Défaite le" in staffer.get("/admin/doublons/fusions/").text
+    assert "Annulée le" in staffer.get("/admin/doublons/fusions/").text
 
 
 def test_undo_blockers_are_explained(staffer, twice, merged):
     Person.objects.filter(pk=twice[0].pk).update(phone="05 36 49 00 09")
     url = f"/admin/doublons/fusions/{merged.pk}/"
-    assert "La fiche gardée a changé depuis (téléphone professionnel)." in staffer.get(url).text
-    assert "n’a pas été défaite" in staffer.post(url).text
+    assert "La fiche conservée a changé depuis (téléphone professionnel)." in staffer.get(url).text
+    assert "n’a pas été annulée" in staffer.post(url).text
     assert Person.objects.count() == 1
 
 
@@ -184,7 +184,7 @@ def test_the_list_shows_many_merges(staffer):
         Merge.objects.create(
             content_type=content_type, kept_id=survivor.pk, absorbed_id=9_000_000, merged_by=user
         )
-    assert staffer.get("/admin/doublons/fusions/").text.count("Défaire…") == 7
+    assert staffer.get("/admin/doublons/fusions/").text.count("Annuler la fusion…") == 7
 
 
 def test_comparison_reports_each_of_many_duplicate_posts(staffer, twice):
@@ -197,7 +197,7 @@ def test_comparison_reports_each_of_many_duplicate_posts(staffer, twice):
 
 def test_scan_can_be_started_from_queue(staffer, twice, django_capture_on_commit_callbacks):
     response = staffer.post("/admin/doublons/personnes/chercher/", follow=True)
-    assert "La recherche commence" in response.text
+    assert "La recherche est lancée" in response.text
 
 
 def test_dashboard_shows_pending_pair(staffer, twice, suspect):

@@ -254,7 +254,7 @@ def test_undone_merge_drops_details_and_cannot_be_undone_again(merged):
     undo(merge=merged, user=None)
     merged.refresh_from_db()
     assert (merged.journal, merged.undone_at is not None) == (None, True)
-    with pytest.raises(UndoBlockedError, match="déjà été défaite"):
+    with pytest.raises(UndoBlockedError, match="déjà été annulée"):
         undo(merge=merged, user=None)
 
 

@@ -43,13 +43,13 @@ def test_list_filters_members_unattached_sites_and_missing_positions(staffer):
 
 def test_detail_warns_of_missing_legal_entity_and_position(staffer):
     page = get_detail_page(staffer, OrganisationFactory(kind="site", city="Nulle-Part"))
-    assert "Site sans entité juridique : il adhère pour lui-même." in page
+    assert "Site sans entité juridique : il adhère en son nom propre." in page
     assert "Absente de la carte" in page
 
 
 def test_detail_shows_when_position_is_only_the_town(staffer):
     page = get_detail_page(staffer, OrganisationFactory(postcode="22500", city="Paimpol"))
-    assert "Le centre de la commune, faute de mieux" in page
+    assert "Centre de la commune (position approximative)" in page
     assert "Absente de la carte" not in page
 
 
@@ -92,7 +92,7 @@ def test_town_without_postcode_is_located_in_region(staffer):
 def test_invalid_finess_is_refused_in_french(staffer):
     url = reverse("organisation:edit", args=[OrganisationFactory().pk])
     response = staffer.post(url, edit_data(staffer, url, finess="310781407"))
-    assert "Ce numéro FINESS est mal recopié" in shown(response)
+    assert "Ce numéro FINESS n’est pas valide" in shown(response)
 
 
 def test_several_organisations_can_have_no_finess(staffer):

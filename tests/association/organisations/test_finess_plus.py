@@ -169,9 +169,9 @@ DAMAGED[len(DAMAGED) // 2] ^= 0xFF
     [
         ("s.json.gz", gzip.compress(WHOLE)[:-400], "Ce fichier compressé est incomplet ou abîmé"),
         ("s.json.gz", bytes(DAMAGED), "abîmé"),
-        ("s.json", WHOLE[:-400], "Ce fichier JSON est incomplet ou abîmé"),
-        ("s.json", b"ce n'est pas du JSON", "Ce fichier JSON est incomplet ou abîmé"),
-        ("s.json", WHOLE.decode().replace("SYNTHETIQUE", "É").encode("latin-1"), "incomplet ou abîmé"),
+        ("s.json", WHOLE[:-400], "Ce fichier JSON est incomplet ou endommagé"),
+        ("s.json", b"ce n'est pas du JSON", "Ce fichier JSON est incomplet ou endommagé"),
+        ("s.json", WHOLE.decode().replace("SYNTHETIQUE", "É").encode("latin-1"), "incomplet ou endommagé"),
         ("s.json", b'{"type": "FeatureCollection", "features": []}', "n’est pas celui des structures"),
         ("s.json", b'{"pmej": [{"autre": 1}]}', "n’est pas celui des structures"),
         ("s.json", b'{"pmej": [1, 2, 3]}', "n’est pas celui des structures"),
@@ -374,6 +374,6 @@ def test_unknown_code_gives_warning():
     known(1)
     both = [exercised("A"), exercised("B")]
     batch = activities(holder(1, (1, both), licences=[licence("A"), licence("B", code="ME999")]))
-    assert "Activité hors de notre vocabulaire" in str(texts(batch.rows.get()))
+    assert "Activité absente de la liste de valeurs" in str(texts(batch.rows.get()))
     applied(batch)
     assert TreatmentLicence.objects.count() == 1

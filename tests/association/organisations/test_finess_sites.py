@@ -142,10 +142,10 @@ def test_manually_set_fields_are_kept_and_reported(staffer):
     confirm(batch=batch, user=UserFactory())
     existing.refresh_from_db()
     assert (existing.phone, existing.street, existing.siret) == ("05 61 11 11 11", "1 rue tenue", siret(1))
-    assert "Tenu à la main sur la fiche, laissé : " in str(texts(batch.rows.get()))
+    assert "Champ protégé sur la fiche, non modifié : " in str(texts(batch.rows.get()))
     detail_page = staffer.get(reverse("organisation:inspect", args=[existing.pk])).content.decode()
     assert "Adresse, Téléphone, adresse e-mail et site" in detail_page
-    assert "Tenu à la main" in staffer.get(reverse("organisation:edit", args=[existing.pk])).content.decode()
+    assert "Champs protégés" in staffer.get(reverse("organisation:edit", args=[existing.pk])).content.decode()
 
 
 def test_invalid_site_rejects_only_that_site():

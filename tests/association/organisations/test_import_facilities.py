@@ -52,7 +52,7 @@ def test_import_reports_repairs_warnings_and_omissions(batch):
     assert len(lines_by_message["Position hors du département"]) == 6
     assert len(lines_by_message) == 2
     assert not batch.rows.filter(warned=True).exists(), "nothing is to be done about them"
-    assert "leur entité juridique n’y est pas" in " ".join(batch.notes)
+    assert "ne contient pas les entités juridiques" in " ".join(batch.notes)
 
 
 def test_site_is_formatted_for_public_display(imported):
@@ -119,7 +119,7 @@ def test_non_profit_sector_is_not_overwritten_by_private():
 @pytest.mark.parametrize(
     ("cells", "column", "value", "text"),
     [
-        ({"id": "90000018"}, "id", "90000018", "mal recopié"),
+        ({"id": "90000018"}, "id", "90000018", "n’est pas valide"),
         ({"id": "12"}, "id", "12", "9 caractères"),
         ({"id": ""}, "id", "", "obligatoire"),
         ({"hospital_name": ""}, "hospital_name", "", "obligatoire"),
@@ -127,7 +127,7 @@ def test_non_profit_sector_is_not_overwritten_by_private():
         ({"lat": "1e1000000"}, "lat", "1e1000000", "pas un nombre"),
         ({"lat": "91"}, "lat", "91", "entre -90 et 90"),
         ({"lat": "NaN"}, "lat", "NaN", "pas un nombre"),
-        ({"lon": ""}, "", "", "vont ensemble"),
+        ({"lon": ""}, "", "", "à la fois la latitude et la longitude"),
         ({"postcode": "9"}, "postcode", "9", "5 chiffres"),
         ({"tel": "12345678"}, "tel", "12345678", "10 chiffres"),
         ({"email": "pas une adresse"}, "email", "pas une adresse", "adresse e-mail"),

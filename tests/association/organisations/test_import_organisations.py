@@ -26,7 +26,7 @@ def imported(**cells):
     return Organisation.objects.get(pk=batch.rows.get().effect.object_id)
 
 
-BASE = {"Nom reçu": "CLINIQUE D’ESSAI", "Nature": "Entité juridique"}
+BASE = {"Raison sociale": "CLINIQUE D’ESSAI", "Nature": "Entité juridique"}
 
 
 def test_every_column_is_imported():
@@ -82,15 +82,15 @@ def test_missing_display_name_is_derived_from_name():
 def test_row_matches_record_by_any_identifier(key):
     existing = OrganisationFactory(finess="310781406", siret="44306184100047", phone="")
     value = {"Référence": existing.reference, "N° FINESS": existing.finess, "N° SIRET": existing.siret}[key]
-    row = stage_single_row(**{key: value, "Nom reçu": "", "Téléphone": "0561000000"})
+    row = stage_single_row(**{key: value, "Raison sociale": "", "Téléphone": "0561000000"})
     assert (row.state, row.object_id) == ("changed", existing.pk)
     assert row.changes == {"phone": ["", "05 61 00 00 00"]}
 
 
 def test_row_without_identifier_matches_by_name_and_town():
     existing = OrganisationFactory(name="LIGUE", city="Albi")
-    assert stage_single_row(**BASE | {"Nom reçu": "LIGUE"}, Commune="ALBI").object_id == existing.pk
-    assert stage_single_row(**BASE | {"Nom reçu": "LIGUE"}, Commune="Foix").state == "new"
+    assert stage_single_row(**BASE | {"Raison sociale": "LIGUE"}, Commune="ALBI").object_id == existing.pk
+    assert stage_single_row(**BASE | {"Raison sociale": "LIGUE"}, Commune="Foix").state == "new"
 
 
 def test_two_identifiers_of_two_organisations_are_refused():
@@ -106,7 +106,7 @@ def test_two_identifiers_of_two_organisations_are_refused():
     [
         ({"Référence": "O99999"}, "Aucune organisation ne porte cette référence."),
         ({"Référence": "douze"}, "Une référence s’écrit O suivi du numéro : O00012."),
-        ({"Latitude": "43,6"}, "Latitude et longitude vont ensemble : il en manque une."),
+        ({"Latitude": "43,6"}, "Indiquez à la fois la latitude et la longitude."),
     ],
 )
 def test_invalid_row_is_refused_with_reason(cells, said):
@@ -118,7 +118,7 @@ def test_invalid_row_is_refused_with_reason(cells, said):
 def test_empty_cell_changes_nothing_and_vide_keyword_clears_field():
     existing = OrganisationFactory(finess="310781406", phone="05 61 00 00 00", city="Albi")
     row = stage_single_row(
-        **{"N° FINESS": existing.finess, "Nom reçu": "", "Téléphone": "(vide)", "Commune": ""}
+        **{"N° FINESS": existing.finess, "Raison sociale": "", "Téléphone": "(vide)", "Commune": ""}
     )
     assert row.changes == {"phone": ["05 61 00 00 00", ""]}
 
@@ -126,7 +126,7 @@ def test_empty_cell_changes_nothing_and_vide_keyword_clears_field():
 def test_only_a_site_has_a_legal_entity():
     network = OrganisationFactory()
     row = stage_single_row(**BASE, **{"Entité juridique": network.reference})
-    assert texts(row) == ["Seul un site dépend d’une entité juridique."]
+    assert texts(row) == ["Seul un site peut dépendre d’une entité juridique."]
     site = OrganisationFactory(kind="site")
     assert "Aucune entité juridique" in str(
         texts(
@@ -138,7 +138,7 @@ def test_only_a_site_has_a_legal_entity():
 def test_correcting_one_of_two_duplicates_frees_the_other():
     from cms.imports.uploads import correct_row
 
-    rows = [["N° FINESS", "Nom reçu", "Nature"]]
+    rows = [["N° FINESS", "Raison sociale", "Nature"]]
     rows += [["310781406", name, "Entité juridique"] for name in ("A", "B")]
     batch = upload("organisations", rows)
     assert states(batch) == {"new": 1, "refused": 1}

@@ -94,7 +94,7 @@ def test_import_does_not_change_preferred_email():
 def test_email_is_not_recorded_twice(staffer):
     person = factories.person(email="un@chu.invalid")
     page = staffer.post(f"/admin/person/ajouter-adresse/{person.pk}/", {"address": "UN@chu.invalid"})
-    assert "déjà notée" in page.text
+    assert "déjà enregistrée" in page.text
 
 
 def test_another_persons_email_cannot_be_changed(staffer):
@@ -132,7 +132,7 @@ def test_unverified_email_cannot_become_preferred(anne):
     added_email = email_verification.add_own_email(
         person=anne, address="victime@ailleurs.invalid", user=anne.user
     )
-    with pytest.raises(BusinessRuleError, match="attend d’être confirmée"):
+    with pytest.raises(BusinessRuleError, match="n’est pas encore confirmée"):
         emails.set_preferred_email(email=added_email, user=anne.user)
     anne.emails.filter(address="anne@chu.invalid").delete()
     assert Person.objects.get(pk=anne.pk).preferred_email is None
@@ -171,7 +171,7 @@ def test_verification_emails_are_rate_limited(anne):
 def test_verification_link_can_be_resent(client, anne):
     added_email = email_verification.add_own_email(person=anne, address="anne@libre.invalid", user=anne.user)
     client.force_login(anne.user)
-    assert "Renvoyer le message" in client.get("/espace/profil/").text
+    assert "Renvoyer l’e-mail" in client.get("/espace/profil/").text
     reauthenticate(client)
     client.post(f"/espace/profil/adresses/{added_email.pk}/confirmer/")
     assert Message.objects.filter(address="anne@libre.invalid").count() == 2

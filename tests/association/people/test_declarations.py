@@ -112,7 +112,7 @@ def test_signed_paper_form_can_be_entered(secretary):
         ({"on": "01/06/2099"}, "dans le futur"),
         ({"liens-TOTAL_FORMS": 0}, "Ajoutez au moins un lien"),
         ({"liens-0-company": ""}, "Champ requis"),
-        ({"liens-0-end_on": "2024-01-01"}, "La fin vient après le début"),
+        ({"liens-0-end_on": "2024-01-01"}, "doit être postérieure"),
     ],
 )
 def test_inconsistent_form_is_refused(secretary, fields, said):

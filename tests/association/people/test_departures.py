@@ -98,7 +98,7 @@ def test_departed_person_cannot_be_assigned_anything(surgeon, course):
     record_departure(person=surgeon, because=LEFT, on=today())
     clinic, departed = factories.OrganisationFactory(), Person.objects.get(pk=surgeon.pk)
     assert departed.user.is_active, "who left keeps their certificates"
-    assert "Notez-le aussi sur l’autre fiche" in get_merge_obstacles(departed, factories.person(), {})[0]
+    assert "Indiquez-le aussi sur l’autre fiche" in get_merge_obstacles(departed, factories.person(), {})[0]
     for action in (
         lambda: begin_affiliation(person=departed, organisation=clinic, start_on=today()),
         lambda: representatives.designate(person=departed, organisation=clinic, start_on=today()),
@@ -146,13 +146,15 @@ def test_staff_record_departure_from_detail_page(staff_client, surgeon):
     page = client.get(url).content.decode()
     assert "Siège 3" in page and "Sein" in page
     tomorrow = {"because": "died", "on": f"{today() + timedelta(days=1):%d/%m/%Y}"}
-    assert "pas encore venu" in client.post(url, tomorrow).content.decode()
+    assert "dans le futur" in client.post(url, tomorrow).content.decode()
     detail_page = client.post(url, tomorrow | {"on": f"{today():%d/%m/%Y}"}, follow=True).content.decode()
     assert "ne participe plus au réseau" in detail_page
     page_after_undo = client.post(
         reverse("person:annuler-le-depart", args=[surgeon.pk]), follow=True
     ).content.decode()
-    assert "tout reprend" in page_after_undo and "ne participe plus" not in page_after_undo
+    assert (
+        "le décès ou le départ est annulé" in page_after_undo and "ne participe plus" not in page_after_undo
+    )
 
 
 def test_staff_user_must_hand_over_before_departure(staff):

@@ -168,7 +168,7 @@ def test_merge_is_notified_unless_neither_record_was_ever_emailed(written_to):
         link_sent(survivor if written_to == HERS else absorbed)
     absorbed.emails.all().delete()
     merge(model="people.Person", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
-    assert ("Deux fiches à votre nom n’en font plus qu’une" in get_subjects_sent_to(HERS)) is bool(written_to)
+    assert ("Deux fiches à votre nom ont été fusionnées" in get_subjects_sent_to(HERS)) is bool(written_to)
 
 
 @pytest.mark.parametrize("meanwhile", [True, False])
@@ -237,9 +237,9 @@ def test_merge_warns_of_link_revocation_if_other_record_was_detached():
     assert not list(warn_of_revoked_links(person, duplicate))
     secure_reclaimed_person(duplicate)
     duplicate.refresh_from_db()
-    assert "ne serviront plus" in plan_account_and_link_steps(person, duplicate, {})[0].sentence
+    assert "seront aussi désactivés" in plan_account_and_link_steps(person, duplicate, {})[0].sentence
     merge(model="people.Person", kept_id=person.pk, absorbed_id=duplicate.pk, user=None)
-    assert any("ne servent plus" in " ".join(message.text.split()) for message in mailed(HERS))
+    assert any("ne sont plus valables" in " ".join(message.text.split()) for message in mailed(HERS))
 
 
 def test_link_sent_during_second_merge_is_revoked_after_both_undos():

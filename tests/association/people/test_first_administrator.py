@@ -30,7 +30,7 @@ def setup_form_data(email="Direction@Reseau.invalid", password=GOOD, again=None)
 
 
 def test_setup_link_creates_first_account_once(client, path):
-    assert "Ouvrir mon compte" in shown(client.get(path))
+    assert "Créer mon compte" in shown(client.get(path))
     assert client.post(path, setup_form_data()).url == "/admin/"
     user = User.objects.get(email="direction@reseau.invalid")
     assert client.session["_auth_user_id"] == str(user.pk)
@@ -39,7 +39,7 @@ def test_setup_link_creates_first_account_once(client, path):
     assert not Page.objects.filter(depth__gt=1).exclude(owner=user).exists()
 
     client.logout()
-    assert "Ce lien ne sert plus" in shown(client.get(path))
+    assert "Ce lien n’est plus valable" in shown(client.get(path))
     client.post(path, setup_form_data("intrus@reseau.invalid"))
     assert User.objects.get() == user
 
@@ -51,7 +51,7 @@ def test_setup_link_creates_first_account_once(client, path):
         (setup_form_data(password="girafe-lune-9"), "au moins 15"),
         (setup_form_data(again="une-autre-phrase"), "diffèrent"),
         (setup_form_data("pas une adresse"), "adresse"),
-        (setup_form_data("medecin@reseau.invalid"), "Un compte porte déjà cette adresse"),
+        (setup_form_data("medecin@reseau.invalid"), "Un compte utilise déjà cette adresse"),
     ],
 )
 def test_invalid_form_creates_no_account(client, path, answers, reason):

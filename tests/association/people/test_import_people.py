@@ -135,7 +135,7 @@ def test_rows_for_new_person_are_combined_or_report_conflict(hospital, clinic):
     )
     messages = [join_row_messages(row) for row in batch.rows.order_by("line")]
     assert messages[:2] == ["", ""]
-    assert "La ligne 3 dit autre chose de cette personne, dans « Téléphone »" in messages[2]
+    assert "La ligne 3 donne d’autres valeurs pour cette personne, dans « Téléphone »" in messages[2]
     assert "Sans doute la personne de la ligne 2" in messages[3]
     confirm(batch=batch, user=None)
     assert Person.objects.get().phone == "05 61 00 00 00"
@@ -183,13 +183,13 @@ def test_import_sets_end_date_and_service_of_existing_post(hospital):
     [
         ({"Référence": "P99999"}, "Aucune personne ne porte cette référence"),
         ({"Référence": "douze"}, "P suivi du numéro"),
-        ({"Source": "Personne effacée"}, "marquent une fiche effacée"),
-        ({"Nom": ""}, "Une personne a un nom"),
-        ({"N° RPPS": "10001234568"}, "mal recopié"),
+        ({"Source": "Personne effacée"}, "réservé aux fiches effacées"),
+        ({"Nom": ""}, "Le nom est obligatoire"),
+        ({"N° RPPS": "10001234568"}, "n’est pas valide"),
         ({"Adresses e-mail": "pas une adresse"}, "pas une adresse e-mail"),
         ({"Organisation : FINESS": "310000484"}, "Aucune organisation enregistrée"),
         ({"Organisation : FINESS": ""}, "Indiquez l’organisation de ce poste"),
-        ({"Jusqu’au": "01/01/2019"}, "La fin vient après le début"),
+        ({"Jusqu’au": "01/01/2019"}, "doit être postérieure"),
     ],
 )
 def test_invalid_row_is_refused_with_reason(hospital, cells, said):
@@ -218,7 +218,7 @@ def test_shared_email_is_imported_with_warning(hospital):
 
 def test_person_without_first_name_is_imported_with_warning(hospital):
     batch = imported(EVA | POST | {"Nom": "Suharto", "Prénom": ""})
-    assert "seul nom" in texts(batch.rows.get())[0]
+    assert "prénom est vide" in texts(batch.rows.get())[0]
     assert Person.objects.get().formal_name == "Dr Suharto"
 
 
@@ -240,7 +240,7 @@ def test_import_never_changes_rpps_number(hospital):
 
 def test_existing_post_values_are_not_overwritten(hospital):
     imported(EVA | POST)
-    assert "se saisit sur la fiche" in get_refusal_message(**EVA | POST | {"Service": "Hématologie"})
+    assert "saisissez le changement" in get_refusal_message(**EVA | POST | {"Service": "Hématologie"})
     assert "déjà noté" in get_refusal_message(**EVA | POST | {"Depuis le": "01/09/2021"})
 
 

@@ -30,7 +30,7 @@ def test_training_manager_can_create_missing_person(manager):
     factories.OrganisationFactory(display_name="Clinique des Tilleuls", city="Castres")
     data = {"last_name": "Petit", "first_name": "Noé", "email": "noe@exemple.invalid"}
     chosen, form = create(manager, workplace="tilleuls", **data)
-    assert chosen is None and "Où, exactement" in form
+    assert chosen is None and "Organisation correspondante" in form
     clinic = form.split('value="')[-1].split('"')[0]
     chosen, _ = create(manager, workplace="tilleuls", which_workplace=clinic, **data)
     person = Person.objects.get(last_name="Petit")
@@ -91,4 +91,4 @@ def test_full_creation_form_warns_of_similar_person(manager):
     factories.person(first_name="Éva", last_name="Durand")
     data = {"last_name": "Durand", "first_name": "Eva", "emails-TOTAL_FORMS": 0, "emails-INITIAL_FORMS": 0}
     page = manager.post(reverse("person:add"), data, follow=True).text
-    assert "Une fiche lui ressemble : Éva Durand" in page
+    assert "Une fiche similaire existe : Éva Durand" in page

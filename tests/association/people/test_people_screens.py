@@ -87,7 +87,7 @@ def test_email_corrected_by_staff_is_unverified(staffer):
 
 def test_a_mistyped_rpps_number_is_refused(staffer):
     page = staffer.post("/admin/person/new/", form(rpps="10001234568"))
-    assert "mal recopié" in page.text
+    assert "n’est pas valide" in page.text
     assert not Person.objects.exists()
 
 
@@ -195,7 +195,7 @@ def test_person_is_notified_of_consent_recorded_by_staff(staff, given):
     person, administrator = factories.person(email="eva@chu.invalid"), staff(Role.MEMBERSHIP_ADMINISTRATOR)
     record_consent(person=person, purpose="image", given=given, source="paper", user=administrator)
     assert [message.subject for message in mailed("eva@chu.invalid")] == [
-        "Un accord est noté à votre nom"
+        "Un consentement a été enregistré à votre nom"
     ] * given
 
 
@@ -223,5 +223,5 @@ def test_confirmed_person_can_fix_accent_but_not_reorder_name():
     person = factories.person(first_name="Jean-Remi", last_name="Mazars", user=factories.UserFactory())
     edit_own_profile(person=person, user=person.user, first_name="Jean-Rémi")
     for names in ({"first_name": "Mazars", "last_name": "Rémi Jean"}, {"last_name": "Mazars !!!"}):
-        with pytest.raises(BusinessRuleError, match="sous un autre nom"):
+        with pytest.raises(BusinessRuleError, match="Pour modifier votre nom"):
             edit_own_profile(person=person, user=person.user, **names)

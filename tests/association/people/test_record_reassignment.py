@@ -117,7 +117,9 @@ def test_erased_record_cannot_be_reassigned(staff_client, eva):
     administrator.post(f"/admin/person/ajouter-adresse/{eva.pk}/", {"address": HIS})
     assert not eva.emails.exists()
     assert "/person/edit/" not in administrator.get(f"/admin/person/inspect/{eva.pk}/").text
-    assert "ne se modifie plus" in administrator.post(f"/admin/person/edit/{eva.pk}/", follow=True).text
+    assert (
+        "ne peut plus être modifiée" in administrator.post(f"/admin/person/edit/{eva.pk}/", follow=True).text
+    )
     with pytest.raises(BusinessRuleError, match="effacée"):
         merged(with_account(HIS), eva)
     assert "Cette fiche est effacée" in get_refusal_message(**EVA | {"Référence": eva.reference})
@@ -165,7 +167,7 @@ def test_erasure_of_kept_record_waits_until_merge_warning_is_sent(eva, undone):
     merge = merged(namesake, eva)
     if undone:
         undo(merge=merge, user=None)
-    with pytest.raises(BusinessRuleError, match="attend de partir"):
+    with pytest.raises(BusinessRuleError, match="est en cours d’envoi"):
         erase_person(person=namesake)
     Message.objects.update(state=State.ACCEPTED)
     erase_person(person=namesake)
@@ -202,7 +204,7 @@ def test_merge_proposes_older_account_comparing_ids_as_numbers():
 def test_pending_erasure_request_blocks_merge(eva, stranger):
     namesake = stranger()
     request_erasure(user=namesake.user)
-    with pytest.raises(BusinessRuleError, match="Une demande d’effacement attend"):
+    with pytest.raises(BusinessRuleError, match="Une demande d’effacement est en attente"):
         merged(eva, namesake)
 
 
@@ -221,7 +223,7 @@ def test_merge_gives_no_record_to_unconfirmed_account(eva, stranger):
     namesake = stranger()
     assert order_by_completeness(get_mergeable(Person), namesake, eva) == (eva, namesake)
     for pair in ((eva, namesake), (namesake, eva)):
-        with pytest.raises(BusinessRuleError, match="Personne n’a reconnu"):
+        with pytest.raises(BusinessRuleError, match="Personne n’a vérifié l’identité"):
             merged(*pair)
 
 

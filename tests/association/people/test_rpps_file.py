@@ -112,7 +112,7 @@ def test_damaged_lines_are_counted_and_left_out():
 @pytest.mark.parametrize(
     ("rows", "options", "said"),
     [
-        ([], {}, "Personne de ces départements"),
+        ([], {}, "Ce fichier ne contient aucun professionnel de ces départements"),
         ([line(**ANNE)], {"departments": ()}, "Choisissez d’abord la région"),
         ([line(**ANNE)], {"header": "Nom;Prénom"}, "il manque les colonnes « Type d'identifiant PP »"),
     ],
@@ -192,7 +192,7 @@ def secretary(staff_client):
 def test_uploaded_file_is_loaded(secretary):
     file = SimpleUploadedFile("PS_LibreAcces_Personne_activite_202610080904.txt", text(line(**ANNE)))
     page = secretary.post("/admin/rpps/", {"file": file}, follow=True).text
-    assert "Le fichier est en place : 1 professionnel" in page
+    assert "Le fichier est importé : 1 professionnel" in page
     load = RppsLoad.objects.get()
     assert (load.status, load.file.name, load.kept) == ("done", "", 1)
     assert "8 octobre 2026" in page

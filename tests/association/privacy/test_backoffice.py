@@ -56,7 +56,7 @@ def test_dashboard_shows_pending_request(administrator, request_):
 
 def test_detail_page_shows_erasure_plan(administrator, request_):
     page = shown(administrator.get(detail_url(request_)))
-    for text in ("Ce qui est supprimé", "Adresses e-mail", "Anne Martin", "RGPD, art. 12.3"):
+    for text in ("Données supprimées", "Adresses e-mail", "Anne Martin", "RGPD, art. 12.3"):
         assert text in page
 
 
@@ -70,7 +70,7 @@ def test_erasure_reports_its_result(administrator, request_):
     page = shown(
         administrator.post(action_url(request_, "effacer"), {"confirmation": "effacer"}, follow=True)
     )
-    assert "Ce qui a été fait" in page
+    assert "Résultat de l’effacement" in page
     assert not Person.objects.filter(last_name="Martin").exists()
     assert mailed("anne@chu.invalid")[-1].subject == "Vos données sont effacées"
     assert AuditEntry.objects.filter(action="privacy.erase", object_id=str(request_.pk)).exists()
@@ -181,5 +181,5 @@ def test_administrator_cannot_erase_former_superuser(staff):
     actor = staff(Role.NETWORK_ADMINISTRATOR)
     person = factories.person(user=factories.UserFactory(is_superuser=True, is_active=False))
     erasure_request = requests.receive_request(person=person, received_on=factories.today(), by=actor)
-    with pytest.raises(BusinessRuleError, match="son rang est plus élevé"):
+    with pytest.raises(BusinessRuleError, match="ses droits sont plus élevés"):
         requests.grant_request(request=erasure_request, by=actor)

@@ -89,7 +89,7 @@ def test_directory_history_is_cleared_and_leftovers_are_reported(site, staff_cli
     data = NAME | {"last_name": "Le Gall", "phone": "0611223344"}
     page = client.post(reverse("erasurerequest:historiques", args=[asked.pk]), data, follow=True)
     assert not Change.objects.filter(before__regex="Gall|06 11").exists()
-    assert "se trouve encore dans : Personnes" in page.text
+    assert "figurent encore dans : Personnes" in page.text
     asked.refresh_from_db()
     assert asked.leftovers["people.Person"]["keys"] == [colleague.pk]
 

@@ -322,7 +322,7 @@ def test_erasure_reports_remaining_mentions(staff, client):
     assert request.leftovers["membership.College"]["keys"] == [college.pk]
     assert "viguier" not in str(request.leftovers)
     detail_page = shown(client.get(reverse("erasurerequest:inspect", args=[request.pk])))
-    assert "Où la personne est encore nommée" in detail_page
+    assert "Mentions restantes de la personne" in detail_page
     assert reverse("wagtailadmin_pages:edit", args=[page.pk]) in detail_page
 
 

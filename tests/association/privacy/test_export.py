@@ -32,7 +32,7 @@ def test_every_text_of_every_table_is_in_the_export():
 
 def is_third_party_row(row):
     """Return whether the row only mentions the person or was only handled by them."""
-    return "Vous cite" in row or all(isinstance(value, date) for value in row.values())
+    return "Texte qui vous mentionne" in row or all(isinstance(value, date) for value in row.values())
 
 
 def test_export_lists_every_table_with_purpose_and_content():

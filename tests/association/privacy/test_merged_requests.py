@@ -13,5 +13,5 @@ def test_pending_postal_request_blocks_undoing_merge():
     survivor, absorbed = factories.person(), factories.person()
     merge_record = merge(model="people.Person", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     receive_request(person=survivor, received_on=factories.today(), by=factories.UserFactory())
-    with pytest.raises(UndoBlockedError, match="demande d’effacement attend"):
+    with pytest.raises(UndoBlockedError, match="demande d’effacement est en attente"):
         undo(merge=merge_record, user=None)

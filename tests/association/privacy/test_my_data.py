@@ -60,8 +60,8 @@ def test_viewing_and_requesting_require_reauthentication(client, person):
 
 def test_erasure_plan_is_shown_before_request(client, person):
     requests_page = client.get("/espace/donnees/effacement/").text
-    assert "Ce qui est supprimé" in requests_page
-    assert requests_page.index("Ce qui est supprimé") < requests_page.index("Demander l’effacement")
+    assert "Données supprimées" in requests_page
+    assert requests_page.index("Données supprimées") < requests_page.index("Demander l’effacement")
 
 
 def test_erasure_request_is_acknowledged_with_deadline(client, person):
@@ -169,7 +169,7 @@ def test_record_with_same_email_does_not_disclose_internal_notes(client, person)
     clinic = factories.OrganisationFactory(email="anne@chu.invalid", notes="Exclusion envisagée")
     audit.record(clinic, "wagtail.edit", changes={"notes": ["Cotisation contestée", clinic.notes]})
     export_data = client.get("/espace/donnees/telecharger/").json()
-    assert "Vous cite" in str(export_data)
+    assert "Texte qui vous mentionne" in str(export_data)
     assert "Exclusion" not in str(export_data) and "contestée" not in str(export_data)
 
 
@@ -185,7 +185,7 @@ def test_form_submissions_are_not_disclosed_by_email_match(client, person):
         False,
         False,
     )
-    assert "Vous cite" in export_text
+    assert "Texte qui vous mentionne" in export_text
     assert "Ma question" in str(as_json(build_subject(person=person))), "staff send it to her"
 
 

@@ -14,7 +14,7 @@ def test_mention_is_reported_without_disclosing_text(client, site, page):
     client.force_login(outsider)
     reauthenticate(client)
     content = client.get(f"/espace/donnees/{page}/").text
-    assert "Vous cite" in content
+    assert "Texte qui vous mentionne" in content
     assert "conflit" not in content
 
 

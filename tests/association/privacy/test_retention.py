@@ -321,5 +321,5 @@ def test_failing_rule_does_not_block_others(monkeypatch):
 
 @pytest.mark.parametrize(("code", "length"), [("backoffice.security_events", 5), ("billing.papers", 119)])
 def test_security_log_and_invoice_periods_below_minimum_are_rejected(code, length):
-    with pytest.raises(BusinessRuleError, match="La durée va de"):
+    with pytest.raises(BusinessRuleError, match="La durée doit être comprise entre"):
         periods.set_retention_period(code=code, length=length, by=None)

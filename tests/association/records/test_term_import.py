@@ -86,7 +86,13 @@ def clinic(db):
     cells = {"Organisation : référence": organisation.reference}
     label, kinds = "Représentants (notre tableur)", ("Titulaire", "Suppléant")
     return TermSpreadsheet(
-        "representatives", label, representatives, organisation, cells, kinds, "la place est prise"
+        "representatives",
+        label,
+        representatives,
+        organisation,
+        cells,
+        kinds,
+        "cette fonction est déjà occupée à cette date",
     )
 
 
@@ -95,7 +101,13 @@ def thorax(db):
     label, kinds = "Groupes de travail (notre tableur)", ("Membre", "expert")
     group = factories.working_group(name="Thorax")
     return TermSpreadsheet(
-        "group-roles", label, roles, group, {"Groupe": "THORAX"}, kinds, "la même personne deux fois"
+        "group-roles",
+        label,
+        roles,
+        group,
+        {"Groupe": "THORAX"},
+        kinds,
+        "la personne occupe déjà cette fonction à cette date",
     )
 
 
@@ -159,7 +171,7 @@ def test_row_ends_or_corrects_existing_term(sheet, anne):
         ({"Personne : référence": "", "Adresse e-mail": "personne@x.invalid"}, "Aucune personne"),
         ({"Personne : référence": "Anne"}, "s’écrit P suivi du numéro"),
         ({"À partir du": ""}, "Indiquez depuis quand"),
-        ({"Jusqu’au": "01/04/2024"}, "La fin vient après le début"),
+        ({"Jusqu’au": "01/04/2024"}, "doit être postérieure"),
     ],
 )
 def test_invalid_row_is_rejected_with_reason(sheet, anne, cells, said):
@@ -304,7 +316,7 @@ def test_shared_email_matches_nobody(clinic, anne):
 def test_preview_warns_when_representative_has_no_affiliation(clinic):
     row = clinic.staged(clinic.line(factories.PersonFactory())).rows.get()
     assert (row.state, row.warned) == ("new", True)
-    assert "n’a pas d’affiliation" in " ".join(texts(row))
+    assert "n’a pas de poste" in " ".join(texts(row))
 
 
 def test_succession_of_holders_is_imported_from_one_file(clinic, anne, eva):
@@ -353,5 +365,5 @@ def test_self_entered_identifiers_match_nobody(sheet):
     for cells in ({"Adresse e-mail": "directrice@clinique.invalid"}, {"N° RPPS": rpps(7)}):
         batch = sheet.staged(sheet.line(intruder, **{"Personne : référence": ""}, **cells))
         assert states(batch) == {"refused": 1}
-    assert "rien ne le prouve" in str(batch.rows.get().messages)
+    assert "sans vérification" in str(batch.rows.get().messages)
     assert states(sheet.staged(sheet.line(intruder, **{"N° RPPS": rpps(7)}))) == {"new": 1}

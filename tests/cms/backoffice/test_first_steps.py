@@ -18,9 +18,9 @@ pytestmark = pytest.mark.django_db
 
 IN_ORDER = [
     "Mettre le site en ligne",
-    "Dire qui nous sommes",
+    "Renseigner l’identité du réseau",
     "Créer les collèges",
-    "Déposer les textes fondateurs",
+    "Ajouter les textes fondateurs",
     "Enregistrer les organisations",
     "Enregistrer les adhésions",
     "Enregistrer les personnes",
@@ -56,7 +56,7 @@ def test_new_site_shows_checklist_and_tracks_progress(first, staff):
     staff(Role.NETWORK_ADMINISTRATOR)
     assert get_completed_steps(first) == [
         "Créer les collèges",
-        "Déposer les textes fondateurs",  # This network's statutes require no founding text.
+        "Ajouter les textes fondateurs",  # This network's statutes require no founding text.
         "Inviter un deuxième administrateur",
     ]
 
@@ -75,7 +75,7 @@ def test_network_identity_and_region_are_set_on_one_page(first):
     assert TerritorySettings.load().region == region
     entry = AuditEntry.objects.for_instance(TerritorySettings.load()).get()
     assert entry.values == {"region": [None, "Bretagne"]}
-    assert "Dire qui nous sommes" in get_completed_steps(first)
+    assert "Renseigner l’identité du réseau" in get_completed_steps(first)
     assert "/couleurs/f2c230.css" in first.get("/").text
     menu = shown(first.get("/admin/"))
     assert "/admin/settings/pages/networksettings/" in menu

@@ -294,7 +294,7 @@ def test_user_account_cannot_be_deleted_in_wagtail_admin(client, staff):
         reverse("wagtailusers_users:delete", args=[colleague.pk]),
         f"{bulk_delete_url}?id={colleague.pk}",
     ):
-        assert "ne se supprime pas ici" in client.post(url, follow=True).content.decode()
+        assert "ne peut pas être supprimé ici" in client.post(url, follow=True).content.decode()
     assert User.objects.filter(pk=colleague.pk).exists()
 
 

@@ -23,7 +23,7 @@ def small_file():
     """Return a CSV of three organisations: one valid, one with an invalid FINESS and one without a kind."""
     return csv_bytes(
         [
-            ["N° FINESS", "Nom reçu", "Nature", "Commune", "Code postal"],
+            ["N° FINESS", "Raison sociale", "Nature", "Commune", "Code postal"],
             ["310781406", "CENTRE HOSPITALIER D'ESSAI", "Entité juridique", "TOULOUSE", "31000"],
             ["310781407", "CLINIQUE DU LAC", "Entité juridique", "ALBI", "81000"],
             ["", "AMIS DE L'ESSAI", "", "ALBI", "81000"],

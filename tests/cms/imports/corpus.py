@@ -11,7 +11,7 @@ from tests.cms.imports.files import csv_bytes
 
 HEADINGS = [
     "N° FINESS",
-    "Nom reçu",
+    "Raison sociale",
     "Nature",
     "Code postal",
     "Commune",
@@ -60,8 +60,8 @@ BAD_CELLS = [
     ("N° FINESS", "abc", "9 caractères"),
     ("N° FINESS", "３１０７８１４０６", "9 caractères"),
     ("N° FINESS", "=310781406", "9 caractères"),
-    ("Nom reçu", "X" * 201, "201 caractères"),
-    ("Nom reçu", "X" * 30_000, "30000 caractères"),
+    ("Raison sociale", "X" * 201, "201 caractères"),
+    ("Raison sociale", "X" * 30_000, "30000 caractères"),
     ("Nature", "Fondation", "Qu’est-ce, ici"),
     ("Nature", "<script>alert(1)</script>", "Qu’est-ce, ici"),
     ("Code postal", "310000", "5 chiffres"),

@@ -78,7 +78,7 @@ def test_header_mapping_is_suggested_for_other_formats():
     store_answer(get_heading_answer_key(get_format("memberships"), "Sigle interne"), "Organisation")
     assert suggest_column_mapping(get_format("dues"), ["Sigle interne"]) == {"Sigle interne": "Organisation"}
     assert suggest_column_mapping(get_format("organisations"), ["Sigle interne"]) == {
-        "Sigle interne": "Nom reçu"
+        "Sigle interne": "Raison sociale"
     }
 
 
@@ -89,7 +89,7 @@ def test_nature_is_asked_only_when_not_inferable_from_name(secretary):
     assert states(batch) == {"new": 1, "asked": 1}
     url = reverse("imports:columns", args=[batch.pk])
     (kind,) = secretary.get(url).context["form"].needed
-    form_data = {"column_0": "Nom reçu", kind.name: "Entité juridique"}
+    form_data = {"column_0": "Raison sociale", kind.name: "Entité juridique"}
     assert "Créer 2 organisations" in shown(secretary.post(url, form_data, follow=True))
 
 

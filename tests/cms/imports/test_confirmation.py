@@ -14,7 +14,7 @@ from tests.cms.imports.files import states, upload
 from tests.factories import UserFactory
 from tests.racing import run_concurrently
 
-HEADINGS = ["N° FINESS", "Nom reçu", "Nature", "Téléphone"]
+HEADINGS = ["N° FINESS", "Raison sociale", "Nature", "Téléphone"]
 
 
 def rows(*names):
@@ -101,8 +101,8 @@ def test_similar_names_get_distinct_slugs(user):
     batch = upload(
         "organisations",
         [
-            ["Nom reçu", "Nature", "Commune"],
-            *(["LIGUE", "Autre (de fait)", town] for town in ("Albi", "Auch", "Foix")),
+            ["Raison sociale", "Nature", "Commune"],
+            *(["LIGUE", "Sans personnalité morale", town] for town in ("Albi", "Auch", "Foix")),
         ],
     )
     confirm(batch=batch, user=user)
@@ -114,8 +114,8 @@ def test_confirmation_runs_no_query_per_row(user, django_assert_max_num_queries)
     query_counts = []
     for row_count in (20, 200):
         lines = [
-            ["Nom reçu", "Nature"],
-            *([f"LIGUE {row_count} {i}", "Autre (de fait)"] for i in range(row_count)),
+            ["Raison sociale", "Nature"],
+            *([f"LIGUE {row_count} {i}", "Sans personnalité morale"] for i in range(row_count)),
         ]
         batch = upload("organisations", lines)
         with django_assert_max_num_queries(60) as queries:

@@ -16,8 +16,12 @@ def test_rows_matching_one_record_by_different_identifiers_conflict():
     organisation = factories.OrganisationFactory(finess="310781406", phone="")
     batch = staged(
         "organisations",
-        {"Nom reçu": organisation.name, "Référence": organisation.reference, "Téléphone": "05 61 00 00 00"},
-        {"Nom reçu": organisation.name, "N° FINESS": "310781406", "Téléphone": "05 62 00 00 00"},
+        {
+            "Raison sociale": organisation.name,
+            "Référence": organisation.reference,
+            "Téléphone": "05 61 00 00 00",
+        },
+        {"Raison sociale": organisation.name, "N° FINESS": "310781406", "Téléphone": "05 62 00 00 00"},
     )
     assert "Même identifiant que la ligne 2" in join_row_messages(batch.rows.get(line=3))
     set_included(batch=batch, line=2, included=False)

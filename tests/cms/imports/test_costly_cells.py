@@ -9,11 +9,14 @@ from tests.cms.imports import files
 from tests.cms.imports.files import upload
 
 pytestmark = pytest.mark.django_db
-LINES = [["Nom reçu", "Nature"], *([f"LIGUE {number}", "Autre (de fait)"] for number in range(5))]
+LINES = [
+    ["Raison sociale", "Nature"],
+    *([f"LIGUE {number}", "Sans personnalité morale"] for number in range(5)),
+]
 
 
 def test_overlong_vocabulary_cell_gets_length_error():
-    batch = files.staged("organisations", {"Nom reçu": "LIGUE", "Type": "centre " * 4_000})
+    batch = files.staged("organisations", {"Raison sociale": "LIGUE", "Type": "centre " * 4_000})
     assert "le maximum est de 300" in str(batch.rows.get().messages)
 
 
@@ -36,7 +39,11 @@ def test_slow_inline_analysis_is_finished_by_worker(monkeypatch):
 
 def test_long_row_does_not_widen_rejected_rows_file(monkeypatch):
     monkeypatch.setattr(spreadsheets, "MAX_REJECTED_CELLS", 36)
-    lines = [["Nom reçu", "Nature"], ["x"] * 1990, *([f"LIGUE {rank}", "inconnue"] for rank in range(5))]
+    lines = [
+        ["Raison sociale", "Nature"],
+        ["x"] * 1990,
+        *([f"LIGUE {rank}", "inconnue"] for rank in range(5)),
+    ]
     exported_lines = (
         spreadsheets.build_rejected_rows_file(upload("organisations", lines), "csv").decode().splitlines()
     )

@@ -41,7 +41,9 @@ def create_pending_import(lines):
 @pytest.fixture
 def waiting(transactional_db):
     names = (f"LIGUE {number}" + " " * 40 + "X" for number in range(ROWS))
-    return create_pending_import([["Nom reçu", "Nature"], *([name, "Autre (de fait)"] for name in names)])
+    return create_pending_import(
+        [["Raison sociale", "Nature"], *([name, "Sans personnalité morale"] for name in names)]
+    )
 
 
 def start(batch):
@@ -89,9 +91,9 @@ def test_two_workers_on_one_file_make_each_row_once(waiting):
 
 @pytest.mark.django_db
 def test_a_duplicate_is_found_across_the_interruption(monkeypatch):
-    lines = [["N° FINESS", "Nom reçu", "Nature"], ["310781406", "PREMIÈRE", "Autre (de fait)"]]
-    lines += [["", f"LIGUE {n}", "Autre (de fait)"] for n in range(5)]
-    lines += [["310781406", "SECONDE", "Autre (de fait)"]]
+    lines = [["N° FINESS", "Raison sociale", "Nature"], ["310781406", "PREMIÈRE", "Sans personnalité morale"]]
+    lines += [["", f"LIGUE {n}", "Sans personnalité morale"] for n in range(5)]
+    lines += [["310781406", "SECONDE", "Sans personnalité morale"]]
     monkeypatch.setattr(analysis, "ANALYSIS_CHUNK_SIZE", 3)
     monkeypatch.setitem(file_validation.MAX_SMALL_FILE_BYTES, "csv", 0)
     batch = create_pending_import(lines)
@@ -106,7 +108,7 @@ def test_a_duplicate_is_found_across_the_interruption(monkeypatch):
 @pytest.mark.django_db
 def test_failed_analysis_deletes_uploaded_file(monkeypatch):
     monkeypatch.setitem(file_validation.MAX_SMALL_FILE_BYTES, "csv", 0)
-    batch = create_pending_import([["Nom reçu", "Nature"], ["LIGUE", "Autre (de fait)"]])
+    batch = create_pending_import([["Raison sociale", "Nature"], ["LIGUE", "Sans personnalité morale"]])
     monkeypatch.setattr(analysis, "analyse", Mock(side_effect=RuntimeError))
     with pytest.raises(RuntimeError):
         analyse_import.call(batch.pk)

@@ -27,7 +27,9 @@ pytestmark = pytest.mark.django_db
 
 def test_colleague_change_must_be_reviewed_before_confirmation(secretary, staff):
     line = {"Nature": "Site géographique"}
-    batch = staged("organisations", line | {"Nom reçu": "CH DU PORT"}, line | {"Nom reçu": "CLINIQUE DU LAC"})
+    batch = staged(
+        "organisations", line | {"Raison sociale": "CH DU PORT"}, line | {"Raison sociale": "CLINIQUE DU LAC"}
+    )
     preview_url, confirm_url = (reverse(f"imports:{name}", args=[batch.pk]) for name in ("batch", "confirm"))
     seen_edits = secretary.get(preview_url).context["others_edits"]
     colleague, colleague_client = (

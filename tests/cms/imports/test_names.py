@@ -68,7 +68,7 @@ def test_unknown_college_is_asked_once_for_all_rows(secretary, paimpol):
 
 def test_unknown_type_and_missing_nature_are_asked_once_and_stored(secretary):
     lines = [
-        {"Nom reçu": name, "Commune": town, "Type": kind}
+        {"Raison sociale": name, "Commune": town, "Type": kind}
         for name, town, kind in (
             ("Rose des sables", "Brest", "Asso"),
             ("Vivre comme avant", "Angers", "Asso"),
@@ -118,7 +118,7 @@ def test_merged_organisation_matches_former_name_until_unmerged(paimpol):
     for town in ("Paimpol", ""):
         line = membership("Hôtel-Dieu du Goëlo", town)
         assert staged("memberships", line).rows.get().title == "Centre hospitalier de Paimpol"
-    organisation_row = {"Nom reçu": "Hôtel-Dieu du Goëlo", "Commune": "Paimpol"}
+    organisation_row = {"Raison sociale": "Hôtel-Dieu du Goëlo", "Commune": "Paimpol"}
     assert states(staged("organisations", organisation_row)) == {"unchanged": 1}
     undo(merge=merge_record, user=factories.UserFactory())
     assert staged("memberships", line).rows.get().title == "Hôtel-Dieu du Goëlo"
@@ -133,9 +133,9 @@ def test_an_answer_that_was_not_offered_is_refused(secretary, paimpol):
 
 def test_likely_duplicates_are_suggested_before_creation(secretary, paimpol):
     lines = [
-        {"Nom reçu": "Centre Hospitalier de Paimpol", "Commune": "Paimpol", "Adresse": "1 rue du Port"},
-        {"Nom reçu": "Polyclinique Armor", "Commune": "Paimpol", "Nature": "Entité juridique"},
-        {"Nom reçu": "Ligue d’essai", "Commune": "Brest", "Nature": "Entité juridique"},
+        {"Raison sociale": "Centre Hospitalier de Paimpol", "Commune": "Paimpol", "Adresse": "1 rue du Port"},
+        {"Raison sociale": "Polyclinique Armor", "Commune": "Paimpol", "Nature": "Entité juridique"},
+        {"Raison sociale": "Ligue d’essai", "Commune": "Brest", "Nature": "Entité juridique"},
     ]
     batch = staged("organisations", *lines)
     assert states(batch) == {"changed": 1, "asked": 1, "new": 1}
@@ -151,10 +151,10 @@ def test_likely_duplicates_are_suggested_before_creation(secretary, paimpol):
 
 def test_one_hospital_written_in_several_ways_is_created_once(secretary):
     town = {"Commune": "Auxerre"}
-    lines = [{"Nom reçu": "CH AUXERRE", "N° FINESS": "890000037"} | town]
+    lines = [{"Raison sociale": "CH AUXERRE", "N° FINESS": "890000037"} | town]
     others = ("C.H. Auxerre", "C H Auxerre", "Centre Hospitalier d'Auxerre")
-    lines += [{"Nom reçu": name} | town for name in others]
-    batch = staged("organisations", *lines, {"Nom reçu": "CH de Sens", "Commune": "Sens"})
+    lines += [{"Raison sociale": name} | town for name in others]
+    batch = staged("organisations", *lines, {"Raison sociale": "CH de Sens", "Commune": "Sens"})
     assert states(batch) == {"new": 2, "asked": 3}
     assert "l’organisation de la ligne 2 : une seule est créée" in join_row_messages(batch.rows.get(line=4))
     secretary.post(reverse("imports:answer", args=[batch.pk]), {"reponse-3-2": "nouvelle"})

@@ -17,9 +17,9 @@ def test_out_of_region_rows_can_be_excluded_in_one_click(secretary):
     line = {"Nature": "Site géographique"}
     batch = staged(
         "organisations",
-        line | {"Nom reçu": "CH DE PAIMPOL", "Code postal": "22500"},
-        line | {"Nom reçu": "CLINIQUE DU LAC", "Code postal": "81000"},
-        line | {"Nom reçu": "SANS ADRESSE"},
+        line | {"Raison sociale": "CH DE PAIMPOL", "Code postal": "22500"},
+        line | {"Raison sociale": "CLINIQUE DU LAC", "Code postal": "81000"},
+        line | {"Raison sociale": "SANS ADRESSE"},
     )
     preview_url = reverse("imports:batch", args=[batch.pk])
     assert "1 ligne hors de votre région" in shown(secretary.get(preview_url))

@@ -9,7 +9,7 @@ from cms.imports.reading import read_table
 from cms.imports.widgets import DateCellWidget
 from tests.cms.imports.files import csv_bytes, xlsx_bytes
 
-ROWS = [["Nom reçu", "Commune"], ["Hôpital Œuvre d’Été", "Nîmes"]]
+ROWS = [["Raison sociale", "Commune"], ["Hôpital Œuvre d’Été", "Nîmes"]]
 
 
 @pytest.mark.parametrize("separator", [";", ",", "\t", "|"])
@@ -18,7 +18,7 @@ ROWS = [["Nom reçu", "Commune"], ["Hôpital Œuvre d’Été", "Nîmes"]]
 def test_csv_separator_and_encoding_are_detected(separator, encoding):
     table = read_table("csv", csv_bytes(ROWS, separator, encoding))
     assert table.headings == ROWS[0]
-    assert table.lines[0].cells == {"Nom reçu": "Hôpital Œuvre d’Été", "Commune": "Nîmes"}
+    assert table.lines[0].cells == {"Raison sociale": "Hôpital Œuvre d’Été", "Commune": "Nîmes"}
 
 
 def test_separator_in_quoted_header_is_ignored():
@@ -43,7 +43,7 @@ def test_lines_are_numbered_as_a_spreadsheet_shows_them():
         (b"\r\n\r\n", "vide"),
         (b";;;\r\n", "vide"),
         (b"Nom;Ville\r\n", "titres de colonnes"),
-        (b"\xff\xfe" + "Nom reçu".encode("utf-16-le") + b"x", "illisibles"),
+        (b"\xff\xfe" + "Raison sociale".encode("utf-16-le") + b"x", "illisibles"),
         (b"\xef\xbb\xbfNom re\xff\xfe", "illisibles"),
     ],
 )

@@ -33,14 +33,14 @@ def post_import_action(client, name, *args, **data):
 def test_import_flow_creates_organisation(secretary, small_file):
     html = send(secretary, small_file).content.decode()
     assert "Créer 1 organisation, laisser 2 lignes à préciser ou refusées de côté" in html
-    assert "Ce numéro FINESS est mal recopié" in html
+    assert "Ce numéro FINESS n’est pas valide" in html
     assert "310781407" in html
     assert not Organisation.objects.exists(), "a preview never writes"
     batch = ImportBatch.objects.get()
 
     correction_page = secretary.get(reverse("imports:correct", args=[batch.pk, 4])).content.decode()
-    assert "Son nom ne la dit pas" in correction_page
-    form = {"cell_0": "", "cell_1": "AMIS DE L'ESSAI", "cell_2": "Autre (de fait)", "cell_3": "ALBI"}
+    assert "Elle ne peut pas être déduite du nom" in correction_page
+    form = {"cell_0": "", "cell_1": "AMIS DE L'ESSAI", "cell_2": "Sans personnalité morale", "cell_3": "ALBI"}
     assert "est corrigée : nouvelle" in post_import_action(
         secretary, "correct", batch.pk, 4, **form, cell_4="81000"
     )
@@ -100,7 +100,7 @@ def test_tabs_show_the_rows_of_one_state(secretary, small_file):
 
 def test_change_shows_old_and_new_values(secretary, user):
     Organisation.objects.create(name="CH DU LAC", finess="310781406", phone="05 61 00 00 00", city="Albi")
-    rows = [["N° FINESS", "Nom reçu", "Téléphone"], ["310781406", "CH DU LAC", "0562000000"]]
+    rows = [["N° FINESS", "Raison sociale", "Téléphone"], ["310781406", "CH DU LAC", "0562000000"]]
     batch = upload("organisations", rows)
     html = page(secretary, batch)
     assert "<del>05 61 00 00 00</del>" in html
@@ -163,7 +163,10 @@ def test_a_refused_upload_stores_nothing(secretary):
 
 
 def test_a_long_file_shows_its_progress_until_it_is_read(secretary):
-    rows = [["Nom reçu", "Nature"], *([f"ASSOCIATION {n} {'X' * 80}", "Autre (de fait)"] for n in range(800))]
+    rows = [
+        ["Raison sociale", "Nature"],
+        *([f"ASSOCIATION {n} {'X' * 80}", "Sans personnalité morale"] for n in range(800)),
+    ]
     html = send(secretary, csv_bytes(rows)).content.decode()
     assert "Lecture du fichier" in html
     batch = ImportBatch.objects.get()

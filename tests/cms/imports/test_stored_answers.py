@@ -10,8 +10,8 @@ from tests.cms.imports.files import staged, states, upload
 
 pytestmark = pytest.mark.django_db
 
-CENTRE = {"Nom reçu": "3C de l’Eure", "Commune": "Évreux"}
-CHARITY = {"Nom reçu": "Europa Donna", "Commune": "Paris"}
+CENTRE = {"Raison sociale": "3C de l’Eure", "Commune": "Évreux"}
+CHARITY = {"Raison sociale": "Europa Donna", "Commune": "Paris"}
 
 
 def answer_first_row(batch, cell=None):
@@ -60,6 +60,6 @@ def test_organisation_chosen_for_a_placeholder_name_is_not_reused():
 
 @pytest.mark.parametrize(("heading", "read_as"), [("", "colonne 2"), ("#", "#")])
 def test_mapping_of_an_untitled_column_is_not_applied_to_the_next_file(heading, read_as):
-    rows = [["Nom reçu", heading, "Nature"], ["Europa Donna", "Paris", "Entité juridique"]]
+    rows = [["Raison sociale", heading, "Nature"], ["Europa Donna", "Paris", "Entité juridique"]]
     save_column_mapping(batch=upload("organisations", rows), columns={read_as: "Commune"}, filled={})
     assert "city" not in upload("organisations", rows).rows.get().values

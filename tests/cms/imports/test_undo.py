@@ -20,7 +20,7 @@ from tests.factories import candidate
 NUMBERS = ["310781406", "310000484", "340000199", "300782117", "090000019"]
 HEADINGS = [
     "N° FINESS",
-    "Nom reçu",
+    "Raison sociale",
     "Nom affiché",
     "Nature",
     "Commune",
@@ -35,9 +35,9 @@ words = st.text(st.characters(categories=["L", "N", "Zs"]), min_size=1, max_size
 )
 cells = st.fixed_dictionaries(
     {
-        "Nom reçu": words,
+        "Raison sociale": words,
         "Nom affiché": st.one_of(st.just(""), words),
-        "Nature": st.sampled_from(["Entité juridique", "Site géographique", "Autre (de fait)"]),
+        "Nature": st.sampled_from(["Entité juridique", "Site géographique", "Sans personnalité morale"]),
         "Commune": st.one_of(st.just(""), st.just("(vide)"), words),
         "Téléphone": st.sampled_from(["", "0561000000", "561000001", "(vide)"]),
         "place": st.sampled_from([("", ""), ("43,6", "1,44"), ("(vide)", "(vide)")]),

@@ -30,8 +30,8 @@ from cms.core.french import format_count
 class OpenForm(forms.Form):
     year = forms.IntegerField(label="Année", min_value=2000, max_value=2100, initial=lambda: today().year)
     deadline = DatePickerField(
-        "Dernier jour pour répondre",
-        help_text="Ce jour compris : ensuite, les liens se ferment d’eux-mêmes.",
+        "Date limite de réponse",
+        help_text="Date incluse. Les liens de réponse expirent ensuite.",
     )
 
 
@@ -60,7 +60,7 @@ class RecipientPreviewMixin:
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
-            "headings": ("Adhérent", "Lettre à"),
+            "headings": ("Adhérent", "Destinataire"),
             "rows": self.preview[0],
         }
 
@@ -81,10 +81,11 @@ class OpenView(RecipientPreviewMixin, ActionView):
     def consequences(self):
         rows, number = self.preview
         return [
-            f"{format_count(len(rows), 'adhérent')} à interroger ; "
-            f"{format_count(number, 'lettre')} par e-mail, "
-            "chacune avec son lien, sans compte.",
-            "Chacun répond « Tout est exact », ou corrige : vous relisez avant d’écrire.",
+            (
+                f"{format_count(len(rows), 'adhérent')} à interroger. {format_count(number, 'e-mail')} à "
+                "envoyer, avec un lien personnel utilisable sans compte."
+            ),
+            "Chaque adhérent confirme ses informations ou propose des corrections, que vous validez.",
         ]
 
     def perform(self, data):
@@ -95,11 +96,11 @@ class OpenView(RecipientPreviewMixin, ActionView):
 
 
 class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
-    slug, label, icon = "relancer", "Relancer les silencieux", "mail"
+    slug, label, icon = "relancer", "Relancer les adhérents sans réponse", "mail"
     service = staticmethod(services.send_confirmation_reminders)
     subject = "campaign"
     permission_required = "manage"
-    done_message = "les rappels sont faits."
+    done_message = "les rappels sont envoyés."
     main = True
 
     @classmethod
@@ -113,13 +114,13 @@ class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
 
     def consequences(self):
         return [
-            f"{format_count(self.preview[1], 'rappel')} par e-mail, chacun avec son lien.",
-            f"Jamais deux fois en {services.REMINDER_DAYS} jours à la même organisation.",
+            f"{format_count(self.preview[1], 'rappel')} par e-mail, avec un lien personnel.",
+            f"Une organisation est relancée au plus une fois tous les {services.REMINDER_DAYS} jours.",
         ]
 
 
 class CloseView(TransitionView):
-    slug, label, icon = "clore", "Clore", "lock"
+    slug, label, icon = "clore", "Clôturer", "lock"
     service = staticmethod(services.close_campaign)
     subject = "campaign"
     permission_required = "manage"
@@ -132,8 +133,8 @@ class CloseView(TransitionView):
 
     def consequences(self):
         return [
-            "Les liens ne répondent plus, tout de suite et pour toujours.",
-            "Les réponses restent, et leurs corrections s’examinent encore.",
+            "Les liens de réponse sont désactivés immédiatement et définitivement.",
+            "Les réponses sont conservées. Vous pourrez encore examiner les corrections proposées.",
         ]
 
 
@@ -217,7 +218,7 @@ class CampaignViewSet(RecordViewSet):
     export = [
         ("Année", "year"),
         ("Ouverte le", "opened_at"),
-        ("Dernier jour", "deadline"),
+        ("Échéance", "deadline"),
         ("Close le", "closed_at"),
         ("Interrogés", "asked_number"),
         ("Ont répondu", "answered_number"),
@@ -241,7 +242,7 @@ class SettleView(TransitionView):
     permission_required = "settle"
     form_class = SettleForm
     main = True
-    done_message = "c’est noté."
+    done_message = "la suite donnée est enregistrée."
 
     @classmethod
     def possible(cls, confirmation):
@@ -250,8 +251,12 @@ class SettleView(TransitionView):
     def consequences(self):
         return [
             f"L’adhérent écrit : « {self.object.remarks} »",
-            "Faites d’abord le changement (désigner, remplacer, mettre fin), puis notez ce qui est fait.",
-            "Aucun message n’est envoyé : répondez à l’adhérent.",
+            (
+                "Effectuez d’abord le changement (désignation, "
+                "remplacement, fin de mandat), puis indiquez la "
+                "suite donnée."
+            ),
+            "Aucun e-mail n’est envoyé : répondez à l’adhérent.",
         ]
 
 
@@ -268,7 +273,7 @@ class ConfirmationInspectView(RecordInspectView):
             self.facts(
                 "Réponse",
                 [
-                    ("Répondue le", "answered_at"),
+                    ("Date de réponse", "answered_at"),
                     ("Réponse", format_progress),
                     ("Corrections", format_proposal_link),
                     "remarks",
@@ -326,7 +331,7 @@ class ConfirmationViewSet(RecordViewSet):
         Column("campaign", label="Année", accessor="campaign.year", sort_key="campaign__year"),
         Column("college_name", label="Collège", classname="bo-wide"),
         AbsoluteDateColumn("asked_on", label="Demandée le", sort_key="asked_on", classname="bo-wide"),
-        AbsoluteDateColumn("answered_at", label="Répondue le", sort_key="answered_at"),
+        AbsoluteDateColumn("answered_at", label="Date de réponse", sort_key="answered_at"),
         StatusTagColumn(
             "progress_label",
             label="Réponse",
@@ -342,7 +347,7 @@ class ConfirmationViewSet(RecordViewSet):
         ("Collège", "college_name"),
         ("Demandée le", "asked_on"),
         ("Dernière relance", "reminded_on"),
-        ("Répondue le", "answered_at"),
+        ("Date de réponse", "answered_at"),
         ("Réponse", format_progress),
         ("Changements de personnes", "remarks"),
         ("Suite donnée", "settlement"),

@@ -63,7 +63,7 @@ class AnswerForm(forms.Form):
         label="Réponse au représentant",
         max_length=1000,
         widget=forms.Textarea(attrs={"rows": 3}),
-        help_text="Elle est dans l’e-mail qu’il reçoit.",
+        help_text="Elle lui sera envoyée par e-mail.",
     )
 
 
@@ -74,10 +74,10 @@ class AcceptForm(AnswerForm):
         super().__init__(*args, **kwargs)
         self.fields["accepted"].choices = choices
         self.fields["accepted"].error_messages["required"] = (
-            "Cochez ce que vous acceptez, ou refusez toute la proposition."
+            "Cochez les modifications à accepter, ou refusez toute la proposition."
         )
         self.fields["answer"].required = False
-        self.fields["answer"].help_text += " Obligatoire si quelque chose n’est pas coché."
+        self.fields["answer"].help_text += " Obligatoire si une modification n’est pas cochée."
 
 
 class AnswerView(TransitionView):
@@ -105,8 +105,8 @@ class AnswerView(TransitionView):
         if form.cleaned_data["seen"] != self.seen:
             messages.warning(
                 self.request,
-                "La proposition ou la fiche a changé pendant que vous lisiez : voici ce qu’elles disent "
-                "maintenant. Rien n’est décidé.",
+                "La proposition ou la fiche a été modifiée entre-temps. Votre décision n’a pas été "
+                "enregistrée : vérifiez les nouvelles valeurs.",
             )
             return redirect(self.request.path)
         return super().form_valid(form)
@@ -146,13 +146,18 @@ class AcceptView(AnswerView):
 
     def consequences(self):
         sentences = [
-            "Ce qui est coché est écrit sur la fiche, et montré au public là où la fiche l’est.",
-            "Le représentant reçoit un e-mail : ce qui est accepté, ce qui ne l’est pas, et pourquoi.",
+            "Les modifications cochées sont enregistrées sur la fiche, y compris sur le site public.",
+            (
+                "Le représentant reçoit un e-mail avec les modifications acceptées et refusées, et votre "
+                "réponse."
+            ),
         ]
         if "postcode" in self.object.values:
-            sentences.append("Le département suit le code postal.")
+            sentences.append("Le département est mis à jour d’après le code postal.")
         if POSTAL_ADDRESS_FIELDS & self.object.values.keys() and self.object.organisation.has_position:
-            sentences.append("La position sur la carte ne bouge pas : corrigez-la ensuite sur la fiche.")
+            sentences.append(
+                "La position sur la carte n’est pas mise à jour : corrigez-la ensuite sur la fiche."
+            )
         return sentences
 
 
@@ -178,7 +183,7 @@ class ProposalInspectView(RecordInspectView):
             self.facts("Proposition", ["organisation", "proposed_by", "proposed_at", "comment"]),
             self.facts("Réponse", ["state", "answer", "decided_by", "decided_at"]),
             ProposalChangesSection(
-                "Ce qui changerait" if waiting else "Ce qui était proposé",
+                "Modifications proposées" if waiting else "Modifications examinées",
                 waiting,
                 get_change_rows(self.object),
             ),
@@ -186,7 +191,9 @@ class ProposalInspectView(RecordInspectView):
 
 
 class ProposalFilterSet(WagtailFilterSet):
-    state = django_filters.MultipleChoiceFilter(label="État", choices=ChangeProposal.State, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(
+        label="Statut", choices=ChangeProposal.State, widget=CHECKBOXES
+    )
 
     class Meta:
         model = ChangeProposal
@@ -213,12 +220,12 @@ class ProposalViewSet(RecordViewSet):
     form_fields = []
     list_display = [
         "organisation",
-        Column("what", label="Ce qui changerait", accessor=format_changed_fields, classname="bo-wide"),
+        Column("what", label="Modifications proposées", accessor=format_changed_fields, classname="bo-wide"),
         Column("proposed_by", label="Proposée par", classname="bo-wide"),
-        AbsoluteDateColumn("proposed_at", label="Le", sort_key="proposed_at"),
+        AbsoluteDateColumn("proposed_at", label="Date", sort_key="proposed_at"),
         StatusTagColumn(
             "get_state_display",
-            label="État",
+            label="Statut",
             sort_key="state",
             primary=lambda proposal: proposal.is_waiting,
         ),
@@ -226,10 +233,10 @@ class ProposalViewSet(RecordViewSet):
     export = [
         ("Référence", "organisation.reference"),
         ("Organisation", "organisation.display_name"),
-        ("Ce qui changerait", format_changed_fields),
+        ("Modifications proposées", format_changed_fields),
         ("Proposée par", "proposed_by"),
         ("Proposée le", "proposed_at"),
-        ("État", "get_state_display"),
+        ("Statut", "get_state_display"),
         ("Décidée par", "decided_by"),
         ("Décidée le", "decided_at"),
         ("Réponse", "answer"),

@@ -64,13 +64,13 @@ def open_campaign(*, year: int, deadline: date, user: User | None = None) -> Con
             campaign is still open, or the network has no members.
     """
     if deadline <= timezone.localdate():
-        raise BusinessRuleError("Le dernier jour pour répondre doit être à venir.")
+        raise BusinessRuleError("La date limite de réponse doit être dans le futur.")
     _lock_campaign_creation()
     campaigns = list(ConfirmationCampaign.objects.select_for_update(of=("self",)).order_by("-year"))
     if any(item.year == year for item in campaigns):
         raise BusinessRuleError(f"La confirmation de {year} est déjà ouverte.")
     if running := next((item for item in campaigns if item.accepts_answers()), None):
-        raise BusinessRuleError(f"« {running} » est encore ouverte : fermez-la d’abord.")
+        raise BusinessRuleError(f"« {running} » est encore ouverte : clôturez-la d’abord.")
     try:
         with transaction.atomic():
             campaign = ConfirmationCampaign.objects.create(year=year, deadline=deadline, opened_by=user)
@@ -106,11 +106,11 @@ def send_confirmation_reminders(*, campaign: ConfirmationCampaign, user: User | 
     """
     campaign = _lock_campaign(campaign)
     if not campaign.accepts_answers():
-        raise BusinessRuleError("Cette confirmation n’est plus ouverte : ses liens ne répondent plus.")
+        raise BusinessRuleError("Cette confirmation n’est plus ouverte : ses liens ne sont plus valables.")
     waiting = get_confirmations_to_remind(campaign)
     sent = _send_links(campaign, waiting, user)
     if not sent:
-        raise BusinessRuleError(f"Personne n’est à relancer : {_explain_no_reminder(campaign, waiting)}.")
+        raise BusinessRuleError(f"Aucun adhérent à relancer : {_explain_no_reminder(campaign, waiting)}.")
     return sent
 
 
@@ -119,7 +119,7 @@ def _explain_no_reminder(campaign: ConfirmationCampaign, waiting: Sequence[Confi
     if waiting:
         return f"{format_count(len(waiting), 'adhérent')} sans réponse, et sans adresse e-mail"
     if campaign.confirmations.silent().exists():
-        return f"jamais deux fois en {REMINDER_DAYS} jours"
+        return f"une relance au plus tous les {REMINDER_DAYS} jours"
     return "tous ont répondu"
 
 
@@ -172,7 +172,7 @@ def correct(
         )
     except proposals.NoChangeError:
         if not remarks:
-            raise BusinessRuleError("Rien n’est corrigé : choisissez « Tout est exact ».") from None
+            raise BusinessRuleError("Vous n’avez rien modifié : choisissez « Tout est exact ».") from None
     confirmation.answered_at, confirmation.remarks = timezone.now(), remarks
     confirmation.save(update_fields=["answered_at", "remarks", "proposal"])
     data = {"organisation": confirmation.organisation_id, "proposal": confirmation.proposal_id}

@@ -163,12 +163,14 @@ def decide(
     proposal = _lock_pending_proposal(proposal)
     accepted, answer = sort_field_names(proposal.values.keys() & set(accepted)), answer.strip()
     if len(accepted) < len(proposal.values) and not answer:
-        raise BusinessRuleError("Dites au représentant pourquoi ce qui n’est pas coché est refusé.")
+        raise BusinessRuleError(
+            "Indiquez au représentant pourquoi les modifications non cochées sont refusées."
+        )
     proposed = build_proposed_changes(proposal.values, get_current_field_values(proposal.organisation))
     if seen != hash_proposed_changes(proposed):
         raise BusinessRuleError(
-            "La proposition ou la fiche a changé pendant que vous lisiez. "
-            "Regardez ce qu’elles disent maintenant, puis décidez."
+            "La proposition ou la fiche a été modifiée entre-temps. Vérifiez les nouvelles valeurs avant de "
+            "décider."
         )
     changes = _apply(proposal.organisation, get_changes_to_apply(proposed, accepted))
     if changes:
@@ -222,7 +224,7 @@ def _diff_with_organisation(organisation: Organisation, values: Mapping[str, obj
     # Ignore a stored value that differs only by normalisation, such as the spaces in a phone number.
     changes = {name: pair for name, pair in changes.items() if not _is_same_once_cleaned(name, *pair)}
     if not changes:
-        raise NoChangeError("Rien ne change : ces valeurs sont celles que le réseau connaît.")
+        raise NoChangeError("Aucune modification : ces valeurs sont déjà enregistrées.")
     return changes
 
 

@@ -45,14 +45,14 @@ class DueInspectView(RecordInspectView):
                     ("Montant", format_amount),
                     ("Reçu", format_paid),
                     ("Reste dû", format_outstanding),
-                    ("État", format_state),
+                    ("Statut", format_state),
                 ],
             ),
             self.facts(
                 "Appel",
                 [
                     "called_on",
-                    ("À payer au plus tard le", "due_on"),
+                    ("Échéance", "due_on"),
                     "reminded_on",
                     "exempt_on",
                     "exempt_reason",
@@ -77,7 +77,7 @@ class DueInspectView(RecordInspectView):
             ]
             for payment in entries
         ]
-        headings = ["Reçu le", "Montant", "Moyen", "Référence", "Reçu", "Suite", "Saisi par"]
+        headings = ["Reçu le", "Montant", "Mode de paiement", "Référence", "Reçu", "Annulation", "Saisi par"]
         return TableSection("Paiements", headings, rows, "Aucun paiement.")
 
 
@@ -137,7 +137,7 @@ def get_year_choices() -> list[tuple[int, str]]:
 
 class DueFilterSet(WagtailFilterSet):
     year = django_filters.MultipleChoiceFilter(label="Année", choices=get_year_choices, widget=CHECKBOXES)
-    state = django_filters.MultipleChoiceFilter(label="État", choices=DueState, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=DueState, widget=CHECKBOXES)
     waiting = checkbox_filter("À appeler, même payée en partie", "filter_waiting")
     college = RelatedRecordsFilter(label="Collège", queryset=lambda request: College.objects.all())
     department = RelatedRecordsFilter(
@@ -194,10 +194,10 @@ class DueViewSet(RecordViewSet):
         NumberColumn("amount", label="Montant", accessor=format_amount, sort_key="amount"),
         NumberColumn("paid", label="Reçu", accessor=format_paid, classname="bo-wide"),
         NumberColumn("outstanding", label="Reste dû", accessor=format_outstanding),
-        AbsoluteDateColumn("due_on", label="À payer au plus tard le", sort_key="due_on", classname="bo-wide"),
+        AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),
         UndeliveredStatusColumn(
             "state_label",
-            label="État",
+            label="Statut",
             accessor=format_state,
             sort_key="state",
             primary=lambda due: due.state == DueState.LATE,
@@ -209,12 +209,12 @@ class DueViewSet(RecordViewSet):
         ("Adhérent", "membership.organisation.display_name"),
         ("Année", "year"),
         ("Collège", "college.name"),
-        ("État", format_state),
+        ("Statut", format_state),
         ("Montant", "amount"),
         ("Reçu", "paid"),
         ("Reste dû", "outstanding"),
         ("Appelée le", "called_on"),
-        ("À payer au plus tard le", "due_on"),
+        ("Échéance", "due_on"),
         ("Dernière relance", "reminded_on"),
         ("Exonérée le", "exempt_on"),
         ("Motif de l’exonération", "exempt_reason"),

@@ -28,15 +28,15 @@ class PaymentForm(forms.Form):
         max_digits=9,
         decimal_places=2,
         localize=True,
-        help_text="En euros. Une partie seulement ? Notez ce qui est reçu : le reste demeure dû.",
+        help_text="En euros. En cas de paiement partiel, le solde reste dû.",
     )
     received_on = DatePickerField("Reçu le", initial=timezone.localdate)
-    means = forms.ChoiceField(label="Moyen", choices=Payment.Means)
+    means = forms.ChoiceField(label="Mode de paiement", choices=Payment.Means)
     reference = forms.CharField(
         label="Référence",
         max_length=100,
         required=False,
-        help_text="Du virement, ou numéro du chèque.",
+        help_text="Référence du virement ou numéro du chèque.",
     )
     #: The outstanding balance when the form was displayed, used to detect a duplicate submission.
     owed = forms.DecimalField(widget=forms.HiddenInput, required=False)
@@ -98,8 +98,8 @@ class DueTransitionView(TransitionView):
     def describe_delivery(self) -> str:
         """Return a sentence that says where the e-mail will go, or that the call must be printed."""
         if self.recipient:
-            return f"Une lettre part à {self.recipient.address}, l’appel en PDF joint."
-        return "Le réseau ne connaît aucune adresse où écrire : imprimez l’appel et postez-le."
+            return f"Un e-mail sera envoyé à {self.recipient.address}, avec l’appel de cotisation en PDF."
+        return "Aucune adresse e-mail n’est connue : imprimez l’appel et envoyez-le par courrier."
 
 
 class RecordDuePaymentView(DueTransitionView):
@@ -118,29 +118,35 @@ class RecordDuePaymentView(DueTransitionView):
 
     def consequences(self):
         return [
-            f"Il reste {euros(self.object.outstanding)} à recevoir ; davantage est refusé.",
-            "Un reçu numéroté est établi. Un paiement ne se corrige pas : une erreur s’annule.",
+            (
+                f"Il reste {euros(self.object.outstanding)} à recevoir. Le paiement ne peut pas dépasser ce "
+                "montant."
+            ),
+            (
+                "Un reçu numéroté est établi. En cas d’erreur, il faudra annuler le paiement et le saisir de "
+                "nouveau."
+            ),
         ]
 
 
 class CallDueView(PaymentInstructionsMixin, DueTransitionView):
-    slug, label, icon = "appeler", "Appeler", "mail"
+    slug, label, icon = "appeler", "Envoyer l’appel", "mail"
     service = staticmethod(dues.call_due)
     form_class = CallForm
-    done_message = "la cotisation est appelée."
+    done_message = "l’appel de cotisation est enregistré."
 
     @classmethod
     def possible(cls, due):
         return due.called_on is None and due.state in (DueState.TO_CALL, DueState.PARTLY)
 
     def consequences(self):
-        return [f"{euros(self.object.outstanding)} sont demandés.", self.describe_delivery()]
+        return [f"Montant demandé : {euros(self.object.outstanding)}.", self.describe_delivery()]
 
 
 class RemindDueView(PaymentInstructionsMixin, DueTransitionView):
     slug, label, icon = "relancer", "Relancer", "mail"
     service = staticmethod(dues.send_dues_reminder)
-    done_message = "le rappel est fait."
+    done_message = "le rappel est envoyé."
 
     @classmethod
     def possible(cls, due):
@@ -163,7 +169,7 @@ class ExemptView(DueTransitionView):
     def consequences(self):
         return [
             f"Les {euros(self.object.amount)} ne sont plus dus. Le motif reste interne.",
-            "Aucun message n’est envoyé : prévenez l’adhérent.",
+            "Aucun e-mail n’est envoyé : prévenez l’adhérent.",
         ]
 
 
@@ -199,12 +205,15 @@ class CancelPaymentView(ActionView):
     def consequences(self):
         payment = self.payment
         sentences = [
-            f"Les {euros(payment.amount)} reçus le {payment.received_on:%d/%m/%Y} ne comptent plus ; "
-            "les deux écritures restent visibles."
+            (
+                f"Les {euros(payment.amount)} reçus le {payment.received_on:%d/%m/%Y} sont annulés. "
+                "Le paiement "
+                "et son annulation restent visibles."
+            )
         ]
         if hasattr(payment, "receipt"):
             number = payment.receipt.full_number
-            sentences.append(f"Le reçu n° {number} garde son numéro et porte « annulé ».")
+            sentences.append(f"Le reçu n° {number} garde son numéro et porte la mention « annulé ».")
         return sentences
 
     def get_page_subtitle(self):

@@ -239,7 +239,12 @@ class CopyRatesView(DuesYearActionView):
         ]
 
     def consequences(self):
-        return ["Les collèges sans montant cette année prennent celui de l’an dernier, sous cette décision."]
+        return [
+            (
+                "Les collèges sans montant cette année reprennent celui de l’an dernier, avec la décision "
+                "indiquée."
+            )
+        ]
 
     def perform(self, data):
         new_rates = dues.copy_rates(year=self.year, user=self.request.user, **data)
@@ -283,9 +288,9 @@ class PrepareView(DuesYearActionView):
         if plan.existing_count:
             sentences.append(f"Déjà préparées : {plan.existing_count}.")
         sentences += [
-            f"Sans montant, laissé de côté : {item.college} ({len(item.members)})." for item in plan.lacking
+            f"Collège ignoré, sans montant : {item.college} ({len(item.members)})." for item in plan.lacking
         ]
-        sentences += [f"Sans collège, laissé de côté : {item}." for item in plan.without_college[:10]]
+        sentences += [f"Adhérent ignoré, sans collège : {item}." for item in plan.without_college[:10]]
         return sentences
 
     def perform(self, data):
@@ -308,8 +313,11 @@ class DuesMailingView(forms.PaymentInstructionsMixin, DuesYearActionView):
         if not count:
             return []
         return [
-            f"{format_count(count, 'adhérent')} sans adresse : désignez un représentant qui en a une, ou "
-            "notez celle de l’organisation."
+            (
+                f"{format_count(count, 'adhérent')} sans adresse e-mail : "
+                "ajoutez celle d’un représentant ou de "
+                "l’organisation."
+            )
         ]
 
     def get_email_label(self, due: Due) -> str:
@@ -320,7 +328,7 @@ class DuesMailingView(forms.PaymentInstructionsMixin, DuesYearActionView):
 class CallAllView(DuesMailingView):
     name, label, icon = "call_all", "Appeler les cotisations", "mail"
     form_class = forms.CallForm
-    headings = ("Adhérent", "Montant", "Lettre à")
+    headings = ("Adhérent", "Montant", "Destinataire")
     no_email_label = "sans adresse : à imprimer"
 
     @cached_property
@@ -337,8 +345,11 @@ class CallAllView(DuesMailingView):
         total = sum((due.outstanding for due in self.owing), ZERO)
         return [
             f"{format_count(len(self.owing), 'cotisation appelée')}, {euros(total)} en tout.",
-            f"{format_count(len(self.recipients_by_id), 'lettre')} "
-            "par e-mail, chacune avec son appel en PDF.",
+            (
+                f"{format_count(len(self.recipients_by_id), 'e-mail')} à envoyer, "
+                "avec l’appel de cotisation en "
+                "PDF."
+            ),
             *self.get_missing_email_warnings(),
             "Les adhérents exonérés, ou qui n’ont rien à payer, ne reçoivent rien.",
         ]
@@ -347,13 +358,13 @@ class CallAllView(DuesMailingView):
         called, emailed, errors = dues.call_all(year=self.year, user=self.request.user, **data)
         return (
             f"{format_count(called, 'cotisation appelée')}, "
-            f"{format_count(emailed, 'lettre partie')}. {errors}"
+            f"{format_count(emailed, 'e-mail envoyé')}. {errors}"
         )
 
 
 class RemindAllView(DuesMailingView):
-    name, label, icon = "remind_all", "Relancer les retards", "mail"
-    headings = ("Adhérent", "Reste dû", "À payer au plus tard le", "Dernière relance", "Lettre à")
+    name, label, icon = "remind_all", "Relancer les impayés", "mail"
+    headings = ("Adhérent", "Reste dû", "Échéance", "Dernière relance", "Destinataire")
 
     @cached_property
     def owing(self) -> list[Due]:
@@ -376,7 +387,7 @@ class RemindAllView(DuesMailingView):
         return [
             f"{format_count(number, 'rappel')} par e-mail, avec l’appel en PDF.",
             *self.get_missing_email_warnings(),
-            "Qui a été relancé il y a peu ne l’est pas une seconde fois (réglages : Cotisations).",
+            "Les adhérents relancés récemment sont exclus (délai à régler dans Paramètres › Cotisations).",
         ]
 
     def perform(self, data):

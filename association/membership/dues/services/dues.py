@@ -109,7 +109,11 @@ def copy_rates(*, year: int, decision: str, user: User | None = None) -> list[Du
         if college.pk in previous_rates and college.pk not in colleges_with_rate
     ]
     if not new_rates:
-        reason = f"{year} a déjà tous les siens" if previous_rates else f"aucun n’est fixé pour {year - 1}"
+        reason = (
+            f"{year} a déjà un montant pour chaque collège"
+            if previous_rates
+            else f"aucun n’est fixé pour {year - 1}"
+        )
         raise BusinessRuleError(f"Aucun montant à reprendre : {reason}.")
     for rate in new_rates:
         rate.save()
@@ -243,7 +247,7 @@ def call_due(
     _check_payment_instructions()
     due_on = due_on or on + timedelta(days=DuesSettings.current().payment_days)
     if due_on < on:
-        raise BusinessRuleError("Le dernier jour pour payer ne peut pas être passé.")
+        raise BusinessRuleError("L’échéance ne peut pas être dans le passé.")
     due.called_on, due.due_on = on, due_on
     due.save(update_fields=["called_on", "due_on", "updated_at"])
     changes = {"called_on": [None, on], "due_on": [None, due_on]}
@@ -315,12 +319,13 @@ def send_dues_reminder(*, due: Due, on: date | None = None, user: User | None = 
         raise BusinessRuleError(f"« {due} » n’est pas en retard.")
     if not can_remind(due.reminded_on, on, min_days=min_days):
         raise BusinessRuleError(
-            f"« {due} » a été relancée le {due.reminded_on:%d/%m/%Y} : jamais deux fois en {min_days} jours."
+            f"« {due} » a été relancée le {due.reminded_on:%d/%m/%Y} : une relance au plus tous les "
+            f"{min_days} jours."
         )
     _check_payment_instructions()
     before, due.reminded_on = due.reminded_on, on
     if not _send_due_email(due, "reminder", f"membership.dues_reminder:{due.pk}:{on.isoformat()}"):
-        raise BusinessRuleError(f"Le réseau ne connaît aucune adresse où écrire à « {due.membership} ».")
+        raise BusinessRuleError(f"Aucune adresse e-mail n’est connue pour « {due.membership} ».")
     due.save(update_fields=["reminded_on", "updated_at"])
     audit.record(due, "membership.remind_due", user=user, changes={"reminded_on": [before, on]})
     return due
@@ -339,7 +344,8 @@ def remind_all(*, year: int | None = None, user: User | None = None) -> tuple[in
     if not waiting:
         late = Due.objects.in_state(DueState.LATE)
         raise BusinessRuleError(
-            f"Tous les retards ont été relancés il y a moins de {DuesSettings.current().reminder_days} jours."
+            "Toutes les cotisations en retard ont été relancées il y a moins de "
+            f"{DuesSettings.current().reminder_days} jours."
             if (late.filter(year=year) if year else late).exists()
             else "Aucune cotisation n’est en retard."
         )

@@ -46,7 +46,7 @@ def record_payment(
     today = today or timezone.localdate()
     due = lock_due(due)
     if received_on > today:
-        raise BusinessRuleError("Cette date est dans l’avenir.")
+        raise BusinessRuleError("Cette date ne peut pas être dans le futur.")
     _raise_payment_error(get_payment_error_code(due.account, amount), due)
     check_balance_unchanged(owed, due.outstanding)
     payment = Payment.objects.create(
@@ -75,8 +75,8 @@ def check_balance_unchanged(seen: Decimal | None, outstanding: Decimal) -> None:
     """
     if seen not in (None, outstanding):
         raise BusinessRuleError(
-            "Ce qui reste à payer vient de changer : ce paiement est peut-être déjà enregistré. "
-            "Retournez à la fiche pour le vérifier."
+            "Le reste dû vient de changer : ce paiement est peut-être déjà enregistré. Retournez à la fiche "
+            "pour le vérifier."
         )
 
 
@@ -92,7 +92,9 @@ def cancel_payment(*, payment: Payment, reason: str, user: User | None = None) -
     due = lock_due(payment.due)
     payment = Payment.objects.select_for_update(of=("self",)).get(pk=payment.pk)
     if payment.cancels_id:
-        raise BusinessRuleError("Ceci est déjà une annulation : enregistrez de nouveau le paiement.")
+        raise BusinessRuleError(
+            "Cette ligne est une annulation. Pour rétablir le paiement, enregistrez-le de nouveau."
+        )
     if Payment.objects.filter(cancels=payment).exists():
         raise BusinessRuleError("Ce paiement est déjà annulé.")
     entry = Payment.objects.create(
@@ -127,13 +129,13 @@ def _issue_receipt(payment: Payment, day: date) -> Receipt:
 def _raise_payment_error(error_code: str, due: Due) -> None:
     """Raise the BusinessRuleError that matches a code from get_payment_error_code(), if there is one."""
     if error_code == "not_an_amount":
-        raise BusinessRuleError("Un paiement est un montant en euros, au-dessus de 0, au centime près.")
+        raise BusinessRuleError("Saisissez un montant en euros supérieur à 0, avec deux décimales au plus.")
     if error_code == "exempt":
         raise BusinessRuleError(f"« {due} » est exonérée : levez d’abord l’exonération.")
     if error_code == "too_much" and not due.outstanding:
         raise BusinessRuleError(f"« {due} » est déjà réglée : il n’y a plus rien à recevoir.")
     if error_code == "too_much":
         raise BusinessRuleError(
-            f"Il reste {euros(due.outstanding)} à payer : n’enregistrez que cette somme. Ce qui est en "
-            "trop se rend à l’adhérent, ou se note sur sa cotisation d’une autre année."
+            f"Il reste {euros(due.outstanding)} à payer : n’enregistrez que cette somme. Remboursez le "
+            "trop-perçu à l’adhérent, ou reportez-le sur une autre année."
         )

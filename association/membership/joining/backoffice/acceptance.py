@@ -22,10 +22,10 @@ class AcceptForm(forms.Form):
 
     seen = forms.CharField(widget=forms.HiddenInput)
     organisation = forms.ModelChoiceField(
-        label="Organisation connue",
+        label="Organisation existante",
         queryset=Organisation.objects.all(),
         required=False,
-        help_text="Celle que le réseau connaît déjà. Vide : une fiche est créée avec ce qui a été tapé.",
+        help_text="Laissez vide pour créer une fiche à partir des informations saisies.",
     )
     college = forms.ModelChoiceField(label="Collège", queryset=College.objects.filter(in_use=True))
     on = DatePickerField("Candidature du")
@@ -166,7 +166,7 @@ class AcceptView(ApplicationTransition):
             "L’organisation devient candidate : son adhésion attend la décision d’admission.",
             "Le titulaire, et le suppléant s’il y en a un, sont désignés à partir d’aujourd’hui, avec leur "
             "fonction et leur adresse.",
-            "La page de suivi du contact avance d’une étape. Aucun message n’est envoyé.",
+            "La page de suivi du contact est mise à jour. Aucun e-mail n’est envoyé.",
         ]
 
     def form_valid(self, form):

@@ -35,10 +35,10 @@ SAME_NUMBER = {"same_number": "même n° FINESS ou SIRET"}
 
 class AnswerForm(forms.Form):
     answer = forms.CharField(
-        label="Ce que vous écrivez au contact",
+        label="Message au contact",
         max_length=1500,
         widget=forms.Textarea(attrs={"rows": 4}),
-        help_text="Ce texte est dans l’e-mail qu’il reçoit, et sur la page de suivi.",
+        help_text="Ce texte lui est envoyé par e-mail et figure sur sa page de suivi.",
     )
 
 
@@ -80,7 +80,13 @@ class ApplicationInspectView(RecordInspectView):
     def get_notices(self):
         application = self.object
         if application.state == Application.State.UNCONFIRMED:
-            return [Notice("Adresse du contact à confirmer : rien ne dit encore qui a déposé la demande.")]
+            return [
+                Notice(
+                    "Le contact n’a pas encore confirmé son adresse e-mail : "
+                    "l’auteur de la demande n’est pas "
+                    "vérifié."
+                )
+            ]
         return []
 
     def get_sections(self):
@@ -102,11 +108,11 @@ class ApplicationInspectView(RecordInspectView):
         ]
         return [
             self.facts(
-                "Ce qui a été tapé",
+                "Informations saisies",
                 [
                     "name", "type", "finess", "siret", "street", "address_extra", "postcode", "city",
                     "college",
-                    ("Rejoint le réseau", lambda application: application.get_joining_display()),
+                    ("Mode d’adhésion", lambda application: application.get_joining_display()),
                     "network", "message",
                     ("Textes acceptés", lambda application: [str(text) for text in application.texts.all()]),
                 ],
@@ -139,9 +145,9 @@ class ApplicationInspectView(RecordInspectView):
             ]
             for organisation, _, reasons in similar
         ]
-        headings = ["Organisation", "Adresse", "Numéro", "Adhésion", "Pourquoi elle"]
+        headings = ["Organisation", "Adresse", "Numéro", "Adhésion", "Ressemblance"]
         return TableSection(
-            "Organisations connues qui lui ressemblent", headings, rows, "Aucune : une fiche sera créée."
+            "Organisations similaires déjà enregistrées", headings, rows, "Aucune : une fiche sera créée."
         )
 
     def format_match_reasons(self, organisation: Organisation, reasons: Iterable[str]) -> str:
@@ -170,7 +176,7 @@ class ApplicationInspectView(RecordInspectView):
 
 
 class ApplicationFilterSet(WagtailFilterSet):
-    state = django_filters.MultipleChoiceFilter(label="État", choices=Application.State, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=Application.State, widget=CHECKBOXES)
 
     class Meta:
         model = Application
@@ -199,7 +205,7 @@ class ApplicationViewSet(RecordViewSet):
         AbsoluteDateColumn("created_at", label="Déposée le", sort_key="created_at"),
         StatusTagColumn(
             "get_state_display",
-            label="État",
+            label="Statut",
             sort_key="state",
             primary=lambda row: row.state == Application.State.RECEIVED,
         ),
@@ -213,7 +219,7 @@ class ApplicationViewSet(RecordViewSet):
         ("Collège souhaité", "college"),
         ("Contact", "contact_name"),
         ("Adresse e-mail", "contact_email"),
-        ("État", "get_state_display"),
+        ("Statut", "get_state_display"),
         ("Déposée le", "created_at"),
         ("Étudiée par", "decided_by"),
         ("Étudiée le", "decided_at"),

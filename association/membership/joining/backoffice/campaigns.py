@@ -31,9 +31,7 @@ class CampaignForm(WagtailAdminModelForm):
         data = super().clean()
         drafts = SignatureCampaign.objects.filter(state=State.DRAFT)
         if self.instance.pk and not drafts.filter(pk=self.instance.pk).exists():
-            raise ValidationError(
-                "Cette campagne est ouverte : ses lettres sont parties, elle ne change plus."
-            )
+            raise ValidationError("Cette campagne n’est plus modifiable : ses e-mails ont été envoyés.")
         if data.get("deadline") and data["deadline"] <= today():
             self.add_error("deadline", "Choisissez un jour à venir.")
         return data
@@ -52,7 +50,7 @@ class SignatureCampaignTransitionView(TransitionView):
 
 
 def format_sent_count(count: int) -> str:
-    return f"{count} lettre part" if count < 2 else f"{count} lettres partent"
+    return f"{count} e-mail envoyé" if count < 2 else f"{count} e-mails envoyés"
 
 
 class CampaignMailingView(SignatureCampaignTransitionView):
@@ -68,7 +66,7 @@ class CampaignMailingView(SignatureCampaignTransitionView):
 
 
 class OpenView(CampaignMailingView):
-    slug, label, icon = "ouvrir", "Envoyer les lettres", "mail"
+    slug, label, icon = "ouvrir", "Envoyer les e-mails", "mail"
     service = staticmethod(services.open_campaign)
     required_state = State.DRAFT
     success_prefix = "la campagne est ouverte, "
@@ -90,9 +88,11 @@ class OpenView(CampaignMailingView):
         rows = self.unsigned
         sent = sum(line.recipient is not None for line in rows)
         sentences = [
-            f"{format_sent_count(sent)} aujourd’hui, chacune avec son "
-            "lien de signature. La liste est sur la fiche.",
-            "Tous restent membres : leur première signature compte.",
+            (
+                f"{format_sent_count(sent)} aujourd’hui, avec un lien de signature personnel. La liste des "
+                "destinataires est sur la fiche."
+            ),
+            "Tous restent membres : leur signature précédente reste valable.",
             "La campagne ne se modifie plus ensuite.",
         ]
         if len(rows) > sent:
@@ -106,21 +106,24 @@ class RemindView(CampaignMailingView):
 
     def consequences(self):
         return [
-            "Un rappel part à ceux qui n’ont pas signé, et une première lettre aux membres arrivés depuis.",
-            "Personne n’est relancé deux fois en trois jours.",
+            (
+                "Un rappel est envoyé aux membres qui n’ont pas signé, et un premier e-mail aux nouveaux "
+                "membres."
+            ),
+            "Un membre est relancé au plus une fois tous les trois jours.",
         ]
 
 
 class CloseView(SignatureCampaignTransitionView):
-    slug, label, icon = "clore", "Clore", "cross"
+    slug, label, icon = "clore", "Clôturer", "cross"
     service = staticmethod(services.close_campaign)
     serious = True
     done_message = "la campagne est close."
 
     def consequences(self):
         return [
-            "Les liens de signature de cette campagne ne marchent plus. Ce qui est signé le reste.",
-            "Une signature sur papier s’enregistre toujours depuis l’adhésion.",
+            "Les liens de signature de cette campagne sont désactivés. Les signatures sont conservées.",
+            "Vous pourrez toujours enregistrer une signature sur papier depuis l’adhésion.",
         ]
 
 
@@ -139,10 +142,10 @@ class CampaignInspectView(RecordInspectView):
         notices = []
         if self.object.state == State.DRAFT and not self.object.text.document_id:
             notices.append(
-                Notice("Ce texte n’a pas de document publié : versez-le avant d’envoyer les lettres.")
+                Notice("Ce texte n’a pas de document publié : ajoutez-le avant d’envoyer les e-mails.")
             )
         if self.object.state == State.OPEN and self.object.deadline < today():
-            notices.append(Notice("La date limite est passée : relancez, ou closez la campagne."))
+            notices.append(Notice("La date limite est passée : envoyez une relance ou clôturez la campagne."))
         without_email = sum(line.recipient is None and not line.signed for line in self.lines)
         if without_email and self.object.state != State.CLOSED:
             notices.append(Notice(f"Sans adresse e-mail : {without_email}. Prévenez-les par courrier."))
@@ -153,7 +156,7 @@ class CampaignInspectView(RecordInspectView):
         url = reverse("signaturecampaign:state", args=[self.object.pk])
         return [
             *super().header_more_buttons,
-            Button("Exporter l’état (XLSX)", url=url, icon_name="download", priority=20),
+            Button("Exporter le suivi (XLSX)", url=url, icon_name="download", priority=20),
         ]
 
     def get_sections(self):
@@ -169,7 +172,7 @@ class CampaignInspectView(RecordInspectView):
         rows, total = count_signatures_by_college((line.college, line.signed) for line in self.lines)
         return TableSection(
             "Avancement",
-            ["Collège", "Ont signé", "Membres", "Part"],
+            ["Collège", "Ont signé", "Membres", "Taux"],
             [[row.college, row.signed, row.total, f"{row.percent} %"] for row in (*rows, total)],
             "Aucun membre.",
         )
@@ -187,8 +190,8 @@ class CampaignInspectView(RecordInspectView):
             for line in missing
         ]
         draft = self.object.state == State.DRAFT
-        heading = "Qui recevra la lettre" if draft else "Qui n’a pas signé"
-        headings = ["Adhérent", "Collège", "Destinataire", "Adresse", "Lettre"]
+        heading = "Destinataires" if draft else "Signatures manquantes"
+        headings = ["Adhérent", "Collège", "Destinataire", "Adresse", "Envoi"]
         return TableSection(heading, headings, rows, "Tous les membres ont signé.")
 
 
@@ -198,10 +201,18 @@ def format_email_status(line):
     if line.link is None:
         return "à envoyer"
     plural = "s" if line.link.letters > 1 else ""
-    return f"{line.link.letters} envoyée{plural}, dernière le {line.written_on:%d/%m/%Y}"
+    return f"{line.link.letters} e-mail{plural}, dernier envoi le {line.written_on:%d/%m/%Y}"
 
 
-HEADINGS = ("Organisation", "Collège", "Signé le", "Destinataire", "Adresse", "Lettres", "Dernière lettre")
+HEADINGS = (
+    "Organisation",
+    "Collège",
+    "Signé le",
+    "Destinataire",
+    "Adresse",
+    "E-mails envoyés",
+    "Dernier envoi",
+)
 
 
 class SignatureStatusExportView(PermissionCheckedMixin, View):
@@ -251,13 +262,13 @@ class CampaignViewSet(RecordViewSet):
         AbsoluteDateColumn("deadline", label="À signer avant le", sort_key="deadline"),
         AbsoluteDateColumn("opened_at", label="Ouverte le", sort_key="opened_at"),
         StatusTagColumn(
-            "get_state_display", label="État", sort_key="state", primary=lambda row: row.state == State.OPEN
+            "get_state_display", label="Statut", sort_key="state", primary=lambda row: row.state == State.OPEN
         ),
     ]
     export = [
         ("Texte", "text"),
         ("À signer avant le", "deadline"),
-        ("État", "get_state_display"),
+        ("Statut", "get_state_display"),
         ("Ouverte le", "opened_at"),
         ("Close le", "closed_at"),
     ]

@@ -76,7 +76,7 @@ def _signing_links_section(membership: Membership) -> list[TableSection]:
         ]
         for link in links
     ]
-    return [TableSection("Liens de signature", ["Pour", "À", "Adresse", "Dernier envoi", "Valable"], rows)]
+    return [TableSection("Liens de signature", ["Objet", "À", "Adresse", "Dernier envoi", "Validité"], rows)]
 
 
 def _resignation_section(membership: Membership) -> list[FieldsSection]:
@@ -86,7 +86,7 @@ def _resignation_section(membership: Membership) -> list[FieldsSection]:
     rows = [
         ("Lettre du", french_date(resignation.letter_on)),
         ("Reçue le", french_date(resignation.received_on)),
-        ("Effet le", french_date(resignation.effect_on)),
+        ("Date d’effet", french_date(resignation.effect_on)),
         ("Signée par", ", ".join(part for part in (resignation.signatory, resignation.capacity) if part)),
     ]
     if resignation.letter:
@@ -110,7 +110,7 @@ def _exclusions_section(membership: Membership) -> list[TableSection]:
         ]
         for procedure in procedures
     ]
-    return [TableSection("Procédures de radiation", ["Ouverte le", "Motif", "Audition", "État"], rows)]
+    return [TableSection("Procédures de radiation", ["Ouverte le", "Motif", "Audition", "Statut"], rows)]
 
 
 # Dashboard panels.
@@ -138,7 +138,7 @@ def unrecorded_hearings_panel(user):
 def overdue_campaigns_panel(user):
     late = SignatureCampaign.objects.filter(state=CampaignState.OPEN, deadline__lt=this_day())
     late = late.select_related("text").order_by("deadline", "pk")
-    return build_list_panel("Campagnes de signature à clore", late, "signaturecampaign:index")
+    return build_list_panel("Campagnes de signature à clôturer", late, "signaturecampaign:index")
 
 
 dashboard.register_quick_link(

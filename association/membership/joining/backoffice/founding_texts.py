@@ -18,7 +18,7 @@ class FoundingTextInspectView(RecordInspectView):
             return []
         return [
             Notice(
-                "Le site nomme ce texte, mais le public ne peut pas le lire : donnez-lui un document public."
+                "Ce texte est cité sur le site, mais n’est pas consultable : associez-lui un document public."
             )
         ]
 
@@ -31,7 +31,9 @@ class FoundingTextInspectView(RecordInspectView):
             [link_to_record(signature.membership), french_date(signature.signed_on), signature.signed_by]
             for signature in signatures.order_by("membership__organisation__display_name")
         ]
-        return TableSection("Signé par", ["Adhérent", "Le", "Signataire"], rows, "Personne pour l’instant.")
+        return TableSection(
+            "Signé par", ["Adhérent", "Date", "Signataire"], rows, "Aucune signature pour l’instant."
+        )
 
 
 class FoundingTextViewSet(RecordViewSet):

@@ -23,9 +23,9 @@ class Application(models.Model):
 
     class Joining(models.TextChoices):
         DIRECT = "direct", "Directement"
-        NETWORK = "network", "À travers un réseau territorial"
+        NETWORK = "network", "Par un réseau territorial"
 
-    state = models.CharField("état", max_length=12, choices=State, default=State.UNCONFIRMED)
+    state = models.CharField("statut", max_length=12, choices=State, default=State.UNCONFIRMED)
     organisation = models.ForeignKey(
         Organisation,
         models.SET_NULL,

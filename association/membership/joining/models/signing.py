@@ -27,9 +27,9 @@ class SignatureCampaign(models.Model):
     message = models.TextField(
         "mot d’accompagnement",
         blank=True,
-        help_text="Ce qui change dans cette version. Il est dans la lettre.",
+        help_text="Présentez les changements de cette version. Ce texte figure dans l’e-mail.",
     )
-    state = models.CharField("état", max_length=6, choices=State, default=State.DRAFT, editable=False)
+    state = models.CharField("statut", max_length=6, choices=State, default=State.DRAFT, editable=False)
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
     opened_at = models.DateTimeField("ouverte le", null=True, editable=False)
     closed_at = models.DateTimeField("close le", null=True, editable=False)
@@ -78,7 +78,7 @@ class SigningLink(models.Model):
     address = models.EmailField("adresse")
     sent_at = models.DateTimeField("envoyé le")
     #: The number of e-mails sent with this link, including the first one.
-    letters = models.PositiveSmallIntegerField("lettres envoyées", default=1)
+    letters = models.PositiveSmallIntegerField("e-mails envoyés", default=1)
     expires_on = models.DateField("valable jusqu’au")
     revoked_at = models.DateTimeField("annulé le", null=True, blank=True)
     created_at = models.DateTimeField("créé le", auto_now_add=True)
@@ -115,7 +115,7 @@ class OnlineSignature(models.Model):
         SigningLink, models.SET_NULL, null=True, related_name="signatures", verbose_name="lien"
     )
     address = models.EmailField("lien envoyé à")
-    statement = models.TextField("ce qui a été coché")
+    statement = models.TextField("engagement accepté")
     at = models.DateTimeField("à")
     user = account_field("compte connecté", editable=True)
 

@@ -71,7 +71,7 @@ class FoundingText(models.Model):
             "document": signed.document_id and self.document_id != signed.document_id,
         }
         if names := [name for name, differs in (changed or {}).items() if differs]:
-            message = "Des adhérents ont signé ce texte, ou le signent : ajoutez-en une nouvelle version."
+            message = "Ce texte est signé ou en cours de signature : ajoutez une nouvelle version."
             raise ValidationError(dict.fromkeys(names, message))
 
 
@@ -89,7 +89,7 @@ class Signature(models.Model):
     signed_on = models.DateField("signé le")
     signatory = models.CharField("signataire", max_length=120, blank=True)
     capacity = models.CharField(
-        "qualité", max_length=120, blank=True, help_text="À quel titre : directrice générale, président…"
+        "qualité", max_length=120, blank=True, help_text="Par exemple : directrice générale, président…"
     )
     scan = models.FileField("exemplaire signé", upload_to="signatures/", storage=private_storage, blank=True)
     created_at = models.DateTimeField(auto_now_add=True)

@@ -50,7 +50,7 @@ LABELS = {
     "contact_phone": "Téléphone",
     "network": "Lequel ?",
     "joining": "Votre organisation rejoint le réseau",
-    "message": "Un mot pour le réseau",
+    "message": "Message au réseau",
     "college": "Collège souhaité",
 } | {
     f"{role}_{name}": label
@@ -65,8 +65,8 @@ LABELS = {
 HELP_TEXTS = {
     "finess": "9 caractères, pour un établissement de santé.",
     "siret": "14 chiffres.",
-    "contact_email": "Nous y envoyons le lien qui confirme et qui suit votre demande.",
-    "network": "Si vous rejoignez le réseau à travers un réseau territorial.",
+    "contact_email": "Vous y recevrez le lien pour confirmer et suivre votre demande.",
+    "network": "Si vous rejoignez le réseau par un réseau territorial.",
     "college": "Le réseau vérifie ce choix avec vous.",
 }
 
@@ -113,7 +113,7 @@ class ApplicationForm(forms.ModelForm):
             if isinstance(value, str) and name != "message":
                 data[name] = cleaners.normalize_line(value)
                 if name in NO_LINK_FIELDS and cleaners.contains_url_or_email(value):
-                    self.add_error(name, "Pas d’adresse de site ni d’e-mail ici.")
+                    self.add_error(name, "Ce champ ne doit contenir ni adresse web ni adresse e-mail.")
         for name, cleaner in FIELD_CLEANERS.items():
             self._apply_cleaner(data, name, cleaner)
         self._check_network(data)
@@ -124,14 +124,14 @@ class ApplicationForm(forms.ModelForm):
         if data.get("joining") == Application.Joining.DIRECT:
             data["network"] = ""
         elif not data.get("network"):
-            self.add_error("network", "Dites à travers quel réseau territorial.")
+            self.add_error("network", "Indiquez le réseau territorial.")
 
     def _check_deputy(self, data: dict) -> None:
         if self.errors.keys() & set(DEPUTY_FIELDS) or not any(data.get(name) for name in DEPUTY_FIELDS):
             return
         for name in DEPUTY_FIELDS[1:]:
             if not data.get(name):
-                self.add_error(name, "Complétez le suppléant, ou laissez ses quatre lignes vides.")
+                self.add_error(name, "Remplissez les quatre champs du suppléant, ou laissez-les tous vides.")
 
     def _apply_cleaner(self, data: dict, name: str, cleaner: Callable[[str], str | None]) -> None:
         if not data.get(name):
@@ -191,12 +191,12 @@ class SigningForm(forms.Form):
     capacity = forms.CharField(
         label="Qualité",
         max_length=120,
-        help_text="À quel titre : directrice générale, président…",
+        help_text="Par exemple : directrice générale, président…",
         widget=forms.TextInput(attrs={"autocomplete": "organization-title"}),
     )
     scan = ScanField(
         "Exemplaire signé à la main",
-        help_text="Si votre organisation en garde un. PDF, PNG ou JPEG, 10 Mo au plus.",
+        help_text="Si vous en avez un. PDF, PNG ou JPEG, 10 Mo au plus.",
     )
     agreed = forms.BooleanField(
         label="J’ai lu ces textes, je suis habilité à engager l’organisation, et je signe en son nom.",

@@ -80,9 +80,8 @@ def apply_online(
         >= MAX_APPLICATION_LINKS_PER_DAY
     ):
         raise BusinessRuleError(
-            f"{MAX_APPLICATION_LINKS_PER_DAY} demandes sont déjà parties "
-            "à cette adresse aujourd’hui : ouvrez le lien de "
-            "l’une d’elles, ou écrivez au réseau."
+            f"{MAX_APPLICATION_LINKS_PER_DAY} e-mails ont déjà été envoyés à cette adresse aujourd’hui : "
+            "ouvrez le lien de l’un d’eux, ou écrivez au réseau."
         )
     last_hour = Application.objects.filter(created_at__gte=now - timedelta(hours=1))
     if not first_of_visitor and last_hour.count() >= settings.APPLICATIONS_AN_HOUR:
@@ -271,15 +270,17 @@ def _check_snapshot_is_current(
         return
     if seen.partition(":")[0] == current.partition(":")[0]:
         raise BusinessRuleError(
-            "La candidature ou la fiche a changé pendant que vous lisiez : voici ce qu’elles disent "
-            "maintenant. Rien n’est transmis."
+            "La candidature ou la fiche a été modifiée entre-temps. La candidature n’a pas été transmise : "
+            "vérifiez les nouvelles valeurs."
         )
     if organisation:
         raise BusinessRuleError(
-            f"Vous rattachez la candidature à « {organisation} » : comparez sa fiche avec ce "
-            "qui a été tapé, puis confirmez."
+            f"Vous rattachez la candidature à « {organisation} » : comparez sa fiche avec les informations "
+            "saisies, puis confirmez."
         )
-    raise BusinessRuleError("Une nouvelle fiche sera créée : relisez ce qui a été tapé, puis confirmez.")
+    raise BusinessRuleError(
+        "Une nouvelle fiche sera créée : relisez les informations saisies, puis confirmez."
+    )
 
 
 def _create_organisation(application: Application) -> Organisation:
@@ -326,7 +327,7 @@ def _lock_application(application: Application) -> Application:
 def get_wrong_state_message(application: Application) -> str:
     """Return the error message for an action that the application's current state does not allow."""
     if application.state == Application.State.UNCONFIRMED:
-        return "L’adresse du contact n’est pas encore confirmée : attendez qu’elle le soit."
+        return "Le contact n’a pas encore confirmé son adresse e-mail. Attendez sa confirmation."
     return f"Cette candidature est maintenant « {application.get_state_display().lower()} »."
 
 

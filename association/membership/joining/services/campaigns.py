@@ -121,7 +121,8 @@ def remind(*, campaign: SignatureCampaign, user: User | None) -> int:
     ]
     if not due:
         raise BusinessRuleError(
-            f"Personne à relancer : {_explain_no_reminders(len(unsigned) - len(reachable), len(reachable))}."
+            "Aucun adhérent à relancer : "
+            f"{_explain_no_reminders(len(unsigned) - len(reachable), len(reachable))}."
         )
     sent = _send_links(campaign, due)
     audit.record(campaign, "membership.remind_campaign", user=user, data={"letters": sent})
@@ -133,7 +134,7 @@ def _explain_no_reminders(without_email: int, recently_emailed: int) -> str:
     reasons = [f"{format_count(without_email, 'adhérent')} sans adresse e-mail"] if without_email else []
     if recently_emailed:
         reasons.append(
-            f"{format_count(recently_emailed, 'lettre partie')} il y a "
+            f"{format_count(recently_emailed, 'e-mail envoyé')} il y a "
             f"moins de {MIN_DAYS_BETWEEN_SIGNING_EMAILS} jours"
         )
     return format_list(reasons or ["tous les adhérents ont signé"])

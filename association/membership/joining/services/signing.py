@@ -173,7 +173,8 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
     membership = lock_membership(membership)
     if membership.ended_on or membership.status != Status.ADMITTED:
         raise BusinessRuleError(
-            "Le lien de signature s’envoie à une organisation admise, dont il manque une signature."
+            "Le lien de signature ne peut être envoyé qu’à une organisation admise à qui il manque une "
+            "signature."
         )
     if not get_unsigned_texts(membership):
         raise BusinessRuleError(
@@ -183,7 +184,7 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
     recipient = get_signing_recipient(membership)
     if recipient is None:
         raise BusinessRuleError(
-            "Aucune adresse e-mail : désignez un représentant qui en a une, ou notez celle de l’organisation."
+            "Aucune adresse e-mail : ajoutez celle d’un représentant ou de l’organisation."
         )
     now = timezone.now()
     membership.signing_links.filter(campaign=None, revoked_at=None).update(revoked_at=now)
@@ -281,14 +282,14 @@ def sign_online(
         raise BusinessRuleError("Ce lien n’est plus valable : demandez-en un autre au réseau.")
     texts_due = get_texts_to_sign(link)
     if not texts_due:
-        raise BusinessRuleError("C’est déjà signé : il n’y a plus rien à faire.")
+        raise BusinessRuleError("Ces textes sont déjà signés. Vous n’avez plus rien à faire.")
     if not is_recipient_still_authorised(link):
         raise BusinessRuleError(
-            "Ce lien a été envoyé à quelqu’un qui ne représente plus l’organisation : demandez au "
-            "réseau d’écrire à son représentant d’aujourd’hui."
+            "Ce lien a été envoyé à quelqu’un qui ne représente plus l’organisation : demandez au réseau "
+            "d’écrire à son représentant actuel."
         )
     if {text.pk for text in texts_due} != {text.pk for text in texts}:
-        raise BusinessRuleError("Un texte a changé pendant que vous lisiez : relisez, puis signez.")
+        raise BusinessRuleError("Un texte a été modifié entre-temps : relisez-le avant de signer.")
     now = timezone.now()
     signatures = []
     # The upload is read once, because saving a large file moves it and each signature needs its own copy.

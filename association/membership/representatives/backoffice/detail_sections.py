@@ -35,7 +35,7 @@ def build_representatives_section(rows: Iterable[Representative]) -> TableSectio
         for row in rows
     ]
     headings = ["Personne", "Qualité", "À partir du", "Jusqu’au", "Désigné par"]
-    return TableSection("Représentants", headings, cells, "Personne ne représente cette organisation.")
+    return TableSection("Représentants", headings, cells, "Cette organisation n’a aucun représentant.")
 
 
 @sections.register
@@ -57,7 +57,7 @@ def build_representations_section(person: Person, user: User) -> TableSection | 
         for row in rows
     ]
     headings = ["Organisation", "Qualité", "À partir du", "Jusqu’au", "Désigné par"]
-    return TableSection("Représente", headings, cells, "Aucune organisation.")
+    return TableSection("Organisations représentées", headings, cells, "Aucune organisation.")
 
 
 def _format_dates(row: Representative) -> list[str]:

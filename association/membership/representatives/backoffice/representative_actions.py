@@ -41,18 +41,18 @@ class ReplaceForm(RepresentativeForm):
 
 
 class EndForm(forms.Form):
-    on = DatePickerField("Jusqu’au", initial=today, help_text="Ce jour-là, la personne ne représente plus.")
+    on = DatePickerField("Jusqu’au", initial=today, help_text="Le mandat prend fin la veille de cette date.")
 
 
 class CorrectForm(forms.Form):
     kind = forms.ChoiceField(label="Qualité", choices=Kind, widget=forms.RadioSelect)
     start_on = DatePickerField("À partir du")
-    end_on = DatePickerField("Jusqu’au", required=False, help_text="Vide tant que la personne représente.")
+    end_on = DatePickerField("Jusqu’au", required=False, help_text="Laissez vide si le mandat est en cours.")
     decision = DecisionField()
 
 
 ESPACE_ACCESS_MESSAGE = "voit cette organisation dans son espace et peut proposer des modifications."
-HOLDER_NOTIFIED_MESSAGE = "Le titulaire en place aujourd’hui, s’il y en a un, en est prévenu par e-mail."
+HOLDER_NOTIFIED_MESSAGE = "Le titulaire actuel, s’il y en a un, est prévenu par e-mail."
 
 
 class DesignateView(term_actions.DesignateView):
@@ -64,9 +64,9 @@ class DesignateView(term_actions.DesignateView):
     def consequences(self):
         return [
             f"À partir de ce jour, la personne {ESPACE_ACCESS_MESSAGE}",
-            "Une organisation a un titulaire à la fois, et autant de suppléants qu’il en faut.",
+            "Une organisation a un seul titulaire et peut avoir plusieurs suppléants.",
             HOLDER_NOTIFIED_MESSAGE,
-            "La personne désignée ne reçoit aucun message : prévenez-la.",
+            "La personne désignée ne reçoit aucun e-mail : prévenez-la.",
         ]
 
 
@@ -78,7 +78,10 @@ class ReplaceView(term_actions.ReplaceView):
 
     def consequences(self):
         return [
-            f"{self.object.person} cesse d’être titulaire le jour choisi, et le nouveau l’est ce jour-là.",
+            (
+                f"{self.object.person} cesse d’être titulaire le jour choisi, et le nouveau titulaire lui "
+                "succède le même jour."
+            ),
             "Un suppléant qui devient titulaire cesse d’être suppléant.",
             f"Le nouveau titulaire {ESPACE_ACCESS_MESSAGE}",
             HOLDER_NOTIFIED_MESSAGE,
@@ -93,7 +96,7 @@ class EndView(term_actions.EndView):
         sentences = [
             f"{self.object.person} représente l’organisation jusqu’à la veille, et ne la voit plus ensuite "
             "dans son espace.",
-            "La ligne reste dans l’histoire de l’organisation.",
+            "Le mandat reste dans l’historique de l’organisation.",
         ]
         if self.object.kind == Representative.Kind.HOLDER:
             sentences.append("L’organisation n’a plus de titulaire, tant qu’un autre n’est pas désigné.")
@@ -103,10 +106,10 @@ class EndView(term_actions.EndView):
 class CorrectView(term_actions.CorrectView):
     terms = representatives
     form_class = CorrectForm
-    instead = "remplacez le titulaire ou terminez la ligne."
+    instead = "remplacez le titulaire ou terminez le mandat."
 
     def consequences(self):
-        changes = "Si cela change qui représente l’organisation, son titulaire en est prévenu par e-mail."
+        changes = "Si les représentants de l’organisation changent, son titulaire est prévenu par e-mail."
         return [*super().consequences(), changes]
 
 

@@ -42,16 +42,21 @@ class InviteAllView(ActionView):
         return sorted(services.get_invitations(), key=lambda invitation: not invitation.obstacle)
 
     def consequences(self):
-        email_count = format_count(sum(not invitation.obstacle for invitation in self.preview), "message")
+        email_count = format_count(sum(not invitation.obstacle for invitation in self.preview), "invitation")
         sentences = [
-            f"{email_count} par e-mail, à qui représente un adhérent et n’a pas encore de compte.",
-            "Chacun y lit comment ouvrir son espace, avec l’adresse à laquelle il est écrit.",
-            f"Jamais deux fois en {services.MIN_DAYS_BETWEEN_INVITATIONS} jours à la même personne.",
+            f"{email_count} par e-mail, aux représentants qui n’ont pas encore de compte.",
+            "L’e-mail explique comment créer un compte avec l’adresse qui l’a reçu.",
+            (
+                f"Une personne est invitée au plus une fois tous les {services.MIN_DAYS_BETWEEN_INVITATIONS} "
+                "jours."
+            ),
         ]
         if without_email := sum(not invitation.address for invitation in self.preview):
             without_email_label = format_count(without_email, "représentant")
             sentences.insert(
-                1, f"{without_email_label} sans adresse e-mail, en tête de liste : notez-la sur sa fiche."
+                1,
+                f"{without_email_label} sans adresse e-mail, en tête de liste : ajoutez l’adresse sur "
+                "la fiche.",
             )
         return sentences
 
@@ -64,7 +69,7 @@ class InviteAllView(ActionView):
             ]
             for invitation in self.preview
         ]
-        headings = ("Représentant", "Pour", "Invitation à")
+        headings = ("Représentant", "Organisation", "Adresse e-mail")
         return super().get_context_data(**kwargs) | {"headings": headings, "rows": rows}
 
     def perform(self, data):
@@ -85,8 +90,8 @@ class RepresentativeFilterSet(TermFilterSet):
     watch = django_filters.ChoiceFilter(
         label="À vérifier",
         method="filter_watch",
-        empty_label="Peu importe",
-        choices=[("email", "Sans adresse e-mail"), ("left", "N’exerce plus à l’organisation")],
+        empty_label="Tous",
+        choices=[("email", "Sans adresse e-mail"), ("left", "N’exerce plus dans l’organisation")],
     )
 
     class Meta:
@@ -120,7 +125,7 @@ class RepresentativeIndexView(RecordIndexView):
         without_account = Representative.objects.active().filter(person__user=None)
         if self.user_has_permission("add") and without_account.exists():
             url = reverse("representative:inviter")
-            buttons.append(HeaderButton("Inviter à ouvrir leur espace", url=url, icon_name="mail"))
+            buttons.append(HeaderButton("Inviter à créer un compte", url=url, icon_name="mail"))
         return buttons
 
 
@@ -134,9 +139,9 @@ class RepresentativeInspectView(RecordInspectView):
         row = self.object
         notices = []
         if row.start_on > today():
-            notices.append(Notice(f"Représente à partir du {french_date(row.start_on)}.", tone="info"))
+            notices.append(Notice(f"Mandat à partir du {french_date(row.start_on)}.", tone="info"))
         elif not row.holds():
-            notices.append(Notice(f"Ne représente plus depuis le {french_date(row.end_on)}.", tone="info"))
+            notices.append(Notice(f"Mandat terminé depuis le {french_date(row.end_on)}.", tone="info"))
         elif problems := describe_contact_problems(row):
             notices.append(Notice(f"À vérifier : {problems}."))
         return notices

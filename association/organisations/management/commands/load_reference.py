@@ -6,12 +6,12 @@ from association.reference.loading import load_vocabularies
 
 
 class Command(BaseCommand):
-    help = "Charge les vocabulaires livrés, sans toucher à ce que le réseau y a changé."
+    help = "Charge les listes de valeurs fournies, sans modifier les valeurs personnalisées par le réseau."
 
     def handle(self, **options):
         result = load_vocabularies()
         if options["verbosity"]:
             self.stdout.write(
-                f"Vocabulaires : {result.rows} lignes livrées, {result.added} ajoutées, "
+                f"Listes de valeurs : {result.rows} lignes livrées, {result.added} ajoutées, "
                 f"{result.updated} mises à jour, {result.kept} gardées telles que le réseau les a changées."
             )

@@ -26,7 +26,7 @@ def get_grantable_role_choices(user: User) -> list[tuple[str, str]]:
 
 
 def build_end_date_field() -> DatePickerField:
-    help_text = "Vide : sans date de fin. Les droits cessent ce jour-là."
+    help_text = "Facultatif. Les droits prennent fin à cette date."
     return DatePickerField("Jusqu’au", required=False, help_text=help_text)
 
 
@@ -69,7 +69,7 @@ class StaffActionView(ActionView):
 class InviteView(ReauthenticationRequiredMixin, StaffActionView):
     label, icon = "Inviter un collègue", "plus"
     form_class = InvitationForm
-    done_message = "L’invitation est faite."
+    done_message = "L’invitation est envoyée."
 
     def get_page_subtitle(self):
         return ""
@@ -81,8 +81,11 @@ class InviteView(ReauthenticationRequiredMixin, StaffActionView):
 
     def consequences(self):
         return [
-            "Un lien est envoyé à cette adresse. Il sert une fois, pendant sept jours.",
-            "Votre collègue choisit son mot de passe, et un second facteur s’il est demandé.",
+            "Un lien à usage unique, valable sept jours, est envoyé à cette adresse.",
+            (
+                "Votre collègue choisit son mot de passe et active la double authentification si elle est "
+                "exigée."
+            ),
         ]
 
     def perform(self, data):
@@ -101,10 +104,10 @@ class AccountActionView(StaffActionView):
 
 
 class GrantRoleView(ReauthenticationRequiredMixin, AccountActionView):
-    label, icon = "Confier un rôle", "plus"
+    label, icon = "Attribuer un rôle", "plus"
     form_class = GrantRoleForm
-    done_message = "Le rôle est confié."
-    outcome = ["Un message le dit à la personne. Si c’est son premier rôle, elle doit se reconnecter."]
+    done_message = "Le rôle est attribué."
+    outcome = ["La personne est prévenue par e-mail. Si c’est son premier rôle, elle doit se reconnecter."]
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -124,7 +127,7 @@ class CloseAccountView(ReauthenticationRequiredMixin, AccountActionView):
     def consequences(self):
         return [
             "Personne ne peut plus s’y connecter.",
-            "Ses sessions se ferment, et un message l’en avertit.",
+            "Ses sessions sont fermées et la personne est prévenue par e-mail.",
         ]
 
     def perform(self, data):
@@ -139,7 +142,7 @@ class ReopenAccountView(ReauthenticationRequiredMixin, AccountActionView):
         addresses = ", ".join(sorted(email_verification.get_sign_in_addresses(self.subject)))
         return [
             "La personne peut de nouveau se connecter, avec les rôles qui n’ont pas pris fin.",
-            f"Vérifiez qu’elle seule lit ce qui ouvre ce compte : {addresses}.",
+            f"Vérifiez qu’elle est la seule à avoir accès aux adresses de ce compte : {addresses}.",
         ]
 
     def perform(self, data):
@@ -148,19 +151,20 @@ class ReopenAccountView(ReauthenticationRequiredMixin, AccountActionView):
 
 class IdentityCheckForm(forms.Form):
     recognised = forms.BooleanField(
-        label="J’ai reconnu cette personne, en face ou de vive voix",
+        label="J’ai vérifié l’identité de cette personne, sur place ou par téléphone",
         help_text="Un message ou un appel d’un numéro inconnu ne suffit pas : rappelez-la.",
     )
     theirs = forms.MultipleChoiceField(
-        label="Adresses qu’elle reconnaît comme les siennes",
+        label="Adresses confirmées par la personne",
         widget=forms.CheckboxSelectMultiple,
-        help_text="Épelez-les-lui. Les autres quittent son compte et sa fiche : un intrus reviendrait "
-        "par elles. Aucune n’est la sienne ? Fermez le compte, ou détachez-le de sa fiche.",
+        help_text="Épelez-lui chaque adresse. Par sécurité, les adresses non cochées sont retirées de son "
+        "compte et de sa fiche. Si aucune n’est la sienne, fermez le compte ou détachez-le de sa "
+        "fiche.",
     )
     intruded = forms.BooleanField(
-        label="Quelqu’un d’autre est entré dans ce compte",
+        label="Quelqu’un d’autre a accédé à ce compte",
         required=False,
-        help_text="Comme lorsqu’une adresse est retirée, ses liens personnels déjà envoyés ne servent plus.",
+        help_text="Les liens personnels déjà envoyés sont désactivés, comme après le retrait d’une adresse.",
     )
 
 
@@ -177,12 +181,16 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
 
     def consequences(self):
         return [
-            "À faire si la personne a perdu son téléphone ou sa clé, et ses codes de secours, ou si un "
-            "intrus est entré dans son compte.",
-            "Son second facteur et Pro Santé Connect sont retirés. Ses invitations à rejoindre l’équipe qui "
-            "attendent encore sont annulées.",
-            "Ses sessions se ferment, et un message l’en avertit.",
-            "Son mot de passe ne sert plus : « Mot de passe oublié » en donne un autre.",
+            (
+                "À faire si la personne a perdu son téléphone ou sa clé, et ses codes de secours, ou si un "
+                "intrus a accédé à son compte."
+            ),
+            (
+                "Son second facteur et Pro Santé Connect sont retirés. Ses invitations à rejoindre l’équipe "
+                "encore en attente sont annulées."
+            ),
+            "Ses sessions sont fermées et la personne est prévenue par e-mail.",
+            "Son mot de passe est désactivé : elle en choisira un autre avec « Mot de passe oublié ».",
         ]
 
     def perform(self, data):
@@ -215,7 +223,7 @@ class EndRoleView(ReauthenticationRequiredMixin, StaffActionView):
     done_message = "Le rôle est terminé."
 
     def consequences(self):
-        return [f"{self.subject.user} perd dès maintenant les droits de ce rôle. Un message le lui dit."]
+        return [f"{self.subject.user} perd dès maintenant les droits de ce rôle. Un e-mail l’en informe."]
 
     def back_url(self):
         user_id = self.subject.user_id
@@ -231,10 +239,10 @@ class EndRoleView(ReauthenticationRequiredMixin, StaffActionView):
 class InviteAgainView(ReauthenticationRequiredMixin, StaffActionView):
     subject_model = Invitation
     label, icon = "Renvoyer l’invitation", "resubmit"
-    done_message = "L’invitation est refaite."
+    done_message = "L’invitation est renvoyée."
 
     def consequences(self):
-        return ["Un nouveau lien est envoyé ; l’ancien ne sert plus."]
+        return ["Un nouveau lien est envoyé ; l’ancien n’est plus valable."]
 
     def perform(self, data):
         invitations.resend_invitation(invitation=self.subject, by=self.request.user)
@@ -246,7 +254,7 @@ class RevokeInvitationView(StaffActionView):
     done_message = "L’invitation est annulée."
 
     def consequences(self):
-        return ["Le lien envoyé ne sert plus."]
+        return ["Le lien envoyé n’est plus valable."]
 
     def perform(self, data):
         invitations.revoke_invitation(invitation=self.subject, by=self.request.user)

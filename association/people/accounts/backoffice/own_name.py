@@ -7,7 +7,7 @@ from association.people.services import account_names
 from cms.security import security_log
 from cms.security.models import SecurityEvent
 
-READ_ONLY_NAME_HELP_TEXT = "Pour en changer, demandez à qui a tous les droits sur le site."
+READ_ONLY_NAME_HELP_TEXT = "Pour le modifier, contactez une personne qui a tous les droits sur le site."
 
 
 class OwnNameForm(NameEmailForm):

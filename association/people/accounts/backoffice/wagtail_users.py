@@ -52,7 +52,7 @@ class EditView(AtomicUserFormMixin, users.EditView):
         if is_active_field := form.fields.get("is_active"):
             is_active_field.disabled, is_active_field.help_text = (
                 True,
-                "Un compte se ferme et se rouvre dans « Équipe ».",
+                "Pour fermer ou rouvrir un compte, allez dans « Équipe ».",
             )
         return form
 
@@ -82,7 +82,9 @@ class ProtectRoleGroupMixin:
     def post(self, request, *args, **kwargs):
         if self.get_object().name not in staff.ROLE_BY_GROUP:
             return super().post(request, *args, **kwargs)
-        messages.error(request, "Ce groupe est celui d’un rôle : il ne change pas. Créez-en un autre.")
+        messages.error(
+            request, "Ce groupe correspond à un rôle et ne peut pas être modifié. Créez un autre groupe."
+        )
         return redirect("wagtailusers_groups:index")
 
 

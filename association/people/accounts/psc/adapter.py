@@ -61,7 +61,9 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
 
     def is_open_for_signup(self, request, sociallogin):
         if time.time() - sociallogin.state.get("recognised_at", 0) > SIGNUP_TIMEOUT_SECONDS:
-            messages.warning(request, "Dix minutes ont passé : repassez par Pro Santé Connect.")
+            messages.warning(
+                request, "Le délai de dix minutes est dépassé : reconnectez-vous avec Pro Santé Connect."
+            )
             raise ImmediateHttpResponse(redirect("account_login"))
         return super().is_open_for_signup(request, sociallogin)
 
@@ -119,7 +121,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             with transaction.atomic():
                 return super().save_user(request, sociallogin, form)
         except IntegrityError:
-            messages.warning(request, "Ce compte vient déjà d’être ouvert : connectez-vous.")
+            messages.warning(request, "Ce compte vient d’être créé : connectez-vous.")
             raise ImmediateHttpResponse(redirect("account_login")) from None
 
     def get_connect_redirect_url(self, request, socialaccount):

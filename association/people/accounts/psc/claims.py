@@ -23,7 +23,9 @@ def parse_psc_identity(claims: Mapping[str, Any]) -> tuple[str, str, str]:
     reference = claims.get("SubjectRefPro")
     exercises = reference.get("exercices") if isinstance(reference, dict) else None
     if not isinstance(exercises, list) or not exercises or not isinstance(exercises[0], dict):
-        raise NotAProfessional("Pro Santé Connect ne vous connaît pas d’exercice professionnel.")
+        raise NotAProfessional(
+            "Aucun exercice professionnel n’est enregistré pour vous dans Pro Santé Connect."
+        )
     number = parse_national_identifier(claims.get("SubjectNameID"))
     first_name = exercises[0].get("prenomDexercice") or claims.get("given_name") or ""
     last_name = exercises[0].get("nomDexercice") or claims.get("family_name") or ""
@@ -37,11 +39,11 @@ def _clean_name(claim: object) -> str:
 def parse_national_identifier(identifier: object) -> str:
     """Return the RPPS number in a national identifier, or raise NotAProfessional if it has none."""
     if not isinstance(identifier, str) or len(identifier) != 12 or not identifier.startswith("8"):
-        raise NotAProfessional("Pro Santé Connect n’a pas donné de numéro RPPS : connectez-vous autrement.")
+        raise NotAProfessional("Pro Santé Connect n’a pas fourni de numéro RPPS : connectez-vous autrement.")
     try:
         return clean_rpps(identifier)
     except ValueError:
-        raise NotAProfessional("Le numéro RPPS donné par Pro Santé Connect n’est pas valable.") from None
+        raise NotAProfessional("Le numéro RPPS fourni par Pro Santé Connect n’est pas valable.") from None
 
 
 def get_claims_to_store(claims: Mapping[str, Any]) -> dict[str, Any]:

@@ -25,7 +25,7 @@ def test_password_change_cancels_sent_invitations(client, staff):
     client.force_login(administrator)
     data = {"oldpassword": old, "password1": new, "password2": new}
     assert (
-        "invitations en attente sont annulées"
+        "invitations en attente ont été annulées"
         in client.post("/compte/password/change/", data, follow=True).text
     )
     invitation.refresh_from_db()

@@ -109,7 +109,7 @@ def test_email_confirmation_requires_post(anne, user):
     """A mail scanner that opens every link must confirm nothing."""
     add(anne)
     link = link_in(mailed(NEW)[0], "/compte/confirm-email/")
-    assert "C’est mon adresse" in Client().get(link).text
+    assert "Confirmer mon adresse" in Client().get(link).text
     assert not EmailAddress.objects.get(email=NEW).verified
 
 
@@ -118,7 +118,7 @@ def test_confirmation_link_expires(anne, user):
     with time_machine.travel(timezone.now() + timedelta(days=4)):
         page = Client().get(link_in(mailed(NEW)[0], "/compte/confirm-email/"))
         confirm(anne, NEW)
-    assert "Ce lien ne sert plus" in page.text
+    assert "Ce lien n’est plus valable" in page.text
     assert not EmailAddress.objects.get(email=NEW).verified
 
 

@@ -77,7 +77,7 @@ def test_password_change_lists_remaining_sign_in_methods(client, account):
     client.post(
         "/compte/password/change/", {"oldpassword": PASSWORD, "password1": CHOSEN, "password2": CHOSEN}
     )
-    expected = f"s’ouvre encore par l’adresse {OTHER} et une carte Pro Santé Connect"
+    expected = f"reste accessible avec l’adresse {OTHER} et une carte Pro Santé Connect"
     assert any(expected in " ".join(message.text.split()) for message in mailed(account.email))
 
 

@@ -74,7 +74,7 @@ def test_user_without_password_reauthenticates_by_emailed_code(client, site):
     page = client.post("/compte/email/", {"action_add": "", "email": "autre@chu.invalid"}, follow=True)
     assert f"Envoyer un code à {user.email}" in page.text
     page = client.post("/compte/reauthenticate/code/", {"recipient": user.email}, follow=True)
-    assert "Donnez le code reçu" in page.text
+    assert "Saisissez le code reçu" in page.text
     (code,) = re.findall(r"^[A-Z0-9-]{6,9}$", mailed(user.email)[-1].text, re.MULTILINE)
     client.post("/compte/reauthenticate/code/confirm/", {"code": "FAUX"})
     assert SecurityEvent.objects.filter(user=user, kind="refused").count() == 1
@@ -252,7 +252,7 @@ class TestForgottenPassword:
         link = self.asked(user)
         later = timezone.now() + timedelta(hours=26)
         with time_machine.travel(later):
-            assert "Ce lien ne sert plus" in Client().get(link, follow=True).text
+            assert "Ce lien n’est plus valable" in Client().get(link, follow=True).text
             self.choose(link)
         user.refresh_from_db()
         assert user.check_password(PASSWORD)

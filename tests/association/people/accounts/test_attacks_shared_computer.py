@@ -74,7 +74,7 @@ def test_copied_cookie_does_not_gain_password_reset_link(client, site, left_sign
 def test_abandoned_psc_form_opens_no_account_for_next_user(client, service):
     sign_in_with_psc(client)
     with time_machine.travel(timezone.now() + timedelta(minutes=11)):
-        assert "repassez par Pro Santé Connect" in give_address(client).text
+        assert "reconnectez-vous avec Pro Santé Connect" in give_address(client).text
     assert not User.objects.exists()
 
 
@@ -128,7 +128,7 @@ def test_owner_is_notified_when_superuser_changes_email_or_password(client, site
     form = {"email": user.email, "first_name": "Anne", "last_name": "Martin", "is_active": "on"}
     assert client.post(reverse("wagtailusers_users:edit", args=[user.pk]), form | typed).status_code == 302
     assert [message.subject for message in mailed(user.email)] == [
-        "L’accès à votre compte a été changé"
+        "L’accès à votre compte a été modifié"
     ] * warnings
 
 

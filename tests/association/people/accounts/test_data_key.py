@@ -63,7 +63,7 @@ def test_unreadable_totp_secret_keeps_recovery_codes(site, change_key):
     sign_in(client, user)
     response = client.post(AUTHENTICATE, {"code": code()})
     assert response.status_code == 200
-    assert "ne peut plus lire le secret de votre application" in response.text
+    assert "ne peuvent plus être vérifiés" in response.text
     assert sign_in_with_totp_code(user, recovery[0])
 
 

@@ -27,7 +27,7 @@ def test_account_opened_with_victim_email_is_not_linked_to_record(client, servic
     sign_in_with_psc(client)
     give_address(client)
     page = confirm(Client(), ADDRESS)
-    assert "Connectez-vous d’abord" in page.text
+    assert "Connectez-vous dans ce navigateur" in page.text
     sign_in_with_psc(client)
     assert not is_signed_in(client)
     odile.refresh_from_db()
@@ -60,7 +60,7 @@ def test_attacker_account_with_own_email_is_not_linked_to_record(site):
     sign_in(stranger, factories.UserFactory())
     reauthenticate(stranger)
     stranger.post("/compte/email/", {"email": ADDRESS, "action_add": ""})
-    assert "Connectez-vous d’abord" in confirm(Client(), ADDRESS).text
+    assert "Connectez-vous dans ce navigateur" in confirm(Client(), ADDRESS).text
     assert not EmailAddress.objects.get(email=ADDRESS).verified
     confirm(stranger, ADDRESS)
     assert EmailAddress.objects.get(email=ADDRESS).verified, "where its account is open, it is confirmed"
@@ -119,6 +119,6 @@ def test_password_left_on_shared_computer_is_not_kept_for_confirmation(client, s
     odile = factories.person(email=ADDRESS)
     sign_up(client, ADDRESS)
     with time_machine.travel(timezone.now() + timedelta(minutes=16)):
-        assert "Connectez-vous d’abord" in confirm(client, ADDRESS).text
+        assert "Connectez-vous dans ce navigateur" in confirm(client, ADDRESS).text
     odile.refresh_from_db()
     assert odile.user is None

@@ -62,7 +62,7 @@ def test_same_card_in_two_browsers_creates_one_account(service):
     for browser in (first, second):
         browser.get(authorize_at_psc(browser))
     give_address(first)
-    assert "vient déjà d’être ouvert" in give_address(second, "autre@chu.invalid").text
+    assert "vient d’être créé" in give_address(second, "autre@chu.invalid").text
     assert User.objects.count() == 1
 
 
@@ -258,7 +258,7 @@ class TestLinkingExistingAccount:
         """Otherwise an attacker could leave a callback pending until the owner enters the password."""
         sign_in(client, factories.UserFactory())
         page = client.post(LOGIN, {"process": "connect"}, follow=True)
-        assert "Confirmez que c’est vous" in page.text
+        assert "Confirmez votre identité" in page.text
         assert "socialaccount_states" not in client.session
 
     def test_card_cannot_be_unlinked_from_account_without_password(self, client, service):
@@ -276,17 +276,17 @@ class TestRefusedIdentities:
     @pytest.mark.parametrize(
         ("said", "why"),
         [
-            ({"SubjectRefPro": {"exercices": []}}, "pas d’exercice"),
-            ({"SubjectRefPro": {}}, "pas d’exercice"),
-            ({"SubjectRefPro": None}, "pas d’exercice"),
-            ({"SubjectRefPro": "médecin"}, "pas d’exercice"),
-            ({"SubjectRefPro": {"exercices": ["médecin"]}}, "pas d’exercice"),
-            ({"SubjectNameID": ""}, "pas donné de numéro RPPS"),
-            ({"SubjectNameID": None}, "pas donné de numéro RPPS"),
-            ({"SubjectNameID": 899700024450}, "pas donné de numéro RPPS"),
-            ({"SubjectNameID": NUMBER}, "pas donné de numéro RPPS"),
-            ({"SubjectNameID": f"9{NUMBER}"}, "pas donné de numéro RPPS"),
-            ({"SubjectNameID": "3B0123456789"}, "pas donné de numéro RPPS"),
+            ({"SubjectRefPro": {"exercices": []}}, "Aucun exercice professionnel"),
+            ({"SubjectRefPro": {}}, "Aucun exercice professionnel"),
+            ({"SubjectRefPro": None}, "Aucun exercice professionnel"),
+            ({"SubjectRefPro": "médecin"}, "Aucun exercice professionnel"),
+            ({"SubjectRefPro": {"exercices": ["médecin"]}}, "Aucun exercice professionnel"),
+            ({"SubjectNameID": ""}, "pas fourni de numéro RPPS"),
+            ({"SubjectNameID": None}, "pas fourni de numéro RPPS"),
+            ({"SubjectNameID": 899700024450}, "pas fourni de numéro RPPS"),
+            ({"SubjectNameID": NUMBER}, "pas fourni de numéro RPPS"),
+            ({"SubjectNameID": f"9{NUMBER}"}, "pas fourni de numéro RPPS"),
+            ({"SubjectNameID": "3B0123456789"}, "pas fourni de numéro RPPS"),
             ({"SubjectNameID": "899700024451"}, "pas valable"),
             ({"SubjectNameID": "8997000244٥٠"}, "pas valable"),
         ],
@@ -364,7 +364,7 @@ class TestTampering:
         client.post(LOGIN)
         state = next(iter(client.session["socialaccount_states"]))
         page = client.get(f"{LOGIN}callback/?error=access_denied&state={state}", follow=True)
-        assert "Vous avez renoncé" in page.text
+        assert "Vous avez annulé la connexion" in page.text
 
 
 def test_staff_still_need_second_factor(client, service, staff, two_proofs):

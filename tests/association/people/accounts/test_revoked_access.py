@@ -44,7 +44,7 @@ def test_role_removed_by_superuser_is_not_restored(superuser):
 @pytest.mark.parametrize("act", ["edit", "delete"])
 def test_role_group_cannot_be_modified(superuser, act):
     url = reverse(f"wagtailusers_groups:{act}", args=[Group.objects.get(name=ROLE.label).pk])
-    assert "celui d’un rôle" in superuser.post(url, {"name": "Autre"}, follow=True).text
+    assert "correspond à un rôle" in superuser.post(url, {"name": "Autre"}, follow=True).text
     assert Group.objects.filter(name=ROLE.label).exists()
 
 
@@ -59,7 +59,7 @@ def test_revoking_role_cancels_its_invitation(florence):
 
 
 def test_sign_in_email_cannot_be_removed_from_record(anne, florence):
-    for user, error in ((anne.user, "ouvre votre compte"), (florence, "détachez")):
+    for user, error in ((anne.user, "sert à vous connecter"), (florence, "détachez")):
         with pytest.raises(BusinessRuleError, match=error):
             emails.remove_email(email=anne.emails.get(address=FORMER), user=user)
 
@@ -94,7 +94,7 @@ def test_administrators_are_notified_once_of_new_superuser(superuser, florence):
     for _ in range(2):
         superuser.post(reverse("wagtailusers_users:edit", args=[user.pk]), form | {"is_superuser": "on"})
     assert [message.subject for message in mailed(florence.email)] == [
-        "Une personne de plus administre le site"
+        "Nouvel accès administrateur sur le site"
     ]
 
 
@@ -103,7 +103,7 @@ def test_administrators_are_notified_of_administrator_named_in_bulk(superuser, f
     role = Group.objects.get(name=Role.NETWORK_ADMINISTRATOR.label)
     superuser.post(f"{bulk_url}?id={factories.UserFactory().pk}", {"role": role.pk})
     assert [message.subject for message in mailed(florence.email)] == [
-        "Une personne de plus administre le site"
+        "Nouvel accès administrateur sur le site"
     ]
 
 
@@ -137,5 +137,5 @@ def test_primary_email_used_by_another_signup_is_refused_with_message(anne, clie
     client.force_login(anne.user)
     reauthenticate(client)
     response = client.post("/compte/email/", {"email": NEW, "action_primary": ""}, follow=True)
-    assert "Un autre compte a été commencé" in response.text
+    assert "Un autre compte est en cours de création avec" in response.text
     assert EmailAddress.objects.get(user=anne.user, primary=True).email == FORMER

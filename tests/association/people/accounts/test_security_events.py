@@ -92,7 +92,7 @@ def test_slow_code_guessing_blocks_attacker_but_not_owner(site):
         thief.post(AUTHENTICATE, {"code": wrong_totp_code()})
     assert mailed(user.email)[0].subject == "Quelqu’un connaît peut-être votre mot de passe"
     assert owner_client.post("/compte/second-facteur/reauthenticate/", {"code": code()}).status_code == 302
-    assert "Trop de codes faux" in thief.post(AUTHENTICATE, {"code": code(ahead=1)}).text
+    assert "Trop de codes incorrects" in thief.post(AUTHENTICATE, {"code": code(ahead=1)}).text
 
 
 def test_adding_and_removing_second_factor_is_logged(client, site, monkeypatch):
@@ -197,7 +197,7 @@ def test_repeated_failures_alert_owner_and_administrators_once(site, staff):
     for number in range(alerts.ACCOUNT_FAILURE_THRESHOLD + 3):
         bad_password(Client(REMOTE_ADDR=f"203.0.113.{number}"), user.email)
     (owner_alert,) = mailed(user.email)
-    assert owner_alert.subject == "Quelqu’un essaie d’entrer dans votre compte"
+    assert owner_alert.subject == "Quelqu’un essaie d’accéder à votre compte"
     (administrator_alert,) = mailed(administrator.email)
     assert str(user) in administrator_alert.subject
 

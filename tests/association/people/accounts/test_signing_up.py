@@ -49,7 +49,7 @@ def test_email_owner_does_not_confirm_account_created_by_stranger(client, site):
     """Whoever chose the password must not gain access to the record of the address's owner."""
     person = factories.person(email=ADDRESS)
     sign_up(client, ADDRESS)
-    assert "Connectez-vous d’abord" in confirm(Client(), ADDRESS).text
+    assert "Connectez-vous dans ce navigateur" in confirm(Client(), ADDRESS).text
     person.refresh_from_db()
     assert person.user is None
     assert sign_in(client).headers["Location"] == "/compte/confirm-email/"
@@ -143,7 +143,7 @@ def test_sign_up_does_not_reveal_existing_accounts(client, site, known):
     [
         ("court", "au minimum 12"),
         ("123456789012345", "entièrement numérique"),
-        ("cancer-occitanie-1", "mots qu’on essaie en premier"),
+        ("cancer-occitanie-1", "mots trop faciles à deviner"),
         ("anne.martin@chu", "semblable"),
         ("x" * 129, "trop long"),
     ],

@@ -54,7 +54,7 @@ def test_backup_restore_does_not_revive_invitations(office):
 
 def test_invited_colleague_creates_account(office):
     page = invite(office)
-    assert "L’invitation est faite." in shown(page)
+    assert "L’invitation est envoyée." in shown(page)
     assert "Léa Fabre" in shown(page)
     assert "ses messages restent sur cette machine" in shown(page)
     body = " ".join(mailed(ADDRESS)[0].text.split())
@@ -62,7 +62,7 @@ def test_invited_colleague_creates_account(office):
     assert "Gestion des formations" in body
 
     lea = Client()
-    assert "votre compte sera ouvert à l’adresse lea.fabre@reseau.invalid" in lea.get(link()).text
+    assert "votre compte sera créé avec l’adresse lea.fabre@reseau.invalid" in lea.get(link()).text
     landing_page = accept(client=lea)
     assert landing_page.request["PATH_INFO"] == "/admin/"
     assert "Bienvenue, Léa" in shown(landing_page)
@@ -71,7 +71,7 @@ def test_invited_colleague_creates_account(office):
     assert EmailAddress.objects.get(user=user).verified
     assert Person.objects.get(user=user).preferred_email == ADDRESS
     assert "Invitations en attente" in shown(office.get("/admin/equipe/"))
-    assert "Aucune invitation n’attend" in shown(office.get("/admin/equipe/"))
+    assert "Aucune invitation en attente" in shown(office.get("/admin/equipe/"))
 
 
 @pytest.mark.parametrize("address", [ADDRESS, "lea@ailleurs.invalid"], ids=["its own", "another"])
@@ -109,7 +109,7 @@ def test_email_verified_by_predecessor_creates_separate_account(office):
     accept()
     assert team.get_roles(User.objects.get(email=ADDRESS)) == {Role.TRAINING_MANAGER}
     assert not team.get_roles(former) and not former.emailaddress_set.filter(email=ADDRESS).exists()
-    assert mailed(former.email)[-1].subject == "Une adresse n’ouvre plus votre compte"
+    assert mailed(former.email)[-1].subject == "Une adresse a été retirée de votre compte"
 
 
 def test_accepting_invitation_revokes_access_left_by_predecessor(office):
@@ -131,7 +131,7 @@ def test_accepting_invitation_revokes_access_left_by_predecessor(office):
     assert user.emailaddress_set.count() == 1
     assert not user.socialaccount_set.exists() and not user.authenticator_set.exists()
     assert predecessor_client.get("/espace/").status_code == 302 and lea.get("/admin/").status_code == 200
-    assert mailed("ancien@ailleurs.invalid")[-1].subject == "Cette adresse a quitté votre compte"
+    assert mailed("ancien@ailleurs.invalid")[-1].subject == "Cette adresse a été retirée de votre compte"
 
 
 def test_invitation_is_refused_to_other_signed_in_user(office):
@@ -147,7 +147,8 @@ def test_invitation_is_refused_to_other_signed_in_user(office):
 
 
 @pytest.mark.parametrize(
-    ("password", "why"), [("quatorzelettre", "au moins 15"), ("toulouse-cancer-2026", "essaie en premier")]
+    ("password", "why"),
+    [("quatorzelettre", "au moins 15"), ("toulouse-cancer-2026", "trop faciles à deviner")],
 )
 def test_staff_password_must_be_long(office, password, why):
     invite(office)
@@ -158,7 +159,7 @@ def test_staff_password_must_be_long(office, password, why):
 def test_mismatched_passwords_create_no_account(office):
     invite(office)
     page = Client().post(link(), {"password1": CHOSEN, "password2": CHOSEN + "."})
-    assert "Les deux mots de passe diffèrent" in page.text
+    assert "Les deux mots de passe ne correspondent pas" in page.text
     assert not User.objects.filter(email=ADDRESS).exists()
 
 
@@ -183,7 +184,7 @@ def test_pending_invitation_does_not_reactivate_closed_account(office, florence)
     user = make_predecessor_account()
     invite(office)
     team.close_account(user=user, by=florence)
-    assert "ne sert plus" in accept().text
+    assert "n’est plus valable" in accept().text
 
 
 def test_unattended_session_cannot_drop_second_factor_by_invitation(office):
@@ -200,13 +201,13 @@ class TestInvitationLifecycle:
         invite(office)
         accept()
         second_attempt = accept(password="une autre phrase assez longue")
-        assert "Cette invitation ne sert plus" in second_attempt.text
+        assert "Cette invitation n’est plus valable" in second_attempt.text
         assert User.objects.get(email=ADDRESS).check_password(CHOSEN)
 
     def test_invitation_expires_after_seven_days(self, office):
         invite(office)
         with time_machine.travel(timezone.now() + timedelta(days=7, minutes=1)):
-            assert "Cette invitation ne sert plus" in Client().get(link()).text
+            assert "Cette invitation n’est plus valable" in Client().get(link()).text
             accept()
             assert not User.objects.filter(email=ADDRESS).exists()
             client = Client()
@@ -217,9 +218,9 @@ class TestInvitationLifecycle:
         invite(office)
         old_link = link()
         page = office.post(f"/admin/equipe/invitations/{get_pending_invitation().pk}/renvoyer/", follow=True)
-        assert "L’invitation est refaite." in shown(page)
+        assert "L’invitation est renvoyée." in shown(page)
         assert old_link != link()
-        assert "Cette invitation ne sert plus" in Client().get(old_link).text
+        assert "Cette invitation n’est plus valable" in Client().get(old_link).text
         accept()
         assert User.objects.filter(email=ADDRESS).exists()
 
@@ -229,7 +230,7 @@ class TestInvitationLifecycle:
         assert "L’invitation est annulée." in shown(page)
         accept()
         assert not User.objects.filter(email=ADDRESS).exists()
-        assert "L’invitation est faite." in shown(invite(office))
+        assert "L’invitation est envoyée." in shown(invite(office))
 
     @pytest.mark.parametrize("act", ["renvoyer", "annuler"])
     def test_accepted_invitation_allows_no_further_action(self, office, act):
@@ -250,7 +251,7 @@ class TestInvitationLifecycle:
         else:
             florence.delete()
         page = accept()
-        assert ("ne peut plus confier ces rôles" in shown(page)) is (fate == "deleted"), "else cancelled"
+        assert ("ne peut plus attribuer ces rôles" in shown(page)) is (fate == "deleted"), "else cancelled"
         assert not User.objects.filter(email=ADDRESS).exists()
 
     def test_roles_end_on_date_set_in_invitation(self, office):
@@ -276,7 +277,7 @@ class TestInvitationPermissions:
 
     def test_self_invitation_is_rejected(self, office, florence):
         page = invite(office, email=florence.email)
-        assert "On ne s’invite pas soi-même" in shown(page)
+        assert "Vous ne pouvez pas vous inviter vous-même" in shown(page)
 
     def test_self_invitation_with_other_email_is_rejected(self, office, florence):
         EmailAddress.objects.create(user=florence, email=ADDRESS, verified=True)
@@ -286,7 +287,7 @@ class TestInvitationPermissions:
 
     def test_duplicate_invitation_is_rejected(self, office):
         invite(office)
-        assert "attend déjà à cette adresse" in shown(invite(office, email=ADDRESS.upper()))
+        assert "est déjà en attente pour cette adresse" in shown(invite(office, email=ADDRESS.upper()))
         assert len(mailed(ADDRESS)) == 1
 
     def test_invitation_without_role_or_with_past_date_is_rejected(self, office):
@@ -301,7 +302,7 @@ class TestInvitationPermissions:
         client = Client()
         client.force_login(owner)
         reauthenticate(client)
-        assert "rang est plus élevé" in accept(client=client).text
+        assert "ses droits sont plus élevés" in accept(client=client).text
         assert not owner.role_holdings.exists()
 
 
@@ -321,5 +322,5 @@ def test_link_replaced_during_use_is_rejected(office, florence, monkeypatch):
     monkeypatch.setattr(
         invitations, "find_invitation", lambda key: invitation
     )  # Simulate a read made just before the resend.
-    with pytest.raises(BusinessRuleError, match="ne sert plus"):
+    with pytest.raises(BusinessRuleError, match="n’est plus valable"):
         invitations.accept_invitation(key="la première", password=CHOSEN)

@@ -47,7 +47,7 @@ class TestRoleScreens:
         factories.person(user=doctor)
         sign_in(client, doctor)
         office.post(f"/admin/equipe/{doctor.pk}/role/", {"role": MANAGER})
-        assert "Un rôle vous est confié" in Message.objects.get(address=doctor.email).subject
+        assert "Un rôle vous est attribué" in Message.objects.get(address=doctor.email).subject
         assert client.get("/admin/").status_code == 302
 
     def test_ending_role_notifies_user(self, office, louis):
@@ -60,7 +60,7 @@ class TestRoleScreens:
             {"role": Role.NEWSLETTER_MANAGER, "end_on": "2026-12-31"},
             follow=True,
         )
-        assert "Le rôle est confié." in shown(page)
+        assert "Le rôle est attribué." in shown(page)
         assert "Gestion des lettres (jusqu’au 31/12/2026)" in shown(page)
         assert team.get_roles(louis) == {MANAGER, Role.NEWSLETTER_MANAGER}
 
@@ -106,7 +106,7 @@ class TestRoleScreens:
         assert can_access_back_office(louis)
 
     def test_each_action_explains_its_effect_before_confirmation(self, office, louis):
-        assert "Ses sessions se ferment, et un message l’en avertit." in shown(
+        assert "Ses sessions sont fermées et la personne est prévenue par e-mail." in shown(
             office.get(f"/admin/equipe/{louis.pk}/fermer/")
         )
         holding = louis.role_holdings.get()
@@ -115,7 +115,7 @@ class TestRoleScreens:
 
     def test_business_rule_error_is_shown_on_page(self, office, louis):
         page = office.post(f"/admin/equipe/{louis.pk}/role/", {"role": MANAGER})
-        assert "est déjà confié à Louis Fabre" in shown(page)
+        assert "est déjà attribué à Louis Fabre" in shown(page)
 
     def test_team_list_shows_names_and_roles(self, office, louis, staff):
         for _ in range(7):
@@ -133,7 +133,7 @@ class TestRoleScreens:
         superuser = factories.UserFactory(is_superuser=True)
         for user, explanation in (
             (florence, "C’est votre compte"),
-            (superuser, "rang plus élevé que le vôtre"),
+            (superuser, "des droits plus élevés que les vôtres"),
         ):
             page = shown(office.get(f"/admin/equipe/{user.pk}/"))
             assert explanation in page
@@ -172,12 +172,12 @@ class TestRanks:
         if closed:
             type(owner).objects.filter(pk=owner.pk).update(is_active=False)
         for action in get_account_actions(owner, by=florence):
-            with pytest.raises(BusinessRuleError, match="rang est plus élevé"):
+            with pytest.raises(BusinessRuleError, match="ses droits sont plus élevés"):
                 action()
 
     def test_administrator_cannot_manage_own_account(self, florence):
         for action in get_account_actions(florence, by=florence):
-            with pytest.raises(BusinessRuleError, match="ses propres droits"):
+            with pytest.raises(BusinessRuleError, match="modifier vos propres droits"):
                 action()
 
     def test_former_administrator_cannot_close_accounts(self, florence, louis, staff):

@@ -113,7 +113,7 @@ def test_a_holder_or_a_deputy_proposes_a_new_address(client, person, hospital, k
     page = client.post(organisation_url(hospital, "proposer/"), data, follow=True)
     text = shown(page)
     assert "Votre proposition est transmise" in text
-    assert "attendent la réponse du réseau" in text
+    assert "Modifications en attente de validation" in text
     proposal = ChangeProposal.objects.get()
     assert proposal.values == {
         "street": ["1 rue Vieille", "2 rue Neuve"],

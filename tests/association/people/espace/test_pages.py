@@ -65,7 +65,7 @@ def test_user_edits_own_record(client, person):
 
 def test_a_mistyped_rpps_number_changes_nothing(client, person):
     data = {"title": "", "first_name": "Anne", "last_name": "Autre", "rpps": "10001234561"}
-    assert "mal recopié" in client.post("/espace/profil/modifier/", data).text
+    assert "n’est pas valide" in client.post("/espace/profil/modifier/", data).text
     person.refresh_from_db()
     assert person.last_name == "Martin"
 
@@ -129,7 +129,7 @@ def test_adding_interest_keeps_previous_one(client, person):
 @pytest.mark.parametrize(
     ("fields", "said"),
     [
-        ({"liens-0-end_on": "2024-01-01"}, "La fin vient après le début"),
+        ({"liens-0-end_on": "2024-01-01"}, "doit être postérieure"),
         ({"liens-TOTAL_FORMS": 0}, "Ajoutez au moins un lien"),
     ],
 )
@@ -200,7 +200,7 @@ def test_adding_profession_hides_public_profile_pending_confirmation(client, per
     url = f"/personnes/{person.public_profile.slug}/"
     data = {"first_name": "Anne", "last_name": "Martin", "professions": [Profession.objects.last().pk]}
     page = client.post("/espace/profil/modifier/", data, follow=True)
-    assert "Votre fiche publique reparaîtra quand le réseau" in page.text
+    assert "Votre fiche publique sera de nouveau visible après validation par le réseau" in page.text
     assert Client().get(url).status_code == 404
 
 

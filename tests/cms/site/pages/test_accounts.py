@@ -13,7 +13,7 @@ def test_user_can_sign_in(client, site):
     assert "Se connecter" in client.get("/compte/login/").text
     response = client.post("/compte/login/", {"login": user.email, "password": PASSWORD})
     assert response.status_code == 302
-    assert "Vous êtes connecté." in client.get("/").text
+    assert "Connexion réussie." in client.get("/").text
     assert "Se déconnecter" in client.get("/").text
 
 
@@ -42,7 +42,7 @@ def test_unknown_email_gets_same_page(client, site):
     unknown = client.post("/compte/password/reset/", {"email": "inconnu@exemple.invalid"}, follow=True)
     assert known.status_code == unknown.status_code == 200
     assert known.request["PATH_INFO"] == unknown.request["PATH_INFO"]
-    assert "Aucun compte n’est ouvert" in mailed("inconnu@exemple.invalid")[0].text
+    assert "Aucun compte n’est associé" in mailed("inconnu@exemple.invalid")[0].text
 
 
 def test_invalid_reset_link_shows_helpful_error(client, site):
