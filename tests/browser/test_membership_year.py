@@ -88,7 +88,7 @@ def test_member_corrects_data_by_confirmation_link_and_staff_accept(open_page, s
     expect(member_page.get_by_role("heading", level=1)).to_have_text("Clinique des Essais")
     expect(member_page.locator("main")).to_contain_text("Martin")
     sound(member_page)
-    member_page.get_by_role("link", name="Corriger quelque chose").click()
+    member_page.get_by_role("link", name="Corriger les informations").click()
     member_page.get_by_label("Téléphone").first.fill("05 36 49 00 02")
     member_page.get_by_label("Changements de représentants").fill("Luc Roux devient suppléant.")
     sound(member_page)

@@ -48,7 +48,7 @@ SPREADSHEETS = [
                 "Nom": "Le Goff",
                 "Prénom": "Yann",
                 "Adresse e-mail": "yann@ch.invalid ; bloc@ch.invalid",
-                "Affiliation": "Centre hospitalier de Paimpol, Chirurgien, depuis le 1er septembre 2019",
+                "Poste": "Centre hospitalier de Paimpol, Chirurgien, depuis le 1er septembre 2019",
             },
             3: {"Nom": "Durand", "Prénom": "Éva", "Adresse e-mail": "eva@ch.invalid ; eva@libre.invalid"},
             4: "Il n’y a de place que pour un : lequel garder ?",

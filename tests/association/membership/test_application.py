@@ -104,7 +104,7 @@ def test_link_pages_are_not_cached(visitor):
 @pytest.mark.parametrize(
     ("changes", "said"),
     [
-        ({"siret": "12345678901234"}, "Ce numéro SIRET n’est pas valide : vérifiez ses 14 chiffres"),
+        ({"siret": "12345678901234"}, "Ce numéro SIRET n’est pas valide : vérifiez ses 14 chiffres"),
         ({"finess": "310781400"}, "n’est pas valide"),
         ({"postcode": "3100A"}, "Un code postal a 5 chiffres"),
         ({"name": "\u200b\u202e "}, "Champ requis."),

@@ -74,7 +74,7 @@ def test_arrears_do_not_suspend_vote_when_setting_is_off(late, statutes):
 
 
 def test_vote_suspension_setting_requires_statutes_article():
-    with pytest.raises(ValidationError, match="Citez"):
+    with pytest.raises(ValidationError, match="Indiquez l’article"):
         DuesSettings(arrears_suspend_vote=True).full_clean()
 
 

@@ -177,7 +177,7 @@ def test_double_submit_applies_action_once_with_message(staffer):
 def test_history_is_shown_newest_first(staffer):
     membership = member()
     memberships.suspend(membership=membership, on=date(2024, 5, 1), reason="Cotisation non réglée")
-    page = sheet(staffer, membership).rsplit("Histoire", 1)[1]
+    page = sheet(staffer, membership).rsplit("Historique", 1)[1]
     order = [page.index(word) for word in ("Cotisation non réglée", "CA du 15 mars 2024", "Candidature")]
     assert order == sorted(order)
     assert "1er mai 2024" in page

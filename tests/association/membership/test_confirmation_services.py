@@ -81,7 +81,7 @@ def test_only_one_campaign_per_year_and_one_open_at_a_time(clinic):
         opened(year=2027)
     confirmations.close_campaign(campaign=campaign)
     assert opened(year=2027).year == 2027
-    with pytest.raises(BusinessRuleError, match="à venir"):
+    with pytest.raises(BusinessRuleError, match="dans le futur"):
         opened(year=2028, deadline=TODAY())
 
 

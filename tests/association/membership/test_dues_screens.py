@@ -50,7 +50,7 @@ def test_yearly_workflow_from_previous_rates_to_calls(staffer):
     assert "a@essai.invalid" in preview
     assert "sans adresse" in preview
     response = staffer.post(year("call_all"), {"due_on": "2100-01-01"}, follow=True)
-    assert "2 cotisations appelées, 1 lettre partie" in shown(response)
+    assert "2 cotisations appelées, 1 e-mail envoyé" in shown(response)
     assert Message.objects.count() == 1
     second_response = staffer.post(year("call_all"), {"due_on": "2100-01-01"})
     assert f"Les cotisations de {YEAR} sont toutes appelées" in shown(second_response)

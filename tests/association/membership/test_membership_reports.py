@@ -197,7 +197,7 @@ def test_report_lists_authorised_or_associated_non_members_in_region(secretary):
     assert "Non adhérents au" in text
     assert "05 61 00 00 00" in text
     assert "direction@exemple.invalid" in text
-    assert "La règle" in text
+    assert "Ce rapport liste" in text
 
 
 def test_a_site_whose_legal_entity_is_a_member_is_covered(secretary):

@@ -99,7 +99,7 @@ def test_legacy_signature_can_have_unknown_signatory(staffer):
     membership = Membership.objects.get()
     sign_url = reverse("membership:sign", args=[membership.pk])
     data = {"text": charter.pk, "signed_on": "2020-02-01"}
-    assert "cochez la case" in shown(staffer.post(sign_url, data))
+    assert "Signataire inconnu" in shown(staffer.post(sign_url, data))
     page = shown(staffer.post(sign_url, data | {"nobody_knows": "on"}, follow=True))
     assert page.count("signataire inconnu") >= 2
     assert names() == ["Clinique A"]

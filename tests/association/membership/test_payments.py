@@ -43,7 +43,7 @@ def test_only_positive_amounts_in_whole_cents_are_recorded(amount):
 
 @pytest.mark.django_db
 def test_future_payment_date_is_refused():
-    with pytest.raises(BusinessRuleError, match="avenir"):
+    with pytest.raises(BusinessRuleError, match="futur"):
         tomorrow = timezone.localdate() + timedelta(days=1)
         record_payment(due=called(), amount=Decimal("1.00"), received_on=tomorrow)
 

@@ -69,7 +69,7 @@ def test_proposal_stores_only_changed_fields_with_old_values(hospital, user):
 @pytest.mark.parametrize(
     ("values", "said"),
     [
-        ({}, "Rien ne change"),
+        ({}, "Aucune modification"),
         ({"phone": "123456"}, "Téléphone.*10 chiffres"),
         ({"postcode": "3100A"}, "Code postal"),
         ({"email": "nulle part"}, "adresse e-mail"),

@@ -54,7 +54,7 @@ def test_representative_is_designated_from_organisation_page(staffer, hospital):
     for expected in ("Anne Martin", "Titulaire", "1er avril 2024", "Lettre du 20 mars 2024"):
         assert expected in text, expected
     assert "Clinique des Essais" in sheet(staffer, person)
-    assert "Représente" in sheet(staffer, person)
+    assert "Organisations représentées" in sheet(staffer, person)
 
 
 def test_unusual_designation_shows_warning_and_needs_confirmation(staffer, hospital):

@@ -203,7 +203,7 @@ def test_merge_is_logged_on_both_records(twice, merged):
 
 def test_rows_added_after_merge_stay_with_kept_record(twice, merged):
     later = factories.affiliation(twice[0], function="Chef")
-    assert preview_undo(merged).staying == [(1, "affiliation")]
+    assert preview_undo(merged).staying == [(1, "poste")]
     undo(merge=merged, user=None)
     assert Affiliation.objects.get(pk=later.pk).person == twice[0]
 
@@ -219,7 +219,7 @@ def test_row_modified_since_merge_blocks_undo(twice):
     with pytest.raises(UndoBlockedError):
         undo(merge=merge_record, user=None)
     Affiliation.objects.filter(pk=post.pk).delete()
-    assert preview_undo(merge_record).blockers == ["Une ligne (affiliation) n’existe plus."]
+    assert preview_undo(merge_record).blockers == ["Une ligne (poste) n’existe plus."]
 
 
 def test_profile_slug_reused_since_merge_blocks_undo(twice):

@@ -49,7 +49,7 @@ def test_setup_link_creates_first_account_once(client, path):
     [
         (setup_form_data(password="court"), "court"),
         (setup_form_data(password="girafe-lune-9"), "au moins 15"),
-        (setup_form_data(again="une-autre-phrase"), "diffèrent"),
+        (setup_form_data(again="une-autre-phrase"), "ne correspondent pas"),
         (setup_form_data("pas une adresse"), "adresse"),
         (setup_form_data("medecin@reseau.invalid"), "Un compte utilise déjà cette adresse"),
     ],

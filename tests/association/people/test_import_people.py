@@ -241,7 +241,7 @@ def test_import_never_changes_rpps_number(hospital):
 def test_existing_post_values_are_not_overwritten(hospital):
     imported(EVA | POST)
     assert "saisissez le changement" in get_refusal_message(**EVA | POST | {"Service": "Hématologie"})
-    assert "déjà noté" in get_refusal_message(**EVA | POST | {"Depuis le": "01/09/2021"})
+    assert "déjà enregistré" in get_refusal_message(**EVA | POST | {"Depuis le": "01/09/2021"})
 
 
 def test_field_is_cleared_only_by_vide_keyword(hospital):

@@ -212,7 +212,7 @@ def test_namesake_profile_data_is_flagged_and_not_published(stranger):
     victim, namesake = with_account(HERS), stranger()
     declare_interests(person=namesake, nothing_to_declare=True, source="online")
     PublicProfile.objects.create(person=namesake, slug="eva-durand", published=True)
-    assert "a donné une déclaration d’intérêts" in str(
+    assert "a fourni une déclaration d’intérêts" in str(
         plan_merge(get_mergeable(Person), victim, namesake).collisions
     )
     merged(victim, namesake)

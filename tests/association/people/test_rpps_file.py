@@ -147,14 +147,14 @@ def test_non_register_file_is_refused(content, said):
 
 def test_an_archive_of_thousands_of_entries_is_not_opened():
     content = zipped(content=text(line(**ANNE)), **{str(number): b"" for number in range(5001)})
-    with pytest.raises(BusinessRuleError, match="abîmée"):
+    with pytest.raises(BusinessRuleError, match="endommagée"):
         load_rpps(stream=io.BytesIO(content), departments=["31"], file_date=date(2026, 1, 1))
 
 
 def test_non_streamable_archive_is_refused():
     bomb = files.bomb("PS_LibreAcces_Personne_activite.txt", zipfile.ZIP_BZIP2)
     tracemalloc.start()
-    with pytest.raises(BusinessRuleError, match="abîmée"):
+    with pytest.raises(BusinessRuleError, match="endommagée"):
         check_header(io.BytesIO(bomb))
     assert tracemalloc.get_traced_memory()[1] < 5_000_000
     tracemalloc.stop()

@@ -69,7 +69,7 @@ def test_name_is_absent_after_page_and_note_are_corrected(site, staff_client, as
 
 
 def test_history_cleanup_is_refused_before_erasure(asked):
-    with pytest.raises(BusinessRuleError, match="pas fait"):
+    with pytest.raises(BusinessRuleError, match="pas encore été effectué"):
         clear_histories(request=asked, **NAME)
 
 

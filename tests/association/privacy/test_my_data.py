@@ -47,7 +47,7 @@ def test_json_download_is_an_attachment_with_person_data(client, person):
     response = client.get("/espace/donnees/telecharger/")
     assert response.headers["Content-Disposition"].startswith("attachment")
     tables = {table["table"]: table["rows"] for table in response.json()["tables"]}
-    assert tables["people.Person"][0]["Nom d’exercice"] == "Martin"
+    assert tables["people.Person"][0]["Nom"] == "Martin"
 
 
 def test_viewing_and_requesting_require_reauthentication(client, person):

@@ -47,7 +47,7 @@ def test_membership_administrator_sees_pending_tasks(staff_client):
     )
     memberships.admit(membership=admitted, on=date(2024, 3, 1), decision="CA du 1er mars 2024")
     page = home(staff_client(Role.MEMBERSHIP_ADMINISTRATOR))
-    assert "Candidatures à décider" in page
+    assert "Candidatures en attente de décision" in page
     assert "Clinique des Tilleuls" in page
     assert "Réseau des Pins : il manque la charte du réseau signée" in page
 

@@ -156,7 +156,9 @@ def test_one_hospital_written_in_several_ways_is_created_once(secretary):
     lines += [{"Raison sociale": name} | town for name in others]
     batch = staged("organisations", *lines, {"Raison sociale": "CH de Sens", "Commune": "Sens"})
     assert states(batch) == {"new": 2, "asked": 3}
-    assert "l’organisation de la ligne 2 : une seule est créée" in join_row_messages(batch.rows.get(line=4))
+    assert "l’organisation de la ligne 2 : sans réponse de votre part" in join_row_messages(
+        batch.rows.get(line=4)
+    )
     secretary.post(reverse("imports:answer", args=[batch.pk]), {"reponse-3-2": "nouvelle"})
     assert states(batch) == {"new": 3, "asked": 2}
     secretary.post(reverse("imports:confirm", args=[batch.pk]))

@@ -153,7 +153,7 @@ def test_an_import_can_be_abandoned(secretary, small_file):
 
 def test_upload_names_missing_required_column(secretary):
     html = send(secretary, csv_bytes([["Titre", "Ville"], ["A", "B"]])).content.decode()
-    assert "Il manque la colonne « Nom reçu »".replace("« ", "«\xa0").replace(" »", "\xa0»") in html
+    assert "Il manque la colonne « Raison sociale »".replace("« ", "«\xa0").replace(" »", "\xa0»") in html
 
 
 def test_a_refused_upload_stores_nothing(secretary):

@@ -68,7 +68,10 @@ def test_sign_in_email_cannot_be_removed_from_record(anne, florence):
 def test_sign_in_email_cannot_be_removed_through_record_form(anne, office, change):
     form = {"last_name": "Martin", "emails-TOTAL_FORMS": 1, "emails-INITIAL_FORMS": 1}
     form |= {"emails-0-id": anne.emails.get(address=FORMER).pk, "emails-0-address": FORMER}
-    assert "ouvre le compte" in office.post(reverse("person:edit", args=[anne.pk]), form | change).text
+    assert (
+        "est l’adresse de connexion"
+        in office.post(reverse("person:edit", args=[anne.pk]), form | change).text
+    )
     assert anne.emails.filter(address=FORMER).exists()
 
 

@@ -153,7 +153,7 @@ def test_site_representative_cannot_access_legal_entity(client, person, hospital
         ({"email": "nulle part"}, "pas une adresse e-mail"),
         ({"website": "pas un site"}, "pas une adresse de site"),
         ({"display_name": ""}, "Champ requis"),
-        ({}, "Rien ne change"),
+        ({}, "Aucune modification"),
     ],
 )
 def test_invalid_value_shows_field_error(client, person, mine, hospital, changes, said):
@@ -228,7 +228,7 @@ def test_employees_are_listed_with_name_and_position_only(client, person, mine, 
     )  # fmt: skip
     factories.affiliation(colleague, hospital, function="Oncologue")
     factories.affiliation(organisation=hospital, function="Partie", end_on=date(2023, 1, 1))
-    assert "1 professionnel affilié" in shown(client.get(organisation_url(hospital)))
+    assert "1 professionnel rattaché" in shown(client.get(organisation_url(hospital)))
     text = shown(client.get(organisation_url(hospital, "professionnels/")))
     assert "Éva Durand" in text
     assert "Oncologue" in text

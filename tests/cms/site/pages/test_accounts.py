@@ -47,7 +47,7 @@ def test_unknown_email_gets_same_page(client, site):
 
 def test_invalid_reset_link_shows_helpful_error(client, site):
     page = client.get("/compte/password/reset/key/1-abc/", follow=True)
-    assert "Ce lien ne sert plus" in page.text
+    assert "Ce lien n’est plus valable" in page.text
 
 
 @pytest.mark.parametrize("path", ["password/change/", "email/", "logout/"])
