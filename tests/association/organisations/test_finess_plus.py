@@ -167,7 +167,7 @@ DAMAGED[len(DAMAGED) // 2] ^= 0xFF
 @pytest.mark.parametrize(
     ("name", "content", "sentence"),
     [
-        ("s.json.gz", gzip.compress(WHOLE)[:-400], "Ce fichier compressé est incomplet ou endommagé"),
+        ("s.json.gz", gzip.compress(WHOLE)[:-400], "Ce fichier compressé est incomplet ou abîmé"),
         ("s.json.gz", bytes(DAMAGED), "endommagé"),
         ("s.json", WHOLE[:-400], "Ce fichier JSON est incomplet ou endommagé"),
         ("s.json", b"ce n'est pas du JSON", "Ce fichier JSON est incomplet ou endommagé"),
