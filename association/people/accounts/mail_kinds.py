@@ -27,14 +27,11 @@ kinds.register(
 )
 # This is secret like the password reset e-mail, or its text would show staff who has an account.
 kinds.register(
-    "people.no_new_account",
-    "Mot de passe ou compte demandé en vain",
-    is_secret=True,
-    has_unverified_recipient=True,
+    "people.no_new_account", "Demande de mot de passe ou de compte sans suite", is_secret=True, has_unverified_recipient=True
 )
 kinds.register(
     "people.prove_presence",
-    "Code pour confirmer que c’est vous",
+    "Code de vérification",
     is_secret=True,
     resend_advice="La personne en demande un autre depuis la page où elle était.",
 )
@@ -44,4 +41,4 @@ kinds.register(
     is_secret=True,
     resend_advice="Renvoyez l’invitation depuis l’écran de l’équipe.",
 )
-kinds.register("people.account_notice", "Changement d’un compte", is_security_warning=True)
+kinds.register("people.account_notice", "Modification d’un compte", is_security_warning=True)

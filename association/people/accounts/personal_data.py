@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 SIGN_IN_POLICY = {
-    "purpose": "Permettre à la personne, et à elle seule, d’entrer dans son compte",
+    "purpose": "Sécuriser l’accès de la personne à son compte",
     "retention": "Aussi longtemps que le compte",
     "erasure": Erasure.DELETE,
 }
@@ -71,7 +71,7 @@ declare_table(
     "Seconds facteurs",
     **SIGN_IN_POLICY,
     account=("user",),
-    export_columns={"Genre": "type", "Ajouté le": "created_at", "Utilisé le": "last_used_at"},
+    export_columns={"Type": "type", "Ajouté le": "created_at", "Utilisé le": "last_used_at"},
 )
 declare_table(
     "socialaccount.SocialAccount",
@@ -102,7 +102,7 @@ declare_table(
         "Adresse IP": "ip",
         "Navigateur": "user_agent",
         "Ouverte le": "created_at",
-        "Vue le": "last_seen_at",
+        "Dernière activité": "last_seen_at",
     },
 )
 declare_table(
@@ -115,8 +115,8 @@ declare_table(
 )
 declare_table(
     "people.RoleAssignment",
-    "Rôles confiés dans l’équipe du réseau",
-    purpose="Donner à chacun les droits de sa fonction, et eux seuls",
+    "Rôles attribués dans l’équipe du réseau",
+    purpose="Limiter les droits de chacun à ceux de sa fonction",
     retention=SIGN_IN_POLICY["retention"],
     erasure=Erasure.DELETE,
     account=("user",),

@@ -89,7 +89,7 @@ class ProfileView(ProfileViewMixin, TemplateView):
 class ServiceFormView(ProfileViewMixin, FormView):
     """A form view whose perform() calls a service. A BusinessRuleError is shown as a form error."""
 
-    success_message = "C’est enregistré."
+    success_message = "Vos modifications sont enregistrées."
 
     @locks_own_person
     def form_valid(self, form):
@@ -102,7 +102,9 @@ class ServiceFormView(ProfileViewMixin, FormView):
             return self.form_invalid(form)
         messages.success(self.request, self.success_message)
         if was_published and not published.exists():
-            messages.info(self.request, "Votre fiche publique reparaîtra quand le réseau l’aura confirmé.")
+            messages.info(
+                self.request, "Votre fiche publique sera de nouveau visible après validation par le réseau."
+            )
         return redirect(self.get_success_url())
 
 
@@ -131,7 +133,7 @@ class AddEmailView(ServiceFormView):
     title = "Ajouter une adresse"
     template_name = "espace/form.html"
     form_class = EmailForm
-    success_message = "Reste à la confirmer : ouvrez le lien du message écrit à cette adresse."
+    success_message = "Pour confirmer cette adresse, ouvrez le lien envoyé par e-mail."
 
     def perform(self, data):
         email_verification.add_own_email(person=self.person, address=data["address"], user=self.request.user)
@@ -210,7 +212,9 @@ class BeginAffiliationView(ServiceFormView):
 
     def perform(self, data):
         if self.person.affiliations.count() >= MAX_AFFILIATIONS_PER_PERSON:
-            raise BusinessRuleError("Votre fiche a déjà beaucoup de lieux d’exercice : écrivez au réseau.")
+            raise BusinessRuleError(
+                "Vous avez atteint le nombre maximal de lieux d’exercice : contactez le réseau."
+            )
         affiliations.begin_affiliation(
             person=self.person,
             organisation=self.organisation,
@@ -224,7 +228,7 @@ class EndAffiliationView(ServiceFormView):
     title = "Je n’y travaille plus"
     template_name = "espace/form.html"
     form_class = EndOwnAffiliationForm
-    success_message = "La fin est notée."
+    success_message = "La date de fin est enregistrée."
 
     @property
     def affiliation(self):
