@@ -151,7 +151,7 @@ class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
 
     slug = ""
     permission_required: str = "change"  # type: ignore[assignment]
-    #: Whether the button is one of the primary buttons of the detail page.
+    #: Whether this is the usual next step. The first such action is the primary button of the detail page.
     is_primary = False
     service: Callable[..., object]
     service_argument = ""

@@ -74,6 +74,7 @@ def back_office_css():
         "tokens",
         "backoffice",
         "backoffice-records",
+        "backoffice-detail",
         "backoffice-acts",
         "backoffice-reading",
         "backoffice-home",

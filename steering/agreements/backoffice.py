@@ -241,7 +241,7 @@ class AgreementViewSet(RecordViewSet):
         ),
     ]  # fmt: skip
 
-    def parse_licences(self, agreement):
+    def get_child_tables(self, agreement):
         return [child_tables.build_attachments_table("Texte, avenants, fiches de suivi")]
 
 

@@ -18,7 +18,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin
 from cms.backoffice.display import display_value, link
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.uploaded_documents import FileForm, document_response
-from cms.backoffice.views.inspection import RecordInspectView, TableSection
+from cms.backoffice.views.inspection import RecordInspectView, Tab, TableSection
 from cms.core.primary_keys import parse_pk
 from steering import services
 from steering.models import Attachment, Project
@@ -62,24 +62,16 @@ def build_attachments_table(heading: str = "Documents", public: bool = False) ->
     )
 
 
-@dataclass
-class ChildTableSection(TableSection):
-    """A listing with an optional link to add a row. `add` is (label, URL)."""
-
-    add: tuple = ()
-    template_name = "backoffice/steering/child_table.html"
-
-
 class DetailViewWithChildTables(RecordInspectView):
-    """A detail view that also shows the child tables returned by its viewset's `parse_licences(record)`."""
+    """A detail view that also shows the child tables returned by its viewset's `get_child_tables(record)`."""
 
     def get_sections(self):
         return [
             *super().get_sections(),
-            *map(self.build_table_section, self.viewset.parse_licences(self.object)),
+            *map(self.build_table_section, self.viewset.get_child_tables(self.object)),
         ]
 
-    def build_table_section(self, lines: ChildTable) -> ChildTableSection:
+    def build_table_section(self, lines: ChildTable) -> TableSection:
         can_edit = self.user_has_permission("change")
         url = reverse(self.viewset.get_url_name("line"), args=[lines.name, self.object.pk])
         children = getattr(self.object, lines.name).all()
@@ -91,8 +83,8 @@ class DetailViewWithChildTables(RecordInspectView):
                 edit_link = '<a href="{}?ligne={}">Modifier<span class="w-sr-only"> {}</span></a>'
                 rows[-1].append(format_html(edit_link, url, line.pk, line))
         headings = [*lines.columns, *(["Action"] if can_edit else [])]
-        return ChildTableSection(
-            lines.heading, headings, rows, add=(lines.add_label, url) if can_edit else ()
+        return TableSection(
+            lines.heading, headings, rows, add_link=(lines.add_label, url) if can_edit else None
         )
 
 
@@ -103,7 +95,7 @@ class ChildRowView(TransitionView):
 
     @cached_property
     def lines(self):
-        for table in self.viewset.parse_licences(self.object):
+        for table in self.viewset.get_child_tables(self.object):
             if table.name == self.kwargs["what"]:
                 return table
         raise Http404
@@ -118,6 +110,9 @@ class ChildRowView(TransitionView):
     @property
     def label(self):
         return f"{self.lines.heading} : modifier" if self.line.pk else self.lines.add_label
+
+    def get_detail_url(self, record):
+        return f"{super().get_detail_url(record)}#{Tab(self.lines.heading, []).id}"
 
     def get_consequences(self):
         is_public = (

@@ -106,7 +106,7 @@ class ProjectDetailView(child_tables.DetailViewWithChildTables):
         funded = rows or self.object.kind in (Kind.PROJECT, Kind.STUDY)
         url = reverse("agreement:add", query={"nature": "subvention", "projet": self.object.pk})
         add = ("Ajouter une subvention", url) if self.request.user.has_perm("steering.add_agreement") else ()
-        section = child_tables.ChildTableSection(
+        section = TableSection(
             "Financement", ["Origine", "Financeur", "Montant"], rows, empty, add
         )
         return [*super().get_sections(), *([section] if funded else [])]
@@ -178,7 +178,7 @@ class ProjectViewSet(RecordViewSet):
     def get_queryset(self, request):
         return super().get_queryset(request).with_progress()
 
-    def parse_licences(self, project):
+    def get_child_tables(self, project):
         kind = project.kind
         return [
             *([PARTICIPANTS] if kind == Kind.FOLLOW_UP else []),
@@ -251,7 +251,7 @@ class CallViewSet(RecordViewSet):
         ),
     ]
 
-    def parse_licences(self, call):
+    def get_child_tables(self, call):
         return [child_tables.build_attachments_table()]
 
 

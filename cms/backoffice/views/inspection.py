@@ -3,19 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import KW_ONLY, dataclass, field
 from datetime import date
-from typing import Any, TypedDict
+from typing import Any, TypedDict, cast
 
 from django.contrib.admin.utils import quote, unquote
 from django.db.models import Model, QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
-from django.utils.text import capfirst
+from django.utils.text import capfirst, slugify
 from wagtail.admin import messages
 from wagtail.admin.views import generic
-from wagtail.admin.widgets.button import Button, HeaderButton
+from wagtail.admin.widgets.button import BaseButton, Button, HeaderButton
 
 from cms.backoffice import detail_buttons
 from cms.backoffice.display import display_value
@@ -24,6 +24,11 @@ from cms.backoffice.log_formatting import get_field_label
 from cms.backoffice.views.base import ViewSetMixin
 from cms.core import merged_records
 from cms.core.french import french_date
+
+#: The label of the first tab of a detail page.
+SUMMARY_TAB = "Résumé"
+#: A page that would have fewer tabs than this shows all its sections at once.
+MIN_TAB_COUNT = 3
 
 
 @dataclass
@@ -44,12 +49,17 @@ class TableSection:
         headings: The column headings.
         rows: One list of cells per row.
         empty: The text shown when there are no rows.
+        tab: The label of the tab that holds the section. See `build_tabs()` for the default.
+        add_link: The (label, URL) of a button that adds a row.
     """
 
     heading: str
     headings: Sequence[str]
     rows: Sequence[Sequence[object]]
     empty: str = "Aucun élément."
+    _: KW_ONLY
+    tab: str = ""
+    add_link: tuple[str, str] | None = None
     template_name = "backoffice/sections/table.html"
 
 
@@ -93,14 +103,74 @@ class TimelineSection:
     template_name = "backoffice/sections/timeline.html"
 
 
+@dataclass
+class Tab:
+    """A tab of a detail page, and the sections that it holds."""
+
+    label: str
+    sections: list[object]
+
+    @property
+    def id(self) -> str:
+        """The URL fragment that opens the tab."""
+        return f"onglet-{slugify(self.label)}"
+
+
+def build_tabs(sections: Sequence[object]) -> list[Tab]:
+    """Group the sections of a detail page into tabs, the summary first. A short page gets no tabs.
+
+    A section goes to the tab that its `tab` attribute names. Otherwise:
+
+    - the first section of the page goes to the summary;
+    - a collapsed table goes with the section before it;
+    - any other table, or a timeline, gets a tab named after its heading;
+    - everything else goes to the summary.
+    """
+    groups: dict[str, list[object]] = {SUMMARY_TAB: []}
+    label = SUMMARY_TAB
+    for position, section in enumerate(sections):
+        if chosen_label := getattr(section, "tab", ""):
+            label = chosen_label
+        elif position == 0 or not isinstance(section, (TableSection, TimelineSection)):
+            label = SUMMARY_TAB
+        elif not isinstance(section, CollapsedTableSection):
+            label = section.heading
+        groups.setdefault(label, []).append(section)
+    tabs = [Tab(label, group) for label, group in groups.items() if group]
+    return tabs if len(tabs) >= MIN_TAB_COUNT else []
+
+
 class ActionButton(TypedDict):
-    """A button in the row of actions at the top of the detail page."""
+    """An action offered at the top of the detail page, as its primary button or in its menu."""
 
     url: str
     label: str
     icon: str
     is_destructive: bool
     is_primary: bool
+
+
+def _convert_button(button: BaseButton) -> ActionButton:
+    return {
+        "url": cast(str, button.url),
+        "label": button.label,
+        "icon": button.icon_name or "",
+        "is_destructive": button.icon_name == "bin",
+        "is_primary": False,
+    }
+
+
+def arrange_actions(actions: Sequence[ActionButton]) -> dict[str, Any]:
+    """Return the context of `backoffice/actions.html`: one primary action, and the others for the menu.
+
+    The primary action is the first one marked `is_primary` or, if there is none, the first that is not
+    destructive. Destructive actions come last in the menu.
+    """
+    ordered = sorted(actions, key=lambda action: action["is_destructive"])
+    candidates = [action for action in actions if action["is_primary"]]
+    candidates += [action for action in actions if not action["is_destructive"]]
+    primary = candidates[0] if candidates else None
+    return {"primary_action": primary, "other_actions": [action for action in ordered if action is not primary]}
 
 
 @dataclass
@@ -112,7 +182,7 @@ class Notice:
 
 
 class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc]
-    """The detail page of a record: summary, notices, sections and available actions.
+    """The detail page of a record: summary, notices, available actions, and sections in tabs.
 
     The URL of a record that was merged into another redirects to that other record.
     """
@@ -177,6 +247,10 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc
             buttons.append(Button("Supprimer", url=delete_url, icon_name="bin", priority=90))
         return buttons
 
+    def get_header_buttons(self) -> list[BaseButton]:
+        """Leave Wagtail's top bar empty: its buttons are shown with the other actions of the page."""
+        return []
+
     def get_notices(self) -> list[Notice]:
         """Return the messages to show at the top of the page."""
         return []
@@ -231,10 +305,18 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc
             for section in self.get_sections()
             if not isinstance(section, FieldsSection) or section.rows
         ]
+        actions = self.get_action_buttons()
+        all_actions = [
+            *map(_convert_button, sorted(self.header_buttons)),
+            *actions,
+            *map(_convert_button, self.get_header_more_buttons()),
+        ]
         return context | {
+            **arrange_actions(all_actions),
             "notices": self.get_notices(),
             "sections": sections,
-            "actions": self.get_action_buttons(),
+            "tabs": build_tabs(sections),
+            "actions": actions,
             "summary": self.get_summary(),
         }
 
