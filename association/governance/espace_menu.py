@@ -48,13 +48,11 @@ def get_meeting_panels(request: HttpRequest) -> list[EspacePanel] | None:
         if (panel := _build_meeting_panel(participant, person))
     ]
     if has_pending_vote(request.user):
-        url, text = reverse("espace_governance_vote"), "Votre voix est attendue."
-        panels.insert(0, EspacePanel("On vote en ce moment", text, url, action="Voter", pressing=True))
+        url, text = reverse("espace_governance_vote"), "Votre vote est attendu."
+        panels.insert(0, EspacePanel("Vote en cours", text, url, action="Voter", pressing=True))
     if get_ballots_to_count(request.user).exists():
         url, text = reverse("espace_governance_count"), "Vous êtes assesseur de la séance."
-        panels.insert(
-            0, EspacePanel("Des bulletins sont à compter", text, url, action="Compter", pressing=True)
-        )
+        panels.insert(0, EspacePanel("Bulletins à dépouiller", text, url, action="Dépouiller", pressing=True))
     return panels
 
 
@@ -64,13 +62,17 @@ def _build_meeting_panel(participant: Participant, person: Person) -> EspacePane
     member = f", pour {participant.organisation}" if participant.organisation else ""
     when = f"{meeting.body}, {format_meeting_time(meeting)}{member}."
     if can_check_in(participant):
-        text = f"{when} En arrivant, notez-vous présent avec le code affiché dans la salle."
-        return EspacePanel(meeting.title, text, url, action="Je suis là", pressing=True)
+        text = f"{when} À votre arrivée, signalez votre présence avec le code affiché dans la salle."
+        return EspacePanel(meeting.title, text, url, action="Signaler ma présence", pressing=True)
     if is_answer_due(participant):
         day = meeting.day
-        return EspacePanel(meeting.title, f"{when} Dites si vous venez.", url, action="Répondre", due=day)
+        return EspacePanel(
+            meeting.title, f"{when} Merci d’indiquer si vous participez.", url, action="Répondre", due=day
+        )
     if is_expected_deputy(participant, person):
-        return EspacePanel(meeting.title, f"{when} Vous y êtes attendu comme suppléant.", url)
+        return EspacePanel(
+            meeting.title, f"{when} Votre présence est attendue pour suppléer le titulaire.", url
+        )
     return None
 
 

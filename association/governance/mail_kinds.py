@@ -12,7 +12,7 @@ KINDS = {
     "proxy_received": "Pouvoir reçu pour une séance",
     "deputy_released": "Suppléant libéré d’une séance",
     "deputy_away": "Suppléant empêché pour une séance",
-    "proxy_taken_back": "Pouvoir repris pour une séance",
+    "proxy_taken_back": "Pouvoir retiré pour une séance",
     "proxy_refused": "Pouvoir refusé pour une séance",
 }
 #: One of these e-mails may be a member's only warning that nobody will cast its vote.
@@ -21,8 +21,8 @@ RESEND_HINT = "Relancez la personne depuis la fiche de la séance."
 
 for name, label in KINDS.items():
     kinds.register(f"governance.{name}", label, instead=RESEND_HINT, warning=name in WARNING_KINDS)
-kinds.register("governance.acted_for_you", "Pouvoir ou présence notés par quelqu’un d’autre", warning=True)
+kinds.register("governance.acted_for_you", "Pouvoir ou présence enregistrés par un tiers", warning=True)
 kinds.register("governance.seat_changed", "Changement des mandats d’un siège", warning=True)
 kinds.register("governance.candidate_withdrawn", "Candidature retirée", warning=True)
-kinds.register("governance.convocation_copy", "Exemplaire d’une convocation, pour qui la prépare")
-kinds.register("governance.seats_digest", "Sièges à suivre, chaque semaine")
+kinds.register("governance.convocation_copy", "Convocation envoyée en test")
+kinds.register("governance.seats_digest", "Récapitulatif hebdomadaire des sièges à suivre")

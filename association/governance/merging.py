@@ -142,8 +142,8 @@ def _merge_pairs_and_move_others(sides: Sides, pairs: Sequence[tuple[Participant
 drop_duplicate_candidacies = drop_duplicates(
     lambda row: row.resolution_id,
     lambda row: (
-        f"Les deux fiches sont candidates pour {row.resolution.name_in_messages} : "
-        "une seule candidature reste."
+        f"Les deux fiches sont candidates pour {row.resolution.name_in_messages} : une seule candidature "
+        "est conservée."
     ),
 )
 

@@ -51,7 +51,12 @@ def merge_participants(
         steps.append(Drop(absorbed, into=kept))
         if values := _get_inherited_fields(kept, absorbed):
             steps.append(Change.only(kept, **values))
-        steps.append(Collision(f"« {kept.meeting} » : les deux fiches y sont, une seule ligne reste."))
+        steps.append(
+            Collision(
+                f"« {kept.meeting} » : les deux fiches y sont convoquées, une seule convocation est "
+                "conservée."
+            )
+        )
     return steps
 
 

@@ -8,8 +8,8 @@ site_sections.register(
         GovernancePage,
         title="Instances",
         slug="instances",
-        about="L’assemblée, le conseil d’administration, le bureau et qui y siège : elle se tient "
-        "à jour seule.",
+        about="Composition de l’assemblée, du conseil d’administration et du bureau, mise à jour "
+        "automatiquement.",
         rank=12,
         in_menus=True,
     )

@@ -6,7 +6,9 @@ from association.governance.meetings.services.email_batches import resume_stalle
 from cms.ops.jobs.registry import periodic
 
 
-@periodic("governance.seats_digest", label="Lettre hebdomadaire des sièges à suivre", cron="0 8,14 * * *")
+@periodic(
+    "governance.seats_digest", label="Récapitulatif hebdomadaire des sièges à suivre", cron="0 8,14 * * *"
+)
 def seats_digest() -> None:
     """Send the weekly digest of seats. It runs twice a day, to catch up if the worker was down on Monday."""
     send_digest()
@@ -14,7 +16,7 @@ def seats_digest() -> None:
 
 @periodic(
     "governance.bound_papers",
-    label="Documents des séances, en un fichier",
+    label="Regroupement des documents de séance en un fichier",
     cron="*/5 * * * *",
 )
 def bound_papers() -> None:
@@ -22,7 +24,7 @@ def bound_papers() -> None:
     build_document_bundles.call()
 
 
-@periodic("governance.left_emails", label="Messages d’instances restés à écrire", cron="*/5 * * * *")
+@periodic("governance.left_emails", label="Reprise des envois d’e-mails des instances", cron="*/5 * * * *")
 def left_emails() -> None:
     """Resume the e-mail batches that were left unfinished."""
     resume_stalled_email_batches()

@@ -7,7 +7,7 @@ GROUPS = {
     "groups.suspend": "Suspension d’un groupe",
     "groups.resume": "Réouverture d’un groupe",
     "groups.close": "Clôture d’un groupe",
-    "groups.correct_history": "Correction de l’histoire d’un groupe",
+    "groups.correct_history": "Correction de l’historique d’un groupe",
 }
 ROLES = {
     "groups.add_role": "Entrée dans un groupe",
@@ -24,15 +24,15 @@ MEETINGS = {
     "groups.cancel_meeting": "Réunion annulée",
     "groups.answer": "Réponse à une convocation",
     "groups.attendance": "Émargement",
-    "groups.decisions": "Décisions notées",
+    "groups.decisions": "Décisions enregistrées",
     "groups.summary": "Compte rendu rédigé",
     "groups.publish_minutes": "Compte rendu publié",
 }
 WORK = {
     "groups.add_document": "Document déposé",
     "groups.remove_document": "Document retiré",
-    "groups.add_action": "Action confiée",
-    "groups.finish_action": "Action faite",
+    "groups.add_action": "Action attribuée",
+    "groups.finish_action": "Action terminée",
     "groups.drop_action": "Action abandonnée",
     "groups.add_deliverable": "Livrable prévu",
     "groups.deliver": "Livrable livré",
@@ -41,7 +41,7 @@ WORK = {
 #: The French labels of the logged values that are not fields of the record.
 FIELDS = {
     "on": "le",
-    "status": "état",
+    "status": "statut",
     "decision": "décision",
     "reason": "motif",
     "start_on": "à partir du",
@@ -51,11 +51,11 @@ FIELDS = {
     "title": "titre",
     "text": "texte",
     "due_on": "échéance",
-    "done_on": "faite le",
+    "done_on": "terminée le",
     "dropped_on": "abandonnée le",
     "delivered_on": "livré le",
     "link": "adresse",
-    "public": "montré au public",
+    "public": "visible sur le site",
 }
 
 audit.register({**GROUPS, **ROLES, **MEETINGS, **WORK}, fields=FIELDS)

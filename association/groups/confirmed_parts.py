@@ -22,4 +22,4 @@ def describe_group_members(organisation: Organisation) -> list[str]:
     ]
 
 
-register_confirmed_part("Experts dans les groupes, au titre de l’organisation")(describe_group_members)
+register_confirmed_part("Experts représentant l’organisation dans les groupes")(describe_group_members)

@@ -70,7 +70,7 @@ def format_minutes_version(
     if meeting.minutes_version == 1:
         return f"Version 1, {published}"
     former = f" remplace celle du {format_long_date(replaces)}" if replaces else " remplace la précédente"
-    return f"Version {meeting.minutes_version}, {published},{former}. Corrigé : {correction}"
+    return f"Version {meeting.minutes_version}, {published},{former}. Correction : {correction}"
 
 
 def format_attendance(presences: Iterable[str]) -> str:

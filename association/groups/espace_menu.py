@@ -28,8 +28,8 @@ def get_invitation_tasks(request: HttpRequest) -> list[EspacePanel] | None:
     return [
         EspacePanel(
             f"{invitation.meeting.title} – {invitation.meeting.group}",
-            f"Réunion du {timezone.localtime(invitation.meeting.starts_at):%d/%m/%Y à %H:%M}. "
-            "Dites si vous venez.",
+            f"Réunion du {timezone.localtime(invitation.meeting.starts_at):%d/%m/%Y à %H:%M}. Merci "
+            "d’indiquer si vous participez.",
             reverse("espace_meeting", args=[invitation.meeting.group.slug, invitation.meeting_id]),
             action="Répondre",
             due=invitation.meeting.day,

@@ -25,7 +25,7 @@ class GroupRoleResource(resources.Resource):
             WorkingGroup, by=("name", "slug"), missing="Aucun groupe ne s’appelle « {} ».", asks=True
         ),
         required=True,
-        help="Le nom du groupe, comme dans la liste. Vide : la ligne est laissée de côté.",
+        help="Le nom du groupe, comme dans la liste. Si la cellule est vide, la ligne est ignorée.",
         example="Thorax",
         aliases=("groupe de travail", "nom du groupe"),
     )
@@ -40,8 +40,8 @@ class GroupRoleResource(resources.Resource):
     )
     start_on, end_on = term_columns("la personne a ce rôle")
     reference, finess, siret, rna, organisation = behalf_columns(
-        "L’organisation au titre de laquelle elle vient : O00012, ou un des trois numéros suivants ; "
-        "vide : son affiliation principale."
+        "L’organisation représentée : sa référence (O00012) ou l’un des trois numéros suivants. Par défaut, "
+        "celle du poste principal."
     )
     decision = Column(
         "Désigné par",
@@ -58,8 +58,9 @@ class RolesFormat(TermFormat):
     name = "group-roles"
     label = "Groupes de travail (notre tableur)"
     description = (
-        "Qui est dans quel groupe, dans quel rôle, depuis quand. Les groupes et les personnes doivent déjà "
-        "être enregistrés. Une ligne retrouve un rôle par le groupe, la personne, le rôle et son début."
+        "Rôles des personnes dans les groupes, avec leurs dates. Les groupes et les personnes doivent déjà "
+        "être enregistrés. Un rôle existant est reconnu par le groupe, la personne, le rôle et la date de "
+        "début."
     )
     model, terms = GroupRole, roles
     resource_class = GroupRoleResource
@@ -116,8 +117,8 @@ class RoleReader(TermReader):
         if group_start and role_start and role_start < group_start:
             group, day = (self.columns[name].display(values[name]) for name in ("group", "start_on"))
             question = AmbiguousCellError(
-                f"Ce groupe n’existe que depuis le {group_start:%d/%m/%Y} : retenir ce jour ? Sinon, "
-                "corrigez d’abord l’histoire du groupe.",
+                f"Ce groupe n’existe que depuis le {group_start:%d/%m/%Y} : utiliser cette date ? Sinon, "
+                "corrigez d’abord l’historique du groupe.",
                 [self.columns["start_on"].display(group_start)],
             )
             values |= self.meant("start_on", f"{group}, {day}", question, finding)
@@ -131,6 +132,6 @@ class RoleReader(TermReader):
             else:
                 finding.messages, finding.state = [], State.UNCHANGED
                 finding.title = cells.get("person", "")[:250]
-                finding.say(INFO, "Aucun groupe : la ligne est laissée de côté.")
+                finding.say(INFO, "Aucun groupe : la ligne est ignorée.")
         if grouped:
             super().compare(*zip(*grouped, strict=True))

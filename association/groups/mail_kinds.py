@@ -6,11 +6,11 @@ MEETINGS = {
     "convocation": "Convocation à une réunion de groupe",
     "meeting_changed": "Réunion de groupe modifiée",
     "meeting_cancelled": "Réunion de groupe annulée",
-    "invitation_withdrawn": "Convocation retirée à qui quitte un groupe",
+    "invitation_withdrawn": "Convocation annulée après un départ du groupe",
     "meeting_reminder": "Relance pour une réunion de groupe",
 }
 
 for name, label in MEETINGS.items():
     kinds.register(f"groups.{name}", label, instead="Relancez la personne depuis la fiche de la réunion.")
 kinds.register("groups.lead_request", "Demande d’un animateur à la coordination")
-kinds.register("groups.added", "Entrée dans un groupe, notée par son animateur")
+kinds.register("groups.added", "Ajout à un groupe par son animateur")

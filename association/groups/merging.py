@@ -18,8 +18,8 @@ def merge_roles(sides: Sides) -> list[Drop | Change | Move | Collision]:
     )
     notices = [
         Collision(
-            f"« {period.row.get_role_display()} », {period.row.group} : le rôle est sur les deux "
-            "fiches, il n’en fait plus qu’un."
+            f"« {period.row.get_role_display()} », {period.row.group} : le rôle figure sur les deux fiches, "
+            "un seul est conservé."
         )
         for period in periods
         if period.dropped
@@ -37,7 +37,11 @@ def merge_invitations(sides: Sides) -> list[Drop | Change | Move | Collision]:
             moved.append(row)
             continue
         drops.append(Drop(row, into=kept_row))
-        notices.append(Collision(f"« {row.meeting} » : les deux fiches y sont, une seule reste."))
+        notices.append(
+            Collision(
+                f"« {row.meeting} » : les deux fiches y sont invitées, une seule invitation est conservée."
+            )
+        )
         if values := _get_inherited_values(kept_row, row):
             changes.append(Change(kept_row, values))
     return [*drops, *changes, *([Move(moved)] if moved else []), *notices]

@@ -69,7 +69,7 @@ declare_table(
     person=("person",),
     describe={
         "Réunion": "meeting",
-        "Le": "meeting__starts_at",
+        "Date": "meeting__starts_at",
         "Rôle": "role",
         "Réponse": "answer",
         "Présence": "presence",
@@ -92,7 +92,7 @@ declare_table(
     account=("created_by",),
     handled=True,
     rows=get_subject_meetings,
-    describe={"Réunion": str, "Le": "starts_at", "Ordre du jour": "agenda", "Compte rendu": "summary"},
+    describe={"Réunion": str, "Date": "starts_at", "Ordre du jour": "agenda", "Compte rendu": "summary"},
     related=("group",),
 )
 declare_table(

@@ -8,7 +8,7 @@ site_sections.register(
         GroupsPage,
         title="Groupes de travail",
         slug="groupes",
-        about="Les groupes, leur mission et ce qu’ils ont produit : elle se tient à jour seule.",
+        about="Les groupes, leur mission et leurs travaux, mis à jour automatiquement.",
         rank=15,
         in_menus=True,
     )

@@ -19,9 +19,11 @@ from cms.backoffice.transitions import TransitionView
 class ScheduleForm(forms.Form):
     """A form for the date, times and place of a meeting. Its cleaned data are fields of the meeting."""
 
-    on = DatePickerField("Jour")
+    on = DatePickerField("Date")
     begins = forms.TimeField(label="De", widget=AdminTimeInput)
-    ends = forms.TimeField(label="À", widget=AdminTimeInput, help_text="Après minuit : le lendemain.")
+    ends = forms.TimeField(
+        label="À", widget=AdminTimeInput, help_text="Une heure après minuit correspond au lendemain."
+    )
     mode = forms.ChoiceField(
         label="Modalité", choices=BaseMeeting.Mode, widget=forms.RadioSelect, initial=BaseMeeting.Mode.ON_SITE
     )
@@ -47,7 +49,7 @@ class CancelForm(forms.Form):
         label="Motif",
         max_length=300,
         widget=forms.Textarea(attrs={"rows": 3}),
-        help_text="Il figure dans le message d’annulation.",
+        help_text="Il figure dans l’e-mail d’annulation.",
     )
 
 
@@ -59,7 +61,7 @@ class Addressee:
     details: str
     email: str
     phone: str
-    heading: str = "Reçoivent le message"
+    heading: str = "Destinataires"
 
 
 def report_emails(request: HttpRequest, result: NotificationResult, prefix: str = "") -> None:
@@ -108,7 +110,7 @@ class BaseRemindView(RecipientListView):
     """The action that sends a reminder to the invitees who have not answered."""
 
     slug, label, icon = "relancer", "Relancer", "mail"
-    done_message = "la relance est faite."
+    done_message = "la relance est enregistrée."
 
     @cached_property
     def error(self) -> str | None:
@@ -119,7 +121,7 @@ class BaseRemindView(RecipientListView):
         return not self.error
 
     def consequences(self) -> list[str]:
-        return [self.error or f"{self.email_count_display}, à ceux qui n’ont pas répondu et à eux seuls."]
+        return [self.error or f"{self.email_count_display}, uniquement aux personnes qui n’ont pas répondu."]
 
 
 class BaseCancelView(NotifyingView):
@@ -132,8 +134,8 @@ class BaseCancelView(NotifyingView):
     def consequences(self) -> list[str]:
         meeting = self.object
         if meeting.state == meeting.State.DRAFT:
-            return [f"Personne n’est prévenu : la {meeting.noun} n’était pas convoquée."]
+            return [f"Aucun e-mail n’est envoyé : la {meeting.noun} n’était pas convoquée."]
         return [
-            f"{self.email_count_display} avec le motif, qui retire le rendez-vous des agendas.",
-            f"Une {meeting.noun} annulée ne se rouvre pas : on en prépare une autre.",
+            f"{self.email_count_display} pour indiquer le motif et retirer le rendez-vous des agendas.",
+            f"Une {meeting.noun} annulée ne peut pas être rétablie : il faudra en préparer une autre.",
         ]

@@ -70,14 +70,16 @@ class NotificationResult:
 
 
 def describe_email_count(number: int) -> str:
-    """Return a French phrase for the number of e-mails to send, such as « 3 messages partent ».
+    """Return a French phrase for the number of e-mails to send, such as « Envoi de 3 e-mails ».
 
     If sending is disabled, the phrase says that the e-mails are written but not sent.
     """
     if number == 0:
-        return "Aucun message ne part"
+        return "Aucun e-mail à envoyer"
     if is_sending_disabled():
         return (
-            "Un message s’écrit sans partir" if number == 1 else f"{number} messages s’écrivent sans partir"
+            "Préparation d’un e-mail (l’envoi est désactivé)"
+            if number == 1
+            else f"Préparation de {number} e-mails (l’envoi est désactivé)"
         )
-    return "Un message part" if number == 1 else f"{number} messages partent"
+    return "Envoi d’un e-mail" if number == 1 else f"Envoi de {number} e-mails"

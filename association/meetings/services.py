@@ -29,9 +29,9 @@ def apply_changes(record: Model, values: dict) -> dict[str, list]:
 def validate_meeting(meeting: BaseMeeting, *, allow_past: bool = False) -> None:
     """Refuse a meeting that has no title, ends before it starts or, unless `allow_past`, has started."""
     if not meeting.title.strip():
-        raise BusinessRuleError(f"Donnez un objet à la {meeting.noun}.")
+        raise BusinessRuleError(f"Indiquez l’objet de la {meeting.noun}.")
     if meeting.ends_at <= meeting.starts_at:
-        raise BusinessRuleError(f"La {meeting.noun} finit après son début.")
+        raise BusinessRuleError(f"La fin de la {meeting.noun} doit être postérieure à son début.")
     if not allow_past and meeting.starts_at <= timezone.now():
         raise BusinessRuleError(f"Le début de la {meeting.noun} est déjà passé.")
 
@@ -40,9 +40,9 @@ def get_location_errors(meeting: BaseMeeting) -> list[str]:
     """Return a message for the place and for the video link, if invitees need it and it is missing."""
     errors = []
     if meeting.mode != meeting.Mode.REMOTE and not meeting.place.strip():
-        errors.append(f"Dites où la {meeting.noun} a lieu.")
+        errors.append(f"Indiquez le lieu de la {meeting.noun}.")
     if meeting.mode != meeting.Mode.ON_SITE and not meeting.link.strip():
-        errors.append("Donnez le lien de visioconférence.")
+        errors.append("Indiquez le lien de visioconférence.")
     return errors
 
 
@@ -51,10 +51,7 @@ def get_reminder_error(meeting: BaseMeeting, unanswered: Sized) -> str | None:
     if not unanswered:
         return "Tout le monde a répondu : il n’y a personne à relancer."
     if meeting.reminded_on == timezone.localdate():
-        return (
-            "Ceux qui n’ont pas répondu ont déjà été relancés aujourd’hui. Une autre relance peut partir "
-            "demain."
-        )
+        return "Une relance a déjà été envoyée aujourd’hui. Vous pourrez en envoyer une autre demain."
     return None
 
 
@@ -77,7 +74,9 @@ def record_cancellation(meeting: BaseMeeting, reason: str) -> None:
         BusinessRuleError: The reason is blank.
     """
     if not reason.strip():
-        raise BusinessRuleError(f"Dites pourquoi la {meeting.noun} est annulée : les invités le liront.")
+        raise BusinessRuleError(
+            f"Indiquez le motif d’annulation de la {meeting.noun} : il sera communiqué aux invités."
+        )
     meeting.cancelled_because = reason.strip()[:300]
     meeting.sequence += 1
     meeting.save(update_fields=["cancelled_because", "sequence"])

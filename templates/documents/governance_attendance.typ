@@ -7,7 +7,7 @@
 
 #text(fill: soft)[#data.body · #data.when · #data.place]
 
-#text(size: 9pt, fill: soft)[#data.proxies Un membre qui vient lui-même reprend son pouvoir.]
+#text(size: 9pt, fill: soft)[#data.proxies La présence d’un membre annule le pouvoir qu’il a donné.]
 
 #if data.colleges.len() == 0 [Personne n’est convoqué.]
 

@@ -29,9 +29,9 @@
     },
   )
   v(1fr)
-  if data.demo { text(fill: madder, size: 7pt)[Démonstration~: badge inventé] }
+  if data.demo { text(fill: madder, size: 7pt)[Démonstration~: badge fictif] }
 })
 
-#if data.badges.len() == 0 [Aucun badge~: personne n’a encore répondu qu’il vient.] else {
+#if data.badges.len() == 0 [Aucun badge~: personne n’a encore confirmé sa présence.] else {
   grid(columns: (85mm, 85mm), ..data.badges.map(badge))
 }

@@ -31,7 +31,7 @@
 ]
 
 == Si vous ne pouvez pas venir
-#data.proxies Votre réponse et votre pouvoir se donnent par le lien personnel du message, où sont aussi les documents, ou sur papier auprès du secrétariat.
+#data.proxies Pour répondre, donner pouvoir et consulter les documents, utilisez le lien personnel reçu par e-mail. Vous pouvez aussi répondre ou donner pouvoir sur papier auprès du secrétariat.
 
 #let blank = box(width: 1fr, baseline: 2pt, repeat(text(fill: soft)[.]))
 #if data.proxy_form {

@@ -13,7 +13,7 @@
 #fact("Électeurs", data.voters)
 #fact("Registre", data.register)
 
-== Ce qui a été mis aux voix
+== Objet du vote
 #lines(data.text)
 
 == Résultat

@@ -20,12 +20,12 @@
 ]
 
 == Présence et quorum
-L’arrivée et le départ de chacun ont été notés. Le tableau compte tous ceux qui sont venus~; le quorum, ceux qui étaient là à l’heure dite.
+Les arrivées et les départs ont été enregistrés. Le tableau compte tous les participants~; le quorum ne compte que les présents à l’heure indiquée.
 #if data.colleges.len() > 0 {
   let rows = data.colleges
   table(
     columns: (1fr, auto, auto, auto),
-    table.header[*Collège*][*Membres qui votent*][*Présents*][*Représentés*],
+    table.header[*Collège*][*Membres ayant voix délibérative*][*Présents*][*Représentés*],
     ..rows.slice(0, -1).map(((name, ..counts)) => (name, ..counts.map(number))).flatten(),
     ..rows.last().enumerate().map(((place, value)) => if place == 0 { strong(value) } else { number(strong(str(value))) }),
   )
@@ -41,13 +41,13 @@ L’arrivée et le départ de chacun ont été notés. Le tableau compte tous ce
     #for (number, item) in items.enumerate(start: 1) [
       #block(above: 14pt, below: 6pt, sticky: true)[*#number. #item.title*#small[#if item.kind != "" [ – #lower(item.kind)]#if item.hour != "" [, à #item.hour]]]
       #if item.confidential [
-        Point confidentiel~: ce qui a été dit n’est pas reproduit dans ce procès-verbal.
+        Point confidentiel~: les débats ne sont pas reproduits dans ce procès-verbal.
       ] else if item.said != "" { lines(item.said) } else if item.votes.len() == 0 [
         Rien à consigner.
       ]
       #if item.unannounced != "" { par(item.unannounced) }
       #for who in item.withdrawn [
-        Se retire de ce point pour un intérêt~: #who.
+        Se retire de ce point en raison d’un lien d’intérêts~: #who.
 
       ]
       #if item.quorum != "" { par(small(item.quorum)) }
@@ -91,14 +91,14 @@ L’arrivée et le départ de chacun ont été notés. Le tableau compte tous ce
   )
 ]
 #if data.guests.len() > 0 [
-  === Invité#plural(data.guests.len()), sans voix (#data.guests.len())
+  === Invité#plural(data.guests.len()), sans droit de vote (#data.guests.len())
   #data.guests.join(", ").
 ]
 #if data.proxies.len() > 0 [
   === Pouvoir#plural(data.proxies.len()) (#data.proxies.len())
   #table(
     columns: (1fr, 1fr),
-    table.header[*Donné par*][*Porté par*],
+    table.header[*Mandant*][*Mandataire*],
     ..data.proxies.flatten(),
   )
 ]

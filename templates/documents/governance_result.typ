@@ -10,7 +10,7 @@
 #small[#data.about, #day(data.on). #if data.kind == "election" [Tour #data.round. ]#if data.secret [Scrutin secret.] else [Scrutin public.]]
 
 == #data.outcome
-#if data.redone != "" [*Ce vote a été refait, et ne vaut plus~: #data.redone.*]
+#if data.redone != "" [*Ce vote a été refait et n’est plus valable~: #data.redone.*]
 
 #if data.votes != "" [#data.votes.]
 #if data.kind == "election" [
@@ -22,7 +22,7 @@
 ]
 
 #for (former, why) in data.corrections [
-  Compte corrigé (#why)~; il donnait~: #former.
+  Résultats corrigés (#why)~; résultat initial~: #former.
 
 ]
 
@@ -34,22 +34,22 @@
 
 Quorum~: #data.quorum.
 
-== Ce qui est sorti des urnes
+== Dépouillement
 #if data.urns.len() == 0 [Les voix ne sont pas publiées.] else [#table(
   columns: (1fr, auto, auto, auto, auto, auto),
-  table.header[*Urne*][*Votants*][*Voix de chacun*][*Bulletins*][*Blancs*][*Nuls*],
+  table.header[*Urne*][*Votants*][*Voix par votant*][*Bulletins*][*Blancs*][*Nuls*],
   ..data.urns.map(urn => (
     urn.name, number(urn.electors), number(urn.voices), number(urn.ballots), number(urn.blank), number(urn.void),
   )).flatten(),
 )]
-#if data.assessors.len() > 0 [Bulletins de papier comptés par #data.assessors.join(" et ").]
-#if "dissenters" in data [Le compte de #data.dissenters.join(" et ") en différait.]
+#if data.assessors.len() > 0 [Bulletins papier comptés par #data.assessors.join(" et ").]
+#if "dissenters" in data [Le comptage de #data.dissenters.join(" et ") en différait.]
 #if data.by_code != "" [Ont voté avec un code remis à l’accueil~: #data.by_code.]
-#if data.secret [#small[Le détail par collège n’est montré que s’il ne laisse deviner le vote de personne.]]
+#if data.secret [#small[Le détail par collège n’est affiché que s’il préserve le secret du vote.]]
 
 #if data.receipts.len() > 0 [
-  == Les reçus des votes venus des téléphones (#data.receipts.len())
-  #small[Chaque votant y retrouve le sien. Un reçu ne dit ni qui a voté, ni quoi.]
+  == Reçus des votes par téléphone (#data.receipts.len())
+  #small[Chaque votant y retrouve le sien. Un reçu ne révèle ni l’identité du votant ni son choix.]
   #columns(5, data.receipts.join(linebreak()))
 ]
 
@@ -67,4 +67,4 @@ Quorum~: #data.quorum.
     ..data.voters.map(((member, college, voices, by, said)) => (member, college, number(voices), by, said)).flatten(),
   )
 ]
-#small[Le fichier de données de ce vote et un programme de quelques lignes refont ce compte sans le site.]
+#small[Le fichier de données de ce vote et le programme de vérification permettent de recalculer ce résultat hors du site.]

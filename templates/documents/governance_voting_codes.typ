@@ -30,8 +30,8 @@
   block(width: 100%, inset: (x: 5mm, top: 2mm), spacing: 0mm, {
     text(size: 7pt, fill: soft)[À la remise~: repliez ce volet sur le code, et agrafez.]
     parbreak()
-    text(size: 8pt, fill: soft)[Si ce billet est déjà ouvert, ou si ce code a déjà servi, dites-le à la présidence.]
-    if data.demo { parbreak(); text(fill: madder, size: 7pt)[Démonstration~: code inventé] }
+    text(size: 8pt, fill: soft)[Si ce billet est déjà ouvert, ou si ce code a déjà servi, signalez-le à la présidence.]
+    if data.demo { parbreak(); text(fill: madder, size: 7pt)[Démonstration~: code fictif] }
   })
 })
 

@@ -31,8 +31,8 @@ def open_agenda_item(page, item):
 
 
 def write_resolution(page, text):
-    page.get_by_role("link", name="Écrire un texte à voter").click()
-    page.get_by_label("Le texte mis aux voix").fill(text)
+    page.get_by_role("link", name="Rédiger un texte à voter").click()
+    page.get_by_label("Texte mis aux voix").fill(text)
     page.get_by_role("button", name="Enregistrer le texte").click()
     expect(page.get_by_text("prêt à être mis aux voix")).to_be_visible()
 
@@ -42,9 +42,9 @@ def open_vote(page, way):
     page.get_by_label(way).check()
     page.get_by_role("button", name="Ouvrir le vote").click()
     expect(page.get_by_text("Le vote est ouvert")).to_be_visible()
-    if "téléphones" not in way:
+    if "téléphone" not in way:
         # The count form loads automatically and would replace one that is already being filled in.
-        expect(page.get_by_role("button", name="Enregistrer ce compte")).to_be_visible(
+        expect(page.get_by_role("button", name="Enregistrer les résultats")).to_be_visible(
             timeout=POLL_TIMEOUT_MS
         )
 
@@ -55,9 +55,9 @@ def enter_count(page, sound=None, **urns):
     Args:
         sound: The accessibility check to run on the form first, if any.
     """
-    submit_button = page.get_by_role("button", name="Enregistrer ce compte")
+    submit_button = page.get_by_role("button", name="Enregistrer les résultats")
     if not submit_button.is_visible():
-        page.get_by_role("link", name="Saisir le compte").click()
+        page.get_by_role("link", name="Saisir les résultats").click()
         expect(submit_button).to_be_visible()
     if sound:
         sound(page)
@@ -72,7 +72,7 @@ def enter_show_of_hands(page, against, sound=None):
     """Enter a show-of-hands count, then confirm it on the review step."""
     enter_count(page, sound, votants=("", against))
     expect(page.get_by_text("Relisez, puis enregistrez de nouveau")).to_be_visible()
-    page.get_by_role("button", name="Enregistrer ce compte").click()
+    page.get_by_role("button", name="Enregistrer les résultats").click()
 
 
 def cast_phone_vote(phone, *names):
@@ -85,7 +85,7 @@ def cast_phone_vote(phone, *names):
 def close_sitting(page, meeting):
     page.goto(console_url(meeting))
     page.get_by_role("button", name="Personne n’a demandé la parole").click()
-    page.get_by_role("link", name="Finir la séance").click()
+    page.get_by_role("link", name="Lever la séance").click()
     page.get_by_role("button", name="Lever la séance").click()
     expect(page.get_by_text("La séance est levée").first).to_be_visible()
 

@@ -87,7 +87,7 @@ def test_assembly_without_quorum_is_reconvened(secretary, open_page, defects):
     phone = open_page(NARROW)
     phone.goto(link(proxy_holder.person.preferred_email))
     phone.get_by_role("button", name="Je viens", exact=True).click()
-    expect(phone.get_by_text("Votre réponse est notée")).to_be_visible()
+    expect(phone.get_by_text("Votre réponse est enregistrée")).to_be_visible()
     phone.goto(link(proxy_giver.person.preferred_email))
     phone.get_by_text("Je donne pouvoir").click()
     phone.locator(f"input[name=holder][value='{proxy_holder.pk}']").check()
@@ -102,7 +102,7 @@ def test_assembly_without_quorum_is_reconvened(secretary, open_page, defects):
     required = check_in_members(meeting, all_voters, but=[proxy_holder, proxy_giver, latecomer])
     check_in_member(secretary, meeting, proxy_holder)
     tile = secretary.locator(".st-tile").first
-    expect(tile).to_contain_text("Pas de quorum")
+    expect(tile).to_contain_text("Quorum non atteint")
     expect(tile).to_contain_text(f" : {required - 1}, il en faut {required}")
     expect(tile).to_contain_text("1 représenté")
     check_in_member(secretary, meeting, latecomer)
@@ -115,7 +115,7 @@ def test_assembly_without_quorum_is_reconvened(secretary, open_page, defects):
 
     # The proxy holder leaves, so two members are missing at once, and the page explains why.
     secretary.goto(f"{console_url(meeting)}?membre={proxy_holder.pk}")
-    secretary.get_by_role("button", name="Noter son départ").click()
+    secretary.get_by_role("button", name="Enregistrer le départ").click()
     expect(tile).to_contain_text(f" : {required - 2}, il en faut {required}")
     expect(tile).to_contain_text("1 pouvoir non compté")
     secretary.goto(console_url(meeting, "ending"))
@@ -158,4 +158,4 @@ def check_in_member(page, meeting, line):
     """Open the member's check-in screen and click the first button."""
     page.goto(f"{console_url(meeting)}?membre={line.pk}")
     page.locator(".st-match-acts button").first.click()
-    expect(page.get_by_text("arrivée notée")).to_be_visible()
+    expect(page.get_by_text("arrivée enregistrée")).to_be_visible()

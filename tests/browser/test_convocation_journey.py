@@ -25,7 +25,7 @@ def test_member_replies_gives_proxy_and_checks_in(open_page, sound):
     sound(page)
     page.set_viewport_size(NARROW)
     page.get_by_role("button", name="Je viens", exact=True).click()
-    expect(page.get_by_text("Votre réponse est notée")).to_be_visible()
+    expect(page.get_by_text("Votre réponse est enregistrée")).to_be_visible()
 
     page.get_by_text("Je donne pouvoir").click()
     page.get_by_label("Chercher un nom").fill("etoile")
@@ -40,7 +40,7 @@ def test_member_replies_gives_proxy_and_checks_in(open_page, sound):
     page.get_by_label("Code affiché sur l’écran").fill(code)
     sound(page)
     page.get_by_role("button", name="Je suis dans la salle").click()
-    expect(page.get_by_text("Vous êtes noté présent")).to_be_visible()
+    expect(page.get_by_text("Votre présence est enregistrée")).to_be_visible()
 
 
 def test_proxy_holder_list_works_without_javascript(open_page):

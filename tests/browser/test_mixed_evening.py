@@ -174,7 +174,7 @@ def strip_separators(text):
 def withdraw_proxy_at_check_in(page, meeting):
     page.goto(f"{console_url(meeting)}?liste=pouvoirs")
     page.get_by_role("link", name="Changer : Libéraux 3").click()
-    page.get_by_role("button", name="Reprendre le pouvoir").click()
+    page.get_by_role("button", name="Retirer le pouvoir").click()
     expect_console_status(page, "Libéraux 3")
 
 
@@ -193,7 +193,7 @@ def open_with_vice_president(page):
 def approve_report(page, meeting):
     open_agenda_item(page, REPORT)
     open_vote(page, "À main levée")
-    page.get_by_role("region", name="Vote").get_by_role("button", name="Unanimité").click()
+    page.get_by_role("region", name="Vote", exact=True).get_by_role("button", name="Unanimité").click()
     expect_console_status(page, "à l’unanimité")
     summary = "Quarante-deux réunions en un an.\nLa salle remercie l’équipe."
     opening_and_closing.save_item_notes(item=meeting.items.get(title=REPORT), said=summary)
@@ -202,18 +202,18 @@ def approve_report(page, meeting):
 def close_phone_vote_early(page, first_phone, second_phone, meeting):
     """Close a phone vote too early, while one voter is offline, then reopen and complete it."""
     open_agenda_item(page, BUDGET)
-    open_vote(page, "Nominatif, depuis les téléphones")
+    open_vote(page, "Nominatif, par téléphone")
     first_phone.goto(VOTING)
     second_phone.goto(VOTING)
     cast_phone_vote(first_phone, "Pour")
     second_phone.context.set_offline(True)
     second_phone.get_by_label("Contre").check()
     second_phone.get_by_role("button", name="Voter").click()
-    expect(second_phone.get_by_text("votre envoi partira seul")).to_be_visible()
-    page.get_by_role("button", name="Clore le vote des téléphones").click()
+    expect(second_phone.get_by_text("l’envoi reprendra automatiquement")).to_be_visible()
+    page.get_by_role("button", name="Clore le vote par téléphone").click()
     expect_console_status(page, "6 votants restent")
-    page.get_by_role("button", name="Rouvrir le vote des téléphones").click()
-    expect_console_status(page, "On vote à nouveau")
+    page.get_by_role("button", name="Rouvrir le vote par téléphone").click()
+    expect_console_status(page, "Le vote par téléphone est rouvert")
     second_phone.context.set_offline(False)
     expect(second_phone.get_by_text("Votre vote est enregistré : Contre")).to_be_visible(
         timeout=POLL_TIMEOUT_MS
@@ -232,18 +232,18 @@ def get_current_ballot(meeting):
 
 def close_phone_vote(page, result):
     """Close a vote in which everybody voted, and check the immediate result."""
-    page.get_by_role("button", name="Clore le vote des téléphones").click()
+    page.get_by_role("button", name="Clore le vote par téléphone").click()
     expect_console_status(page, result)
 
 
 def rerun_contested_election(page, phone, meeting):
     """Hold an election, then repeat it because a voter was out of the room. The other list wins."""
     open_agenda_item(page, ELECTION)
-    open_vote(page, "Secret, depuis les téléphones")
+    open_vote(page, "Secret, par téléphone")
     all_vote(meeting, {"Ensemble": ROOM[:4], "Renouveau": ROOM[4:]})
     close_phone_vote(page, "Élue : liste « Ensemble »")
     page.get_by_role("link", name="Refaire ce vote").click()
-    page.get_by_label("Pourquoi ce vote est refait").fill("Libéraux 5 était sorti")
+    page.get_by_label("Motif du nouveau vote").fill("Libéraux 5 était sorti")
     page.get_by_role("button", name="Ouvrir le vote").click()
     expect_console_status(page, "Le vote est ouvert")
     phone.goto(VOTING)

@@ -30,9 +30,9 @@ def test_two_secretaries_see_each_others_check_ins(enter, meeting):
     # The field has the focus, so typing and pressing Enter checks a member in.
     first.keyboard.type("hopitaux 1")
     first.keyboard.press("Enter")
-    expect(first.get_by_text("Hôpitaux 1 : arrivée notée")).to_be_visible()
-    expect(first.get_by_label("Qui arrive")).to_have_value("")
-    expect(first.get_by_label("Qui arrive")).to_be_focused()
+    expect(first.get_by_text("Hôpitaux 1 : arrivée enregistrée")).to_be_visible()
+    expect(first.get_by_label("Enregistrer une arrivée")).to_have_value("")
+    expect(first.get_by_label("Enregistrer une arrivée")).to_be_focused()
     # A barcode scanner types the badge code, then Enter.
     first.keyboard.type(make_badge_code(get_participant(meeting, "Hôpitaux 2")))
     first.keyboard.press("Enter")
@@ -52,17 +52,17 @@ def test_two_secretaries_see_each_others_check_ins(enter, meeting):
     first.get_by_label("Présidence de séance").select_option(index=1)
     first.get_by_role("button", name="Confirmer l’ouverture").click()
     expect(first.get_by_text("La séance est ouverte")).to_be_visible()
-    first.get_by_role("link", name="Noter qui parle").click()
-    first.get_by_label("Qui a parlé").fill("L’association des patientes")
+    first.get_by_role("link", name="Saisir les interventions").click()
+    first.get_by_label("Intervenants et sujets abordés").fill("L’association des patientes")
     other.get_by_role("button", name="Arrivé : Hôpitaux 3").click()
     expect(first.get_by_role("button", name="Parti : Hôpitaux 3")).to_be_visible(timeout=POLL_TIMEOUT_MS)
-    expect(first.get_by_label("Qui a parlé")).to_have_value("L’association des patientes")
+    expect(first.get_by_label("Intervenants et sujets abordés")).to_have_value("L’association des patientes")
     # A lost connection is announced, and nothing is counted twice when it returns.
     first.context.set_offline(True)
     first.get_by_role("button", name="Parti : Hôpitaux 3").click()
-    expect(first.get_by_text("La liaison est coupée")).to_be_visible()
+    expect(first.get_by_text("La connexion est interrompue")).to_be_visible()
     first.context.set_offline(False)
-    expect(first.get_by_text("La liaison est coupée")).to_be_hidden(timeout=POLL_TIMEOUT_MS)
+    expect(first.get_by_text("La connexion est interrompue")).to_be_hidden(timeout=POLL_TIMEOUT_MS)
 
 
 def test_click_survives_concurrent_update_by_other_secretary(enter, meeting):
@@ -74,7 +74,7 @@ def test_click_survives_concurrent_update_by_other_secretary(enter, meeting):
     for _ in range(2):  # The first poll may have started before that arrival.
         page.wait_for_event("requestfinished", timeout=POLL_TIMEOUT_MS)
     page.mouse.up()
-    expect(page.get_by_text("Hôpitaux 1 : arrivée notée")).to_be_visible()
+    expect(page.get_by_text("Hôpitaux 1 : arrivée enregistrée")).to_be_visible()
     expect(page.get_by_role("button", name="Parti : Hôpitaux 2")).to_be_visible()
 
 

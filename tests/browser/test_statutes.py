@@ -25,11 +25,13 @@ def test_draft_rules_preview_their_effect_on_past_decisions(secretary, sound):
     sound(page)
     page.get_by_role("link", name="Préparer la version suivante").click()
     page.get_by_role("button", name="Préparer la version suivante").click()
-    effect = page.get_by_role("complementary", name="L’effet de cette version")
+    effect = page.get_by_role("complementary", name="Effet de cette version")
     expect(effect).to_contain_text("le quorum aurait été le même")
     page.locator("#id_ordinary-quorum_denominator").fill("3")
-    expect(effect).to_contain_text("Quorum atteint avec un quart, pas avec un tiers")
-    expect(page.locator("#lu-ordinary")).to_contain_text("Il faut un tiers des membres qui votent")
+    expect(effect).to_contain_text("Quorum atteint avec un quart, non atteint avec un tiers")
+    expect(page.locator("#lu-ordinary")).to_contain_text(
+        "Il faut un tiers des membres ayant voix délibérative"
+    )
     assert RuleSet.objects.get(version=2).decision_rules.get(regime="ordinary").quorum_denominator == 4
     sound(page)
     page.get_by_role("button", name="Modifier les règles").click()

@@ -68,7 +68,7 @@ def test_an_assembly_votes_elects_and_seals_its_register(meeting, enter, open_pa
     vote_on_paper_with_double_count(secretary, assessor, meeting, sound)
 
     open_agenda_item(secretary, ELECTION)
-    open_vote(secretary, "Secret, depuis les téléphones")
+    open_vote(secretary, "Secret, par téléphone")
     third_phone = sign_in_with_voting_code(secretary, open_page(NARROW), meeting, HOSPITALS[2])
     for phone in (first_phone, second_phone):
         phone.goto("/espace/instances/voter/")
@@ -98,7 +98,7 @@ def set_up_election(page, meeting):
     page.get_by_label("Siège 1").check()
     page.get_by_label("Siège 2").check()
     page.get_by_role("button", name="Préparer une élection").click()
-    expect(page.get_by_text("Personne n’est encore candidat")).to_be_visible()
+    expect(page.get_by_text("Aucune candidature pour le moment")).to_be_visible()
     detail_url = page.url
     page.get_by_role("link", name="Ajouter un candidat").click()
     page.get_by_role("button", name="Choisir une personne").first.click()
@@ -126,10 +126,10 @@ def declare_conflict_of_interest(page, phone, meeting):
     """Declare an interest from a representative's phone, and record their withdrawal."""
     open_agenda_item(page, STATUTES)
     phone.goto(f"/espace/instances/{get_participant(meeting, HOSPITALS[0]).pk}/")
-    phone.get_by_text("J’ai un intérêt dans un point").click()
-    phone.get_by_label("Quel intérêt").fill("Je conseille le cabinet qui a écrit ces statuts.")
-    phone.get_by_role("button", name="Déclarer cet intérêt").click()
-    expect(phone.get_by_text("C’est noté")).to_be_visible()
+    phone.get_by_text("Déclarer un lien d’intérêts avec un point").click()
+    phone.get_by_label("Nature du lien d’intérêts").fill("Je conseille le cabinet qui a écrit ces statuts.")
+    phone.get_by_role("button", name="Envoyer la déclaration").click()
+    expect(phone.get_by_text("Votre déclaration est enregistrée")).to_be_visible()
     page.get_by_role("button", name="Se retire").click(timeout=POLL_TIMEOUT_MS)
     expect_console_status(page, "se retire de ce point")
 
@@ -139,10 +139,10 @@ def vote_on_paper_with_double_count(page, other, meeting, sound):
     write_resolution(page, "Les statuts sont modifiés.")
     open_vote(page, "Secret, sur papier")
     enter_count(page, Ensemble=(4, 3))
-    expect_console_status(page, "Une autre personne compte")
+    expect_console_status(page, "Une seconde personne doit saisir le sien")
     other.goto(console_url(meeting))
     enter_count(other, Ensemble=(5, 2))
-    expect(other.get_by_text("Les deux comptes diffèrent")).to_be_visible()
+    expect(other.get_by_text("Les deux comptages diffèrent")).to_be_visible()
     sound(other)
     enter_count(other, Ensemble=(4, 3))
     expect_console_status(other, "Rejetée : 4 voix pour, 3 contre")
@@ -152,13 +152,13 @@ def sign_in_with_voting_code(page, phone, meeting, name):
     """Give a voting code to a member without an account, enter it, and return their phone."""
     page.goto(f"{console_url(meeting)}?membre={get_participant(meeting, name).pk}")
     page.get_by_role("link", name="Code de vote").click()
-    page.get_by_role("button", name="Faire un code").click()
+    page.get_by_role("button", name="Générer un code").click()
     expect_console_status(page, f"Code de vote de {name}")
     phone.goto("/vote/")
     phone.get_by_label("Code de vote").fill(
         re.search(r"[A-Z]{4} [A-Z]{4} [A-Z]{2}", page.locator(CONSOLE_STATUS).text_content())[0]
     )
-    phone.get_by_role("button", name="Entrer").click()
+    phone.get_by_role("button", name="Valider").click()
     expect(phone.get_by_text("Choisissez 2 noms au plus")).to_be_visible()
     return phone
 
@@ -166,7 +166,7 @@ def sign_in_with_voting_code(page, phone, meeting, name):
 def proclaim_election(page):
     """Close the vote after three of four members voted, and proclaim the result."""
     expect(page.get_by_text("3 sur 4 votants ont voté")).to_be_visible(timeout=POLL_TIMEOUT_MS)
-    page.get_by_role("button", name="Clore le vote des téléphones").click()
+    page.get_by_role("button", name="Clore le vote par téléphone").click()
     page.get_by_role("button", name="Terminer").click()
     expect_console_status(page, "Élus : Alix de Hôpitaux 1")
     page.get_by_role("link", name="Proclamer les élus").click()
@@ -180,8 +180,8 @@ def recount_results(page, folder, number):
     detail_urls = [link.get_attribute("href") for link in page.locator("td.title a[href*=inspect]").all()]
     for index, detail_url in enumerate(dict.fromkeys(detail_urls)):
         page.goto(detail_url)
-        data = download_file(page, "Les données (JSON)", folder / f"{index}.json")
-        program = download_file(page, "Le programme qui refait le compte", folder / "redo_result.py")
+        data = download_file(page, "Données du vote", folder / f"{index}.json")
+        program = download_file(page, "Programme de vérification", folder / "redo_result.py")
         recount = subprocess.run([sys.executable, "-I", program, data], capture_output=True, text=True)
         assert "Le résultat est confirmé." in recount.stdout, recount
     assert index + 1 == number

@@ -13,7 +13,7 @@ from tests.browser.conftest import NARROW
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 PAGE = "/espace/instances/voter/"
-LOST = "votre envoi partira seul"
+LOST = "l’envoi reprendra automatiquement au retour de la connexion"
 #: Milliseconds. The page polls every few seconds, on a machine that may be busy.
 POLL_TIMEOUT_MS = 20_000
 
@@ -61,10 +61,10 @@ def test_printed_voting_code_allows_voting_without_an_account(live_server, open_
     ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     phone = open_page(NARROW)
     phone.goto(f"/vote/#{code}")
-    phone.get_by_role("button", name="Entrer").click()
+    phone.get_by_role("button", name="Valider").click()
     vote_in_favour(phone)
     expect(phone.get_by_text("Votre vote est enregistré : Pour")).to_be_visible()
-    phone.get_by_text("Changer mon vote").click()
+    phone.get_by_text("Modifier mon vote").click()
     phone.get_by_label("Contre").check()
     phone.get_by_role("button", name="Remplacer mon vote").click()
     expect(phone.get_by_text("Votre vote est enregistré : Contre")).to_be_visible()

@@ -43,7 +43,7 @@ def test_group_rows_are_limited(add, monkeypatch, media):
     monkeypatch.setattr(active_groups, "MAX_ROWS_PER_GROUP", 1)
     role = factories.group_role()
     add(role)
-    with pytest.raises(BusinessRuleError, match="le plus possible"):
+    with pytest.raises(BusinessRuleError, match="la limite est atteinte"):
         add(role)
 
 

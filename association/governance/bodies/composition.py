@@ -100,8 +100,8 @@ def _members_table(on: date) -> tuple[list[str], list[list]]:
 
 def _seats_table(body: Body, on: date) -> tuple[list[str], list[list]]:
     headings = [
-        "À la date du", "Collège", "Siège", "Fonction", "Voix", "État", "Titulaire", "Au titre de",
-        "Depuis le", "Jusqu’au", "Suppléant", "Suppléant au titre de",
+        "À la date du", "Collège", "Siège", "Fonction", "Voix", "Statut", "Titulaire", "Organisation",
+        "Depuis le", "Jusqu’au", "Suppléant", "Organisation du suppléant",
     ]  # fmt: skip
     rows = []
     for state in get_body_seat_states(body, on):

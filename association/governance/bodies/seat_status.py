@@ -115,7 +115,7 @@ def _explain_invalid_mandate(row: Mandate) -> str:
 
 def _explain_status(seat: Seat, holder: Mandate | None, on: date) -> str:
     if holder:
-        return f"jusqu’au {french_date(get_last_day(holder))}" if holder.end_on else "sans terme"
+        return f"jusqu’au {french_date(get_last_day(holder))}" if holder.end_on else "sans limite de durée"
     holders = [row for row in seat.history if row.kind == Mandate.Kind.HOLDER]
     coming = [row for row in holders if row.start_on > on]
     if coming:

@@ -141,7 +141,9 @@ class Convocation:
             deputy_name = self.last.deputy.formal_name
             return f"{deputy_name} ne peut pas venir à votre place. Choisissez une autre réponse."
         if self.last.kind == Kind.PROXY and self.proxy is None:
-            return "Votre pouvoir n’a plus de porteur. Donnez-le à quelqu’un d’autre, ou venez."
+            return (
+                "Votre pouvoir n’a plus de mandataire. Choisissez un autre membre, ou participez à la séance."
+            )
         return ""
 
     @property
@@ -177,16 +179,20 @@ class Convocation:
         if self.here:
             since = french_time(self.here.arrived_at)
             if self.sits:
-                return "success", "Vous êtes noté présent", f"Depuis {since}."
+                return "success", "Votre présence est enregistrée", f"Depuis {since}."
             return "info", "", f"{self.here.person.formal_name} siège depuis {since}."
         if meeting.state == State.OPEN:
             proxy_note = f" {self.answered}" if self.proxy else ""
-            return "info", "La séance est en cours", f"On ne répond plus à la convocation.{proxy_note}"
+            return (
+                "info",
+                "La séance est en cours",
+                f"Il n’est plus possible de répondre à la convocation.{proxy_note}",
+            )
         if not self.decides:
             return self._get_deputy_headline()
         if self.invalid_answer_message:
             return "warning", "Votre réponse est de nouveau attendue", self.invalid_answer_message
-        return ("success", "Votre réponse est notée", self.answered) if self.answered else None
+        return ("success", "Votre réponse est enregistrée", self.answered) if self.answered else None
 
     def _describe_past_attendance(self) -> str:
         """Say who attended a past meeting for the member, or who held its proxy."""
@@ -196,18 +202,18 @@ class Convocation:
             return (
                 f"Vous aviez donné pouvoir à {get_name_and_details(holder)[0]}."
                 if holder
-                else "Vous n’y étiez pas."
+                else "Vous n’y avez pas participé."
             )
         if presence.person in (None, self.person):
-            return "Vous y étiez."
+            return "Vous y avez participé."
         return f"{presence.person.formal_name} y siégeait."
 
     def _get_deputy_headline(self) -> tuple[str, str, str]:
         holder = self.speakers.holder.formal_name
         if self.expected:
-            return "success", "Vous êtes attendu à cette séance", f"{holder} compte sur vous."
-        status = "a répondu : vous n’avez pas à venir" if self.last else "n’a pas encore répondu"
-        return "info", "", f"{holder} {status}. Vous êtes suppléant."
+            return "success", "Votre présence est attendue à cette séance", f"{holder} compte sur vous."
+        status = "a répondu : votre présence n’est pas nécessaire" if self.last else "n’a pas encore répondu"
+        return "info", "", f"{holder} {status}. Vous assurez sa suppléance."
 
     @property
     def audiences(self) -> set[str]:

@@ -109,7 +109,9 @@ def _describe_second_call(meeting: Meeting) -> str:
 def describe_proxy_rules(rules: RuleSet) -> str:
     """Describe the proxy rules in one French sentence."""
     if not rules.proxy_cap:
-        return "Les statuts n’admettent pas de pouvoir."
+        return "Les statuts n’autorisent pas les pouvoirs."
     college_limit = ", dans le même collège" if rules.proxies_same_college else ""
     article = format_article_reference(rules.proxies_article)
-    return f"Un membre porte au plus {format_count(rules.proxy_cap, 'pouvoir')}{college_limit}{article}."
+    return (
+        f"Un membre peut détenir au plus {format_count(rules.proxy_cap, 'pouvoir')}{college_limit}{article}."
+    )

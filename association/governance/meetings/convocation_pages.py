@@ -88,7 +88,7 @@ class BaseConvocationView(TemplateView):
         answers.withdraw_deputy(
             participant=self.participant, deputy=self.person, via=self.via, user=self.user
         )
-        return "C’est noté. Le titulaire est prévenu : vous n’avez rien d’autre à faire."
+        return "Votre réponse est enregistrée et le titulaire est prévenu."
 
     def decline(self, data: QueryDict) -> str:
         convocation = Convocation(self.participant, self.person)
@@ -99,24 +99,22 @@ class BaseConvocationView(TemplateView):
         for proxy, giver in convocation.held:
             if str(proxy.pk) == data.get("proxy"):
                 proxies.decline_proxy(holder=self.participant, giver=proxy.giver, user=self.user)
-                return f"Vous ne portez plus ce pouvoir. {giver} est prévenu."
-        return "Vous ne portez plus ce pouvoir."
+                return f"Vous avez refusé ce pouvoir. Nous en informons {giver}."
+        return "Vous avez refusé ce pouvoir."
 
     def arrive(self, data: QueryDict) -> None:
         """Check the reader in. The code shown in the room proves that they attend, on site or remotely."""
         meeting = self.participant.meeting
         if not Convocation(self.participant, self.person).at_the_door:
             raise BusinessRuleError(
-                "On se note présent le jour de la séance, à partir de trois heures avant."
+                "Vous pourrez signaler votre présence à partir de trois heures avant la séance."
             )
         # The key includes `via` because a link can be forwarded.
         rate_limit_key = f"{self.participant.pk}:{self.person.pk}:{self.via}"
         if is_rate_limited(self.request, "arrival_code", key=rate_limit_key):
-            raise BusinessRuleError("Trop de codes essayés. Attendez dix minutes, ou émargez à l’accueil.")
+            raise BusinessRuleError("Trop de tentatives. Attendez dix minutes, ou émargez à l’accueil.")
         if not arrival_code.is_arrival_code(meeting, data.get("code", "")):
-            raise BusinessRuleError(
-                "Ce n’est pas le code de cette séance. Il est affiché sur l’écran de la salle."
-            )
+            raise BusinessRuleError("Code incorrect. Saisissez le code affiché sur l’écran de la salle.")
         remote = meeting.mode == Meeting.Mode.REMOTE or data.get("where") == "remote"
         if remote and meeting.mode == Meeting.Mode.ON_SITE:
             raise BusinessRuleError("Cette séance se tient sur place.")
@@ -135,16 +133,20 @@ class BaseConvocationView(TemplateView):
     def leave(self, data: QueryDict) -> str:
         convocation = Convocation(self.participant, self.person)
         if convocation.here is None:
-            return "Vous n’êtes pas noté présent."
+            return "Votre présence n’est pas enregistrée."
         if not self.may_leave(convocation):
             raise BusinessRuleError(
-                f"{convocation.here.person or self.participant} siège : son départ se note à l’accueil."
+                f"{convocation.here.person or self.participant} siège : son départ doit être signalé à "
+                "l’accueil."
             )
         attendance.record_departure(participant=self.participant, presence=convocation.here, user=self.user)
         proxy_warning = (
-            " Les pouvoirs que vous portez ne comptent plus sans vous." if convocation.held else ""
+            " Les pouvoirs que vous détenez ne comptent plus en votre absence." if convocation.held else ""
         )
-        return f"Votre départ est noté.{proxy_warning} Si vous revenez, notez-vous présent de nouveau."
+        return (
+            f"Votre départ est enregistré.{proxy_warning} Si vous revenez, signalez de nouveau votre "
+            "présence."
+        )
 
     acts = {"answer": answer, "withdraw": withdraw, "decline": decline, "arrive": arrive, "leave": leave}
 

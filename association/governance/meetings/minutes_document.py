@@ -271,7 +271,7 @@ class QuorumNarrator:
         return self.describe_for_vote(item, stamp.explanation, reached=stamp.reached) if stamp else ""
 
     def describe_for_vote(self, item: AgendaItem, explanation: str, *, reached: bool = True) -> str:
-        """Return « Le quorum est atteint : 29 sur 57 membres qui votent… », or an empty string if unchanged.
+        """Return « Le quorum est atteint : 29 sur 57 membres… », or an empty string if unchanged.
 
         `reached` defaults to True because a vote cannot open without a quorum.
         """

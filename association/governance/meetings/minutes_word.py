@@ -48,11 +48,13 @@ def _write_header(document: WordDocument, data: dict) -> None:
 def _write_quorum(document: WordDocument, data: dict) -> None:
     document.heading("Présence et quorum")
     document.text(
-        "L’arrivée et le départ de chacun ont été notés. Le tableau compte tous ceux qui sont venus ; "
-        "le quorum, ceux qui étaient là à l’heure dite."
+        "Les arrivées et les départs ont été enregistrés. Le tableau compte tous les participants ; le "
+        "quorum ne compte que les présents à l’heure indiquée."
     )
     if data["colleges"]:
-        document.table(["Collège", "Membres qui votent", "Présents", "Représentés"], data["colleges"])
+        document.table(
+            ["Collège", "Membres ayant voix délibérative", "Présents", "Représentés"], data["colleges"]
+        )
     for sentence in data["stamps"]:
         document.bullet(sentence)
 
@@ -71,13 +73,13 @@ def _write_item(document: WordDocument, number: int, item: dict, level: int) -> 
     hour = item["hour"] and f", à {item['hour']}"
     document.heading(f"{number}. {item['title']}{kind}{hour}", level)
     if item["confidential"]:
-        document.text("Point confidentiel : ce qui a été dit n’est pas reproduit dans ce procès-verbal.")
+        document.text("Point confidentiel : les débats ne sont pas reproduits dans ce procès-verbal.")
     elif item["said"] or not item["votes"]:
         document.text(item["said"] or "Rien à consigner.")
     if item["unannounced"]:
         document.text(item["unannounced"])
     for member in item["withdrawn"]:
-        document.text(f"Se retire de ce point pour un intérêt : {member}.")
+        document.text(f"Se retire de ce point en raison d’un lien d’intérêts : {member}.")
     if item["quorum"]:
         document.text(item["quorum"])
     for vote in item["votes"]:
@@ -97,7 +99,7 @@ def _write_attendance(document: WordDocument, data: dict) -> None:
     _write_names(document, "Invité", data["guests"], suffix=", sans voix")
     if proxies := data["proxies"]:
         document.heading(f"Pouvoir{_get_plural_suffix(proxies)} ({len(proxies)})", 2)
-        document.table(["Donné par", "Porté par"], proxies)
+        document.table(["Mandant", "Mandataire"], proxies)
     _write_names(document, "Excusé", data["excused"])
     _write_names(document, "Absent", data["absent"])
 

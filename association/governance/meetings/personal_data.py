@@ -50,9 +50,9 @@ declare_table(
     describe={
         "Instance": "body",
         "Séance": "title",
-        "Le": "starts_at",
+        "Date": "starts_at",
         "Lieu": "place",
-        "Mot joint à la convocation": "convocation_note",
+        "Message d’accompagnement": "convocation_note",
         "Procès-verbal": "minutes",
         "Motif d’annulation": "cancelled_because",
     },
@@ -69,7 +69,7 @@ declare_table(
     "Points d’un ordre du jour, ou d’un procès-verbal, qui citent la personne",
     **MINUTES,
     texts=("title", "said"),
-    describe={"Séance": "meeting", "Point": "title", "Dit en séance": "said"},
+    describe={"Séance": "meeting", "Point": "title", "Résumé des débats": "said"},
 )
 declare_table(
     "governance.AgendaDocument",

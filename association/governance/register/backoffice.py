@@ -29,8 +29,8 @@ if TYPE_CHECKING:
 
 #: The notice that explains why entry numbers do not follow the meeting dates.
 OUT_OF_ORDER_MESSAGE = (
-    "Une séance plus récente porte un numéro plus petit : son procès-verbal a été approuvé avant, et un "
-    "numéro donné ne change pas."
+    "Une séance plus récente porte un numéro inférieur, car son procès-verbal a été approuvé avant. Les "
+    "numéros attribués sont définitifs."
 )
 
 
@@ -52,7 +52,7 @@ class EntryInspectView(RecordInspectView):
         """Verify the body's whole register, because each seal depends on the previous entries."""
         failure = services.verify_register(self.object.body)
         notices = [
-            Notice(f"Le registre n’est plus celui qui a été scellé : {failure.name}, {failure.why}.")
+            Notice(f"Le registre a été modifié depuis son scellement : {failure.name}, {failure.why}.")
             if failure
             else Notice("Le registre est intact, de la première inscription à la dernière.", "info")
         ]
@@ -69,7 +69,7 @@ class EntryInspectView(RecordInspectView):
         ]
         return [
             self.facts(
-                "Le procès-verbal",
+                "Procès-verbal",
                 [
                     "body",
                     ("Séance", lambda row: link_to_record(row.meeting)),

@@ -65,7 +65,7 @@ def find_first_chain_failure(links: Iterable[ChainEntry]) -> ChainFailure | None
             return ChainFailure(entry.name, f"il manque l’inscription de rang {expected}, juste avant")
         if entry.seal != compute_seal(entry.record, previous_seal):
             return ChainFailure(
-                entry.name, "son contenu, ou l’inscription d’avant, a changé depuis le scellement"
+                entry.name, "son contenu, ou l’inscription précédente, a changé depuis le scellement"
             )
         if entry.file is None:
             return ChainFailure(entry.name, "son procès-verbal est introuvable")

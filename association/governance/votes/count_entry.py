@@ -47,10 +47,12 @@ class CountEntry:
             return f"{describe_ballot_result(ballot)}."
         if differences := counting.get_count_discrepancies(ballot):
             raise BusinessRuleError(
-                f"Les deux comptes diffèrent : {self.describe_differences(differences)}. "
-                "Recomptez ensemble, puis saisissez."
+                f"Les deux comptages diffèrent : {self.describe_differences(differences)}. Recomptez "
+                "ensemble, puis saisissez de nouveau les résultats."
             )
-        return "Votre compte est enregistré. Une autre personne compte et saisit à son tour, sans le voir."
+        return (
+            "Votre comptage est enregistré. Une seconde personne doit saisir le sien, sans voir vos chiffres."
+        )
 
     def fields(self, urn_index: int) -> list[tuple[str, str, str]]:
         """Return the (name, label, submitted value) of each field of one urn."""
@@ -77,13 +79,13 @@ class CountEntry:
         typed = {name.partition("-")[0] for name, figure in self.sent.items() if figure.strip()}
         indexes = {str(index) for index in range(len(self.ballot.urns))}
         if self.hands and not typed & indexes:
-            raise BusinessRuleError("Rien n’est saisi. Si personne n’est contre, écrivez 0.")
+            raise BusinessRuleError("Rien n’est saisi. Si personne n’est contre, saisissez 0.")
         tallies = []
         for index, (urn, left) in enumerate(
             zip(self.ballot.of, counting.count_remaining_electors(self.ballot), strict=True)
         ):
             if left and not self.hands and str(index) not in typed:
-                raise BusinessRuleError(f"{urn.name} : rien n’est saisi. Si personne n’a voté, écrivez 0.")
+                raise BusinessRuleError(f"{urn.name} : rien n’est saisi. Si personne n’a voté, saisissez 0.")
             tallies.append(self.parse_show_of_hands(index, left) if self.hands else self.papers(index))
         return tallies
 
@@ -110,7 +112,7 @@ class CountEntry:
         if not typed:
             return default
         if not (typed.isascii() and typed.isdecimal()) or len(typed) > 6 or int(typed) > MAX_COUNT:
-            raise BusinessRuleError("Le compte se fait en nombres entiers.")
+            raise BusinessRuleError("Saisissez des nombres entiers.")
         return int(typed)
 
     def describe_differences(self, differences):

@@ -38,7 +38,7 @@ class CountPaperBallotsView(PersonalAreaMixin, TemplateView):
     count.
     """
 
-    title = "Compter les bulletins"
+    title = "Dépouillement"
     template_name = "governance/espace/counting.html"
     refused = ""
 
@@ -49,7 +49,7 @@ class CountPaperBallotsView(PersonalAreaMixin, TemplateView):
     def post(self, request):
         try:
             ballot = get_submitted_record(
-                self.ballots, request.POST.get("scrutin"), "Ce vote n’est plus à compter."
+                self.ballots, request.POST.get("scrutin"), "Le dépouillement de ce vote est terminé."
             )
             typed = CountEntry(ballot, request.POST)
             ballot = counting.enter_count(ballot=ballot, tallies=typed.tallies(), user=request.user)

@@ -44,9 +44,9 @@ class Resolution(models.Model):
     )
     #: The only college that votes in an election; None when the whole body votes.
     college = models.ForeignKey(
-        College, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="collège qui élit"
+        College, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="collège électeur"
     )
-    state = models.CharField("état", max_length=10, choices=State, default=State.PREPARED, editable=False)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.PREPARED, editable=False)
     decided_at = models.DateTimeField("décidée le", null=True, blank=True, editable=False)
     owner = models.ForeignKey(
         Person,
@@ -54,10 +54,10 @@ class Resolution(models.Model):
         null=True,
         blank=True,
         related_name="governance_decisions",
-        verbose_name="qui s’en charge",
+        verbose_name="responsable",
     )
-    due_on = models.DateField("pour le", null=True, blank=True)
-    done_on = models.DateField("faite le", null=True, blank=True, editable=False)
+    due_on = models.DateField("échéance", null=True, blank=True)
+    done_on = models.DateField("exécutée le", null=True, blank=True, editable=False)
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
@@ -98,7 +98,7 @@ class Candidate(models.Model):
     )
     person = models.ForeignKey(Person, models.PROTECT, related_name="candidacies", verbose_name="candidat")
     organisation = models.ForeignKey(
-        Organisation, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="au titre de"
+        Organisation, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="organisation"
     )
     deputy = models.ForeignKey(
         Person,
@@ -112,7 +112,7 @@ class Candidate(models.Model):
         "liste",
         max_length=100,
         blank=True,
-        help_text="Le même nom pour tous ceux d’une liste, ajoutés dans son ordre.",
+        help_text="Saisissez le même nom pour tous les candidats d’une liste, et ajoutez-les dans l’ordre.",
     )
     #: The names shown to voters and assessors, copied because somebody who edits the records could swap two
     #: names during the vote.
@@ -184,8 +184,8 @@ class Ballot(models.Model):
     )
     round = models.PositiveSmallIntegerField("tour", default=1)
     secret = models.BooleanField("scrutin secret", default=False)
-    by_phone = models.BooleanField("vote depuis un téléphone", default=False)
-    state = models.CharField("état", max_length=8, choices=State, default=State.OPEN)
+    by_phone = models.BooleanField("vote par téléphone", default=False)
+    state = models.CharField("statut", max_length=8, choices=State, default=State.OPEN)
     #: A list of [name, votes per elector, number of electors] (see `rules.tallies.Urn`), frozen at opening.
     urns = models.JSONField("urnes", default=list)
     #: The keys that can be voted for: for and against, or this round's candidates. `most` is how many one
@@ -198,7 +198,7 @@ class Ballot(models.Model):
     #: closed.
     sheet = models.JSONField("feuille de résultat", default=dict)
     #: A list of [previous result as text, reason for the recount], one per corrected count.
-    corrections = models.JSONField("comptes corrigés", default=list)
+    corrections = models.JSONField("résultats corrigés", default=list)
     #: Why the ballot was cancelled or held again.
     void_because = models.CharField("motif d’annulation", max_length=300, blank=True)
     opened_by = account_field(verbose_name=None)
@@ -285,7 +285,7 @@ class Elector(models.Model):
     voted = models.BooleanField("a voté", default=False)
     declines = models.BooleanField("ne prend pas part au vote", default=False)
     by_code = models.BooleanField("avec un code de vote", default=False)
-    by_call = models.BooleanField("à l’appel de son nom", default=False)
+    by_call = models.BooleanField("par appel nominal", default=False)
     choice = models.JSONField("vote", null=True, blank=True)
 
     class Meta:
@@ -371,21 +371,21 @@ class Interest(models.Model):
     participant = models.ForeignKey(
         Participant, models.CASCADE, related_name="interests", verbose_name="membre"
     )
-    reason = models.CharField("intérêt", max_length=300)
+    reason = models.CharField("lien d’intérêts", max_length=300)
     #: None until the chair has decided.
     withdraws = models.BooleanField("se retire", null=True, blank=True)
     declared_by = account_field(verbose_name=None)
     declared_at = models.DateTimeField("déclaré le", auto_now_add=True)
 
     class Meta:
-        verbose_name = "intérêt déclaré"
-        verbose_name_plural = "intérêts déclarés"
+        verbose_name = "lien d’intérêts déclaré"
+        verbose_name_plural = "liens d’intérêts déclarés"
         ordering = ["item", "id"]
         constraints = [
             models.UniqueConstraint(
                 fields=["item", "participant"],
                 name="interest_once_an_item",
-                violation_error_message="Un intérêt est déjà déclaré pour ce point.",
+                violation_error_message="Un lien d’intérêts est déjà déclaré pour ce point.",
             )
         ]
 

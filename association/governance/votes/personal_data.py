@@ -82,12 +82,12 @@ declare_table(
 )
 declare_table(
     "governance.Interest",
-    "Intérêts déclarés dans un point de l’ordre du jour",
+    "Liens d’intérêts déclarés pour un point de l’ordre du jour",
     **ARCHIVE_OPTIONS,
     person=("participant__person", "participant__presences__person"),
     account=("declared_by",),
     rows=get_subject_interests,
-    describe={"Point": "item", "Intérêt": "reason", "S’est retiré": "withdraws"},
+    describe={"Point": "item", "Lien d’intérêts": "reason", "S’est retiré": "withdraws"},
     erase=erase_interests,
     first=True,  # This runs while the roll still links the rows to the person.
 )
@@ -100,7 +100,7 @@ declare_table(
     describe={
         "Séance": "item__meeting",
         "Texte": lambda row: "Confidentiel" if row.item.is_confidential else row.text,
-        "Pour le": "due_on",
+        "Échéance": "due_on",
     },
 )
 declare_table(
@@ -144,6 +144,6 @@ declare_retention(
     "governance.voting_codes",
     "Codes de vote",
     months=1,
-    basis="Ils n’ouvrent plus rien une fois la séance levée",
+    basis="Ils ne sont plus valables une fois la séance levée",
     due=lambda cutoff: VotingCode.objects.filter(participant__meeting__ends_at__lt=cutoff),
 )

@@ -15,12 +15,14 @@ def recount(sheet: dict) -> tuple[list[str], list[str]]:
     steps, errors = [f"{sheet['body']}, {sheet['day']} : {sheet['question']}"], []
     votes, blank, void, valid = Counter(), 0, 0, 0
     if not sheet["urns"]:
-        return steps, ["les voix de ce scrutin secret ne sont pas publiées, ce compte ne se refait pas"]
+        return steps, [
+            "les voix de ce scrutin secret ne sont pas publiées, le résultat ne peut pas être recalculé"
+        ]
     for index, urn in enumerate(sheet["urns"]):
         if urn["ballots"] > urn["electors"]:
             errors.append(f"{urn['name']} : {urn['ballots']} bulletins pour {urn['electors']} votants")
         if not sheet["secret"] and Counter(urn["votes"]) != count_recorded_votes(sheet, index):
-            errors.append(f"{urn['name']} : les votes des électeurs ne donnent pas ce compte")
+            errors.append(f"{urn['name']} : les votes des électeurs ne donnent pas ce décompte")
         for option, number in urn["votes"].items():
             votes[option] += number * urn["voices"]
         blank += urn["blank"] * urn["voices"]

@@ -15,16 +15,14 @@ from cms.core.french import format_count, format_list, french_date
 from cms.privacy.mentions import REDACTED
 
 #: Displayed instead of the figures when they would reveal a secret vote.
-FIGURES_WITHHELD_MESSAGE = "les voix ne sont pas publiées, leur total dirait ce qu’un membre a voté en secret"
+FIGURES_WITHHELD_MESSAGE = "les voix ne sont pas publiées, car leur total révélerait le vote d’un membre"
 
 
 def describe_voting_method(ballot: Ballot) -> str:
     """Describe how a ballot is held, for example « à main levée » or « au scrutin secret »."""
     if not ballot.secret:
         return "au vote nominatif" if ballot.by_phone else "à main levée"
-    return (
-        "au scrutin secret, depuis les téléphones ou sur papier" if ballot.by_phone else "au scrutin secret"
-    )
+    return "au scrutin secret, par téléphone ou sur papier" if ballot.by_phone else "au scrutin secret"
 
 
 def describe_ballot(ballot: Ballot, *, names_counters: bool = True) -> str:
@@ -52,15 +50,17 @@ def describe_ballot(ballot: Ballot, *, names_counters: bool = True) -> str:
         sentences.append(f"Voix prépondérante : {chair}.")
     if dissenters := ballot.sheet.get("dissenters"):
         sentences.append(
-            f"Compte retenu : celui de {format_list(ballot.sheet['assessors'])} ; celui de "
+            f"Comptage retenu : celui de {format_list(ballot.sheet['assessors'])} ; celui de "
             f"{format_list(dissenters)} en différait."
             if names_counters
-            else "Un autre compte différait de celui qui est retenu."
+            else "Un autre comptage différait de celui qui a été retenu."
         )
     if ballot.state == Ballot.State.REDONE:
-        sentences.insert(0, f"Ce vote a été refait, et ne vaut plus : {ballot.void_because.rstrip('.')}.")
+        sentences.insert(
+            0, f"Ce vote a été refait et n’est plus valable : {ballot.void_because.rstrip('.')}."
+        )
     sentences += [
-        f"Compte corrigé ({reason.rstrip('.')}) ; il donnait : {former}."
+        f"Résultats corrigés ({reason.rstrip('.')}) ; résultat initial : {former}."
         for former, reason in ballot.corrections
     ]
     return " ".join(sentences)
@@ -73,7 +73,7 @@ def describe_paper_ballots(ballot: Ballot) -> str:
     """
     if not (number := ballot.sheet.get("papers")):
         return ""
-    label = "1 bulletin de papier, compté" if number == 1 else f"{number} bulletins de papier, comptés"
+    label = "1 bulletin papier, compté" if number == 1 else f"{number} bulletins papier, comptés"
     return f"{label} par {format_list(ballot.sheet['assessors'])}."
 
 
@@ -119,7 +119,9 @@ def _describe_count(ballot: Ballot) -> str:
     votes = describe_vote_totals(ballot.sheet)
     if casting := ballot.sheet.get("casting_vote"):
         return f"{votes}, " + (
-            "sans voix prépondérante" if casting == "nobody" else "par la voix de la présidence"
+            "sans voix prépondérante"
+            if casting == "nobody"
+            else "avec la voix prépondérante de la présidence"
         )
     if ballot.outcome == Outcome.TIED:
         return votes

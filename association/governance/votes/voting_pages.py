@@ -82,9 +82,9 @@ class VotingPage(TemplateView):
             raise BusinessRuleError("Ce vote est clos : votre choix n’est pas enregistré.")
         choice = set(data.getlist("choix"))
         if not choice:
-            raise BusinessRuleError("Choisissez d’abord, puis votez.")
+            raise BusinessRuleError("Faites un choix avant de voter.")
         if BLANK_CHOICE in choice and len(choice) > 1:
-            raise BusinessRuleError("Votez blanc, ou choisissez des noms : pas les deux.")
+            raise BusinessRuleError("Vous ne pouvez pas à la fois voter blanc et choisir des noms.")
         elector_ids = {parse_pk(value) for value in data.getlist("pour")} - {None}
         # The ballot is loaded only once, by the service that checks it, because 200 people may vote in one
         # minute.

@@ -20,7 +20,7 @@ CHECKBOXES = forms.CheckboxSelectMultiple
 class GroupFilterSet(AsOfDateFilterSet):
     kind = django_filters.MultipleChoiceFilter(label="Nature", choices=WorkingGroup.Kind, widget=CHECKBOXES)
     status = django_filters.ChoiceFilter(
-        label="État",
+        label="Statut",
         method="filter_status",
         empty_label="Tous",
         choices=[*StatusPeriod.Status.choices, ("closed", "Clos")],
@@ -28,7 +28,7 @@ class GroupFilterSet(AsOfDateFilterSet):
     lead = django_filters.ChoiceFilter(
         label="Animation",
         method="filter_lead",
-        empty_label="Peu importe",
+        empty_label="Tous",
         choices=[("none", "Sans animateur")],
     )
     on = DateFilter(label="À la date du", method="filter_on", widget=AdminDateInput)

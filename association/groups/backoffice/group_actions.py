@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from django import forms
 from django.urls import reverse
 
+from association.groups.backoffice.fields import LastDayField
 from association.groups.models import StatusPeriod, WorkingGroup
 from association.groups.rules.periods import SOURCE_STATUSES, Period, StatusAction
 from association.groups.services import groups
@@ -18,14 +19,14 @@ from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.dated import today
 
-DECISION_HELP = "Instance, date et numéro : « Conseil d’administration du 12 mars 2026 »."
+DECISION_HELP = "Instance, date et numéro. Exemple : « Conseil d’administration du 12 mars 2026 »."
 
 
 class CreateForm(forms.ModelForm):
     start_on = DatePickerField(
         "Actif à partir du",
         initial=today,
-        help_text="Le jour où il a vraiment commencé : personne n’y a de rôle avant.",
+        help_text="Date de création réelle du groupe. Aucun rôle ne peut commencer avant.",
     )
     decision = forms.CharField(label="Décision", max_length=200, required=False, help_text=DECISION_HELP)
 
@@ -51,22 +52,22 @@ class GroupTransitionForm(forms.Form):
 class SuspendForm(GroupTransitionForm):
     call_off = forms.BooleanField(
         label="Annuler les réunions déjà convoquées pour ce jour ou après",
-        help_text="Leurs invités sont prévenus.",
+        help_text="Les invités sont prévenus par e-mail.",
         required=False,
     )
 
 
 class CloseForm(GroupTransitionForm):
-    on = DatePickerField("Clos le", initial=today, help_text="Ce jour-là, le groupe n’existe plus.")
+    on = DatePickerField("Clos le", initial=today, help_text="Premier jour où le groupe n’existe plus.")
 
 
 class HistoryForm(forms.Form):
     """A form to correct or remove each status period of a group, with the reason for the correction."""
 
     reason = forms.CharField(
-        label="Ce qui était faux",
+        label="Motif de la correction",
         widget=forms.Textarea(attrs={"rows": 2}),
-        help_text="Gardé dans le journal, avec ce que l’histoire disait.",
+        help_text="Conservé dans l’historique, avec les anciennes valeurs.",
     )
 
     def __init__(self, *args, periods: Sequence[StatusPeriod], **kwargs) -> None:
@@ -75,19 +76,19 @@ class HistoryForm(forms.Form):
         for number, period in enumerate(periods, 1):
             period_label = f"période n° {number}"
             self.fields[f"status_{period.pk}"] = forms.ChoiceField(
-                label=f"État, {period_label}", choices=StatusPeriod.Status, initial=period.status
+                label=f"Statut, {period_label}", choices=StatusPeriod.Status, initial=period.status
             )
             self.fields[f"start_{period.pk}"] = DatePickerField(
                 f"À partir du, {period_label}", initial=period.start_on
             )
-            self.fields[f"end_{period.pk}"] = DatePickerField(
+            self.fields[f"end_{period.pk}"] = LastDayField(
                 f"Jusqu’au, {period_label}",
                 initial=period.end_on,
                 required=False,
-                help_text="Ce jour-là n’y est plus. Vide : elle court toujours.",
+                help_text="Dernier jour inclus. Laissez vide si la période est en cours.",
             )
             self.fields[f"remove_{period.pk}"] = forms.BooleanField(
-                label=f"Retirer la {period_label} : elle n’a jamais existé", required=False
+                label=f"Supprimer la {period_label} (saisie par erreur)", required=False
             )
         self.order_fields([name for name in self.fields if name != "reason"])
 
@@ -107,7 +108,7 @@ class ProposeForm(forms.Form):
     start_on = DatePickerField(
         "Actifs à partir du",
         initial=today,
-        help_text="Le jour où le réseau les a créés : personne n’y a de rôle avant.",
+        help_text="Date de création de ces groupes. Aucun rôle ne peut commencer avant.",
     )
 
 
@@ -123,7 +124,7 @@ class CreateView(ActionView):
     def consequences(self):
         return [
             "Le groupe est actif à partir du jour choisi. Ajoutez-y ensuite son animateur et ses membres.",
-            "Il a une page sur le site : pour qu’il n’en ait pas, modifiez sa fiche.",
+            "Une page lui est consacrée sur le site. Pour la masquer, modifiez sa fiche.",
         ]
 
     def perform(self, data):
@@ -141,7 +142,7 @@ class ProposeView(ActionView):
 
     def consequences(self):
         return [
-            "Onze groupes de spécialité et onze groupes transversaux sont créés, sans personne dedans.",
+            "Onze groupes de spécialité et onze groupes transversaux sont créés, sans membres.",
             "Vous pourrez renommer chacun, changer les spécialités attendues, ou clore ceux que le réseau "
             "n’a pas.",
         ]
@@ -194,8 +195,8 @@ class SuspendView(BaseStopGroupView):
 
     def consequences(self):
         return [
-            "Le groupe ne se réunit plus, jusqu’à sa réouverture. Les rôles de ses membres courent toujours.",
-            "Sa page publique dit qu’il est suspendu ; le motif n’est jamais montré.",
+            "Le groupe ne se réunit plus jusqu’à sa réouverture. Ses membres conservent leur rôle.",
+            "Sa page publique indique qu’il est suspendu, sans afficher le motif.",
             *self.convened(),
         ]
 
@@ -211,7 +212,8 @@ class ResumeView(GroupTransitionView):
         sentences = ["Le groupe est actif à partir du jour choisi."]
         if self.object.last_status is None:
             sentences.append(
-                "Les rôles que sa clôture a terminés ne reprennent pas d’eux-mêmes : ajoutez-les."
+                "Les rôles terminés lors de la clôture ne sont pas rétablis automatiquement : ajoutez-les "
+                "de nouveau."
             )
         return sentences
 
@@ -226,9 +228,10 @@ class CloseView(BaseStopGroupView):
 
     def consequences(self):
         return [
-            "Le groupe existe jusqu’à la veille. Les rôles en cours se terminent le même jour.",
-            "Son histoire, ses réunions et ses documents restent. On peut le rouvrir.",
-            "Ce qui était convoqué pour ce jour ou après est annulé, et les invités prévenus.",
+            "Le groupe existe jusqu’à la veille de cette date. Les rôles en cours prennent fin en même "
+            "temps.",
+            "Son historique, ses réunions et ses documents sont conservés. Vous pourrez le rouvrir.",
+            "Les réunions convoquées à partir de cette date sont annulées et les invités sont prévenus.",
             *self.convened(),
         ]
 
@@ -236,21 +239,21 @@ class CloseView(BaseStopGroupView):
 class CorrectHistoryView(TransitionView):
     """The action that corrects status periods that were entered wrongly."""
 
-    slug, label, icon = "corriger-histoire", "Corriger l’histoire", "edit"
+    slug, label, icon = "corriger-histoire", "Corriger l’historique", "edit"
     permission_required = "decide"
     form_class = HistoryForm
-    done_message = "son histoire est corrigée."
+    done_message = "l’historique est corrigé."
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"periods": list(self.object.periods.all())}
 
     def consequences(self):
         return [
-            "Pour une erreur de saisie : les périodes sont réécrites, et le journal garde ce qu’elles "
-            "disaient. Pour un changement, suspendez, rouvrez ou clôturez le groupe.",
-            "Entre deux périodes qui ne se touchent pas, le groupe est clos.",
-            "Aucun rôle ne bouge : si l’un d’eux tombait hors de la vie du groupe, c’est refusé. Les "
-            "rôles qu’une clôture a terminés se corrigent un à un.",
+            "À utiliser pour une erreur de saisie : les périodes sont remplacées et les anciennes valeurs "
+            "restent consultables. Pour un changement de statut, suspendez, rouvrez ou clôturez le groupe.",
+            "Entre deux périodes non consécutives, le groupe est considéré comme clos.",
+            "Les rôles ne sont pas modifiés : la correction est refusée si l’un d’eux sort des périodes du "
+            "groupe. Corrigez un par un les rôles terminés par une clôture.",
         ]
 
     def perform(self, data):

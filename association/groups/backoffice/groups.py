@@ -1,7 +1,6 @@
 """Back-office list, edit form and detail page of working groups."""
 
 from collections.abc import Iterable
-from datetime import timedelta
 
 from django.urls import path, reverse
 from django.utils import timezone
@@ -65,7 +64,6 @@ def _get_period_label(period: StatusPeriod, previous: StatusPeriod | None, *, fi
     return "Création" if first else "Réouverture"
 
 
-ONE_DAY = timedelta(days=1)
 STATUS_LABELS = dict(StatusPeriod.Status.choices)
 #: The order of the roles on the detail page.
 ROLE_ORDER = {role: rank for rank, role in enumerate(GroupRole.Role.values)}
@@ -85,7 +83,8 @@ PANELS = [
         heading="Sur le site",
     ),
     MultiFieldPanel(
-        [FieldPanel("required_specialties"), FieldPanel("required_professions")], heading="Qui doit y être"
+        [FieldPanel("required_specialties"), FieldPanel("required_professions")],
+        heading="Composition attendue",
     ),
     FieldPanel("source"),
 ]
@@ -146,11 +145,11 @@ class GroupInspectView(RecordInspectView):
         group, user = self.object, self.request.user
         sections = [
             self.facts(
-                "Le groupe",
+                "Informations générales",
                 [
                     "kind",
                     "tumour_site",
-                    ("État", format_group_status),
+                    ("Statut", format_group_status),
                     "mission",
                     "referral_guidance",
                     "published",
@@ -166,7 +165,7 @@ class GroupInspectView(RecordInspectView):
         periods = list(group.periods.all())
         return [
             *sections,
-            TimelineSection("Histoire", build_timeline(periods)),
+            TimelineSection("Historique", build_timeline(periods)),
             self.facts("Suivi", ["source", "updated_at"]),
         ]
 
@@ -175,14 +174,14 @@ class GroupInspectView(RecordInspectView):
         day, rows = today(), get_group_roles(self.object)
         current = [row for row in rows if row.end_on is None or row.end_on > day]
         ended = [row for row in rows if row.end_on is not None and row.end_on <= day]
-        headings = ["Rôle", "Personne", "Au titre de", "Depuis le", "Jusqu’au", "Désigné par"]
+        headings = ["Rôle", "Personne", "Organisation", "Depuis le", "Jusqu’au", "Désigné par"]
         can_edit = self.request.user.has_perm("groups.change_grouprole")
         rows = [
             [*get_role_cells(row), get_end_role_link(row)] if can_edit else get_role_cells(row)
             for row in current
         ]
         people = TableSection(
-            "Personnes du groupe", [*headings, "Acte"] if can_edit else headings, rows, "Personne encore."
+            "Personnes du groupe", [*headings, "Actions"] if can_edit else headings, rows, "Personne encore."
         )
         if not ended:
             return [people]
@@ -219,7 +218,7 @@ def build_meetings_section(group: WorkingGroup) -> TableSection:
         ]
         for meeting in group.meetings.all()[:MAX_MEETINGS_SHOWN]
     ]
-    return TableSection("Réunions", ["Objet", "Date", "État"], rows, "Aucune réunion.")
+    return TableSection("Réunions", ["Objet", "Date", "Statut"], rows, "Aucune réunion.")
 
 
 def get_role_cells(row: GroupRole) -> list[str]:
@@ -228,7 +227,7 @@ def get_role_cells(row: GroupRole) -> list[str]:
         link_to_record(row.person),
         link_to_record(row.behalf) if row.behalf else "",
         french_date(row.start_on),
-        french_date(row.end_on - ONE_DAY) if row.end_on else "",
+        french_date(row.last_day) if row.end_on else "",
         row.decision,
     ]
 
@@ -260,7 +259,7 @@ class GroupViewSet(RecordViewSet):
         Column("get_kind_display", label="Nature", sort_key="kind", classname="bo-wide"),
         StatusTagColumn(
             "standing",
-            label="État",
+            label="Statut",
             accessor=format_group_status,
             primary=lambda group: group.status == StatusPeriod.Status.ACTIVE,
         ),
@@ -271,7 +270,7 @@ class GroupViewSet(RecordViewSet):
         ("Groupe", "name"),
         ("Nature", "get_kind_display"),
         ("Localisation", "tumour_site"),
-        ("État", format_group_status),
+        ("Statut", format_group_status),
         ("Animation", format_leads),
         ("Personnes", "member_count"),
         ("Page publique", "published"),

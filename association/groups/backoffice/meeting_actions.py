@@ -109,11 +109,11 @@ class MinutesForm(NotesForm):
     """
 
     summary = forms.CharField(
-        label="Ce qui a été dit",
+        label="Résumé des débats",
         widget=forms.Textarea(attrs={"rows": 10}),
         validators=[max_lines_validator(1000)],
         required=False,
-        help_text="Sans aucune donnée de patient.",
+        help_text="N’indiquez aucune donnée de patient.",
     )
 
     def __init__(self, *args, known: Sequence[tuple[str, str]], **kwargs) -> None:
@@ -152,10 +152,10 @@ class PublishForm(forms.Form):
         super().__init__(*args, **kwargs)
         if corrects:
             self.fields["correction"] = forms.CharField(
-                label="Ce que cette version corrige",
+                label="Objet de la correction",
                 max_length=300,
                 widget=forms.Textarea(attrs={"rows": 3}),
-                help_text="Écrit en tête du compte rendu.",
+                help_text="Affiché en tête du compte rendu.",
             )
 
 
@@ -169,7 +169,7 @@ class PlanView(ActionView):
     label = "Préparer une réunion"
     permission_required = "add"
     form_class = PlanForm
-    done_message = "la réunion est préparée. Personne n’est encore prévenu."
+    done_message = "la réunion est préparée. La convocation n’est pas encore envoyée."
 
     def get_initial(self):
         group_id = self.request.GET.get("group", "")
@@ -178,8 +178,8 @@ class PlanView(ActionView):
 
     def consequences(self):
         return [
-            "Personne n’est prévenu : la convocation se fait ensuite, d’un clic, quand tout est prêt.",
-            "Une réunion qui a déjà eu lieu se note aussi : elle s’émarge sans être convoquée.",
+            "Aucun e-mail n’est envoyé à cette étape : vous enverrez la convocation ensuite.",
+            "Vous pouvez aussi enregistrer une réunion passée et saisir ses présences sans la convoquer.",
         ]
 
     def perform(self, data):
@@ -233,7 +233,7 @@ class ConveneView(RecipientListView, InviteesView):
         without_email = sum(1 for addressee in self.addressees if not addressee.email)
         sentences = [
             f"Réunion du groupe {self.object.group} : {format_meeting_time(self.object)}.",
-            f"{self.email_count_display} avec le rendez-vous pour l’agenda et un lien pour répondre.",
+            f"{self.email_count_display} avec l’invitation pour l’agenda et un lien pour répondre.",
         ]
         if without_email:
             is_singular = without_email == 1
@@ -241,7 +241,7 @@ class ConveneView(RecipientListView, InviteesView):
                 ("Une personne n’a", "la") if is_singular else (f"{without_email} personnes n’ont", "les")
             )
             sentences.append(
-                f"{people} pas d’adresse e-mail : prévenez-{pronoun} autrement, la liste dit qui."
+                f"{people} pas d’adresse e-mail : prévenez-{pronoun} par un autre moyen (voir la liste)."
             )
         return sentences
 
@@ -258,25 +258,28 @@ class ChangeView(InviteesView):
 
     def consequences(self):
         if self.object.state == State.DRAFT:
-            return ["Personne n’est prévenu : la réunion n’est pas encore convoquée."]
+            return ["Aucun e-mail n’est envoyé : la réunion n’est pas encore convoquée."]
         return [
-            f"{self.email_count_display} pour annoncer le changement ; le rendez-vous "
-            "joint remplace le premier.",
+            f"{self.email_count_display} pour annoncer le changement ; l’invitation jointe remplace la "
+            "précédente.",
             "Si l’heure ou la modalité change, les réponses sont effacées et redemandées.",
         ]
 
 
 class InviteView(InviteesView):
-    slug, label, icon = "inviter", "Inviter quelqu’un", "user"
+    slug, label, icon = "inviter", "Inviter une personne", "user"
     act = GroupMeetingAction.INVITE
     service = staticmethod(meetings.invite)
     form_class = InviteForm
-    done_message = "la personne est dans la liste."
+    done_message = "la personne est ajoutée aux invités."
 
     def consequences(self):
         if self.object.state == State.DRAFT:
-            return ["La personne recevra la convocation avec le groupe. Personne n’est prévenu maintenant."]
-        return ["La personne reçoit la convocation tout de suite, et personne d’autre."]
+            return [
+                "La personne recevra la convocation en même temps que le groupe. Aucun e-mail n’est envoyé "
+                "pour le moment."
+            ]
+        return ["La convocation est envoyée immédiatement, à cette personne uniquement."]
 
 
 class RemindView(BaseRemindView, InviteesView):
@@ -304,11 +307,12 @@ class AttendanceView(MeetingTransitionView):
 
     def consequences(self):
         sentences = [
-            "La réunion est notée comme tenue, et la participation de chacun comptée.",
-            "Sans coche, une personne invitée est notée absente ; excusée si elle avait répondu non.",
+            "La réunion est marquée comme tenue et les présences sont comptabilisées.",
+            "Si aucune case n’est cochée, la personne est considérée comme absente, ou excusée si elle "
+            "avait décliné l’invitation.",
         ]
         if self.object.minutes_version:
-            sentences.append("Le compte rendu publié est alors à corriger.")
+            sentences.append("Le compte rendu publié devra être corrigé.")
         return sentences
 
     def perform(self, data):
@@ -330,7 +334,7 @@ class NotesView(MeetingNotesMixin, MeetingTransitionView):
         return {"summary": self.object.summary, "seen": get_notes_hash(self.object)}
 
     def consequences(self):
-        sentences = ["Ce qui est écrit ici paraîtra dans le compte rendu, une fois publié."]
+        sentences = ["Ces informations figureront dans le compte rendu publié."]
         if self.object.minutes_version:
             sentences.append(
                 "Le compte rendu déjà publié ne change pas : publiez-en ensuite une version corrigée."
@@ -353,14 +357,15 @@ class PublishView(MeetingTransitionView):
     def consequences(self):
         if self.object.minutes_version:
             return [
-                f"La version {self.object.minutes_version + 1} remplace celle qui est publiée, et dit en "
-                "tête ce qu’elle corrige.",
-                "Personne n’est prévenu par e-mail.",
+                f"La version {self.object.minutes_version + 1} remplace celle qui est publiée, et indique "
+                "en tête l’objet de la correction.",
+                "Aucun e-mail n’est envoyé.",
             ]
         return [
-            "Un PDF est fait : présents, ordre du jour, compte rendu, décisions, actions.",
-            "Les membres du groupe le trouvent dans leur espace ; il n’a pas d’adresse publique.",
-            "Personne n’est prévenu par e-mail.",
+            "Le PDF généré contient les présents, l’ordre du jour, le compte rendu, les décisions et les "
+            "actions.",
+            "Il est disponible dans l’espace des membres du groupe et n’est pas public.",
+            "Aucun e-mail n’est envoyé.",
         ]
 
     def perform(self, data):

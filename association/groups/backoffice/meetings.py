@@ -62,9 +62,9 @@ State = GroupMeeting.State
 MAX_MINUTES_DELAY = timedelta(days=182)
 #: The label of each answer in the totals.
 ANSWER_TOTAL_LABELS = {
-    Invitee.Answer.ON_SITE: "Viennent",
+    Invitee.Answer.ON_SITE: "Confirmés",
     Invitee.Answer.REMOTE: "À distance",
-    Invitee.Answer.NO: "Ne peuvent pas",
+    Invitee.Answer.NO: "Excusés",
 }
 CHECKBOXES = forms.CheckboxSelectMultiple
 
@@ -92,11 +92,11 @@ class MeetingFilterSet(WagtailFilterSet):
         empty_label="Toutes",
         choices=[("ahead", "À venir"), ("past", "Passées")],
     )
-    state = django_filters.MultipleChoiceFilter(label="État", choices=State, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
     watch = django_filters.ChoiceFilter(
         label="À faire",
         method="filter_watch",
-        empty_label="Peu importe",
+        empty_label="Tous",
         choices=[("attendance", "À émarger"), ("minutes", "Compte rendu à publier")],
     )
     since = DateFilter(
@@ -146,16 +146,24 @@ class MeetingInspectView(RecordInspectView):
         meeting = self.object
         has_started = meeting.starts_at <= timezone.now()
         if meeting.state == State.DRAFT:
-            message = "Personne n’est prévenu tant que la réunion n’est pas convoquée."
+            message = "Aucun e-mail n’est envoyé tant que la réunion n’est pas convoquée."
             return [
-                Notice("Cette réunion est passée : il reste à l’émarger." if has_started else message, "info")
+                Notice(
+                    "Cette réunion est passée : les présences restent à saisir." if has_started else message,
+                    "info",
+                )
             ]
         if meeting.state == State.CONVENED and has_started:
-            return [Notice("Cette réunion est passée : il reste à l’émarger.")]
+            return [Notice("Cette réunion est passée : les présences restent à saisir.")]
         if meeting.state == State.CANCELLED:
             return [Notice(f"Annulée : {meeting.cancelled_because}", "info")]
         if meeting.minutes_outdated:
-            return [Notice("Le compte rendu publié ne dit pas ce qui a changé depuis : corrigez-le.")]
+            return [
+                Notice(
+                    "La réunion a été modifiée depuis la publication du compte rendu : publiez une version "
+                    "corrigée."
+                )
+            ]
         if meeting.state == State.HELD and not meeting.minutes_version:
             return [Notice("Le compte rendu n’est pas encore publié.", "info")]
         return []
@@ -168,7 +176,7 @@ class MeetingInspectView(RecordInspectView):
     def get_sections(self):
         sections = [
             self.facts(
-                "La réunion",
+                "Réunion",
                 [
                     "group",
                     ("Date", format_meeting_time),
@@ -192,7 +200,7 @@ class MeetingInspectView(RecordInspectView):
                 "Décisions",
                 ["Décision", "Mode"],
                 [[row.text, row.get_how_display()] for row in meeting.decisions.all()],
-                "Aucune décision notée.",
+                "Aucune décision enregistrée.",
             ),
             self.facts("Compte rendu", ["summary", "minutes_at", ("Version", format_version_number)]),
         ]
@@ -222,7 +230,9 @@ class MeetingInspectView(RecordInspectView):
             for row in self.invitees
         ]
         headings = ["Personne", "Rôle", "Organisation", "Invitation", "Réponse", "Présence"]
-        return TableSection("Invités et présents", headings, rows, "La liste se fait à la convocation.")
+        return TableSection(
+            "Invités et présents", headings, rows, "La liste sera établie à l’envoi de la convocation."
+        )
 
 
 def format_invitation(invitee: Invitee) -> str:
@@ -230,7 +240,7 @@ def format_invitation(invitee: Invitee) -> str:
     if not invitee.invited_at:
         return ""
     if not invitee.person.preferred_email:
-        return "À prévenir : sans adresse"
+        return "À prévenir (pas d’adresse e-mail)"
     return f"{timezone.localtime(invitee.invited_at):%d/%m/%Y}"
 
 
@@ -266,13 +276,13 @@ class MeetingViewSet(RecordViewSet):
         AbsoluteDateColumn("starts_at", label="Date", accessor=get_local_start, sort_key="starts_at"),
         StatusTagColumn(
             "state",
-            label="État",
+            label="Statut",
             accessor="get_state_display",
             sort_key="state",
             primary=lambda meeting: meeting.state == State.CONVENED,
         ),
         NumberColumn("number_invited", label="Invités", sort_key="number_invited", classname="bo-wide"),
-        NumberColumn("number_coming", label="Viennent", sort_key="number_coming", classname="bo-wide"),
+        NumberColumn("number_coming", label="Confirmés", sort_key="number_coming", classname="bo-wide"),
         NumberColumn("number_present", label="Présents", sort_key="number_present", classname="bo-wide"),
     ]
     export = [
@@ -282,9 +292,9 @@ class MeetingViewSet(RecordViewSet):
         ("Fin", "ends_at"),
         ("Modalité", "get_mode_display"),
         ("Lieu", "place"),
-        ("État", "get_state_display"),
+        ("Statut", "get_state_display"),
         ("Invités", "number_invited"),
-        ("Viennent", "number_coming"),
+        ("Confirmés", "number_coming"),
         ("Présents", "number_present"),
         ("Sur place", "number_on_site"),
         ("Décisions", "number_decisions"),

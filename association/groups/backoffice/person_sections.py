@@ -20,7 +20,7 @@ VIEW_PERMISSION = "groups.view_grouprole"
 
 
 def _format_dates(role: GroupRole) -> list[str]:
-    return [french_date(role.start_on), french_date(role.end_on) if role.end_on else ""]
+    return [french_date(role.start_on), french_date(role.last_day) if role.end_on else ""]
 
 
 @person_sections.register
@@ -41,7 +41,7 @@ def build_person_groups_section(person: Person, user: User) -> TableSection | No
         ]
         for row in rows
     ]
-    headings = ["Groupe", "Rôle", "Au titre de", "Depuis le", "Jusqu’au"]
+    headings = ["Groupe", "Rôle", "Organisation", "Depuis le", "Jusqu’au"]
     return TableSection("Groupes", headings, cells, "Dans aucun groupe.")
 
 
@@ -70,4 +70,6 @@ def build_organisation_groups_section(organisation: Organisation, user: User) ->
         for row in rows
     ]
     headings = ["Groupe", "Personne", "Rôle", "Depuis le"]
-    return TableSection("Groupes", headings, cells, "Personne dans un groupe à son titre.")
+    return TableSection(
+        "Groupes", headings, cells, "Personne ne représente cette organisation dans un groupe."
+    )

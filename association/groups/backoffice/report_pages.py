@@ -17,7 +17,7 @@ from association.people.interest_link_forms import NativeDateField
 from cms.core.dated import today
 from cms.documents import exports
 
-INVALID_FILTER_MESSAGE = "Une des valeurs demandées n’existe pas."
+INVALID_FILTER_MESSAGE = "Un des filtres n’est pas valide."
 EXPORT_FORMATS = {"csv": "CSV", "xlsx": "Excel"}
 
 

@@ -90,8 +90,8 @@ MAX_PANEL_ITEMS = 5
 class HealthForm(ReportForm):
     nature = KindField()
     motif = forms.ChoiceField(
-        label="À voir",
-        choices=[("", "Tous les groupes"), ("any", "Au moins un motif"), *LABELS.items()],
+        label="Points d’attention",
+        choices=[("", "Tous les groupes"), ("any", "Groupes à surveiller"), *LABELS.items()],
         required=False,
     )
 
@@ -110,12 +110,20 @@ class HealthForm(ReportForm):
 class HealthReport(GroupReportView):
     form_class = HealthForm
     permission_required = "report"  # The report names people.
-    page_title = "Santé des groupes"
+    page_title = "Suivi des groupes"
     header_icon = "warning"
     template_name = "backoffice/groups/health.html"
 
     def table(self):
-        headings = ["À la date du", "Groupe", "Nature", "État", "Personnes", "Dernière réunion", "Motifs"]
+        headings = [
+            "À la date du",
+            "Groupe",
+            "Nature",
+            "Statut",
+            "Personnes",
+            "Dernière réunion",
+            "Points d’attention",
+        ]
         rows = [
             [
                 self.form.on,
@@ -139,7 +147,7 @@ def get_group_health_panel(user: User) -> dashboard.DashboardPanel:
     flagged = [row for row in get_group_health() if row.reasons]
     url = reverse("groups_health")
     return dashboard.DashboardPanel(
-        "Groupes de travail à voir",
+        "Groupes de travail à surveiller",
         len(flagged),
         f"{url}?motif=any",
         [

@@ -2,6 +2,7 @@
 
 from django import forms
 
+from association.groups.backoffice.fields import LastDayField
 from association.groups.backoffice.group_actions import DECISION_HELP
 from association.groups.models import GroupRole, WorkingGroup
 from association.groups.services.roles import roles
@@ -16,8 +17,8 @@ Role = GroupRole.Role
 
 class RepresentedOrganisationField(OrganisationField):
     def __init__(self):
-        help_text = "Vide : l’organisation de son affiliation principale."
-        super().__init__("Au titre de", required=False, help_text=help_text)
+        help_text = "Par défaut, l’organisation de son poste principal."
+        super().__init__("Organisation", required=False, help_text=help_text)
 
 
 class DecisionField(forms.CharField):
@@ -31,8 +32,10 @@ class AddForm(ConfirmWarningsForm):
     person = PersonField()
     role = forms.ChoiceField(label="Rôle", choices=Role, initial=Role.MEMBER, widget=forms.RadioSelect)
     start_on = DatePickerField("À partir du", initial=today)
-    end_on = DatePickerField(
-        "Jusqu’au", required=False, help_text="Fin du mandat, s’il en a une : ce jour-là n’y est plus."
+    end_on = LastDayField(
+        "Jusqu’au",
+        required=False,
+        help_text="Dernier jour inclus. Laissez vide si le rôle n’a pas de date de fin.",
     )
     organisation = RepresentedOrganisationField()
     decision = DecisionField()
@@ -53,13 +56,21 @@ class ReplaceForm(ConfirmWarningsForm):
 
 
 class EndForm(forms.Form):
-    on = DatePickerField("Jusqu’au", initial=today, help_text="Ce jour-là, la personne n’a plus ce rôle.")
+    on = LastDayField(
+        "Jusqu’au",
+        initial=today,
+        help_text="Dernier jour inclus. Pour un effet immédiat, indiquez la date d’hier.",
+    )
 
 
 class CorrectForm(forms.Form):
     role = forms.ChoiceField(label="Rôle", choices=Role, widget=forms.RadioSelect)
     start_on = DatePickerField("À partir du")
-    end_on = DatePickerField("Jusqu’au", required=False, help_text="Vide tant que la personne a ce rôle.")
+    end_on = LastDayField(
+        "Jusqu’au",
+        required=False,
+        help_text="Dernier jour inclus. Laissez vide si le rôle n’a pas de date de fin.",
+    )
     organisation = RepresentedOrganisationField()
     decision = DecisionField()
 
@@ -70,14 +81,14 @@ class AddView(term_actions.DesignateView):
     model, terms = GroupRole, roles
     label = "Ajouter une personne à un groupe"
     form_class = AddForm
-    done_message = "la personne est dans le groupe."
+    done_message = "la personne est ajoutée au groupe."
 
     def consequences(self):
         return [
-            "À partir de ce jour, la personne entre dans la salle du groupe, dans son espace : "
-            "réunions, documents, actions. Un invité n’y entre pas.",
-            "Une personne peut avoir deux rôles dans un groupe : elle compte une fois.",
-            "Aucun message n’est envoyé : prévenez la personne.",
+            "À partir de cette date, la personne a accès à l’espace du groupe (réunions, documents, "
+            "actions), sauf avec le rôle d’invité.",
+            "Une personne peut avoir deux rôles dans un groupe : elle n’est comptée qu’une fois.",
+            "Aucun e-mail n’est envoyé : pensez à prévenir la personne.",
         ]
 
 
@@ -101,14 +112,16 @@ class EndView(term_actions.EndView):
 
     def consequences(self):
         sentences = [
-            f"{self.object.person} a ce rôle jusqu’à la veille.",
-            "Sans autre rôle dans le groupe, la personne n’entre plus dans sa salle et ne lit plus ses "
-            "comptes rendus ; ses convocations aux réunions de ce jour et d’après sont retirées, par un "
-            "message.",
-            "La ligne reste dans l’histoire du groupe.",
+            f"{self.object.person} conserve ce rôle jusqu’à cette date incluse.",
+            "Si elle n’a pas d’autre rôle dans le groupe, la personne perd ensuite l’accès à son espace et "
+            "à ses comptes rendus. Ses convocations aux réunions suivantes sont annulées et elle en est "
+            "informée par e-mail.",
+            "Le rôle reste dans l’historique du groupe.",
         ]
         if self.object.role == GroupRole.Role.LEAD:
-            sentences.append("Sans autre animateur, le groupe est signalé tant que personne ne l’anime.")
+            sentences.append(
+                "S’il n’y a pas d’autre animateur, le groupe est signalé comme étant sans animateur."
+            )
         return sentences
 
 

@@ -27,7 +27,7 @@ def get_email_link(role: GroupRole) -> str:
 class RoleInspectView(RecordInspectView):
     def get_summary(self):
         row = self.object
-        until = f", jusqu’au {french_date(row.end_on)}" if row.end_on else ""
+        until = f", jusqu’au {french_date(row.last_day)}" if row.end_on else ""
         role = row.get_role_display().lower()
         return f"{row.group} : {role} à partir du {french_date(row.start_on)}{until}"
 
@@ -43,9 +43,9 @@ class RoleInspectView(RecordInspectView):
         fields = [
             "group",
             "role",
-            ("Au titre de", get_organisation_name),
+            ("Organisation", get_organisation_name),
             "start_on",
-            "end_on",
+            ("Jusqu’au", lambda role: role.last_day),
             "decision",
             "source",
         ]
@@ -75,9 +75,9 @@ class RoleViewSet(RecordViewSet):
         "person",
         Column("group", label="Groupe", sort_key="group__name"),
         Column("get_role_display", label="Rôle", sort_key="role"),
-        Column("behalf_name", label="Au titre de", accessor=get_organisation_name, classname="bo-wide"),
+        Column("behalf_name", label="Organisation", accessor=get_organisation_name, classname="bo-wide"),
         AbsoluteDateColumn("start_on", label="À partir du", sort_key="start_on", classname="bo-wide"),
-        AbsoluteDateColumn("end_on", label="Jusqu’au", sort_key="end_on", classname="bo-wide"),
+        AbsoluteDateColumn("last_day", label="Jusqu’au", sort_key="end_on", classname="bo-wide"),
     ]
     export = [
         ("Groupe", "group.name"),
@@ -87,7 +87,7 @@ class RoleViewSet(RecordViewSet):
         ("Prénom", "person.first_name"),
         ("Adresse e-mail", "person.preferred_email"),
         ("Rôle", "get_role_display"),
-        ("Au titre de", get_organisation_name),
+        ("Organisation", get_organisation_name),
         ("À partir du", "start_on"),
         ("Jusqu’au", "end_on"),
         ("Désigné par", "decision"),

@@ -38,7 +38,7 @@ class DocumentForm(forms.Form):
 
 
 class ActionForm(forms.Form):
-    text = forms.CharField(label="À faire", max_length=300)
+    text = forms.CharField(label="Action à réaliser", max_length=300)
     owner = forms.ModelChoiceField(label="Responsable", queryset=None, empty_label="Choisissez")
     due_on = NativeDateField("Échéance")
 
@@ -57,10 +57,10 @@ class DeliverableForm(forms.Form):
 class DeliveredForm(forms.Form):
     on = NativeDateField("Livré le", initial=today)
     link = forms.URLField(
-        label="Adresse", max_length=200, required=False, assume_scheme="https",
-        help_text="Où on le trouve, s’il est publié.",
+        label="Lien", max_length=200, required=False, assume_scheme="https",
+        help_text="Adresse web du livrable, s’il est publié.",
     )  # fmt: skip
-    public = forms.BooleanField(label="Le montrer sur la page publique du groupe", required=False)
+    public = forms.BooleanField(label="Afficher sur la page publique du groupe", required=False)
 
 
 class PersonLookupForm(forms.Form):
@@ -72,7 +72,9 @@ class PersonLookupForm(forms.Form):
     """
 
     who = forms.CharField(
-        label=PERSON_LOOKUP_LABEL, max_length=254, help_text="En entier : on ne cherche pas ici par le nom."
+        label=PERSON_LOOKUP_LABEL,
+        max_length=254,
+        help_text="Saisissez l’adresse ou le numéro en entier : la recherche par nom n’est pas possible.",
     )
 
     def clean(self):
@@ -94,14 +96,15 @@ class EndRoleForm(forms.Form):
     """The end date of a role, today or later. Only the coordination team can change the past."""
 
     on = NativeDateField(
-        "À partir du", initial=today, help_text="Ce jour-là, cette personne n’est plus du groupe."
+        "À partir du", initial=today, help_text="Premier jour où la personne ne fait plus partie du groupe."
     )
 
     def clean_on(self):
         on = self.cleaned_data["on"]
         if on < today():
             raise ValidationError(
-                "Ce jour est passé : choisissez aujourd’hui ou plus tard, ou demandez à la coordination."
+                "Cette date est passée : choisissez une date à partir d’aujourd’hui, ou contactez la "
+                "coordination."
             )
         return on
 

@@ -58,7 +58,7 @@ class FinishOwnActionView(PersonalAreaMixin, View):
         perform_and_report(
             request,
             lambda: actions.finish_action(action=action, user=request.user),
-            "Merci : l’action est notée comme faite.",
+            "L’action est marquée comme terminée.",
         )
         return redirect("espace_group", slug=action.group.slug)
 

@@ -23,7 +23,7 @@ from association.groups.rules.health import HealthWarningKind
 from cms.core.errors import BusinessRuleError
 
 MAX_CLOSED_ACTIONS_SHOWN = 10
-GROUP_SUSPENDED_MESSAGE = "Ce groupe est suspendu : on le lit, on n’y ajoute rien."
+GROUP_SUSPENDED_MESSAGE = "Ce groupe est suspendu : son espace est en lecture seule."
 
 
 class LeadPageMixin(GroupPage):
@@ -86,7 +86,7 @@ class BaseLeadFormView(FormView):
 
     form_class = Form
     anchor = ""
-    success_message = "C’est enregistré."
+    success_message = "Les modifications sont enregistrées."
 
     def get_success_url(self):
         return get_lead_page_url(self.group, self.anchor, self.kwargs.get("meeting"))
@@ -178,5 +178,5 @@ def format_health(group_health: GroupHealth) -> list[str]:
 
 def _format_last_meeting(starts_at: datetime | None) -> str:
     if starts_at is None:
-        return "Jamais réuni."
+        return "Aucune réunion tenue."
     return f"Dernière réunion le {timezone.localtime(starts_at):%d/%m/%Y}."

@@ -32,7 +32,7 @@ class PlanView(LeadActionView):
     form_class = forms.MeetingForm
     name = "plan"
     anchor = "preparer"
-    success_message = "La réunion est en préparation : personne n’a encore reçu de message."
+    success_message = "La réunion est en préparation : aucun e-mail n’a été envoyé."
 
     def perform(self, data):
         meeting = meetings.plan(group=self.group, user=self.request.user, **data)
@@ -92,7 +92,7 @@ class InviteView(RateLimitedMeetingActionView):
         if (
             data["who"] == self.person
         ):  # As a guest, the lead could still read the meeting after their role ends.
-            raise BusinessRuleError("On ne s’invite pas soi-même.")
+            raise BusinessRuleError("Vous ne pouvez pas vous inviter vous-même.")
         result = meetings.invite(meeting=self.meeting, person=data["who"], user=self.request.user)
         return format_notification_message(f"{data['who'].formal_name} est dans la liste des invités", result)
 
@@ -110,7 +110,7 @@ class CancelView(LeadMeetingActionView):
     def perform(self, data):
         result = meetings.cancel(meeting=self.meeting, reason=data["reason"], user=self.request.user)
         if not result.meeting.announced:
-            return "La réunion est annulée : personne n’avait été convoqué, personne n’est prévenu."
+            return "La réunion est annulée. Aucun e-mail n’est envoyé, car elle n’était pas convoquée."
         return format_notification_message("La réunion est annulée", result)
 
 

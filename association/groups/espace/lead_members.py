@@ -28,7 +28,9 @@ class AddMemberView(LeadActionView):
         if data["who"] == self.person:  # The new role would outlast their role as lead.
             raise BusinessRuleError("Pour avoir vous-même un autre rôle, écrivez à la coordination.")
         if is_rate_limited(self.request, "group_add_member"):
-            raise BusinessRuleError("Vous avez ajouté beaucoup de monde aujourd’hui : continuez demain.")
+            raise BusinessRuleError(
+                "Vous avez atteint le nombre maximal d’ajouts pour aujourd’hui. Réessayez demain."
+            )
         row = roles.designate(
             group=self.group,
             person=data["who"],
@@ -64,10 +66,10 @@ class EndRoleView(LeadFormView):
     def get_context_data(self, **kwargs):
         role = self.role
         return super().get_context_data(**kwargs) | {
-            "page_title": "Quitter le groupe",
+            "page_title": "Retirer du groupe",
             "lead": f"{role.person.formal_name}, {role.get_role_display().lower()}, ne recevra plus les "
-            "convocations et ne lira plus ni documents ni comptes rendus. Si des convocations déjà parties "
-            "sont retirées, un message le lui dit. Ses présences passées restent notées.",
+            "convocations et n’aura plus accès aux documents ni aux comptes rendus. Un e-mail l’informera "
+            "des convocations annulées. Ses présences passées sont conservées.",
         }
 
     def perform(self, data):
@@ -83,7 +85,7 @@ class RequestView(LeadActionView):
     form_class = forms.RequestForm
     name = "request"
     anchor = "demande"
-    success_message = "Votre demande est faite : la coordination vous répondra."
+    success_message = "Votre demande est envoyée : la coordination vous répondra."
 
     def form_valid(self, form):
         if is_rate_limited(self.request, "group_request"):

@@ -12,7 +12,7 @@ from cms.security.rate_limits import is_rate_limited, too_many_requests
 class AddDocumentView(LeadActionView):
     form_class = forms.DocumentForm
     name = anchor = "document"
-    success_message = "Le document est déposé : les membres du groupe le lisent, et eux seuls."
+    success_message = "Le document est ajouté. Il est visible uniquement par les membres du groupe."
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"group": self.group}
@@ -34,7 +34,7 @@ class AddDocumentView(LeadActionView):
 
 class RemoveDocumentView(LeadActionView):
     anchor = "document"
-    success_message = "Le document est retiré. Il se remet d’un clic pendant un mois."
+    success_message = "Le document est retiré. Vous pouvez le restaurer pendant un mois."
 
     def perform(self, data):
         document = get_object_or_404(self.group.documents.select_related("group"), pk=self.kwargs["pk"])
@@ -43,7 +43,7 @@ class RemoveDocumentView(LeadActionView):
 
 class RestoreDocumentView(LeadActionView):
     anchor = "document"
-    success_message = "Le document est de retour."
+    success_message = "Le document est restauré."
 
     def perform(self, data):
         rows = GroupDocument.with_removed.filter(group=self.group).select_related("group")
@@ -54,7 +54,7 @@ class RestoreDocumentView(LeadActionView):
 class AddActionView(LeadActionView):
     form_class = forms.ActionForm
     name = anchor = "action"
-    success_message = "L’action est notée : son responsable la voit dans son espace."
+    success_message = "L’action est enregistrée : son responsable la voit dans son espace."
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"group": self.group}
@@ -76,7 +76,7 @@ class CloseActionItemView(LeadActionView):
 
 class FinishActionView(CloseActionItemView):
     service = staticmethod(actions.finish_action)
-    success_message = "L’action est notée comme faite."
+    success_message = "L’action est marquée comme terminée."
 
 
 class DropActionView(CloseActionItemView):
@@ -88,7 +88,7 @@ class AddDeliverableView(LeadActionView):
     form_class = forms.DeliverableForm
     name = "deliverable"
     anchor = "livrable"
-    success_message = "Le livrable est noté."
+    success_message = "Le livrable est enregistré."
 
     def perform(self, data):
         deliverables.add_deliverable(group=self.group, user=self.request.user, **data)
@@ -99,7 +99,7 @@ class DeliverView(LeadFormView):
 
     form_class = forms.DeliveredForm
     anchor = "livrable"
-    success_message = "Le livrable est noté comme livré."
+    success_message = "Le livrable est marqué comme livré."
 
     @property
     def deliverable(self) -> Deliverable:
@@ -107,7 +107,7 @@ class DeliverView(LeadFormView):
 
     def get_context_data(self, **kwargs):
         title = str(self.deliverable)
-        return super().get_context_data(**kwargs) | {"page_title": "Livrer", "lead": title}
+        return super().get_context_data(**kwargs) | {"page_title": "Marquer comme livré", "lead": title}
 
     def perform(self, data):
         deliverables.deliver(deliverable=self.deliverable, user=self.request.user, **data)

@@ -48,7 +48,7 @@ class AnswerView(MeetingPage, View):
         perform_and_report(
             request,
             lambda: answer(invitee=invitee, answer=request.POST.get("answer", ""), user=request.user),
-            "Votre réponse est notée. Vous pouvez en changer jusqu’à la réunion.",
+            "Votre réponse est enregistrée. Vous pouvez la modifier jusqu’à la réunion.",
         )
         if self.inside and request.POST.get("back") == "room":
             return redirect("espace_group", slug=slug)
@@ -70,7 +70,7 @@ def make_time_field(label: str) -> forms.TimeField:
 
 class MeetingForm(forms.Form):
     title = forms.CharField(label="Objet", max_length=150)
-    day = NativeDateField("Jour")
+    day = NativeDateField("Date")
     begins = make_time_field("De")
     ends = make_time_field("À")
     mode = forms.ChoiceField(label="Modalité", choices=GroupMeeting.Mode.choices)
@@ -91,7 +91,7 @@ class MeetingForm(forms.Form):
         """Replace the day and the two times with `starts_at` and `ends_at`, which the services take."""
         data = super().clean()
         if data.get("begins") and data.get("ends") and data["ends"] <= data["begins"]:
-            self.add_error("ends", "La réunion finit après son début.")
+            self.add_error("ends", "L’heure de fin doit être postérieure à l’heure de début.")
         if not self.errors:
             data["starts_at"], data["ends_at"] = make_datetime_range(
                 data.pop("day"), data.pop("begins"), data.pop("ends")
@@ -101,7 +101,7 @@ class MeetingForm(forms.Form):
 
 class CancelForm(forms.Form):
     reason = forms.CharField(
-        label="Pourquoi", max_length=300, help_text="Les personnes convoquées le liront dans le message."
+        label="Motif", max_length=300, help_text="Ce motif figurera dans l’e-mail d’annulation."
     )
 
 
@@ -109,12 +109,12 @@ class AttendanceForm(attendance_form.AttendanceForm):
     """The attendance form, with one extra attendee identified by exact e-mail address or RPPS number."""
 
     also = forms.CharField(
-        label="Autre personne venue : son e-mail ou n° RPPS",
+        label="Autre participant (adresse e-mail ou n° RPPS)",
         max_length=254,
         required=False,
     )
     also_presence = forms.ChoiceField(
-        label="Elle était", choices=attendance_form.PRESENT_CHOICES, required=False
+        label="Présence de ce participant", choices=attendance_form.PRESENT_CHOICES, required=False
     )
 
     def clean(self):
@@ -134,7 +134,7 @@ class AttendanceForm(attendance_form.AttendanceForm):
 class CorrectionForm(forms.Form):
     """The form that asks what a new version of the minutes corrects."""
 
-    correction = forms.CharField(label="Ce que cette version corrige", max_length=300)
+    correction = forms.CharField(label="Objet de la correction", max_length=300)
 
 
 class DecisionForm(forms.Form):
@@ -145,7 +145,7 @@ class DecisionForm(forms.Form):
         validators=[max_lines_validator(50)],
         widget=forms.Textarea(attrs={"rows": 2}),
     )
-    how = forms.ChoiceField(label="Comment", choices=Decision.How.choices, required=False)
+    how = forms.ChoiceField(label="Mode de décision", choices=Decision.How.choices, required=False)
 
 
 class NumberedDecisionFormSet(forms.BaseFormSet):
@@ -155,7 +155,7 @@ class NumberedDecisionFormSet(forms.BaseFormSet):
         super().add_fields(form, index)
         if index is not None:
             form.fields["text"].label = f"Décision n° {index + 1}"
-            form.fields["how"].label = f"Comment la n° {index + 1} fut prise"
+            form.fields["how"].label = f"Mode de la décision n° {index + 1}"
 
 
 DecisionFormSet = forms.formset_factory(
@@ -177,7 +177,7 @@ class MeetingNotesForm(NotesForm):
         max_length=50_000,
         validators=[max_lines_validator(1000)],
         widget=forms.Textarea(attrs={"rows": 8}),
-        help_text="Ce qui a été dit, sans aucune donnée de patient.",
+        help_text="Résumé des débats. N’indiquez aucune donnée de patient.",
     )
 
     def __init__(self, *args, decisions, **kwargs):

@@ -49,9 +49,9 @@ class Action(models.Model):
         Person, models.PROTECT, related_name="group_actions", verbose_name="responsable"
     )
     due_on = models.DateField("échéance")
-    done_on = models.DateField("faite le", null=True, blank=True, editable=False)
+    done_on = models.DateField("terminée le", null=True, blank=True, editable=False)
     dropped_on = models.DateField("abandonnée le", null=True, blank=True, editable=False)
-    created_at = models.DateTimeField("notée le", auto_now_add=True)
+    created_at = models.DateTimeField("créée le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
     class Meta:
@@ -88,8 +88,8 @@ class Deliverable(models.Model):
     kind = models.CharField("nature", max_length=12, choices=Kind, default=Kind.GUIDELINE)
     due_on = models.DateField("prévu le", null=True, blank=True)
     delivered_on = models.DateField("livré le", null=True, blank=True)
-    link = models.URLField("adresse", blank=True, help_text="Où on le trouve, une fois publié.")
-    public = models.BooleanField("montré au public", default=False)
+    link = models.URLField("adresse", blank=True, help_text="Adresse web du livrable, une fois publié.")
+    public = models.BooleanField("visible sur le site", default=False)
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
     class Meta:

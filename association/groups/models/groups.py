@@ -38,7 +38,7 @@ class WorkingGroup(Shipped):
         verbose_name="localisation",
         help_text="Pour un groupe de spécialité.",
     )
-    mission = models.TextField("mission", blank=True, help_text="Ce que le groupe fait, pour le public.")
+    mission = models.TextField("mission", blank=True, help_text="Présentation du groupe sur le site public.")
     referral_guidance = models.TextField(
         "orientation vers les RCP",
         max_length=600,
@@ -51,7 +51,7 @@ class WorkingGroup(Shipped):
         blank=True,
         related_name="requiring_groups",
         verbose_name="spécialités attendues",
-        help_text="Le groupe est signalé tant que l’une d’elles n’y est pas.",
+        help_text="Le groupe est signalé tant que l’une d’elles n’y est pas représentée.",
     )
     required_professions = models.ManyToManyField(
         Profession,
@@ -60,7 +60,7 @@ class WorkingGroup(Shipped):
         verbose_name="professions attendues",
     )
     published = models.BooleanField(
-        "page publique", default=True, help_text="Décoché : le groupe n’a pas de page sur le site."
+        "page publique", default=True, help_text="Décochez pour masquer la page du groupe sur le site."
     )
     order = models.PositiveSmallIntegerField("ordre", default=0)
     source = models.CharField("source", max_length=200, blank=True)
@@ -74,7 +74,7 @@ class WorkingGroup(Shipped):
         ordering = ["kind", "order", "name"]
         permissions = [
             ("decide_workinggroup", "Suspendre, rouvrir ou clore groupe de travail"),
-            ("report_workinggroup", "Lire participation et santé de groupes de travail"),
+            ("report_workinggroup", "Consulter la participation et le suivi des groupes de travail"),
         ]
 
     def __str__(self):
@@ -96,7 +96,7 @@ class StatusPeriod(Dated):
     Status = periods.Status
 
     group = models.ForeignKey(WorkingGroup, models.CASCADE, related_name="periods", verbose_name="groupe")
-    status = models.CharField("état", max_length=10, choices=Status, default=Status.ACTIVE)
+    status = models.CharField("statut", max_length=10, choices=Status, default=Status.ACTIVE)
     decision = models.CharField("décision", max_length=200, blank=True, help_text="Instance, date et numéro.")
     reason = models.TextField("motif", blank=True)
 

@@ -31,9 +31,9 @@ class GroupMeeting(BaseMeeting):
         "modalité", max_length=8, choices=BaseMeeting.Mode, default=BaseMeeting.Mode.MIXED
     )
     agenda = models.TextField("ordre du jour", blank=True, help_text="Un point par ligne.")
-    state = models.CharField("état", max_length=10, choices=State, default=State.DRAFT, editable=False)
+    state = models.CharField("statut", max_length=10, choices=State, default=State.DRAFT, editable=False)
     summary = models.TextField(
-        "compte rendu", blank=True, help_text="Ce qui a été dit, sans aucune donnée de patient."
+        "compte rendu", blank=True, help_text="Résumé des débats. N’indiquez aucune donnée de patient."
     )
     minutes = models.FileField(
         "compte rendu publié", upload_to="minutes/", storage=private_storage, blank=True, editable=False
@@ -55,7 +55,7 @@ class GroupMeeting(BaseMeeting):
             models.CheckConstraint(
                 condition=Q(ends_at__gt=F("starts_at")),
                 name="group_meeting_ends_after_it_starts",
-                violation_error_message="La réunion finit après son début.",
+                violation_error_message="L’heure de fin doit être postérieure à l’heure de début.",
             )
         ]
         indexes = [models.Index(fields=["group", "state", "starts_at"])]

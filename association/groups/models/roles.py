@@ -1,5 +1,6 @@
 """The dated roles of people in working groups."""
 
+from datetime import date, timedelta
 from typing import Self
 
 from django.db import models
@@ -42,9 +43,8 @@ class GroupRole(Dated):
         null=True,
         blank=True,
         related_name="group_roles",
-        verbose_name="au titre de",
-        help_text="L’organisation au titre de laquelle cette personne participe ; vide : son affiliation "
-        "principale.",
+        verbose_name="organisation",
+        help_text="Organisation que la personne représente. Par défaut, celle de son poste principal.",
     )
     decision = models.CharField("désigné par", max_length=200, blank=True)
     source = models.CharField("source", max_length=200, blank=True, editable=False)
@@ -69,6 +69,11 @@ class GroupRole(Dated):
 
     def __str__(self):
         return f"{self.person}, {self.get_role_display().lower()} de {self.group}"
+
+    @property
+    def last_day(self) -> date | None:
+        """The last day on which the role is held, which is the day before `end_on`."""
+        return self.end_on - timedelta(days=1) if self.end_on else None
 
     @property
     def term(self) -> Term:

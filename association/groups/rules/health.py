@@ -28,7 +28,7 @@ class HealthWarningKind(StrEnum):
 LABELS = {
     HealthWarningKind.MEETING: "Sans réunion depuis un an",
     HealthWarningKind.LEAD: "Animation à renouveler",
-    HealthWarningKind.SILENT: "Membres silencieux",
+    HealthWarningKind.SILENT: "Membres inactifs",
     HealthWarningKind.ACTION: "Actions en retard",
     HealthWarningKind.DISCIPLINE: "Disciplines manquantes",
 }
@@ -89,7 +89,7 @@ def _check_last_meeting(facts: GroupFacts, on: date) -> list[HealthWarning]:
     if last is None or last > on - MAX_TIME_WITHOUT_MEETING:
         return []
     if facts.last_meeting is None:
-        return [HealthWarning(HealthWarningKind.MEETING, "Jamais réuni")]
+        return [HealthWarning(HealthWarningKind.MEETING, "Aucune réunion tenue")]
     return [HealthWarning(HealthWarningKind.MEETING, f"Pas de réunion depuis le {format_short_date(last)}")]
 
 
@@ -143,7 +143,7 @@ def _check_silent_members(facts: GroupFacts) -> list[HealthWarning]:
     return [
         HealthWarning(
             HealthWarningKind.SILENT,
-            format_count(len(facts.silent), "membre silencieux"),
+            format_count(len(facts.silent), "membre inactif"),
             tuple(facts.silent),
         )
     ]

@@ -17,12 +17,12 @@ from django.db.models import TextChoices
 class GroupMeetingAction(TextChoices):
     CHANGE = "change", "Modifier"
     CONVENE = "convene", "Convoquer"
-    INVITE = "invite", "Inviter quelqu’un"
+    INVITE = "invite", "Inviter une personne"
     REMIND = "remind", "Relancer"
     CANCEL = "cancel", "Annuler"
     ANSWER = "answer", "Répondre"
     ATTENDANCE = "attendance", "Émarger"
-    NOTE = "note", "Noter ce qui a été dit et décidé"
+    NOTE = "note", "Saisir le compte rendu et les décisions"
     PUBLISH = "publish", "Publier le compte rendu"
 
 

@@ -37,18 +37,18 @@ TARGET_STATUSES = {
 class StatusChangeProblem(TextChoices):
     """A reason why the status of a group cannot be changed."""
 
-    NOT_FROM_HERE = "not_from_here", "l’état du groupe ne le permet pas"
+    NOT_FROM_HERE = "not_from_here", "le statut du groupe ne le permet pas"
     TOO_EARLY = "too_early", "une période commence ou finit ce jour-là, ou plus tard"
 
 
 class HistoryProblem(TextChoices):
     """A reason why a list of periods is not a valid history for a group."""
 
-    EMPTY = "empty", "Il reste au moins une période : un groupe a un début."
-    ENDS_FIRST = "ends_first", "Une période finit après son début."
+    EMPTY = "empty", "Le groupe doit conserver au moins une période."
+    ENDS_FIRST = "ends_first", "La fin d’une période ne peut pas précéder son début."
     OVERLAP = (
         "overlap",
-        "Deux périodes couvrent un même jour : la fin de l’une est au plus le début de l’autre.",
+        "Deux périodes se chevauchent : chacune doit se terminer avant le début de la suivante.",
     )
 
 

@@ -44,8 +44,8 @@ def add_action(
     if due_on < today():
         raise BusinessRuleError("Cette échéance est déjà passée.")
     if meeting is not None and meeting.group_id != group.pk:
-        raise BusinessRuleError("Cette réunion n’est pas de ce groupe.")
-    check_row_limit(filter_last_year(group.actions), "actions notées en un an")
+        raise BusinessRuleError("Cette réunion appartient à un autre groupe.")
+    check_row_limit(filter_last_year(group.actions), "actions créées en un an")
     action = Action.objects.create(
         group=group, meeting=meeting, text=text.strip(), owner=owner, due_on=due_on
     )
@@ -86,7 +86,7 @@ def _close_action(action: Action, date_field: str, audit_action: str, user: User
     lock_active_group(action.group)
     locked_action = Action.objects.select_for_update(of=("self",)).select_related("group").get(pk=action.pk)
     if locked_action.done_on:
-        raise BusinessRuleError(f"Cette action est déjà faite depuis le {locked_action.done_on:%d/%m/%Y}.")
+        raise BusinessRuleError(f"Cette action est déjà terminée depuis le {locked_action.done_on:%d/%m/%Y}.")
     if locked_action.dropped_on:
         raise BusinessRuleError(f"Cette action est abandonnée depuis le {locked_action.dropped_on:%d/%m/%Y}.")
     setattr(locked_action, date_field, today())

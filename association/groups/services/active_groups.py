@@ -29,9 +29,9 @@ def lock_active_group(group: WorkingGroup) -> WorkingGroup:
     locked_group = WorkingGroup.objects.select_for_update(of=("self",)).get(pk=group.pk)
     period = locked_group.periods.active().first()
     if period is None:
-        raise BusinessRuleError("Ce groupe est clos : on n’y ajoute plus rien.")
+        raise BusinessRuleError("Ce groupe est clos : aucun ajout n’est possible.")
     if period.status == StatusPeriod.Status.SUSPENDED:
-        raise BusinessRuleError("Ce groupe est suspendu : on le lit, on n’y ajoute rien.")
+        raise BusinessRuleError("Ce groupe est suspendu : son espace est en lecture seule.")
     return locked_group
 
 
@@ -47,7 +47,7 @@ def check_row_limit(rows: QuerySet, label: str) -> None:
         label: The French name of the rows in the message, such as « actions notées en un an ».
     """
     if rows.count() >= MAX_ROWS_PER_GROUP:
-        raise BusinessRuleError(f"Ce groupe a déjà {MAX_ROWS_PER_GROUP} {label} : c’est le plus possible.")
+        raise BusinessRuleError(f"Ce groupe a déjà {MAX_ROWS_PER_GROUP} {label} : la limite est atteinte.")
 
 
 def is_group_member(group: WorkingGroup, person: Person, on: date | None = None) -> bool:

@@ -52,7 +52,7 @@ def take_attendance(
     _add_attendees(meeting, rows, added)
     everybody = list(rows.values())
     if not any(row.presence in Presence.present() for row in everybody):
-        raise BusinessRuleError("Personne n’est noté présent : si la réunion n’a pas eu lieu, annulez-la.")
+        raise BusinessRuleError("Aucune présence n’est cochée : si la réunion n’a pas eu lieu, annulez-la.")
     for row in everybody:
         row.presence = row.presence or _get_default_presence(row)
     Invitee.objects.bulk_update([row for row in everybody if row.pk], ["presence"])

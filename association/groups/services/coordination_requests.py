@@ -26,7 +26,9 @@ def ask_coordination(*, group: WorkingGroup, person: Person, text: str, user: Us
     """
     to = NetworkSettings.load().email
     if not to:
-        raise BusinessRuleError("Le réseau n’a pas noté d’adresse à laquelle lui écrire : téléphonez-lui.")
+        raise BusinessRuleError(
+            "Le réseau n’a pas renseigné d’adresse e-mail de contact : contactez-le par téléphone."
+        )
     audit.record(group, "groups.ask_coordination", user=user, data={"person": person.pk})
     return queue_email(
         kind="groups.lead_request",

@@ -20,9 +20,8 @@ if TYPE_CHECKING:
 
 
 NOTES_CONFLICT_MESSAGE = (
-    "Quelqu’un a changé les décisions ou le compte rendu pendant que vous écriviez. Rien n’est enregistré "
-    "et votre texte est toujours là : comparez-le à ce qui est noté maintenant, complétez-le, puis "
-    "enregistrez de nouveau."
+    "Quelqu’un a modifié les décisions ou le compte rendu entre-temps. Votre texte n’a pas été enregistré : "
+    "comparez-le à la version actuelle, complétez-le, puis enregistrez de nouveau."
 )
 #: The audit log keeps this many characters of the removed text, and as many of the added text. It is limited
 #: because the erasure of personal data reads them all.

@@ -54,7 +54,7 @@ def deliver(
     if current.delivered_on:
         raise BusinessRuleError(f"Ce livrable est déjà livré depuis le {current.delivered_on:%d/%m/%Y}.")
     if on > today():
-        raise BusinessRuleError("Cette date est dans l’avenir.")
+        raise BusinessRuleError("Cette date ne peut pas être dans le futur.")
     current.delivered_on, current.link, current.public = on, link, public
     current.save(update_fields=["delivered_on", "link", "public", "updated_at"])
     changes = {"delivered_on": [None, on], "link": ["", link], "public": [False, public]}

@@ -39,7 +39,7 @@ def add_document(
     """
     group = lock_active_group(group)
     if meeting is not None and meeting.group_id != group.pk:
-        raise BusinessRuleError("Cette réunion n’est pas de ce groupe.")
+        raise BusinessRuleError("Cette réunion appartient à un autre groupe.")
     all_documents = GroupDocument.with_removed.filter(group=group)
     check_row_limit(filter_last_year(all_documents, "uploaded_at"), "documents déposés en un an")
     document = GroupDocument.objects.create(
@@ -59,7 +59,7 @@ def remove_document(*, document: GroupDocument, user: User | None = None) -> Non
     lock_active_group(document.group)
     current = GroupDocument.objects.select_for_update(of=("self",)).filter(pk=document.pk).first()
     if current is None:
-        raise BusinessRuleError("Ce document n’est plus là.")
+        raise BusinessRuleError("Ce document n’est plus disponible.")
     _log(current, "groups.remove_document", user, [current.title, None])
     current.removed_at = timezone.now()
     current.save(update_fields=["removed_at"])

@@ -85,7 +85,8 @@ def create_group(
             group = WorkingGroup.objects.create(name=name, kind=kind, **fields)
     except IntegrityError as error:
         raise BusinessRuleError(
-            f"Un groupe du nom ou de l’adresse de « {name} » vient d’être créé : voyez la liste."
+            f"Un groupe ayant le même nom ou la même adresse que « {name} » vient d’être créé : consultez "
+            "la liste."
         ) from error
     group.required_specialties.set(required_specialties)
     group.required_professions.set(required_professions)
@@ -189,7 +190,8 @@ def describe_status_problem(
         return f"« {group} » est clos le {last:%d/%m/%Y} : choisissez ce jour ou plus tard."
     last = max(period.start_on for period in history)
     return (
-        f"« {group} » est {STATUS_LABELS[status]} depuis le {last:%d/%m/%Y} : choisissez un jour plus tard."
+        f"« {group} » est {STATUS_LABELS[status]} depuis le {last:%d/%m/%Y} : choisissez une date "
+        "postérieure."
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -41,9 +42,9 @@ def correct_history(
     group = lock_group(group)
     rows = {row.pk: row for row in group.periods.all()}
     if rows.keys() != periods.keys():
-        raise BusinessRuleError("L’histoire du groupe a changé pendant que vous lisiez : rechargez la page.")
+        raise BusinessRuleError("L’historique du groupe a été modifié entre-temps : rechargez la page.")
     if not reason.strip():
-        raise BusinessRuleError("Dites ce qui était faux : le journal le garde.")
+        raise BusinessRuleError("Indiquez le motif de la correction.")
     before = [row.as_period for row in rows.values()]
     corrected = {key: period for key, period in periods.items() if period is not None}
     if len(corrected) == len(rows) and all(
@@ -73,7 +74,7 @@ def _format_period(period: Period) -> str:
     label = StatusPeriod.Status(period.status).label
     if period.end_on is None:
         return f"{label} à partir du {period.start_on:%d/%m/%Y}"
-    return f"{label} du {period.start_on:%d/%m/%Y} au {period.end_on:%d/%m/%Y}"
+    return f"{label} du {period.start_on:%d/%m/%Y} au {period.end_on - timedelta(days=1):%d/%m/%Y}"
 
 
 def _check_roles_are_covered(group: WorkingGroup, history: Sequence[Period]) -> None:
@@ -86,7 +87,8 @@ def _check_roles_are_covered(group: WorkingGroup, history: Sequence[Period]) -> 
     )
     more = f" et {len(outside) - MAX_NAMES_IN_ERROR} de plus" if len(outside) > MAX_NAMES_IN_ERROR else ""
     raise BusinessRuleError(
-        f"Le groupe n’existerait pas pendant tout le rôle de : {names}{more}. Corrigez d’abord ces rôles."
+        f"Les rôles de ces personnes sortiraient des périodes du groupe : {names}{more}. Corrigez d’abord "
+        "ces rôles."
     )
 
 

@@ -293,7 +293,7 @@ def _check_group_is_active(meeting: GroupMeeting) -> None:
     group = WorkingGroup.objects.with_status(meeting.day).get(pk=meeting.group_id)
     if group.status != "active":
         raise BusinessRuleError(
-            "Le groupe est suspendu ou clos le jour de la réunion : elle ne se convoque pas."
+            "Le groupe est suspendu ou clos le jour de la réunion : elle ne peut pas être convoquée."
         )
 
 

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-NO_ATTENDANCE_MESSAGE = "L’émargement n’est pas fait : le compte rendu dit d’abord qui était là."
+NO_ATTENDANCE_MESSAGE = "Saisissez les présences avant de publier le compte rendu."
 
 
 def publish_minutes(*, meeting: GroupMeeting, correction: str = "", user: User | None = None) -> GroupMeeting:
@@ -57,8 +57,8 @@ def _prepare_next_version(meeting: GroupMeeting, correction: str, at: datetime) 
     check_action_allowed(meeting, GroupMeetingAction.PUBLISH)
     if meeting.minutes_version and not correction:
         raise BusinessRuleError(
-            f"Un compte rendu est déjà publié (version {meeting.minutes_version}) : "
-            "dites ce que la nouvelle version corrige."
+            f"Un compte rendu est déjà publié (version {meeting.minutes_version}) : indiquez l’objet de la "
+            "correction."
         )
     before, meeting.minutes_at = meeting.minutes_at, at
     meeting.minutes_version += 1

@@ -31,9 +31,11 @@ class RoleService(TermService):
     logged = ("group", "person")
     refusals = {
         TermConflict.TWICE: "{row.person} a déjà ce rôle dans ce groupe ({role}), {since}.",
-        "over": "Ce rôle se termine déjà le {row.end_on:%d/%m/%Y}.",
-        "early": "{row.person} a ce rôle depuis le {row.start_on:%d/%m/%Y} : la fin vient après.",
-        "not_replaced": "Seul un animateur est remplacé : un autre rôle est ajouté ou terminé.",
+        "over": "La fin de ce rôle est déjà enregistrée, avec effet le {row.end_on:%d/%m/%Y}.",
+        "early": "{row.person} a ce rôle depuis le {row.start_on:%d/%m/%Y} : il ne peut pas se terminer "
+        "avant.",
+        "not_replaced": "Seul un animateur peut être remplacé. Les autres rôles doivent être ajoutés ou "
+        "terminés.",
         "same": "{person} anime déjà ce groupe.",
     }
     refusals["replaced_early"] = refusals["early"]
@@ -45,7 +47,7 @@ class RoleService(TermService):
             [period.as_period for period in row.group.periods.all()], row.start_on, row.end_on
         ):
             return None
-        return "Le groupe n’existe pas, ou plus, pendant toute cette période : voyez son histoire."
+        return "Le groupe n’existe pas pendant toute cette période : consultez son historique."
 
     def follow_up(self, row: GroupRole, user: User | None) -> None:
         withdraw_invitations(group=row.group, user=user)
@@ -54,7 +56,7 @@ class RoleService(TermService):
         """Return the French warnings to show staff before a person joins a group."""
         warnings = []
         if not person.affiliations.active(start_on).exists():
-            warnings.append(f"{person} n’a pas d’affiliation en cours : aucune organisation ne comptera.")
+            warnings.append(f"{person} n’a pas de poste en cours : aucune organisation ne lui sera associée.")
         if person.preferred_email is None:
             warnings.append(f"{person} n’a pas d’adresse e-mail : le réseau ne pourra pas lui écrire.")
         return warnings

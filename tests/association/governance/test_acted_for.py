@@ -200,7 +200,7 @@ def test_convened_email_is_warned_without_names_after_record_is_reassigned(hers)
         via="staff",
     )
     warning = mailed(address)[-1]
-    assert warning.subject.startswith("Quelqu’un a agi pour Hôpitaux 1")
+    assert warning.subject.startswith("Participation enregistrée pour Hôpitaux 1")
     assert "Hôpitaux 2" not in warning.text
 
 
@@ -296,7 +296,7 @@ def test_holder_is_notified_of_recusal_from_item(hers):
         item=hers.meeting.items.first(), participant=hers, reason="Un contrat"
     )
     interests.settle_interest(interest=interest, withdraws=True)
-    assert get_warning_subjects(hers)[0].startswith("Un retrait est noté")
+    assert get_warning_subjects(hers)[0].startswith("Un retrait est enregistré")
 
 
 def test_proxy_is_not_restored_to_holder_who_reached_the_limit(hers):
@@ -314,7 +314,7 @@ def test_printed_voting_code_is_revoked_when_attendee_is_replaced(hers):
     codes = dict(voting_codes.issue_codes_for_printing(meeting=hers.meeting))
     Representative.objects.filter(person=hers.person).update(person=factories.person())
     sync_participants(hers.meeting)
-    with pytest.raises(BusinessRuleError, match="aucun vote"):
+    with pytest.raises(BusinessRuleError, match="n’est pas valide"):
         voting_codes.redeem_code(codes[hers], "telephone")
     assert voting_codes.redeem_code(codes[get_participant(hers.meeting, "Hôpitaux 2")], "telephone").used
 

@@ -48,10 +48,10 @@ def test_check_in_reading_and_departure_still_work_after_midnight(clock, meeting
     # The representative's term ends the next day, but they are not replaced during the meeting.
     Representative.objects.filter(person=member.person).update(end_on="2026-03-13")
     clock.move_to(paris(13, 0, 30))
-    assert "Vous êtes noté présent" in read(client.get(link))
-    assert "Vous êtes noté présent" in read(client.get(f"/espace/instances/{member.pk}/"))
+    assert "Votre présence est enregistrée" in read(client.get(link))
+    assert "Votre présence est enregistrée" in read(client.get(f"/espace/instances/{member.pk}/"))
     assert "Séance d’essai" in read(client.get("/espace/instances/")).partition("Séances passées")[0]
-    assert "Libéraux 1 : arrivée notée" in post_check_in(secretary, meeting, "liberaux 1")
+    assert "Libéraux 1 : arrivée enregistrée" in post_check_in(secretary, meeting, "liberaux 1")
     assert "jamais levée" not in read(secretary.get(console_url(meeting, "ending")))
     closed(reload_meeting(meeting))
     clock.move_to(paris(13, 9))
@@ -66,10 +66,13 @@ def test_meeting_left_open_is_reported_next_day_and_closed_at_entered_time(clock
     ensure_chair(meeting)
     meeting.items.filter(kind="patients").update(said="Personne.")
     clock.move_to(paris(13, 9))
-    assert "Encore ouverte depuis jeudi 12 mars : levez-la" in read(secretary.get("/admin/"))
+    assert "Encore ouverte depuis jeudi 12 mars : séance à lever" in read(secretary.get("/admin/"))
     url = console_url(meeting, "ending")
-    assert "Elle a fini à quelle heure" in read(secretary.get(url))
-    for hour, error in (("tard", "comme ceci"), ("10 h", "la séance a fini après, et pas à l’avance")):
+    assert "Heure de fin" in read(secretary.get(url))
+    for hour, error in (
+        ("tard", "au format"),
+        ("10 h", "L’heure de fin doit être postérieure au dernier enregistrement"),
+    ):
         assert error in read(secretary.post(url, {"lever": "1", "heure": hour}, headers=HTMX))
     secretary.post(url, {"lever": "1", "heure": "0 h 20"})
     assert timezone.localtime(Meeting.objects.get().closed_at) == paris(13, 0, 20)

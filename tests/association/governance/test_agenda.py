@@ -63,7 +63,7 @@ def test_board_agenda_without_patient_associations_item_is_refused(secretary, bo
     page = shown(secretary.get(meeting_action_url(board, "convoquer")))
     rule = "le temps de parole des associations de patients (à vérifier dans vos statuts)"
     assert f"L’ordre du jour ne prévoit pas {rule}" in page
-    assert "La convocation ne peut pas partir ainsi" in page
+    assert "La convocation ne peut pas être envoyée" in page
     refused = shown(secretary.post(meeting_action_url(board, "convoquer")))
     assert "ne prévoit pas le temps de parole des associations de patients" in refused
     assert not Message.objects.exists()
@@ -95,12 +95,12 @@ def test_new_meeting_has_default_agenda_and_detail_page_lists_what_is_missing(se
     assert timezone.localtime(meeting.starts_at).hour == 18
     assert "Parole des associations de patients" in page
     assert "Il est trop tard pour convoquer cette séance à sa date" in page
-    assert "Dites où la séance a lieu" in page
+    assert "Indiquez le lieu de la séance" in page
     assert "Le délai de convocation est de 8 jours" in page
     assert "Personne ne siège" in page
     assert "Rien ne change" in shown(secretary.post(meeting_action_url(meeting, "modifier"), data))
     secretary.post(meeting_action_url(meeting, "modifier"), data | {"place": "Salle Garonne"})
-    assert "Dites où la séance a lieu" not in get_meeting_detail(secretary, meeting)
+    assert "Indiquez le lieu de la séance" not in get_meeting_detail(secretary, meeting)
 
 
 def test_items_can_be_added_edited_moved_and_removed(secretary, board):
@@ -133,7 +133,7 @@ def test_items_can_be_added_edited_moved_and_removed(secretary, board):
 
 
 def test_patient_associations_item_cannot_be_confidential(board):
-    with pytest.raises(BusinessRuleError, match="ce point n’est pas confidentiel"):
+    with pytest.raises(BusinessRuleError, match="ne peut pas être confidentiel"):
         agendas.change_item(item=board.items.get(kind="patients"), audience="confidential")
 
 

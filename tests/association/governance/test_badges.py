@@ -25,10 +25,10 @@ def meeting():
 def test_scanned_badge_checks_in_its_member(secretary, meeting):
     member = get_participant(meeting, "Hôpitaux 1")
     create_deputy(member.organisation)  # The badge identifies the holder, so no question is asked.
-    assert "Hôpitaux 1 : arrivée notée" in post_check_in(secretary, meeting, make_badge_code(member))
+    assert "Hôpitaux 1 : arrivée enregistrée" in post_check_in(secretary, meeting, make_badge_code(member))
     # When the scanner fails, the code is typed in groups as printed, in lower case.
     typed = format_code_in_groups(make_badge_code(get_participant(meeting, "Libéraux 2"))).lower()
-    assert "Libéraux 2 : arrivée notée" in post_check_in(secretary, meeting, typed)
+    assert "Libéraux 2 : arrivée enregistrée" in post_check_in(secretary, meeting, typed)
     assert "déjà dans la salle" in post_check_in(secretary, meeting, typed)
     assert Presence.objects.count() == 2
 

@@ -82,11 +82,14 @@ def test_tie_is_settled_by_the_chair():
     meeting = sitting()
     ballot = by_hand(meeting, hands(4, 4))
     assert ballot.outcome == "tied"
-    with pytest.raises(BusinessRuleError, match="dites d’abord qui préside"):
+    with pytest.raises(BusinessRuleError, match="indiquez d’abord qui préside"):
         counting.cast_deciding_vote(ballot=ballot, in_favour=True)
     appoint_chair(meeting, "Libéraux 1")
     ballot = counting.cast_deciding_vote(ballot=ballot, in_favour=True)
-    assert describe_ballot_result(ballot) == "Adoptée : 4 voix pour, 4 contre, par la voix de la présidence"
+    assert (
+        describe_ballot_result(ballot)
+        == "Adoptée : 4 voix pour, 4 contre, avec la voix prépondérante de la présidence"
+    )
     assert recount(ballot.sheet)[1] == []
     with pytest.raises(BusinessRuleError, match="pas à égalité"):
         counting.cast_deciding_vote(ballot=ballot, in_favour=False)
@@ -130,7 +133,7 @@ def test_phone_voting_can_resume_until_the_count():
     assert ballots.reopen_phone_voting(ballot=ballot).state == "open"
     ballot = ballots.close_phone_voting(ballot=ballot)
     counting.enter_count(ballot=ballot, tallies=[Tally() for _ in ballot.urns], user=UserFactory())
-    with pytest.raises(BusinessRuleError, match="on a commencé à compter"):
+    with pytest.raises(BusinessRuleError, match="le dépouillement a commencé"):
         ballots.reopen_phone_voting(ballot=ballot)
 
 
@@ -157,7 +160,7 @@ def test_proxy_holder_casts_giver_vote_separately_from_their_own():
     assert ballot.electors.count() == 4
     votes(ballot, meeting, "Hôpitaux 1", FOR)
     votes(ballot, meeting, "Hôpitaux 1", AGAINST, for_=["Hôpitaux 3"])
-    with pytest.raises(BusinessRuleError, match="pour qui"):
+    with pytest.raises(BusinessRuleError, match="au nom de qui"):
         votes(ballot, meeting, "Hôpitaux 3", FOR, for_=["Hôpitaux 3"])
     ballots.close_phone_voting(ballot=ballot)
     ballot = counting.close_without_manual_count(ballot=ballot)
@@ -168,7 +171,7 @@ def test_member_who_left_cannot_vote():
     meeting = sitting()
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
-    with pytest.raises(BusinessRuleError, match="parti"):
+    with pytest.raises(BusinessRuleError, match="Votre départ"):
         votes(ballot, meeting, "Hôpitaux 1", FOR)
 
 
@@ -180,7 +183,7 @@ def test_recused_member_cannot_vote_or_use_proxies():
         item=meeting.current_item, participant=concerned, reason="Titulaire\n\ndu marché"
     )
     assert interest.reason == "Titulaire du marché", "no paragraph of one's own in the minutes"
-    with pytest.raises(BusinessRuleError, match="Dites d’abord si Hôpitaux 1 se retire"):
+    with pytest.raises(BusinessRuleError, match="Indiquez d’abord si Hôpitaux 1 se retire"):
         ballots.open_ballot(resolution=resolution(meeting))
     interests.settle_interest(interest=interest, withdraws=True)
     ballot = ballots.open_ballot(resolution=Resolution.objects.get())
@@ -190,7 +193,7 @@ def test_recused_member_cannot_vote_or_use_proxies():
 def test_vote_requires_quorum_and_current_item():
     meeting = sitting(present=["Hôpitaux 1"])
     pending_resolution = resolution(meeting)
-    with pytest.raises(BusinessRuleError, match="Pas de quorum.*1 sur 8"):
+    with pytest.raises(BusinessRuleError, match="quorum n’est pas atteint.*1 sur 8"):
         ballots.open_ballot(resolution=pending_resolution)
     attendance.record_arrival(participant=get_participant(meeting, "Hôpitaux 2"))
     last_item = meeting.items.last()
@@ -203,7 +206,7 @@ def test_cancelled_ballot_deletes_secret_votes_and_can_be_held_again():
     meeting = sitting()
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     votes(ballot, meeting, "Hôpitaux 1", FOR)
-    with pytest.raises(BusinessRuleError, match="pourquoi"):
+    with pytest.raises(BusinessRuleError, match="motif de l’annulation"):
         ballots.cancel_ballot(ballot=ballot, because=" ")
     ballots.cancel_ballot(ballot=ballot, because="Question mal posée")
     assert not SecretVote.objects.exists()
@@ -218,7 +221,7 @@ def test_meeting_cannot_close_or_change_item_during_a_vote():
         lambda: opening_and_closing.close_meeting(meeting=reload_meeting(meeting)),
         lambda: opening_and_closing.start_agenda_item(item=meeting.items.last()),
     ):
-        with pytest.raises(BusinessRuleError, match="On vote encore"):
+        with pytest.raises(BusinessRuleError, match="Un vote est en cours"):
             action()
 
 
@@ -237,7 +240,7 @@ def test_arrival_of_voter_cannot_be_undone():
     meeting = sitting()
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     votes(ballot, meeting, "Hôpitaux 1", "for")
-    with pytest.raises(BusinessRuleError, match="notez plutôt son départ"):
+    with pytest.raises(BusinessRuleError, match="enregistrez plutôt son départ"):
         attendance.undo_arrival(participant=get_participant(meeting, "Hôpitaux 1"))
 
 
@@ -261,7 +264,7 @@ def test_multiple_votes_are_cast_atomically():
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     represented = ["Hôpitaux 1", "Hôpitaux 3"]
     votes(ballot, meeting, "Hôpitaux 1", FOR)
-    with pytest.raises(BusinessRuleError, match="compte une fois"):
+    with pytest.raises(BusinessRuleError, match="vote secret ne peut pas être modifié"):
         votes(ballot, meeting, "Hôpitaux 1", FOR, for_=represented)
     assert ballot.electors.filter(voted=True).count() == 1
     with pytest.raises(BusinessRuleError):
@@ -285,10 +288,10 @@ def test_secret_vote_hides_figures_that_would_reveal_a_voter():
     ballots.close_phone_voting(ballot=ballot)
     ballot = counting.close_without_manual_count(ballot=ballot)
     assert describe_ballot_result(ballot) == (
-        "Adoptée ; les voix ne sont pas publiées, leur total dirait ce qu’un membre a voté en secret"
+        "Adoptée ; les voix ne sont pas publiées, car leur total révélerait le vote d’un membre"
     )
     assert ballot.sheet["urns"] == []
-    assert "ce compte ne se refait pas" in recount(ballot.sheet)[1][0]
+    assert "le résultat ne peut pas être recalculé" in recount(ballot.sheet)[1][0]
     assert render_result_sheet_pdf(ballot.sheet).startswith(b"%PDF")
 
 
@@ -311,7 +314,7 @@ def test_secret_ballot_cannot_close_after_only_its_first_voters(monkeypatch):
     votes(ballot, meeting, "Hôpitaux 1", FOR)
     votes(ballot, meeting, "Hôpitaux 2", AGAINST)
     ballots.close_phone_voting(ballot=ballot)
-    with pytest.raises(BusinessRuleError, match="dirait leur vote"):
+    with pytest.raises(BusinessRuleError, match="révélerait leur vote"):
         counting.close_without_manual_count(ballot=ballot)
 
 

@@ -37,27 +37,30 @@ def meeting():
 
 
 def test_board_members_are_checked_in_by_personal_name(secretary, meeting):
-    assert "Anne Martin : arrivée notée." in post_check_in(secretary, meeting, "martin")
+    assert "Anne Martin : arrivée enregistrée." in post_check_in(secretary, meeting, "martin")
     response_text = post_check_in(secretary, meeting, "chu des essais")  # Two people represent this hospital.
     assert "Marc Petit" in response_text and Presence.objects.count() == 1
     participant_id = Presence.objects.get().participant_id
     page = secretary.post(console_url(meeting, "presence"), {"part": participant_id}, headers=HTMX)
-    assert "Anne Martin : départ noté." in read(page)
+    assert "Anne Martin : départ enregistré." in read(page)
 
 
 def test_remote_attendee_counts_if_statutes_allow(secretary, meeting):
-    assert "participent à distance" in read(secretary.get(console_url(meeting)))
+    assert "Participation à distance" in read(secretary.get(console_url(meeting)))
     response_text = post_check_in(secretary, meeting, "petit", distance="1")
-    assert "arrivée notée, à distance" in response_text and "Là depuis" in response_text
+    assert "arrivée enregistrée, à distance" in response_text and "Dans la salle depuis" in response_text
     type(meeting.rule_set).objects.update(remote_attendance=False)
-    assert "n’admettent pas la présence à distance" in post_check_in(
+    assert "n’autorisent pas la participation à distance" in post_check_in(
         secretary, meeting, "martin", distance="1"
     )
 
 
 def test_present_guest_does_not_count_for_quorum(secretary, meeting):
     response_text = post_check_in(secretary, meeting, "roux")
-    assert "Léa Roux : arrivée notée." in response_text and "0 sur 2 membres qui votent" in response_text
+    assert (
+        "Léa Roux : arrivée enregistrée." in response_text
+        and "0 sur 2 membres ayant voix délibérative" in response_text
+    )
 
 
 def test_check_in_is_closed_if_meeting_is_not_convened_or_weeks_away(secretary, meeting):
@@ -65,7 +68,7 @@ def test_check_in_is_closed_if_meeting_is_not_convened_or_weeks_away(secretary, 
     assert "pas encore convoquée" in read(secretary.get(console_url(future_meeting)))
     convocation.convene(meeting=future_meeting)
     page = read(secretary.get(console_url(future_meeting)))
-    assert "L’émargement ouvre le" in page and "Pas de quorum" not in page
+    assert "L’émargement ouvre le" in page and "Quorum non atteint" not in page
     participant = future_meeting.participants.first()
     page = read(
         secretary.post(console_url(future_meeting, "presence"), {"arrive": participant.pk}, headers=HTMX)

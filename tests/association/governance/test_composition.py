@@ -48,7 +48,7 @@ def test_board_composition_is_shown_as_of_a_date(secretary, board):
     assert "Anne Blanc" in current_page and "Anne Roux" not in current_page
     assert "Personne n’y siège" in shown(composition(secretary, board, le="2019-01-01"))
     invalid_response = composition(secretary, board, le="31/02/2025")
-    assert "Cette date n’existe pas" in shown(invalid_response)
+    assert "Cette date n’est pas valide" in shown(invalid_response)
     assert composition(secretary, board, le="31/02/2025", export="pdf").status_code == 400
 
 
@@ -62,7 +62,7 @@ def test_board_composition_is_exported_for_print_and_spreadsheets(secretary, boa
     )
     headings, first, second = workbook.active.values
     row = dict(zip(headings, first, strict=True))
-    assert (row["Titulaire"], row["Au titre de"], row["Collège"]) == ("Anne Roux", "Clinique", "Hôpitaux")
+    assert (row["Titulaire"], row["Organisation"], row["Collège"]) == ("Anne Roux", "Clinique", "Hôpitaux")
     assert row["Jusqu’au"].date() == date(2025, 5, 31) and second[5] == "Vacant"
     lines = composition(secretary, board, export="csv").getvalue().decode("utf-8-sig").splitlines()
     assert len(lines) == 3 and "Anne Blanc" in lines[1]

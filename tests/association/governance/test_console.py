@@ -35,10 +35,10 @@ def meeting():
 
 
 def test_search_with_single_match_checks_in_member_once(secretary, meeting):
-    assert "Hôpitaux 1 : arrivée notée, Alix de Hôpitaux 1 siège." in post_check_in(
+    assert "Hôpitaux 1 : arrivée enregistrée, Alix de Hôpitaux 1 siège." in post_check_in(
         secretary, meeting, "hopitaux 1"
     )
-    assert "Libéraux 2 : arrivée notée" in post_check_in(secretary, meeting, "LIBÉRAUX 2")
+    assert "Libéraux 2 : arrivée enregistrée" in post_check_in(secretary, meeting, "LIBÉRAUX 2")
     # The other secretary has just checked this member in.
     assert "Hôpitaux 1 est déjà dans la salle" in post_check_in(secretary, meeting, "hopitaux 1")
     assert Presence.objects.count() == 2
@@ -47,9 +47,9 @@ def test_search_with_single_match_checks_in_member_once(secretary, meeting):
 def test_search_matching_several_members_asks_which_one(secretary, meeting):
     response_text = post_check_in(secretary, meeting, "hopitaux")
     assert "Hôpitaux 1" in response_text and "Hôpitaux 4" in response_text and not Presence.objects.exists()
-    assert "Personne de convoqué ne répond" in post_check_in(secretary, meeting, "dupont")
+    assert "Aucun membre convoqué ne correspond" in post_check_in(secretary, meeting, "dupont")
     page = secretary.post(console_url(meeting, "presence"), {"q": "hopitaux"})  # without JavaScript
-    assert "Qui arrive" in read(page) and page.content.decode().count('name="arrive"') > 4
+    assert "Enregistrer une arrivée" in read(page) and page.content.decode().count('name="arrive"') > 4
 
 
 def test_check_in_asks_whether_holder_or_deputy_attends_when_unknown(secretary, meeting):
@@ -93,7 +93,7 @@ def test_out_of_range_id_is_refused_like_any_unknown_id(secretary, meeting, numb
         assert "n’est pas convoqué à cette séance" in said("presence", {action: number})
     said("presence", {"arrive": f"{member}-{number}"})
     assert "n’est pas à l’ordre du jour" in said("act", {"point": number})
-    assert "Choisissez qui porte" in said("proxy", {"porteur": number}, membre=member)
+    assert "Choisissez le mandataire de" in said("proxy", {"porteur": number}, membre=member)
     for name, params in (("proxy", "membre"), ("speaking", "point")):
         assert secretary.get(console_url(meeting, name), {params: number}).status_code == 302
     for params in ({"liste": number}, {"membre": number}, {"q": number}, {"vient": number}):
@@ -105,7 +105,7 @@ def test_out_of_range_id_is_refused_like_any_unknown_id(secretary, meeting, numb
 
 
 def test_overlong_badge_code_matches_nobody(secretary, meeting):
-    assert "Personne de convoqué ne répond" in post_check_in(secretary, meeting, "C" * 5000)
+    assert "Aucun membre convoqué ne correspond" in post_check_in(secretary, meeting, "C" * 5000)
 
 
 def test_undoing_arrival_restores_proxy(secretary, meeting):
@@ -113,27 +113,27 @@ def test_undoing_arrival_restores_proxy(secretary, meeting):
     proxies.give_proxy(giver=giver, holder=holder, via="link")
     assert "Son pouvoir donné à Hôpitaux 1 ne compte plus" in post_check_in(secretary, meeting, "hopitaux 2")
     page = secretary.post(console_url(meeting, "presence"), {"annule": giver.pk}, headers=HTMX)
-    assert "arrivée retirée" in read(page)
+    assert "arrivée annulée" in read(page)
     assert not Presence.objects.exists() and Proxy.objects.get().ended_at is None
     # Once the quorum has been recorded with the member present, only a departure can be recorded.
     mark_present(meeting, "Hôpitaux 2")
-    assert "C’est une erreur" in post_check_in(secretary, meeting, "hopitaux")
+    assert "Annuler l’arrivée" in post_check_in(secretary, meeting, "hopitaux")
     opened(meeting)
-    assert "C’est une erreur" not in post_check_in(secretary, meeting, "hopitaux")
+    assert "Annuler l’arrivée" not in post_check_in(secretary, meeting, "hopitaux")
     page = secretary.post(console_url(meeting, "presence"), {"annule": giver.pk}, headers=HTMX)
-    assert "notez plutôt son départ" in read(page) and Presence.objects.count() == 1
+    assert "enregistrez plutôt son départ" in read(page) and Presence.objects.count() == 1
 
 
 def test_console_explains_quorum_reached_then_lost(secretary, meeting):
     page = read(secretary.get(console_url(meeting)))
-    assert "Pas de quorum" in page and "Il en manque 2" in page
+    assert "Quorum non atteint" in page and "Il en manque 2" in page
     post_check_in(secretary, meeting, "hopitaux 1")
     response_text = post_check_in(secretary, meeting, "liberaux 1")
-    assert "Quorum atteint" in response_text and "2 sur 8 membres qui votent" in response_text
+    assert "Quorum atteint" in response_text and "2 sur 8 membres ayant voix délibérative" in response_text
     secretary.post(console_url(meeting, "act"), {"ouvrir": "1"}, headers=HTMX)
     left = get_participant(meeting, "Libéraux 1").pk
     page = read(secretary.post(console_url(meeting, "presence"), {"part": left}, headers=HTMX))
-    assert "départ noté" in page and "Pas de quorum" in page and "Il en manque 1" in page
+    assert "départ enregistré" in page and "Quorum non atteint" in page and "Il en manque 1" in page
 
 
 def test_double_click_records_quorum_once(secretary, meeting):
@@ -151,18 +151,18 @@ def test_paper_proxy_is_recorded_with_reason_it_does_not_count(secretary, meetin
     assert "Hôpitaux 2 donne pouvoir" in page and "Hôpitaux 3" in page and "Libéraux 1" not in page
     secretary.post(form_url, {"porteur": holder.pk})
     list_url = f"{console_url(meeting)}?liste=pouvoirs"
-    assert "Pas compté : porteur absent" in read(secretary.get(list_url))
+    assert "Non compté : mandataire absent" in read(secretary.get(list_url))
     post_check_in(secretary, meeting, "hopitaux 1")
     assert "1 compté, 0 non compté" in read(secretary.get(list_url))
 
 
 def test_searching_for_proxy_giver_checks_nobody_in(secretary, meeting):
     proxies_tab = f"{console_url(meeting, 'presence')}?liste=pouvoirs"
-    assert "Un pouvoir sur papier, donné par qui" in read(
+    assert "Membre qui donne un pouvoir sur papier" in read(
         secretary.get(f"{console_url(meeting)}?liste=pouvoirs")
     )
     results = read(secretary.post(proxies_tab, {"q": "hopitaux 2"}, headers=HTMX))
-    assert "Pouvoir sur papier" in results and "arrivée notée" not in results
+    assert "Pouvoir sur papier" in results and "arrivée enregistrée" not in results
     assert not Presence.objects.exists()
 
 
@@ -177,18 +177,18 @@ def test_proxies_of_leaving_member_are_listed_and_passed_to_eligible_holders(sec
     post_check_in(secretary, meeting, "liberaux 1")
     leaver, new_holder = get_participant(meeting, "Hôpitaux 1").pk, get_participant(meeting, "Hôpitaux 4").pk
     page = secretary.post(console_url(meeting, "presence"), {"part": leaver}, headers=HTMX)
-    assert "2 pouvoirs ne comptent plus : Hôpitaux 2 et Hôpitaux 3. Les confier à d’autres" in read(page)
+    assert "2 pouvoirs ne comptent plus : Hôpitaux 2 et Hôpitaux 3. Réattribuer les pouvoirs" in read(page)
     form_url = f"{console_url(meeting, 'hand_on')}?membre={leaver}"
     offered = secretary.get(form_url, headers=HTMX).content.decode()
     assert (
         f'value="{new_holder}"' in offered
         and f'value="{get_participant(meeting, "Libéraux 1").pk}"' not in offered
     )
-    assert "Choisissez qui porte" in read(secretary.post(form_url, headers=HTMX))
+    assert "Choisissez le mandataire de" in read(secretary.post(form_url, headers=HTMX))
     data = {
         f"porteur-{get_participant(meeting, name).pk}": new_holder for name in ("Hôpitaux 2", "Hôpitaux 3")
     }
-    assert "2 pouvoirs à nouveau portés" in read(secretary.post(form_url, data, headers=HTMX))
+    assert "2 pouvoirs réattribués" in read(secretary.post(form_url, data, headers=HTMX))
     assert "2 comptés, 0 non compté" in read(secretary.get(f"{console_url(meeting)}?liste=pouvoirs"))
     assert Proxy.objects.filter(ended_at=None, instruction="Contre le budget", holder=new_holder).count() == 2
 
@@ -199,11 +199,11 @@ def test_concurrent_note_edit_shows_other_version_before_saving(secretary, meeti
     form_url = f"{console_url(meeting, 'speaking')}?point={item.pk}"
     secretary.post(form_url, {"lu": "", "dit": "Une association a parlé."}, headers=HTMX)
     page = read(secretary.post(form_url, {"lu": "", "dit": "Personne."}))  # without JavaScript
-    assert "Quelqu’un vient d’écrire ici" in page and "Une association a parlé." in page
+    assert "Quelqu’un vient de modifier cette note" in page and "Une association a parlé." in page
     refused = secretary.post(form_url, {"lu": "", "dit": "Deux ont parlé."}, headers=HTMX)
     assert refused["HX-Retarget"] == "#console-desk", "the form takes the place of the old one"
     page = refused.content.decode()
-    assert "Ce qui est écrit maintenant" in page and "Deux ont parlé.</textarea>" in page
+    assert "Texte actuel" in page and "Deux ont parlé.</textarea>" in page
     seen = re.search(r'name="lu" value="([^"]*)"', page)[1]
     secretary.post(form_url, {"lu": seen, "dit": "Deux ont parlé."}, headers=HTMX)
     item.refresh_from_db()
@@ -216,9 +216,9 @@ def test_meeting_closes_only_after_patient_associations_item(secretary, meeting)
     post_check_in(secretary, meeting, "hopitaux 2")
     ensure_chair(meeting)
     unvoted_item = meeting.items.filter(kind="decision").first()
-    assert f"ne se votent plus : {unvoted_item}" in read(secretary.get(console_url(meeting, "ending")))
+    assert f"une fois la séance levée : {unvoted_item}" in read(secretary.get(console_url(meeting, "ending")))
     page = secretary.post(console_url(meeting, "ending"), {"lever": "1"}, headers=HTMX)
-    assert "notez qui a parlé" in read(page)
+    assert "indiquez qui a pris la parole" in read(page)
     secretary.post(console_url(meeting, "act"), {"silence": meeting.items.get(kind="patients").pk})
     page = secretary.post(console_url(meeting, "ending"), {"lever": "1"}, follow=True)
     assert "La séance est levée" in read(page) and reload_meeting(meeting).state == "closed"
@@ -230,15 +230,15 @@ def test_a_meeting_held_on_paper_is_recorded_afterwards(secretary, meeting):
     day = timedelta(days=2)
     Meeting.objects.update(starts_at=meeting.starts_at - day, ends_at=meeting.ends_at - day)
     page = read(secretary.get(console_url(meeting)))
-    assert "Le jour de cette séance est passé. Si elle s’est tenue, ouvrez-la" in page
-    assert "Ouvrir la séance" in page and "D’ici là" not in page
+    assert "La date de cette séance est passée. Si elle s’est tenue, ouvrez-la" in page
+    assert "Ouvrir la séance" in page and "En attendant" not in page
     secretary.post(console_url(meeting, "act"), {"ouvrir": "1"})
-    assert "Hôpitaux 1 : arrivée notée" in post_check_in(secretary, meeting, "hopitaux 1")
+    assert "Hôpitaux 1 : arrivée enregistrée" in post_check_in(secretary, meeting, "hopitaux 1")
 
 
 def test_meeting_cannot_open_before_its_time(secretary):
     page = read(secretary.get(console_url(assembly(each=1))))
-    assert "D’ici là, le simulateur" in page and "Ouvrir la séance" not in page
+    assert "En attendant, le simulateur" in page and "Ouvrir la séance" not in page
 
 
 def test_opening_before_convocation_time_shows_warning(secretary):
@@ -246,9 +246,11 @@ def test_opening_before_convocation_time_shows_warning(secretary):
     starts_at = timezone.now() + timedelta(minutes=42)
     Meeting.objects.update(starts_at=starts_at)
     hour = french_time(starts_at).replace("\u00a0", " ")
-    assert f"Convoquée pour {hour} : ouverte avant" in read(secretary.get(console_url(meeting)))
+    assert f"La séance est convoquée pour {hour}. Si vous l’ouvrez avant" in read(
+        secretary.get(console_url(meeting))
+    )
     Meeting.objects.update(starts_at=timezone.now())
-    assert "ouverte avant" not in read(secretary.get(console_url(meeting)))
+    assert "Si vous l’ouvrez avant" not in read(secretary.get(console_url(meeting)))
 
 
 def test_waiting_page_refreshes_when_check_in_opens(secretary):
@@ -317,7 +319,9 @@ def test_refresh_link_works_after_a_search_without_javascript(secretary, meeting
 
 def test_zero_count_uses_singular(secretary, meeting):
     assert "0 membre," in read(secretary.get(console_url(meeting)))
-    assert "0 réponse sur 8 membres qui votent" in read(secretary.get(console_url(meeting, "simulator")))
+    assert "0 réponse sur 8 membres ayant voix délibérative" in read(
+        secretary.get(console_url(meeting, "simulator"))
+    )
 
 
 def test_polling_sends_no_content_when_nothing_changed(secretary, meeting):

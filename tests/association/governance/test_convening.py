@@ -72,14 +72,14 @@ def test_preview_lists_recipients_and_members_who_cannot_vote(secretary):
     secretary.post(meeting_action_url(meeting, "inviter"), {"person": guest.pk, "organisation": ""})
     page = shown(secretary.get(meeting_action_url(meeting, "convoquer")))
     for expected in (
-        "6 messages s’écrivent sans partir",
+        "Préparation de 6 e-mails",
         "Hôpitaux (2)",
         "hôpitaux-1@membres.invalid",
         "Sans adresse e-mail, à prévenir autrement (1)",
         "Cabinet Muet",
         "Convoqués sans droit de vote (1)",
         "Fabricant",
-        "Invités, sans voix (1)",
+        "Invités, sans droit de vote (1)",
     ):
         assert expected in page, expected
     assert not Message.objects.exists()
@@ -96,13 +96,18 @@ def test_secretary_previews_convocation_with_custom_message(secretary):
     meeting = assembly(each=1, convened=False)
     note = {"note": "Un buffet suit la séance."}
     page = shown(secretary.post(meeting_action_url(meeting, "convoquer"), note | {"copy": "1"}))
-    assert "et à personne d’autre" in page and "Un buffet suit la séance.</textarea>" in page
+    assert "e-mail de test est adressé à" in page and "Un buffet suit la séance.</textarea>" in page
     copy = Message.objects.get()
-    assert "Un buffet suit la séance." in copy.text and "pour relecture" in copy.text
+    assert (
+        "Un buffet suit la séance." in copy.text and "E-mail de test, envoyé à vous uniquement" in copy.text
+    )
     assert reload_meeting(meeting).state == "draft"
     secretary.post(meeting_action_url(meeting, "convoquer"), note)
     message = Message.objects.filter(kind="governance.convocation").first()
-    assert "Un buffet suit la séance." in message.text and "pour relecture" not in message.text
+    assert (
+        "Un buffet suit la séance." in message.text
+        and "E-mail de test, envoyé à vous uniquement" not in message.text
+    )
     assert (
         "Un buffet suit la séance." in read(secretary.get(meeting_action_url(meeting, "paper")).content).words
     )
@@ -115,23 +120,23 @@ def test_worker_sends_each_convocation_once_even_after_a_crash(secretary, monkey
         secretary.post(meeting_action_url(meeting, "convoquer"), follow=True)
     )
     assert not Message.objects.exists(), "nobody waits for them"
-    assert "0 messages écrits sur 6" in get_meeting_detail(secretary, meeting)
+    assert "0 e-mails préparés sur 6" in get_meeting_detail(secretary, meeting)
     with monkeypatch.context() as patch:
         loaders = iter([email_batches.load_participant_and_person] * 3)
         patch.setattr(email_batches, "load_participant_and_person", lambda *keys: next(loaders)(*keys))
         with pytest.raises(StopIteration):
             email_batches.process_email_batch.call(EmailBatch.objects.get().pk)
-    assert "3 messages écrits sur 6" in shown(secretary.get(meeting_action_url(meeting, "emails")))
+    assert "3 e-mails préparés sur 6" in shown(secretary.get(meeting_action_url(meeting, "emails")))
     long_ago = timezone.now() - timedelta(hours=1)
     EmailBatch.objects.update(written=2, moved_at=long_ago)  # Simulates a crash before the third was counted.
     email_batches.resume_stalled_email_batches()
     assert len(sent("convocation")) == len(set(sent("convocation"))) == 6
-    assert "Les 6 messages" in shown(secretary.get(meeting_action_url(meeting, "emails")))
+    assert "Les 6 e-mails" in shown(secretary.get(meeting_action_url(meeting, "emails")))
 
 
 def test_only_new_member_is_emailed_when_joining_after_convocation(secretary):
     meeting = assembly(each=2)
-    assert "n’y a rien à faire" in shown(secretary.get(meeting_action_url(meeting, "nouveaux")))
+    assert "déjà à jour" in shown(secretary.get(meeting_action_url(meeting, "nouveaux")))
     assert "est à jour" in shown(secretary.post(meeting_action_url(meeting, "nouveaux")))
     member(College.objects.get(name="Libéraux"), "Nouveau")
     successor = factories.person(last_name="Successeur", email="successeur@membres.invalid")
@@ -141,13 +146,11 @@ def test_only_new_member_is_emailed_when_joining_after_convocation(secretary):
         organisation=former.organisation, person=successor, start_on=timezone.localdate() + timedelta(days=1)
     )
     assert "2 membres ne sont pas convoqués" in get_meeting_detail(secretary, meeting)
-    assert "2 messages s’écrivent sans partir" in shown(
-        secretary.get(meeting_action_url(meeting, "nouveaux"))
-    )
+    assert "Préparation de 2 e-mails" in shown(secretary.get(meeting_action_url(meeting, "nouveaux")))
     secretary.post(meeting_action_url(meeting, "nouveaux"))
     assert set(sent("convocation")[:2]) == {"successeur@membres.invalid", "nouveau@membres.invalid"}
     assert Message.objects.count() == 6
-    assert "Le registre a changé" not in get_meeting_detail(secretary, meeting)
+    assert "La composition de l’instance a changé" not in get_meeting_detail(secretary, meeting)
 
 
 def test_venue_change_is_notified_and_keeps_answers(secretary):
@@ -156,14 +159,14 @@ def test_venue_change_is_notified_and_keeps_answers(secretary):
     assert "Rien ne change" in shown(
         secretary.post(meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting))
     )
-    assert "Dites où" in shown(
+    assert "Indiquez le lieu de" in shown(
         secretary.post(meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting, place=""))
     )
     secretary.post(
         meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting, place="Salle Ariège")
     )
     message = Message.objects.filter(kind="governance.meeting_changed").first()
-    assert "Salle Ariège" in message.text and "votre réponse est gardée" in message.text
+    assert "Salle Ariège" in message.text and "votre réponse est conservée" in message.text
     calendar = bytes(message.attachments.get(name="rendez-vous.ics").content).decode()
     assert "SEQUENCE:1" in calendar and "Salle Ariège" in calendar
     assert len(sent("meeting_changed")) == 2
@@ -185,7 +188,7 @@ def test_date_change_respects_notice_period_and_resets_answers(secretary):
 
     secretary.post(meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting, days=7))
     message = Message.objects.filter(kind="governance.meeting_changed").first()
-    assert "Votre réponse d’avant ne compte plus" in message.text
+    assert "Votre réponse précédente n’est plus" in message.text
     assert not meeting.participants.with_answer().exclude(answer="").exists()
     assert Proxy.objects.get().end == Proxy.End.MOVED
     assert Answer.objects.count() == 2, "what was answered is kept as evidence"
@@ -221,10 +224,10 @@ def test_switch_to_remote_meeting_asks_for_answers_again():
 def test_only_non_respondents_are_reminded_once_a_day(secretary):
     meeting = assembly(each=1)
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
-    assert "Un message s’écrit sans partir" in shown(secretary.get(meeting_action_url(meeting, "relancer")))
+    assert "Préparation d’un e-mail" in shown(secretary.get(meeting_action_url(meeting, "relancer")))
     for _ in ("once", "a second click"):
         page = shown(secretary.post(meeting_action_url(meeting, "relancer")))
-    assert "déjà été relancés aujourd’hui" in page
+    assert "déjà été envoyée aujourd’hui" in page
     assert sent("reminder") == ["libéraux-1@membres.invalid"]
     answers.record_answer(participant=get_participant(meeting, "Libéraux 1"), kind="absent", via=LINK)
     assert "Tout le monde a répondu" in shown(secretary.get(meeting_action_url(meeting, "relancer")))
@@ -246,7 +249,7 @@ def test_expected_deputy_is_also_notified():
     answers.record_answer(participant=participant, kind="deputy", deputy=deputy, via=LINK)
     rescheduling.move_meeting(meeting=meeting, place="Salle Ariège")
     message = Message.objects.get(kind="governance.meeting_changed", address="second@membres.invalid")
-    assert "Vous êtes toujours attendu comme suppléant" in message.text and "Salle Ariège" in message.text
+    assert "Votre suppléance est maintenue" in message.text and "Salle Ariège" in message.text
     convocation.cancel(meeting=reload_meeting(meeting), reason="Grève des trains")
     assert sorted(sent("cancelled")) == [
         "hôpitaux-1@membres.invalid",
@@ -278,7 +281,7 @@ def test_secretary_records_answer_given_by_phone(secretary):
     deputy = create_deputy(caller.organisation)
     url = reverse("meeting:reponse", args=[meeting.pk, caller.pk])
     assert url in get_meeting_detail(secretary, meeting)
-    assert "Dites quel suppléant vient" in shown(secretary.post(url, {"kind": "deputy"}))
+    assert "Indiquez le suppléant qui sera présent" in shown(secretary.post(url, {"kind": "deputy"}))
     secretary.post(url, {"kind": "deputy", "deputy": deputy.pk})
     assert sent("deputy_expected") == ["second@membres.invalid"]
     stranger = get_participant(meeting, "Libéraux 1")
@@ -302,10 +305,10 @@ def test_detail_page_shows_proof_of_sending_and_flags_uncertain_delivery(staff_c
     Message.objects.filter(pk=doubtful.pk).update(state="uncertain")
     reader = staff_client(Role.NETWORK_ADMINISTRATOR)
     page = get_meeting_detail(reader, meeting)
-    assert "Preuves : les réponses reçues (1)" in page
+    assert "Historique des réponses (1)" in page
     assert "Lien de la convocation" in page
-    assert "Preuves : les messages écrits (4)" in page
-    assert "Messages non distribués ou incertains" in page
+    assert "Historique des e-mails (4)" in page
+    assert "E-mails non distribués ou incertains" in page
     link = reverse("message:inspect", args=[doubtful.pk])
     assert link in page and link not in get_meeting_detail(reader, other)
 
@@ -335,14 +338,16 @@ def test_meeting_is_not_ready_without_resolution_text_or_candidate(secretary):
     statutes = agendas.add_item(meeting=meeting, title="Article 16", kind="decision")
     election = agendas.add_item(meeting=meeting, title="Conseil", kind="election")
     page = get_meeting_detail(secretary, meeting)
-    assert "Texte à voter, pas encore écrit : « Article 16 »" in page and "Tout est prêt" not in page
+    assert "Texte à voter non rédigé : « Article 16 »" in page and "La convocation est prête" not in page
     assert "Élection encore sans candidat : « Conseil »" in page
     resolutions.prepare_resolution(item=statutes, text="On vote aussi à distance.")
     election_resolution = resolutions.prepare_election(
         item=election, seats=[seat(Body.objects.get(kind="board"))]
     )
     resolutions.add_candidate(resolution=election_resolution, person=factories.person())
-    assert "Tout est prêt pour convoquer" in get_meeting_detail(secretary, meeting)
+    assert "La convocation est prête à être envoyée. Date limite de convocation" in get_meeting_detail(
+        secretary, meeting
+    )
 
 
 def test_bounced_convocation_is_shown_beside_its_member(staff_client):

@@ -69,7 +69,7 @@ def test_answering_twice_is_idempotent(client, meeting):
     assert not Answer.objects.exists(), "opening a link answers nothing"
     for _ in range(2):
         page = shown(client.post(path, {"kind": "present"}, follow=True))
-        assert "Votre réponse est notée" in page
+        assert "Votre réponse est enregistrée" in page
     answer = Answer.objects.get()
     assert (answer.kind, answer.via, answer.participant) == (
         "present",
@@ -83,7 +83,7 @@ def test_proxy_holder_is_chosen_among_eligible_members(client, meeting):
     client.post(get_convocation_link(meeting, "Hôpitaux 4"), {"kind": "present"})
     path = get_convocation_link(meeting, "Hôpitaux 1")
     offered = shown(client.get(path))
-    assert "Hôpitaux 2" in offered and "sera là" in offered
+    assert "Hôpitaux 2" in offered and "présence confirmée" in offered
     assert "Hôpitaux 3" not in offered, "it said that it does not come"
     assert "Libéraux 1" not in offered, "another college"
     assert "Choisissez à qui" in shown(client.post(path, {"kind": "proxy"}))
@@ -113,16 +113,16 @@ def test_proxy_forbidden_by_statutes_shows_error_and_changes_nothing(client, mee
         meeting=create_draft_meeting(meeting.body), organisation=factories.OrganisationFactory()
     )
     for holder, error in (
-        (get_participant(meeting, "Hôpitaux 4"), "On ne se donne pas pouvoir à soi-même"),
+        (get_participant(meeting, "Hôpitaux 4"), "Un membre ne peut pas se donner pouvoir à lui-même"),
         (first, "Hôpitaux 1 a déjà reçu 2 pouvoirs, le maximum permis"),
-        (get_participant(meeting, "Libéraux 1"), "Un pouvoir se donne dans le même collège"),
+        (get_participant(meeting, "Libéraux 1"), "Le pouvoir doit être donné à un membre du même collège"),
         (get_participant(meeting, "Hôpitaux 2"), "a lui-même donné pouvoir"),
         (other_meeting_participant, "n’est pas convoqué à cette séance"),
     ):
         page = shown(client.post(path, {"kind": "proxy", "holder": holder.pk}))
-        assert "Rien n’a changé" in page and error in page, error
+        assert "Enregistrement impossible" in page and error in page, error
     assert "Choisissez l’une des réponses" in shown(client.post(path, {"kind": "remote-control"}))
-    assert "n’admet pas cette réponse" in shown(client.post(path, {"kind": "remote"}))
+    assert "réponse n’est pas possible pour cette séance" in shown(client.post(path, {"kind": "remote"}))
     assert (Proxy.objects.count(), Answer.objects.count()) == before
 
 
@@ -130,14 +130,14 @@ def test_declined_proxy_returns_to_giver(client, meeting):
     giver, holder = get_convocation_link(meeting, "Hôpitaux 1"), get_convocation_link(meeting, "Hôpitaux 2")
     client.post(giver, {"kind": "proxy", "holder": get_participant(meeting, "Hôpitaux 2").pk})
     page = shown(client.get(holder))
-    assert "Pouvoirs que vous portez" in page and "Hôpitaux 1" in page
+    assert "Pouvoirs reçus" in page and "Hôpitaux 1" in page
     assert "Je donne pouvoir" not in page, "whoever holds a proxy comes"
     for _ in range(2):
         page = shown(client.post(holder, {"act": "decline", "proxy": Proxy.objects.get().pk}, follow=True))
-        assert "Vous ne portez plus ce pouvoir" in page
+        assert "Vous avez refusé ce pouvoir" in page
     assert Proxy.objects.get().end == Proxy.End.DECLINED
     assert Message.objects.filter(kind="governance.proxy_refused").count() == 1
-    assert "Votre pouvoir n’a plus de porteur" in shown(
+    assert "Votre pouvoir n’a plus de mandataire" in shown(
         client.get(get_convocation_link(meeting, "Hôpitaux 1"))
     )
     ((_, to_call),) = get_quorum_forecasts(meeting)
@@ -167,7 +167,7 @@ def test_deputy_can_be_announced_then_withdrawn(client, meeting):
     client.post(path, {"kind": "deputy", "deputy": deputy.pk})
     deputy_path = link("second@membres.invalid")
     page = shown(client.get(deputy_path))
-    assert "Vous êtes attendu à cette séance" in page and "Je viens" not in page
+    assert "Votre présence est attendue à cette séance" in page and "Je viens" not in page
     assert "C’est à Alix de Hôpitaux 1 de répondre" in shown(client.post(deputy_path, {"kind": "present"}))
     for _ in range(2):
         client.post(deputy_path, {"act": "withdraw"})
@@ -177,8 +177,8 @@ def test_deputy_can_be_announced_then_withdrawn(client, meeting):
     client.post(path, {"kind": "deputy", "deputy": deputy.pk})
     client.post(path, {"kind": "present"})
     assert last_message("deputy_released").address == "second@membres.invalid"
-    assert "vous n’avez pas à venir" in shown(client.get(deputy_path))
-    assert "Vous n’êtes plus attendu" in shown(client.post(deputy_path, {"act": "withdraw"}))
+    assert "votre présence n’est pas nécessaire" in shown(client.get(deputy_path))
+    assert "Votre présence n’est plus attendue" in shown(client.post(deputy_path, {"act": "withdraw"}))
 
 
 def test_deputy_answers_when_seat_has_no_holder(client, meeting):
@@ -225,7 +225,7 @@ def test_forged_or_expired_link_shows_message_and_changes_nothing(client, meetin
 
     def gone(path):
         for response in (client.get(path), client.post(path, {"kind": "absent"})):
-            assert response.status_code == 404 and "Ce lien ne sert plus" in shown(response)
+            assert response.status_code == 404 and "Ce lien n’est plus valable" in shown(response)
             assert response["Referrer-Policy"] == "strict-origin" and "no-store" in response["Cache-Control"]
 
     for path in paths:

@@ -36,27 +36,35 @@ def test_mistyped_count_can_be_corrected_until_minutes_are_approved(secretary):
     meeting = sitting()
     ballot = by_hand(meeting, hands(3, 5))
     correct_url = f"{console_url(meeting, 'correct')}?scrutin={ballot.pk}"
-    assert "Corriger le compte" in read(secretary.get(console_url(meeting)))
-    assert "Dites ce qui est corrigé" in read(secretary.post(correct_url, {"0-against": "3"}, headers=HTMX))
+    assert "Corriger les résultats" in read(secretary.get(console_url(meeting)))
+    assert "Indiquez le motif de la correction" in read(
+        secretary.post(correct_url, {"0-against": "3"}, headers=HTMX)
+    )
     same_count = {"0-against": "5", "motif": "Recompté"}
-    assert "chiffres déjà comptés" in read(secretary.post(correct_url, same_count, headers=HTMX))
+    assert "identiques à ceux déjà enregistrés" in read(secretary.post(correct_url, same_count, headers=HTMX))
     assert state_of_the_text() == "rejected", "refused, nothing changed"
     corrected_count = {"0-against": "3", "motif": "Chiffres inversés"}
     assert "Adoptée : 5 voix pour, 3 contre" in submit_show_of_hands(secretary, correct_url, corrected_count)
     assert state_of_the_text() == "adopted"
 
     minutes.draft_minutes(meeting=closed(reload_meeting(meeting)))
-    assert "Corriger le compte" in read(secretary.get(ballot.resolution.get_backoffice_url()))
+    assert "Corriger les résultats" in read(secretary.get(ballot.resolution.get_backoffice_url()))
     tie = {"0-against": "4", "motif": "Une main oubliée"}
-    assert "personne ne peut trancher" in read(secretary.post(correct_url, tie, headers=HTMX))
+    assert "ne peuvent plus être départagées" in read(secretary.post(correct_url, tie, headers=HTMX))
     secretary.post(correct_url, {"0-against": "2", "motif": "Une main de trop"})
     minutes_text = words_of_minutes(secretary, meeting)
     assert "Adoptée À main levée : 6 voix pour, 2 contre" in minutes_text.replace("• ", "")
-    assert "Compte corrigé (Chiffres inversés) ; il donnait : Rejetée : 3 voix pour, 5 contre" in minutes_text
-    assert "Compte corrigé (Une main de trop) ; il donnait : Adoptée : 5 voix pour, 3 contre" in minutes_text
+    assert (
+        "Résultats corrigés (Chiffres inversés) ; résultat initial : Rejetée : 3 voix pour, 5 contre"
+        in minutes_text
+    )
+    assert (
+        "Résultats corrigés (Une main de trop) ; résultat initial : Adoptée : 5 voix pour, 3 contre"
+        in minutes_text
+    )
     minutes.approve_minutes(meeting=meeting, on=timezone.localdate(reload_meeting(meeting).minutes_at))
-    assert "ne change plus" in read(secretary.post(correct_url, corrected_count, headers=HTMX))
-    assert "Corriger le compte" not in read(secretary.get(ballot.resolution.get_backoffice_url()))
+    assert "n’est plus modifiable" in read(secretary.post(correct_url, corrected_count, headers=HTMX))
+    assert "Corriger les résultats" not in read(secretary.get(ballot.resolution.get_backoffice_url()))
 
 
 def test_secret_paper_ballot_can_be_recounted_but_not_secret_phone_votes():
@@ -67,7 +75,7 @@ def test_secret_paper_ballot_can_be_recounted_but_not_secret_phone_votes():
         counting.enter_count(ballot=ballot, tallies=[hands(3, 5)], user=user)
     ballot = corrections.reopen_count(ballot=ballot, because="Une liasse oubliée")
     assert (ballot.state, state_of_the_text()) == ("counting", "prepared")
-    with pytest.raises(BusinessRuleError, match="a eu un résultat"):
+    with pytest.raises(BusinessRuleError, match="a déjà un résultat"):
         ballots.cancel_ballot(ballot=ballot, because="Je préfère l’autre")
     for user in (first_teller, second_teller):
         ballot = counting.enter_count(ballot=ballot, tallies=[hands(5, 3)], user=user)
@@ -78,7 +86,7 @@ def test_secret_paper_ballot_can_be_recounted_but_not_secret_phone_votes():
         votes(by_phone, meeting, name, FOR)
     ballots.close_phone_voting(ballot=by_phone)
     by_phone = counting.close_without_manual_count(ballot=by_phone)
-    with pytest.raises(BusinessRuleError, match="effacés une fois comptés"):
+    with pytest.raises(BusinessRuleError, match="effacés après le dépouillement : il faut refaire"):
         corrections.reopen_count(ballot=by_phone, because="Un doute")
 
 
@@ -87,7 +95,7 @@ def test_contested_vote_is_held_again_and_last_result_applies(secretary):
     first = by_hand(meeting, hands(5, 3))
     repeat_url = f"{console_url(meeting, 'open_vote')}?refaire={first.pk}"
     assert "Ce résultat reste au procès-verbal" in read(secretary.get(repeat_url))
-    assert "Dites pourquoi" in read(secretary.post(repeat_url, {"comment": "mains"}, headers=HTMX))
+    assert "Indiquez le motif" in read(secretary.post(repeat_url, {"comment": "mains"}, headers=HTMX))
     contested = {"comment": "mains", "motif": "Deux membres étaient sortis"}
     assert "8 votants" in read(secretary.post(repeat_url, contested, headers=HTMX))
     second = first.resolution.ballots.last()
@@ -102,21 +110,27 @@ def test_contested_vote_is_held_again_and_last_result_applies(secretary):
         secretary, f"{console_url(meeting, 'count')}?scrutin={second.pk}", {"0-against": "6"}
     )
     assert "Rejetée : 2 voix pour, 6 contre" in response_text and state_of_the_text() == "rejected"
-    with pytest.raises(BusinessRuleError, match="pas de résultat à revoir"):
+    with pytest.raises(BusinessRuleError, match="pas de résultat à corriger"):
         corrections.repeat_vote(ballot=first, because="Encore")
     minutes.draft_minutes(meeting=closed(reload_meeting(meeting)))
     extract = read_pdf(secretary.get(f"/admin/resolution/extrait/{first.resolution_id}/").content).words
     for text in (words_of_minutes(secretary, meeting), extract):
         assert "Adoptée : 5 voix pour, 3 contre" in text and "À main levée : 2 voix pour, 6 contre" in text
-        assert "Ce vote a été refait, et ne vaut plus : Deux membres étaient sortis." in text
+        assert "Ce vote a été refait et n’est plus valable : Deux membres étaient sortis." in text
 
 
 def test_vote_on_discussion_item_requires_explanation(secretary):
     meeting = sitting(kind=ItemKind.INFORMATION)
-    assert "ce point ne se vote pas. Le faire voter quand même…" in read(secretary.get(console_url(meeting)))
+    assert "ce point n’est pas soumis au vote. Soumettre quand même au vote…" in read(
+        secretary.get(console_url(meeting))
+    )
     allow = console_url(meeting, "allow_vote")
-    assert "Dites pourquoi" in read(secretary.post(allow, {"motif": " "}, headers=HTMX))
-    assert "Ce point se vote" in read(secretary.post(allow, {"motif": "Le bailleur attend."}, headers=HTMX))
+    assert "Indiquez le motif de la mise aux voix" in read(
+        secretary.post(allow, {"motif": " "}, headers=HTMX)
+    )
+    assert "Ce point sera soumis au vote" in read(
+        secretary.post(allow, {"motif": "Le bailleur attend."}, headers=HTMX)
+    )
     item = reload_meeting(meeting).current_item
     assert item.said == "Annoncé comme « Information », ce point est mis aux voix : Le bailleur attend."
     assert by_hand(reload_meeting(meeting), hands(8)).outcome == "adopted"

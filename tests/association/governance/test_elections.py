@@ -111,7 +111,7 @@ def test_candidate_of_another_college_or_duplicate_is_refused(meeting):
     with pytest.raises(BusinessRuleError, match="collège « Hôpitaux »"):
         add_candidate(resolution, "Libéraux 1")
     add_candidate(resolution, "Hôpitaux 1")
-    with pytest.raises(BusinessRuleError, match="déjà candidat"):
+    with pytest.raises(BusinessRuleError, match="est déjà enregistrée"):
         add_candidate(resolution, "Hôpitaux 1")
 
 
@@ -196,10 +196,10 @@ def test_meeting_cannot_close_before_winners_are_declared(secretary, meeting):
         with pytest.raises(BusinessRuleError, match="proclamez d’abord les élus"):
             close(reload_meeting(meeting))
     confirmation_page = read(secretary.get(f"{console_url(meeting, 'proclaim')}?texte={resolution.pk}"))
-    assert "Une fois proclamée, l’élection ne se refait plus" in confirmation_page
+    assert "Une fois proclamée, l’élection ne peut plus être refaite" in confirmation_page
     holder, deputy = elections.proclaim(resolution=resolution)
     assert (holder.kind, deputy.kind) == ("holder", "deputy")
-    with pytest.raises(BusinessRuleError, match="ne se proclame pas"):
+    with pytest.raises(BusinessRuleError, match="ne peut pas être proclamée pour le moment"):
         elections.proclaim(resolution=resolution)
     assert closed(reload_meeting(meeting)).state == "closed"
 
@@ -395,7 +395,7 @@ def test_candidate_cannot_join_list_after_vote(meeting):
     resolution = election(set_list_election_rules(meeting, "winner"))
     lists = add_candidate_lists(resolution, A=[1], B=[2])
     hold_round(resolution, Hôpitaux_1=[lists["A"]], Hôpitaux_2=[lists["B"]])
-    with pytest.raises(BusinessRuleError, match="ne s’allonge plus"):
+    with pytest.raises(BusinessRuleError, match="ne peut plus être complétée"):
         add_candidate(resolution, "Hôpitaux 3", list_name="A")
 
 
@@ -404,7 +404,7 @@ def test_candidate_who_left_list_cannot_rejoin_after_vote(meeting):
     lists = add_candidate_lists(resolution, A=[1], B=[2])
     resolutions.withdraw_candidate(candidate=add_candidate(resolution, "Hôpitaux 3", list_name="A"))
     hold_round(resolution, Hôpitaux_1=[lists["A"]], Hôpitaux_2=[lists["B"]])
-    with pytest.raises(BusinessRuleError, match="ne s’allonge plus"):
+    with pytest.raises(BusinessRuleError, match="ne peut plus être complétée"):
         add_candidate(resolution, "Hôpitaux 3", list_name="A")
 
 

@@ -43,7 +43,7 @@ def page_of(meeting, name):
 def test_a_representative_answers_from_the_home_page(client, meeting):
     client.force_login(create_account_for(get_participant(meeting, "Hôpitaux 1").person))
     home, meeting_url = shown(client.get("/espace/")), page_of(meeting, "Hôpitaux 1")
-    assert "Mes instances" in home and "Dites si vous venez" in home and meeting_url in home
+    assert "Mes instances" in home and "Merci d’indiquer si vous participez" in home and meeting_url in home
     list_page = shown(client.get(SPACE))
     assert (
         "Séance d’essai" in list_page and "Répondre" in list_page and "titulaire pour Hôpitaux 1" in list_page
@@ -51,7 +51,7 @@ def test_a_representative_answers_from_the_home_page(client, meeting):
     client.post(meeting_url, {"kind": "present"})
     answer = Answer.objects.get()
     assert (answer.via, answer.answered_by) == ("space", get_participant(meeting, "Hôpitaux 1").person.user)
-    assert "Dites si vous venez" not in shown(client.get("/espace/"))
+    assert "Merci d’indiquer si vous participez" not in shown(client.get("/espace/"))
     assert "Je viens" in shown(client.get(SPACE))
 
 
@@ -59,11 +59,11 @@ def test_giver_is_asked_to_answer_again_after_proxy_is_declined(client, meeting)
     giver, holder = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
     client.force_login(create_account_for(giver.person))
     client.post(page_of(meeting, "Hôpitaux 1"), {"kind": "proxy", "holder": holder.pk})
-    assert "Dites si vous venez" not in shown(client.get("/espace/"))
+    assert "Merci d’indiquer si vous participez" not in shown(client.get("/espace/"))
     client.force_login(create_account_for(holder.person))
     client.post(page_of(meeting, "Hôpitaux 2"), {"act": "decline", "proxy": Proxy.objects.get().pk})
     client.force_login(giver.person.user)
-    assert "Dites si vous venez" in shown(client.get("/espace/"))
+    assert "Merci d’indiquer si vous participez" in shown(client.get("/espace/"))
 
 
 def test_paper_proxy_counts_as_answer_and_cancelled_meeting_needs_none(client, meeting):
@@ -76,7 +76,7 @@ def test_paper_proxy_counts_as_answer_and_cancelled_meeting_needs_none(client, m
     convocation.cancel(meeting=meeting, reason="Grève des trains")
     page = shown(client.get(SPACE))
     assert "Annulée" in page and "Répondre" not in page
-    assert "Dites si vous venez" not in shown(client.get("/espace/"))
+    assert "Merci d’indiquer si vous participez" not in shown(client.get("/espace/"))
 
 
 def test_applicant_for_former_member_cannot_read_its_past_meetings(client, meeting):
@@ -156,7 +156,7 @@ def test_past_meeting_accepts_no_answer(client, meeting):
     )
     assert "Séances passées" in shown(client.get(SPACE))
     for data in ({"kind": "present"}, {"act": "arrive", "code": "123456"}):
-        assert "Le jour de cette séance est passé" in shown(client.post(own_url, data))
+        assert "La date de cette séance est passée" in shown(client.post(own_url, data))
     assert not Answer.objects.exists() and "Je viens" not in shown(client.get(own_url))
 
 

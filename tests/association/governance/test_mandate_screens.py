@@ -99,7 +99,7 @@ def test_mandate_is_replaced_ended_and_corrected_through_actions(secretary, boar
     first_mandate = mandate(president, first, end_on=date(2090, 1, 1))
     assert "Nommer un titulaire" not in sheet(secretary, president), "somebody sits there for long"
     page = secretary.get(action_url(secretary, first_mandate, "Remplacer"))
-    assert "La fonction « Présidence » est celle du siège" in shown(page)
+    assert "La fonction « Présidence » est attachée au siège" in shown(page)
     form = page.context["form"]
     assert form.initial["end_on"] == date(2090, 1, 1), "what is left of the mandate"
     data = {"person": second.pk, "organisation": "", "start_on": "01/05/2025", "end_on": "01/01/2090",
@@ -140,7 +140,7 @@ def test_holder_is_notified_of_any_seat_change_by_staff(secretary, board, how):
         "supprimer": (holder_mandate.seat, {"on": day}),
     }[how]
     url = reverse(f"{record._meta.model_name}:{how}", args=[record.pk])
-    assert "prévenu par e-mail" in shown(secretary.get(url))
+    assert "informées par e-mail" in shown(secretary.get(url))
     secretary.post(url, data)
     assert [message.kind for message in mailed("elle@chu.invalid")] == ["governance.seat_changed"]
 
@@ -189,7 +189,8 @@ def test_holder_is_notified_when_seat_loses_its_vote(secretary, board):
     assert not mailed("elle@chu.invalid")
     data = edit_data(secretary, url, start_on="03/01/2022", order=1)
     secretary.post(url, data | {"votes": ""})
-    assert ["il ne vote plus" in message.text for message in mailed("elle@chu.invalid")] == [True]
+    (message,) = mailed("elle@chu.invalid")
+    assert "consultative, sans droit de vote" in " ".join(message.text.split())
 
 
 def test_seat_label_is_unique_within_a_body(secretary, board):
@@ -275,7 +276,7 @@ def test_manually_created_body_gets_slug_and_keeps_its_kind(secretary):
     body.refresh_from_db()
     assert (body.kind, body.slug) == ("scientific", "cs")
     non_latin_data = data | {"name": "Συμβούλιο", "short_name": "Σ"}
-    assert "tapez une adresse" in shown(secretary.post(reverse("body:add"), non_latin_data))
+    assert "saisissez une adresse" in shown(secretary.post(reverse("body:add"), non_latin_data))
 
 
 @pytest.mark.parametrize(
@@ -288,7 +289,7 @@ def test_mandate_holder_is_notified_when_namesake_gets_a_seat(secretary, board, 
     secretary.post(
         reverse("seat:titulaire", args=[seat(board, "Autre").pk]), designation | {"origin": "ex_officio"}
     )
-    assert "siège sous votre nom" in mailed("elle@chu.invalid")[-1].subject
+    assert "ayant le même nom" in mailed("elle@chu.invalid")[-1].subject
 
 
 def test_president_is_notified_when_another_seat_becomes_a_presidency(board):
@@ -300,7 +301,7 @@ def test_president_is_notified_when_another_seat_becomes_a_presidency(board):
     )
     other_mandate.seat.office = president_mandate.seat.office
     notify_office_changed(other_mandate.seat)
-    assert "sous votre nom ou votre fonction" in mailed("elle@chu.invalid")[-1].subject
+    assert "ayant le même nom ou la même fonction" in mailed("elle@chu.invalid")[-1].subject
     assert "la fonction de votre siège a changé" in mailed("moi@exemple.invalid")[-1].subject
 
 

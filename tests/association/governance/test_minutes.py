@@ -131,7 +131,7 @@ def test_word_minutes_match_pdf_and_use_built_in_styles(secretary):
 def test_console_autosaves_notes(secretary):
     meeting = opened(assembly(each=1))
     item = opening_and_closing.start_agenda_item(item=meeting.items.get(title="Rapport moral"))
-    assert "Ce qui a été dit" in shown(secretary.get(console_url(meeting)))
+    assert "Résumé des débats" in shown(secretary.get(console_url(meeting)))
 
     def typed(text, seen, **more):
         data = {"point": item.pk, "dit": text, "lu": seen} | more
@@ -142,7 +142,7 @@ def test_console_autosaves_notes(secretary):
     assert AuditEntry.objects.filter(action="governance.take_notes").count() == 1
     opening_and_closing.save_item_notes(item=item, said="Autre texte.")
     page = typed("Le rapport est lu. Débat.", "Le rapport est lu.")
-    assert "Quelqu’un vient d’écrire ici" in page and "Autre texte." in page
+    assert "Quelqu’un vient de modifier cette note" in page and "Autre texte." in page
     typed("Débat.", "Le rapport est lu.", ajouter="1")
     item.refresh_from_db()
     assert item.said == "Autre texte.\nDébat."
@@ -161,7 +161,9 @@ def test_patient_associations_notes_cannot_be_emptied(secretary):
     meeting = held()
     item = meeting.items.get(kind="patients")
     emptied = notes(secretary, meeting) | {f"said_{item.pk}": ""}
-    assert "notez qui a parlé" in shown(secretary.post(meeting_action_url(meeting, "notes"), emptied))
+    assert "indiquez qui a pris la parole" in shown(
+        secretary.post(meeting_action_url(meeting, "notes"), emptied)
+    )
     item.refresh_from_db()
     assert item.said == "Personne n’a demandé la parole."
 
@@ -183,13 +185,13 @@ def test_proxy_excluded_from_quorum_is_not_counted_in_minutes(secretary):
     opening_and_closing.close_without_quorum(meeting=meeting)
     secretary.post(meeting_action_url(meeting, "carence"))
     text = paper(secretary, meeting)
-    assert "non compté : le porteur n’a pas le droit de vote" in text and "Ensemble 3 0 0" in text
+    assert "non compté : le mandataire n’a pas le droit de vote" in text and "Ensemble 3 0 0" in text
 
 
 def test_secretary_previews_minutes_as_draft_until_they_are_issued(secretary):
     meeting = held()
     assert "Projet de procès-verbal" in paper(secretary, meeting)
-    assert "Les membres le lisent aussitôt" in shown(
+    assert "Il est aussitôt visible par les membres" in shown(
         secretary.get(meeting_action_url(meeting, "proces-verbal"))
     )
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
@@ -202,7 +204,7 @@ def test_concurrent_edits_do_not_silently_overwrite_each_other(secretary):
     data = notes(secretary, meeting, **{"Rapport moral": "Mon texte"})
     opening_and_closing.save_item_notes(item=item, said="Le sien")
     page = secretary.post(meeting_action_url(meeting, "notes"), data)
-    assert "pendant que vous écriviez" in shown(page)
+    assert "entre-temps" in shown(page)
     assert "Le sien" in shown(page) and "Mon texte" in shown(page)
     item.refresh_from_db()
     assert item.said == "Le sien"
@@ -223,7 +225,7 @@ def test_correcting_notes_regenerates_minutes_until_approval(secretary):
     assert "Adopté." in paper(secretary, meeting)
     tomorrow = timezone.localdate() + timedelta(days=1)
     refused = secretary.post(meeting_action_url(meeting, "approuver"), {"on": f"{tomorrow:%d/%m/%Y}"})
-    assert "pas à l’avance" in shown(refused)
+    assert "ni dans le futur" in shown(refused)
     secretary.post(meeting_action_url(meeting, "approuver"), {"on": f"{timezone.localdate():%d/%m/%Y}"})
     assert "Procès-verbal approuvé le" in paper(secretary, meeting)
     assert buttons(secretary, meeting) == []
@@ -236,7 +238,7 @@ def test_minutes_changed_during_approval_must_be_reviewed_again(secretary):
     version_read = secretary.get(meeting_action_url(meeting, "approuver")).context["form"]["read_as"].value()
     opening_and_closing.save_item_notes(item=meeting.items.get(title="Budget et cotisations"), said="Rejeté.")
     data = {"on": f"{timezone.localdate():%d/%m/%Y}", "read_as": version_read}
-    assert "vient de changer" in shown(secretary.post(meeting_action_url(meeting, "approuver"), data))
+    assert "vient d’être modifié" in shown(secretary.post(meeting_action_url(meeting, "approuver"), data))
     data["read_as"] = (
         secretary.get(meeting_action_url(meeting, "approuver")).context["form"]["read_as"].value()
     )
@@ -249,7 +251,7 @@ def test_signed_copy_replaces_generated_minutes(secretary):
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
     day = f"{timezone.localdate():%d/%m/%Y}"
     picture = SimpleUploadedFile("pv.png", png())
-    assert "est un PDF" in shown(
+    assert "doit être un fichier PDF" in shown(
         secretary.post(meeting_action_url(meeting, "approuver"), {"on": day, "signed": picture})
     )
     scan = SimpleUploadedFile("pv.pdf", b"%PDF-1.7 signed %%EOF")
@@ -295,7 +297,7 @@ def test_second_call_is_offered_when_one_part_lacked_quorum(secretary):
     for title in ("Rapport moral", "Dissolution"):
         opening_and_closing.start_agenda_item(item=meeting.items.get(title=title))
     closed(meeting)
-    assert "les points qui n’ont pu se décider peuvent revenir" in get_meeting_detail(secretary, meeting)
+    assert "les points restés sans décision peuvent être repris" in get_meeting_detail(secretary, meeting)
     assert "Convoquer une seconde fois" in buttons(secretary, meeting)
 
 
@@ -310,7 +312,7 @@ def test_printed_convocation_has_agenda_and_proxy_form_if_allowed(secretary):
     meeting.rule_set.proxy_cap = 0
     meeting.rule_set.save()
     text = read(secretary.get(meeting_action_url(meeting, "paper")).content).words
-    assert "n’admettent pas de pouvoir" in text and "soussigné" not in text
+    assert "n’autorisent pas les pouvoirs" in text and "soussigné" not in text
 
 
 def test_board_minutes_omit_irrelevant_content(secretary):
@@ -349,7 +351,9 @@ def test_vote_shows_quorum_and_voter_count_only_when_they_differ(secretary):
     text = paper(secretary, meeting)
     assert "quorum" not in text.split("Informations")[1].split("2. ")[0]
     first, second = text.split("Le siège reste à Toulouse.")[1].split("La cotisation augmente.")
-    assert "quorum" not in first and "Le quorum est atteint : 3 sur 4 membres qui votent" in second
+    assert (
+        "quorum" not in first and "Le quorum est atteint : 3 sur 4 membres ayant voix délibérative" in second
+    )
     assert "À main levée : 4 voix pour" in first
     assert "À main levée, 2 votants sur 3 : 2 voix pour" in second
 

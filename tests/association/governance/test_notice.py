@@ -56,7 +56,7 @@ def test_a_quarter_of_the_members_may_call_a_meeting_and_one_less_may_not():
 
     assert said(15, RuleSet()) is None
     assert "15 sur 57" in said(14, RuleSet())
-    assert "ne laissent pas les membres" in said(57, RuleSet(callers_numerator=0))
+    assert "n’autorisent pas les membres" in said(57, RuleSet(callers_numerator=0))
 
 
 @pytest.mark.django_db
@@ -81,7 +81,7 @@ def test_past_unopened_meeting_refuses_check_in_and_proxies():
         lambda: proxies.give_proxy(giver=first, holder=second, via="staff"),
         lambda: convocation.send_meeting_reminders(meeting=meeting),
     ):
-        with pytest.raises(BusinessRuleError, match="Le jour de cette séance est passé"):
+        with pytest.raises(BusinessRuleError, match="La date de cette séance est passée"):
             action()
     assert not first.presences.exists() and not first.given.exists()
     assert create_draft_meeting(meeting.body).state == "draft"

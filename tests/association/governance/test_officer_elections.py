@@ -97,7 +97,7 @@ def proclaim(election):
 
 def test_treasurer_comes_from_one_college_and_is_elected_by_the_whole_body(meeting):
     election = prepare(meeting, "Trésorerie")
-    with pytest.raises(BusinessRuleError, match="Ce siège est au collège"):
+    with pytest.raises(BusinessRuleError, match="Ce siège est réservé au collège"):
         stand(election, "Adam")
     stand(election, "Dumas")
     assert ballots.open_ballot(resolution=election, secret=True).electors.count() == 5
@@ -126,7 +126,7 @@ def test_ordinary_seats_of_two_colleges_share_a_ballot_only_if_the_whole_body_is
 def test_list_fills_offices_of_two_colleges_whatever_its_order(meeting):
     RuleSet.objects.update(election_method="winner")
     election = prepare(reload_meeting(meeting), "Secrétariat", "Trésorerie")
-    with pytest.raises(BusinessRuleError, match="Ce siège est au collège"):
+    with pytest.raises(BusinessRuleError, match="Ce siège est réservé au collège"):
         stand(election, "Adam", "Trésorerie", list_name="Ensemble")
     head = stand(election, "Dumas", "Trésorerie", list_name="Ensemble")
     stand(election, "Even", "Trésorerie", list_name="Ensemble")

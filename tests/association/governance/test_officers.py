@@ -88,9 +88,11 @@ def test_vice_president_chairs_signs_and_settles_tie_if_president_is_absent(secr
     )
     secretary.post(console_url(meeting, "act"), {"point": meeting.items.filter(kind="decision").first().pk})
     by_hand(reload_meeting(meeting), hands(1, 1, 1))
-    assert "La voix de Dr Paul Petit, qui préside, l’emporte" in read(secretary.get(console_url(meeting)))
+    assert "La voix de Dr Paul Petit, qui préside, est prépondérante" in read(
+        secretary.get(console_url(meeting))
+    )
     ballot = Resolution.objects.get().ballots.get()
-    assert "par la voix de la présidence" in read(
+    assert "avec la voix prépondérante de la présidence" in read(
         secretary.post(console_url(meeting, "votes"), {"pour": ballot.pk}, headers=HTMX)
     )
     closed(reload_meeting(meeting))
@@ -114,7 +116,7 @@ def test_departure_of_chair_requires_new_chair_and_records_time_of_change(secret
     president = meeting.participants.get(person__last_name="Martin")
     president_presence_id = number(meeting, "Martin")
     page = secretary.post(console_url(meeting, "presence"), {"part": president.pk}, headers=HTMX)
-    assert "Dr Anne Martin présidait : dites qui préside maintenant" in read(page)
+    assert "Dr Anne Martin présidait : indiquez qui préside désormais" in read(page)
     assert dict(options(page, "preside"))["Paul Petit, vice-présidence"]
     refused = secretary.post(
         console_url(meeting, "officers"), {"preside": president_presence_id}, headers=HTMX

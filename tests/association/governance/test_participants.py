@@ -97,13 +97,13 @@ def test_reinstated_member_regains_vote_after_roll_refresh(secretary):
     secretary.post(meeting_action_url(meeting, "nouveaux"))
     assert not get_participant(meeting, "Hôpitaux 1").votes
     memberships.reinstate(membership=membership, on=timezone.localdate())
-    assert "le droit de vote de certains n’est plus le même" in get_meeting_detail(secretary, meeting)
-    assert "devient celui du registre : Hôpitaux 1" in shown(
+    assert "le droit de vote de certains membres a changé" in get_meeting_detail(secretary, meeting)
+    assert "Droit de vote mis à jour : Hôpitaux 1" in shown(
         secretary.get(meeting_action_url(meeting, "nouveaux"))
     )
     secretary.post(meeting_action_url(meeting, "nouveaux"))
     assert get_participant(meeting, "Hôpitaux 1").votes
-    assert "Le registre a changé" not in get_meeting_detail(secretary, meeting)
+    assert "La composition de l’instance a changé" not in get_meeting_detail(secretary, meeting)
 
 
 def test_deputy_is_convened_when_holder_has_left(secretary):
@@ -115,7 +115,7 @@ def test_deputy_is_convened_when_holder_has_left(secretary):
     assert "un membre n’est pas convoqué" in get_meeting_detail(secretary, meeting)
     secretary.post(meeting_action_url(meeting, "nouveaux"))
     assert Message.objects.order_by("pk").last().address == "second@membres.invalid"
-    assert "Le registre a changé" not in get_meeting_detail(secretary, meeting)
+    assert "La composition de l’instance a changé" not in get_meeting_detail(secretary, meeting)
 
 
 def test_successor_in_seat_represents_own_organisation():

@@ -63,7 +63,7 @@ def test_quorum_of_half_plus_one_is_computed_and_explained():
     half = Share(1, 2, strict=True)
     assert [half.least(number) for number in (156, 157, 2, 1)] == [79, 79, 2, 1]
     present = [f"H{rank}" for rank in range(78)]
-    assert "78 sur 156 membres qui votent (78 présents, 0 représenté)" in read(
+    assert "78 sur 156 membres ayant voix délibérative (78 présents, 0 représenté)" in read(
         meeting(156), present, rule=QuorumRule(half)
     )
     assert "il en faut 79 (au moins la moitié plus un de 156), il en manque 1" in read(
@@ -91,11 +91,9 @@ def test_explanation_figures_add_up():
     present = [f"H{rank}" for rank in range(12)]
     given_to = [("H13", "H0"), ("H14", "H0"), ("H15", "H20"), ("H16", "H20"), ("H17", "H0")]
     assert read(meeting(57), present, [GivenProxy(*pair) for pair in given_to]) == (
-        "14 sur 57 membres qui votent (12 présents, 2 représentés)"
-        " · il en faut 15 (au moins un quart de 57), il en manque 1"
-        " · 2 pouvoirs non comptés : le porteur est absent"
-        " · 1 pouvoir non compté : le porteur en a déjà le nombre permis"
-        " · règles, version 3, article 12"
+        "14 sur 57 membres ayant voix délibérative (12 présents, 2 représentés) · il en faut 15 (au moins "
+        "un quart de 57), il en manque 1 · 2 pouvoirs non comptés : le mandataire est absent · 1 pouvoir "
+        "non compté : le mandataire a déjà le maximum de pouvoirs · règles, version 3, article 12"
     )
 
 
@@ -106,7 +104,8 @@ def test_explanation_figures_add_up():
             meeting(1),
             ["H0"],
             QUARTER,
-            "1 sur 1 membre qui vote (1 présent, 0 représenté) · il en faut 1 (au moins un quart de 1)",
+            "1 sur 1 membre ayant voix délibérative (1 présent, 0 représenté) · il en faut 1 (au moins un "
+            "quart de 1)",
         ),
         (
             meeting(4, voices=3),
@@ -119,23 +118,22 @@ def test_explanation_figures_add_up():
             meeting(8, 4),
             ["H0", "H1", "H2", "H3"],
             QuorumRule(Share(1, 3), per_college=True),
-            "4 sur 12 membres qui votent (4 présents, 0 représenté)"
-            " · il en faut 4 (au moins un tiers de 12, et un tiers de chaque collège)"
-            " · Libéraux : 0 sur 4, il en faut 2",
+            "4 sur 12 membres ayant voix délibérative (4 présents, 0 représenté) · il en faut 4 (au moins "
+            "un tiers de 12, et un tiers de chaque collège) · Libéraux : 0 sur 4, il en faut 2",
         ),
         (
             meeting(8),
             ["H0"],
             QuorumRule(Share(0, 1), second_call=True),
-            "1 sur 8 membres qui votent (1 présent, 0 représenté)"
-            " · sur seconde convocation, aucun minimum n’est exigé",
+            "1 sur 8 membres ayant voix délibérative (1 présent, 0 représenté) · sur seconde convocation, "
+            "aucun minimum n’est exigé",
         ),
         (
             meeting(8),
             [],
             QuorumRule(Share(0, 1), second_call=True),
-            "0 sur 8 membres qui votent (0 présent, 0 représenté)"
-            " · sur seconde convocation, aucun minimum n’est exigé, mais il faut quelqu’un qui vote",
+            "0 sur 8 membres ayant voix délibérative (0 présent, 0 représenté) · sur seconde convocation, "
+            "aucun minimum n’est exigé, mais il faut au moins un votant",
         ),
         ([], [], QUARTER, "personne n’a le droit de vote"),
         (meeting(3, voices=0), ["H0"], QUARTER, "personne n’a le droit de vote"),

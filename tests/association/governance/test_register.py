@@ -81,7 +81,7 @@ def test_minutes_approved_late_get_the_number_reserved_for_their_meeting(secreta
         minutes.draft_minutes(meeting=meeting)
     page = shown(secretary.get(meeting_action_url(meetings_by_month[12], "approuver")))
     assert "AG 2025-3 du registre" in page
-    assert "gardé pour ce qui s’est tenu avant : mercredi 4 juin 2025 et jeudi 4 septembre 2025" in page
+    assert "réservé aux séances antérieures : mercredi 4 juin 2025 et jeudi 4 septembre 2025" in page
     for month in (12, 6):
         minutes.approve_minutes(meeting=meetings_by_month[month], on=today())
     assert [str(register_entry) for register_entry in RegisterEntry.objects.order_by("place")] == [
@@ -93,11 +93,13 @@ def test_minutes_approved_late_get_the_number_reserved_for_their_meeting(secreta
     closed(reload_meeting(forgotten))
     Meeting.objects.filter(pk=forgotten.pk).update(starts_at=datetime(2025, 2, 4, 18, tzinfo=UTC))
     minutes.draft_minutes(meeting=forgotten)
-    assert "un numéro donné ne change pas" in shown(secretary.get(meeting_action_url(forgotten, "approuver")))
+    assert "les numéros attribués sont définitifs" in shown(
+        secretary.get(meeting_action_url(forgotten, "approuver"))
+    )
     minutes.approve_minutes(meeting=forgotten, on=today())
     entry = RegisterEntry.objects.get(meeting=forgotten)
     assert str(entry) == "AG 2025-2"
-    assert "porte un numéro plus petit" in shown(secretary.get(f"/admin/register/inspect/{entry.pk}/"))
+    assert "porte un numéro inférieur, car" in shown(secretary.get(f"/admin/register/inspect/{entry.pk}/"))
     assert "intact" in run_verify_register()
 
 
@@ -106,7 +108,7 @@ def test_approving_minutes_on_meeting_day_shows_warning(secretary):
     closed(meeting)
     minutes.draft_minutes(meeting=meeting)
     page = shown(secretary.get(meeting_action_url(meeting, "approuver")))
-    assert "s’approuve d’ordinaire à la séance suivante" in page
+    assert "est généralement approuvé à la séance suivante" in page
 
 
 def test_verification_reports_first_broken_chain_link(entries):

@@ -55,10 +55,11 @@ def test_replay_loses_quorum_when_share_rises_from_quarter_to_third():
     """Two members out of eight are present."""
     meeting = held(assembly(), "Hôpitaux 1", "Libéraux 1")
     assert verdict(meeting) == (
-        "same", "Quorum atteint, comme alors : 2 sur 8 membres qui votent, il en faut 2."
+        "same", "Quorum atteint, sans changement : 2 sur 8 membres ayant voix délibérative, il en faut 2."
     )  # fmt: skip
     assert verdict(meeting, quorum=(1, 3)) == (
-        "lost", "Quorum atteint avec un quart, pas avec un tiers : 2 sur 8 membres qui votent, il en faut 3."
+        "lost", "Quorum atteint avec un quart, non atteint avec un tiers : 2 sur 8 membres ayant voix "
+        "délibérative, il en faut 3."
     )  # fmt: skip
 
 
@@ -74,7 +75,8 @@ def test_replay_rejects_adopted_resolution_under_two_thirds_majority():
     _, vote = replayed.verdicts
     assert (vote.tone, vote.text.replace("\u00a0", " ")) == (
         "lost",
-        "« Le budget est adopté » : adoptée alors, rejetée ainsi, avec 5 voix pour sur 8 (il en faut 6).",
+        "« Le budget est adopté » : adoptée en séance, rejetée avec ces règles, avec 5 voix pour sur 8 (il "
+        "en faut 6).",
     )
 
 
@@ -84,9 +86,9 @@ def test_replay_gains_quorum_under_a_lower_share():
     opening_and_closing.close_without_quorum(meeting=meeting)
     tone, text = verdict(meeting, quorum=(1, 10))
     assert tone == "gained" and text.startswith(
-        "Quorum manqué avec un quart, atteint avec un dixième : 1 sur 8"
+        "Quorum non atteint avec un quart, atteint avec un dixième : 1 sur 8"
     )
-    assert "sans minimum : 1 sur 8 membres qui votent." in verdict(meeting, quorum=(0, 1))[1]
+    assert "sans minimum : 1 sur 8 membres ayant voix délibérative." in verdict(meeting, quorum=(0, 1))[1]
 
 
 def test_replay_recounts_proxies_and_reports_unknowns():
@@ -99,10 +101,10 @@ def test_replay_recounts_proxies_and_reports_unknowns():
         )
     meeting = held(meeting, "Hôpitaux 1")
     tone, text = verdict(meeting, proxy_cap=0)
-    assert tone == "lost" and "Quorum atteint alors, manqué ainsi : 1 sur 8" in text
+    assert tone == "lost" and "Quorum atteint en séance, non atteint avec ces règles : 1 sur 8" in text
     assert verdict(meeting, proxy_cap=1)[0] == "same"
     text = verdict(meeting, quorum=(1, 2), proxy_cap=3)[1]
-    assert "D’autres pouvoirs auraient pu être donnés" in text
+    assert "La simulation ne tient pas compte des autres pouvoirs qui auraient pu être donnés" in text
 
 
 def test_replay_names_only_the_items_that_would_have_lacked_quorum():
@@ -122,7 +124,7 @@ def test_replay_applies_other_vote_weights_and_remote_attendance_rules():
     meeting = held(assembly(), "Hôpitaux 1", "Libéraux 1")
     create_draft_rules(meeting)
     CollegeVoices.objects.filter(college=College.objects.get(name="Libéraux")).update(voices=0)
-    assert "1 sur 4 membres qui votent, il en faut 1" in verdict(meeting)[1]
+    assert "1 sur 4 membres ayant voix délibérative, il en faut 1" in verdict(meeting)[1]
     CollegeVoices.objects.update(voices=1)
     Presence.objects.filter(participant=get_participant(meeting, "Libéraux 1")).update(remote=True)
     assert verdict(meeting, remote_attendance=True)[0] == "same"
@@ -134,9 +136,9 @@ def test_replay_reports_why_something_cannot_be_replayed():
     Presence.objects.all().delete()
     assert verdict(meeting, quorum=(1, 3))[0] == "lost", "the totals of the stamp are enough for a share"
     tone, text = verdict(meeting, proxy_cap=1)
-    assert tone == "unknown" and "du constat (2 sur 8) restent les totaux" in text
+    assert tone == "unknown" and "seuls les totaux du constat sont conservés (2 sur 8)" in text
     meeting.stamps.all().delete()
-    assert "Aucun constat de quorum" in verdict(meeting)[1]
+    assert "aucun constat de quorum" in verdict(meeting)[1]
 
 
 def test_replay_reports_missed_notice_under_longer_notice_period():
@@ -144,7 +146,7 @@ def test_replay_reports_missed_notice_under_longer_notice_period():
     meeting = reload_meeting(meeting)
     Meeting.objects.update(convened_at=meeting.starts_at - timedelta(days=16))
     (replayed,) = replay_meetings(meeting.body, create_draft_rules(meeting, notice_days=21))
-    assert replayed.notice.replace("\u00a0", " ") == "Convoquée trop tard : 16 jours avant, il en faut 21."
+    assert replayed.notice.replace("\u00a0", " ") == "Convoquée trop tard : 16 jours avant, au lieu de 21."
     (replayed,) = replay_meetings(meeting.body, create_draft_rules(meeting, notice_days=16))
     assert replayed.notice == ""
 

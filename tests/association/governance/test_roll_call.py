@@ -47,7 +47,7 @@ def test_roll_call_combines_with_phone_votes_and_is_listed_in_minutes(secretary)
     answers(absent=elector("Libéraux 1"))
     assert "Les 2 autres sont pour" in read(secretary.get(roll_call_url))
     assert "Restent : 0" in read(answers(autres="1"))
-    assert "plus personne à appeler" in read(answers(autres="1"))
+    assert "Tous les membres ont déjà été appelés" in read(answers(autres="1"))
     response = answers(fin="1")
     assert response["HX-Retarget"] == "#console-live"
     assert "Partage égal des voix : 2 voix pour, 2 contre, 1 abstention" in read(response)
@@ -55,7 +55,7 @@ def test_roll_call_combines_with_phone_votes_and_is_listed_in_minutes(secretary)
     ballot = corrections.reopen_count(ballot=again_(ballot), because="Hôpitaux 3 avait dit pour")
     answers(pour=elector("Hôpitaux 3"))
     assert "Adoptée : 3 voix pour, 1 contre, 1 abstention" in read(answers(fin="1"))
-    assert "rien n’est noté" in read(answers(pour=elector("Hôpitaux 1")))
+    assert "rien n’a été enregistré" in read(answers(pour=elector("Hôpitaux 1")))
     assert recount(again_(ballot).sheet)[1] == []
     minutes.draft_minutes(meeting=closed(reload_meeting(meeting)))
     text = read_pdf(secretary.get(meeting_action_url(meeting, "minutes")).getvalue()).words
@@ -76,7 +76,7 @@ def test_member_who_left_is_excluded_when_remaining_members_vote_for(secretary):
     assert "Hôpitaux 4 a quitté la salle" in read(secretary.get(roll_call_url))
     elector_id = ballot.electors.get(participant=get_participant(meeting, "Hôpitaux 4")).pk
     assert re.search(rf'name="pour" value="{elector_id}"[^>]* disabled', secretary.get(roll_call_url).text)
-    assert "notez d’abord son retour" in read(
+    assert "enregistrez d’abord son retour" in read(
         secretary.post(roll_call_url, {"pour": elector_id}, headers=HTMX)
     )
     secretary.post(roll_call_url, {"autres": "1"})
@@ -115,8 +115,8 @@ def test_roll_call_has_no_show_of_hands_and_secret_ballot_has_no_roll_call(secre
     ballots.cancel_ballot(ballot=ballot, because="Le secret est demandé")
     secret = ballots.open_ballot(resolution=ballot.resolution, secret=True, by_phone=True)
     roll_call_url = f"{console_url(meeting, 'roll_call')}?scrutin={secret.pk}"
-    assert "n’est pas à l’appel" in read(secretary.get(roll_call_url))
-    assert "rien n’est noté" in read(secretary.post(roll_call_url, {"autres": "1"}, headers=HTMX))
+    assert "n’est en cours pour ce vote" in read(secretary.get(roll_call_url))
+    assert "rien n’a été enregistré" in read(secretary.post(roll_call_url, {"autres": "1"}, headers=HTMX))
     assert not secret.electors.filter(voted=True).exists()
 
 
@@ -148,7 +148,9 @@ def get_vote_notifications(participant, ballot):
         tell_noted_answers.call(ballot.pk)
     sent = mailed(participant.person.preferred_email)
     return [
-        " ".join(message.text.split()) for message in sent if message.subject.startswith("Un vote est noté")
+        " ".join(message.text.split())
+        for message in sent
+        if message.subject.startswith("Un vote est enregistré")
     ]
 
 
@@ -173,7 +175,7 @@ def hold_roll_call(meeting):
 def test_roll_call_notifies_proxy_givers_and_nobody_in_the_room(giver):
     ballot = hold_roll_call(giver.meeting)
     (notification,) = get_vote_notifications(giver, ballot)
-    assert "il note « contre »" in notification
+    assert "le vote enregistré est « contre »" in notification
     assert not [
         number
         for number in "123"
@@ -191,8 +193,8 @@ def test_vote_notification_does_not_quote_confidential_resolution(giver):
 def test_former_representative_is_sent_neither_resolution_nor_vote(giver):
     giver.organisation.representatives.update(person=factories.person(email="suite@chu.invalid"))
     assert not get_vote_notifications(giver, hold_roll_call(giver.meeting))
-    assert mailed(giver.person.preferred_email)[-1].subject.startswith("Quelqu’un a agi")
-    assert mailed("suite@chu.invalid")[-1].subject.startswith("Un vote est noté")
+    assert mailed(giver.person.preferred_email)[-1].subject.startswith("Participation enregistrée")
+    assert mailed("suite@chu.invalid")[-1].subject.startswith("Un vote est enregistré")
 
 
 def test_end_roll_call_is_refused_for_secret_ballot():

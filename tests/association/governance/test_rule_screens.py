@@ -35,8 +35,8 @@ def test_rules_are_displayed_as_plain_sentences(secretary, assembly):
     assert "Règles de l’instance « AG », version 1" in page and "En vigueur" in page
     page = shown(secretary.get(rules.get_backoffice_url()))
     for expected in (
-        "Il faut un quart des membres qui votent, présents ou représentés.",
-        "Hôpitaux : chaque membre a une voix. Amis du réseau : chaque membre est entendu sans voter",
+        "Il faut un quart des membres ayant voix délibérative, présents ou représentés.",
+        "Hôpitaux : chaque membre a une voix. Amis du réseau : chaque membre a voix consultative",
         "à vérifier dans vos statuts",
         "Comparez-les à vos statuts",
         "Préparer la version suivante",
@@ -51,7 +51,9 @@ def test_next_version_is_drafted_previewed_and_adopted(secretary, assembly):
     changed = {"notice_days": 21, "notice_article": "Statuts, art. 9", "ordinary-quorum_denominator": 3}
     data = draft_form_data(secretary, draft, **changed, **{"dissolution-ruled": None})
     page = shown(secretary.post(at("modifier", draft), data | {"relire": "1"}))
-    assert "Il faut un tiers des membres qui votent" in page and "Ces règles n’en disent plus rien" in page
+    assert (
+        "Il faut un tiers des membres ayant voix délibérative" in page and "Cette règle est supprimée" in page
+    )
     versions = RuleSet.objects.filter(body=assembly)
     assert statutes.compare_statutes(*map(statutes.load_statutes, versions)) == [], (
         "reading again saves nothing"
@@ -61,7 +63,9 @@ def test_next_version_is_drafted_previewed_and_adopted(secretary, assembly):
     assert "les règles sont enregistrées" in page and "au moins 21 jours avant la séance" in page
     assert "Statuts, art. 9" in shown(secretary.get(at("history", draft)))
     page = secretary.get(at("adopter", draft))
-    assert "La convocation part au moins 15 jours avant" in shown(page), "what it was, beside what it becomes"
+    assert "La convocation est envoyée au moins 15 jours avant" in shown(page), (
+        "what it was, beside what it becomes"
+    )
 
     initial = page.context["form"].initial
     page = shown(secretary.post(at("adopter", draft), initial | {"effective_on": "", "adopted_by": ""}))
@@ -83,8 +87,9 @@ def test_invalid_rules_show_errors_and_keep_input(secretary, assembly):
         page = shown(
             secretary.post(at("modifier", draft), draft_form_data(secretary, draft, **invalid) | extra_data)
         )
-        for expected in ("Un quorum est au plus la totalité", "Une part des membres est au plus la totalité",
-                      "Champ requis", "corrigez-le pour relire", 'value="33"'):  # fmt: skip
+        for expected in ("Le quorum ne peut pas dépasser 100 %",
+                         "La proportion ne peut pas dépasser la totalité des membres",
+                      "Champ requis", "corrigez-le pour afficher l’aperçu", 'value="33"'):  # fmt: skip
             assert expected in page, expected
     assert secretary.post(at("modifier", draft), {}).status_code == 200, "a form sent empty is shown again"
     assert secretary.post(reverse("ruleset:agenda", args=[assembly.pk]), {}).status_code == 200
@@ -92,7 +97,7 @@ def test_invalid_rules_show_errors_and_keep_input(secretary, assembly):
     draft.notice_days = 20
     draft.save()
     page = secretary.post(at("modifier", draft), stale_data)
-    assert "Quelqu’un a changé cette version" in shown(page) and 'value="33"' in shown(page)
+    assert "Quelqu’un a modifié cette version" in shown(page) and 'value="33"' in shown(page)
     draft.refresh_from_db()
     assert draft.notice_days == 20
 

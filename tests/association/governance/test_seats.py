@@ -130,7 +130,7 @@ def test_bulk_seat_creation_continues_numbering(board):
     mandates.close_seat(seat=board.seats.get(label="Siège 56"), on=date(2024, 1, 1))
     (new_seat,) = create_seats(body=board, numbers={hospitals: 1}, start_on=BEGUN)
     assert new_seat.label == "Siège 57"
-    with pytest.raises(BusinessRuleError, match="Dites combien"):
+    with pytest.raises(BusinessRuleError, match="Indiquez un nombre"):
         create_seats(body=board, numbers={hospitals: 0}, start_on=BEGUN)
     with pytest.raises(BusinessRuleError, match="n’a pas de sièges"):
         create_seats(body=Body.objects.get(kind="assembly"), numbers={hospitals: 1}, start_on=BEGUN)

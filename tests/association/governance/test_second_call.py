@@ -93,10 +93,10 @@ def test_item_without_quorum_is_carried_over_even_if_later_item_had_quorum(secre
 def test_second_call_refuses_new_or_changed_decision_items():
     second = call_again(without_quorum())
     for fields in ({"title": "Dissolution", "kind": "decision"}, {"title": "Un élu", "kind": "election"}):
-        with pytest.raises(BusinessRuleError, match="que la première avait à son ordre du jour"):
+        with pytest.raises(BusinessRuleError, match="peut délibérer que sur l’ordre du jour"):
             agendas.add_item(meeting=second, **fields)
     for change in ({"title": "Dissolution"}, {"regime": "extraordinary"}):
-        with pytest.raises(BusinessRuleError, match="que la première avait à son ordre du jour"):
+        with pytest.raises(BusinessRuleError, match="peut délibérer que sur l’ordre du jour"):
             agendas.change_item(item=second.items.get(title="Rapport moral"), **change)
     agendas.add_item(meeting=second, title="Un point d’information")
     agendas.change_item(item=second.items.get(title="Rapport moral"), minutes=30)
@@ -109,7 +109,7 @@ def test_second_call_moved_before_statutory_delay_cannot_be_convened():
     second = call_again(meeting)
     sooner = second.starts_at - timedelta(days=9)
     agendas.update_draft_meeting(meeting=second, starts_at=sooner, ends_at=sooner + timedelta(hours=1))
-    with pytest.raises(BusinessRuleError, match="La seconde séance se tient au plus tôt le"):
+    with pytest.raises(BusinessRuleError, match="La seconde séance peut se tenir au plus tôt le"):
         convocation.convene(meeting=second)
 
 
@@ -201,6 +201,6 @@ def test_meeting_cannot_close_without_quorum_before_its_start_time():
     starts_at = timezone.now() + timedelta(hours=2)
     Meeting.objects.update(starts_at=starts_at, ends_at=starts_at + timedelta(hours=2))
     meeting = opening_and_closing.open_meeting(meeting=meeting)
-    with pytest.raises(BusinessRuleError, match="la carence ne se constate pas avant"):
+    with pytest.raises(BusinessRuleError, match="la carence ne peut pas être constatée avant"):
         opening_and_closing.close_without_quorum(meeting=meeting)
     assert reload_meeting(meeting).state == "open"

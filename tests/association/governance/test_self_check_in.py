@@ -56,15 +56,15 @@ def test_room_code_checks_member_in_and_voids_their_proxy(client, meeting):
     )
     opened(meeting)
     assert "Je suis dans la salle" in shown(client.get(path))
-    assert "Ce n’est pas le code" in arrives(client, path, "12345")
+    assert "Code incorrect. Saisissez le code" in arrives(client, path, "12345")
     assert not Presence.objects.exists()
     for _ in range(2):
-        assert "Vous êtes noté présent" in arrives(client, path, f"{code[:3]} {code[3:]}")
+        assert "Votre présence est enregistrée" in arrives(client, path, f"{code[:3]} {code[3:]}")
     presence = Presence.objects.get()
     assert presence.person == get_participant(meeting, "Hôpitaux 1").person and not presence.remote
     assert Proxy.objects.get().end == Proxy.End.GIVER_CAME
     assert warnings_to(presence.person) == ["Un pouvoir est donné"], "only the proxy that staff noted"
-    assert "son départ se note à l’accueil" in shown(client.post(path, {"act": "leave"}))
+    assert "son départ doit être signalé à l’accueil" in shown(client.post(path, {"act": "leave"}))
     client.force_login(create_account_for(presence.person))
     client.post(path, {"act": "leave"})
     presence.refresh_from_db()
@@ -77,8 +77,8 @@ def test_absent_deputy_cannot_check_out_the_attendee(client, meeting):
     client.force_login(create_account_for(deputy))
     path = f"/espace/instances/{get_participant(meeting, 'Hôpitaux 1').pk}/"
     page = shown(client.get(path))
-    assert "Alix de Hôpitaux 1 siège depuis" in page and "Noter mon départ" not in page
-    assert "son départ se note à l’accueil" in shown(client.post(path, {"act": "leave"}))
+    assert "Alix de Hôpitaux 1 siège depuis" in page and "Signaler mon départ" not in page
+    assert "son départ doit être signalé à l’accueil" in shown(client.post(path, {"act": "leave"}))
     assert Presence.objects.get().left_at is None
 
 
@@ -88,8 +88,8 @@ def test_forwarded_link_cannot_check_out_the_attendee(client, meeting):
         get_participant(opened(meeting), "Hôpitaux 1"),
     )
     first_presence = attendance.record_arrival(participant=participant)
-    assert "Noter mon départ" not in arrives(client, path, get_arrival_code(meeting))
-    assert "son départ se note à l’accueil" in shown(client.post(path, {"act": "leave"}))
+    assert "Signaler mon départ" not in arrives(client, path, get_arrival_code(meeting))
+    assert "son départ doit être signalé à l’accueil" in shown(client.post(path, {"act": "leave"}))
     client.force_login(create_account_for(participant.person))
     client.post(path, {"act": "leave"})
     assert Presence.objects.get().left_at
@@ -152,7 +152,7 @@ def test_blank_proxy_can_be_reassigned_when_its_holder_leaves(secretary, meeting
     proxies.assign_blank_proxies(meeting=meeting)
     assert Proxy.objects.get().holder == get_participant(meeting, "Hôpitaux 1")
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
-    assert "Confier 1 pouvoir en blanc" in read(secretary.get(console_url(meeting)))
+    assert "Attribuer 1 pouvoir en blanc" in read(secretary.get(console_url(meeting)))
     proxies.assign_blank_proxies(meeting=meeting)
     assert Proxy.objects.get(ended_at=None).holder == get_participant(meeting, "Hôpitaux 2")
 
@@ -162,9 +162,11 @@ def test_room_code_cannot_be_brute_forced(client, meeting):
     code = get_arrival_code(move_start_to_now(meeting))
     for _ in range(5):
         arrives(client, path, "000000")
-    assert "Trop de codes essayés" in arrives(client, path, code)
+    assert "Trop de tentatives" in arrives(client, path, code)
     assert not Presence.objects.exists()
-    assert "noté présent" in arrives(client, other, code), "the others of the room are not kept out"
+    assert "Votre présence est enregistrée" in arrives(client, other, code), (
+        "the others of the room are not kept out"
+    )
 
 
 def test_remote_check_in_works_if_rules_allow(client, meeting):
@@ -172,7 +174,7 @@ def test_remote_check_in_works_if_rules_allow(client, meeting):
     assert "se tient sur place" in arrives(client, path, get_arrival_code(meeting), where="remote")
     Meeting.objects.update(mode=Meeting.Mode.MIXED)
     assert "Je suis à distance" not in shown(client.get(path))
-    assert "Les statuts n’admettent pas la présence à distance" in arrives(
+    assert "Les statuts n’autorisent pas la participation à distance" in arrives(
         client, path, get_arrival_code(meeting), where="remote"
     )
     type(meeting.rule_set).objects.update(remote_attendance=True)
@@ -185,12 +187,12 @@ def test_deputy_checks_in_from_personal_space(client, meeting):
     deputy = create_deputy(get_participant(meeting, "Hôpitaux 1").organisation)
     client.force_login(create_account_for(deputy))
     move_start_to_now(meeting)
-    assert "Je suis là" in shown(client.get("/espace/"))
+    assert "Signaler ma présence" in shown(client.get("/espace/"))
     path = f"/espace/instances/{get_participant(meeting, 'Hôpitaux 1').pk}/"
-    assert "noté présent" in arrives(client, path, get_arrival_code(meeting))
+    assert "Votre présence est enregistrée" in arrives(client, path, get_arrival_code(meeting))
     presence = Presence.objects.get()
     assert presence.person == deputy and presence.recorded_by == deputy.user
-    assert "Je suis là" not in shown(client.get("/espace/"))
+    assert "Signaler ma présence" not in shown(client.get("/espace/"))
     assert "Claude Second siège depuis" in shown(client.get(get_convocation_link(meeting, "Hôpitaux 1")))
 
 

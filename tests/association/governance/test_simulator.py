@@ -32,9 +32,7 @@ def test_simulator_shows_failing_college_and_members_to_call(secretary, meeting)
     assert "Le quorum manquerait" in page and "Libéraux : 0 sur 4, il en faut 2" in page
     assert "2 membres suffisent" in page and "05 61 00 00 42" in page
     # A member who declined is listed after those to call.
-    assert (
-        page.index("Libéraux 2") < page.index("Et si d’autres venaient") < page.index("Libéraux 1 Libéraux")
-    )
+    assert page.index("Libéraux 2") < page.index("Autres membres") < page.index("Libéraux 1 Libéraux")
 
 
 def test_what_if_scenario_saves_nothing(secretary, meeting):

@@ -29,22 +29,22 @@ def get_rule_sentences(rules=None, decisions=None, voices=(), **about):
 @pytest.mark.parametrize(
     ("key", "rules", "sentence"),
     [
-        ("notice", {"notice_days": 1}, "La convocation part au moins 1 jour avant la séance, avec l’ordre du "
-         "jour."),
+        ("notice", {"notice_days": 1}, "La convocation est envoyée au moins 1 jour avant la séance, avec "
+         "l’ordre du jour."),
         ("callers", {}, "La séance est convoquée par la présidence, par le conseil d’administration ou par "
          "un quart des membres."),
         ("callers", {"board_calls": False, "callers_numerator": 0}, "La séance est convoquée par la "
          "présidence."),
-        ("proxies", {"proxy_cap": 0}, "Le vote par pouvoir n’est pas admis : on vote soi-même."),
-        ("proxies", {}, "Un absent peut donner pouvoir à un autre membre de son collège. Chacun porte "
-         "2 pouvoirs au plus, en plus de sa propre voix."),
-        ("secret", {}, "On élit des personnes au scrutin secret. Le reste se vote à main levée, ou au "
-         "scrutin secret dès qu’un membre le demande."),
-        ("secret", {"secret_for_people": False, "secret_on_request_of": 0}, "On vote à main levée."),
-        ("remote", {"remote_attendance": True}, "On peut prendre part à la séance à distance, et "
-         "compter dans le quorum ; le vote électronique se fait sur place seulement."),
-        ("casting", {"casting_vote": False}, "Quand les voix se partagent également, la décision n’est pas "
-         "adoptée."),
+        ("proxies", {"proxy_cap": 0}, "Le vote par procuration n’est pas autorisé."),
+        ("proxies", {}, "Un membre absent peut donner pouvoir à un autre membre de son collège. Chaque "
+         "membre peut détenir 2 pouvoirs au plus, en plus de sa propre voix."),
+        ("secret", {}, "Les élections ont lieu au scrutin secret. Les autres votes ont lieu à main levée, "
+         "ou au scrutin secret dès qu’un membre le demande."),
+        ("secret", {"secret_for_people": False, "secret_on_request_of": 0},
+         "Les votes ont lieu à main levée."),
+        ("remote", {"remote_attendance": True}, "La participation à distance est autorisée et compte dans "
+         "le quorum. Le vote électronique a lieu sur place uniquement."),
+        ("casting", {"casting_vote": False}, "En cas d’égalité des voix, la décision n’est pas adoptée."),
     ],
 )  # fmt: skip
 def test_rule_is_rendered_as_a_sentence(key, rules, sentence):
@@ -64,7 +64,7 @@ def test_quorum_and_majority_sentences_are_rendered_for_each_regime():
         "plus de la moitié de tous les votes, blancs et abstentions compris" in sentences["ordinary_majority"]
     )
     assert sentences["dissolution_quorum"] == "Il faut la moitié des voix, présentes ou représentées."
-    assert "décide avec un dixième des voix, présentes ou représentées" in sentences["dissolution_second"]
+    assert "délibère avec un dixième des voix, présentes ou représentées" in sentences["dissolution_second"]
     assert "deux tiers des voix pour et contre" in sentences["dissolution_majority"]
     no_quorum = DecisionRule(regime="ordinary", quorum_numerator=0)
     assert "ordinary_second" not in get_rule_sentences(decisions=[no_quorum]), (
@@ -82,13 +82,13 @@ def test_vote_weight_sentence_names_colleges_only_when_weights_differ():
         VoteWeight(4, "3C", 1),
     ]
     assert get_rule_sentences(voices=voices)["voices"] == (
-        "Hôpitaux : chaque membre a 2 voix. Libéraux · 3C : chaque membre a une voix. "
-        "Amis : chaque membre est entendu sans voter (voix consultative)."
+        "Hôpitaux : chaque membre a 2 voix. Libéraux · 3C : chaque membre a une voix. Amis : chaque membre "
+        "a voix consultative."
     )
     assert get_rule_sentences(voices=voices[1:2], of_members=False)["voices"] == "Chaque siège a une voix."
     types = [VoteWeight(1, "CHU", 4), VoteWeight(2, "Clinique", 2)]
     assert get_rule_sentences(voices=voices[1:2], types=types)["voices"] == (
-        "Chaque membre a une voix. Mais, par type d’organisation, CHU : chaque membre a 4 voix. "
+        "Chaque membre a une voix. Exceptions par type d’organisation, CHU : chaque membre a 4 voix. "
         "Clinique : chaque membre a 2 voix."
     )
 
@@ -151,9 +151,9 @@ def test_next_version_copies_current_one_and_applies_from_its_date(assembly):
     assert "21" in entry.values["notice"][1]
 
     day = timezone.localdate() + timedelta(days=60)
-    with pytest.raises(BusinessRuleError, match="par quelle décision"):
+    with pytest.raises(BusinessRuleError, match="Indiquez la décision"):
         statutes.adopt_rules(rule_set=draft, effective_on=day, adopted_by=" ")
-    with pytest.raises(BusinessRuleError, match="choisissez un jour plus tard"):
+    with pytest.raises(BusinessRuleError, match="choisissez une date postérieure"):
         statutes.adopt_rules(rule_set=draft, effective_on=date(2021, 1, 1), adopted_by="AGE")
     statutes.adopt_rules(rule_set=draft, effective_on=day, adopted_by="AGE du 12 mai")
     versions = assembly.rule_sets
@@ -169,7 +169,7 @@ def test_adopted_version_cannot_be_changed_discarded_or_adopted_again(assembly):
         lambda: statutes.discard_rules(rule_set=adopted),
         lambda: statutes.adopt_rules(rule_set=adopted, effective_on=date(2090, 1, 1), adopted_by="Moi"),
     ):
-        with pytest.raises(BusinessRuleError, match="elle ne change plus"):
+        with pytest.raises(BusinessRuleError, match="elle n’est plus modifiable"):
             action()
 
 
@@ -177,7 +177,7 @@ def test_draft_version_is_validated_and_can_be_discarded(assembly):
     draft = statutes.draft_rules(body=assembly)
     with pytest.raises(BusinessRuleError, match="Rien ne change"):
         statutes.change_rules(**build_rule_changes(draft))
-    with pytest.raises(BusinessRuleError, match="au plus la totalité"):
+    with pytest.raises(BusinessRuleError, match="ne peut pas dépasser 100 %"):
         statutes.change_rules(**build_rule_changes(draft, callers_numerator=5))
     fingerprint = statutes.get_rule_set_fingerprint(draft)
     statutes.change_rules(
@@ -185,7 +185,7 @@ def test_draft_version_is_validated_and_can_be_discarded(assembly):
     )
     with pytest.raises(statutes.RuleSetChangedError):
         statutes.change_rules(**build_rule_changes(draft, notice_days=3), seen_as=fingerprint)
-    with pytest.raises(BusinessRuleError, match="Personne ne pourrait convoquer"):
+    with pytest.raises(BusinessRuleError, match="Indiquez qui peut convoquer"):
         statutes.adopt_rules(rule_set=draft, effective_on=date(2090, 1, 1), adopted_by="AGE")
     statutes.discard_rules(rule_set=draft)
     with pytest.raises(BusinessRuleError, match="n’existe plus"):

@@ -84,5 +84,5 @@ def test_erased_candidate_blocks_ballot_and_cannot_get_a_seat(held):
     erase_person(person=erased)
     with pytest.raises(BusinessRuleError, match="retirez d’abord cette candidature"):
         hold_round(held)
-    with pytest.raises(BusinessRuleError, match="ne reçoit pas de siège"):
+    with pytest.raises(BusinessRuleError, match=", aucun siège ne peut lui être attribué"):
         validate_seat_holder(held.seats.first(), Person.objects.get(pk=erased.pk), None)

@@ -76,7 +76,7 @@ def test_codes_are_printed_in_two_clicks_for_those_without_an_account(secretary)
     assert "Imprimer 7 codes" in read(secretary.get(console_url(meeting, "codes")))
     assert secretary.post(console_url(meeting, "codes")).content.startswith(b"%PDF")
     assert VotingCode.objects.count() == 7
-    assert "les anciens billets n’ouvriront plus rien" in read(secretary.get(console_url(meeting, "codes")))
+    assert "les anciens billets ne seront plus valables" in read(secretary.get(console_url(meeting, "codes")))
 
 
 def test_use_of_voting_code_is_visible_to_its_owner_before_result(secretary):
@@ -92,7 +92,7 @@ def test_use_of_voting_code_is_visible_to_its_owner_before_result(secretary):
         assert "Votre vote est enregistré" in read(
             phone.post("/vote/", vote_form_data(phone, "for", "/vote/"), follow=True)
         )
-    assert "a déjà servi" in read(Client().post("/vote/", {"code": codes["Hôpitaux 2"]})), (
+    assert "a déjà été utilisé" in read(Client().post("/vote/", {"code": codes["Hôpitaux 2"]})), (
         "the member's ticket"
     )
     ballots.close_phone_voting(ballot=ballot)

@@ -74,7 +74,7 @@ TEXTS = [
             "extraordinary majority": (90, 60),
             "dissolution quorum": (180, 91),
         },
-        ["Il faut la moitié plus un des membres qui votent, présents ou représentés"],
+        ["Il faut la moitié plus un des membres ayant voix délibérative, présents ou représentés"],
     ),
     Text(
         "Réseau de cancérologie de Lorraine, assemblée",
@@ -98,10 +98,10 @@ TEXTS = [
         },
         {"ordinary quorum": (12, 7), "ordinary majority": (7, 4)},
         [
-            "Il faut la moitié plus un des membres qui votent, sans compter les pouvoirs",
-            "celle qui l’emporte a tous les sièges. Au premier tour, on est élu avec plus de la moitié",
+            "Il faut la moitié plus un des membres ayant voix délibérative, sans compter les pouvoirs",
+            "celle qui l’emporte a tous les sièges. La majorité absolue",
         ],
-        ["être élu au premier tour par la moitié des présents"],
+        ["une élection au premier tour à la moitié des présents"],
     ),
     Text(
         "Réseau de cancérologie de Nouvelle-Aquitaine",
@@ -109,7 +109,7 @@ TEXTS = [
         ASSEMBLY,
         {"voices": {"Partenaires": 0}},
         {},
-        ["Partenaires : chaque membre est entendu sans voter (voix consultative)"],
+        ["Partenaires : chaque membre a voix consultative"],
     ),
     Text(
         "Groupement de coopération sanitaire",
@@ -126,7 +126,10 @@ TEXTS = [
         ASSEMBLY,
         part("callers", 1, 3) | {"election_method": "people", "first_round_absolute": True},
         {"callers": (60, 20)},
-        ["Au premier tour, on est élu avec plus de la moitié des suffrages exprimés"],
+        [
+            "La majorité absolue des suffrages exprimés est requise au premier tour, puis la majorité "
+            "relative suffit"
+        ],
         ["un nombre de voix propre à chaque membre", "une prime à la liste arrivée en tête"],
     ),
     Text(
@@ -142,7 +145,7 @@ TEXTS = [
             "first_round_absolute": None,
         },
         {"ordinary quorum": (15, 8)},
-        ["Chacun porte un seul pouvoir", "Qui a le plus de voix est élu, dès le premier tour"],
+        ["Chaque membre peut détenir un seul pouvoir", "La majorité relative suffit dès le premier tour"],
     ),
     Text(
         "Association agréée de pêche, dissolution",
@@ -164,7 +167,7 @@ TEXTS = [
         | part("extraordinary-second", 1, 4)
         | part("extraordinary-majority", 2, 3),
         {"ordinary quorum": (90, 23), "extraordinary quorum": (90, 45), "extraordinary second": (90, 23)},
-        ["décide avec un quart des membres qui votent"],
+        ["délibère avec un quart des membres ayant voix délibérative"],
         ["le vote par correspondance"],
     ),
     Text(

@@ -226,7 +226,7 @@ def test_an_urn_holds_votes_of_one_weight_and_hides_small_colleges(room, rule, s
         (Tally(5, 4, 2, {}), 1, "plus de bulletins blancs"),
         (Tally(5, 0, 0, {"1": 6}), 3, "plus de voix"),
         (Tally(5, 0, 0, {"1": 5, "2": 5, "3": 5, "4": 5}), 3, "d’un à 3 noms"),
-        (Tally(5, 0, 0, {"1": 2}), 3, "ne s’accordent pas"),
+        (Tally(5, 0, 0, {"1": 2}), 3, "ne correspondent pas aux"),
         (Tally(5, 0, 0, {"1": 5, "2": 5}), 3, None),
     ],
 )

@@ -41,7 +41,7 @@ def vote(phone, ballot, choice, **data):
 
 def test_resolution_is_written_put_to_the_vote_and_counted_at_the_console(secretary):
     meeting = sitting()
-    assert "Rien n’est encore à voter" in read(secretary.get(console_url(meeting)))
+    assert "Aucun texte à voter" in read(secretary.get(console_url(meeting)))
     page_text = read(
         secretary.post(console_url(meeting, "text"), {"mots": "Le budget est adopté."}, headers=HTMX)
     )
@@ -51,11 +51,11 @@ def test_resolution_is_written_put_to_the_vote_and_counted_at_the_console(secret
     assert "À main levée" in read(secretary.get(open_url))
     assert "8 votants" in read(secretary.post(open_url, {"comment": "mains"}, headers=HTMX))
     count_url = f"{console_url(meeting, 'count')}?scrutin={Ballot.objects.get().pk}"
-    assert "Qui est contre ? Qui s’abstient ?" in read(secretary.get(count_url))
+    assert "Votes contre et abstentions" in read(secretary.get(count_url))
     for typed, error in (
         ({"0-against": "9"}, "9 votes pour 8 votants"),
         ({"0-against": "deux"}, "nombres entiers"),
-        ({}, "Si personne n’est contre, écrivez 0"),
+        ({}, "Si personne n’est contre, saisissez 0"),
     ):
         assert error in read(secretary.post(count_url, typed, headers=HTMX))
     confirmation_text = read(secretary.post(count_url, {"0-against": "7"}, headers=HTMX))
@@ -92,19 +92,19 @@ def test_members_vote_in_secret_from_their_telephones(secretary):
     first_phone, second_phone = signed_in(meeting, "Hôpitaux 1"), signed_in(meeting, "Libéraux 1")
     assert "Aucun vote n’est ouvert" in read(first_phone.get("/espace/instances/voter/"))
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
-    assert "On vote en ce moment" in read(first_phone.get("/espace/"))
-    assert "Choisissez d’abord" in vote(first_phone, ballot, [])
+    assert "Vote en cours" in read(first_phone.get("/espace/"))
+    assert "Faites un choix avant de voter" in vote(first_phone, ballot, [])
     assert "pas proposé" in vote(first_phone, ballot, ["peut-être"])
     assert "Votre vote est enregistré" in vote(first_phone, ballot, ["for"])
     elector_id = ballot.electors.get(participant=get_participant(meeting, "Hôpitaux 1")).pk
-    assert "compte une fois" in vote(first_phone, ballot, ["against"], pour=elector_id)
+    assert "vote secret ne peut pas être modifié" in vote(first_phone, ballot, ["against"], pour=elector_id)
     assert "Votre vote est enregistré" in read(first_phone.get("/espace/instances/voter/"))
     vote(second_phone, ballot, ["blanc"])
     assert "2 sur 8 votants ont voté" in read(secretary.get(console_url(meeting)))
     close_response = secretary.post(console_url(meeting, "votes"), {"clore": ballot.pk}, headers=HTMX)
     assert "6 votants restent : comptez-les, ou rouvrez le vote" in read(close_response)
     assert "clos" in vote(second_phone, ballot, ["for"])
-    assert "On vote à nouveau" in read(
+    assert "Le vote par téléphone est rouvert" in read(
         secretary.post(console_url(meeting, "votes"), {"rouvrir": ballot.pk}, headers=HTMX)
     )
     assert "Votez depuis votre téléphone : testserver/vote" in read(
@@ -134,32 +134,32 @@ def test_check_in_code_enables_voting_on_one_phone(secretary):
     code = re.search(r"Code de vote de Hôpitaux 2\s: ([A-Z ]{12})", text)[1]
     phone, other_phone = Client(), Client()
     error_pages = [read(phone.post("/vote/", {"code": "BBBB BBBB BB"})) for _ in range(3)]
-    assert all("n’ouvre aucun vote" in page for page in error_pages)
+    assert all("n’est pas valide" in page for page in error_pages)
     assert "Le budget est adopté" in read(phone.post("/vote/", {"code": code.lower()}, follow=True))
-    assert "déjà servi" in read(other_phone.post("/vote/", {"code": code}))
+    assert "déjà été utilisé" in read(other_phone.post("/vote/", {"code": code}))
     assert "Le budget est adopté" in read(phone.post("/vote/", {"code": code}, follow=True)), "sent again"
     elector = ballot.electors.get(participant=member)
     data = {"scrutin": ballot.pk, "choix": "for", "pour": elector.pk}
     assert "Votre vote est enregistré" in read(phone.post("/vote/", data, follow=True))
-    assert "Entrer" in read(other_phone.post("/vote/", data, follow=True)), "without a code, nothing to vote"
+    assert "Valider" in read(other_phone.post("/vote/", data, follow=True)), "without a code, nothing to vote"
     attendance.record_departure(participant=member)
     attendance.record_arrival(participant=member)
-    assert "Entrer" in read(phone.get("/vote/")), "who left votes no more, even if somebody else sits now"
+    assert "Valider" in read(phone.get("/vote/")), "who left votes no more, even if somebody else sits now"
 
 
 def test_only_present_representatives_can_vote():
     """A person cannot vote if they never arrived, have left, or represent another member."""
     meeting = sitting(colleges=["Hôpitaux"], present=["Hôpitaux 1", "Hôpitaux 2", "Hôpitaux 3"])
     absent_phone = signed_in(meeting, "Hôpitaux 4")
-    assert "notez-vous d’abord présent" in read(absent_phone.get("/espace/instances/voter/"))
+    assert "signalez d’abord votre présence" in read(absent_phone.get("/espace/instances/voter/"))
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
     phone = signed_in(meeting, "Hôpitaux 1")
-    assert "notez-vous d’abord présent" in read(phone.get("/espace/instances/voter/"))
+    assert "signalez d’abord votre présence" in read(phone.get("/espace/instances/voter/"))
     elector = ballot.electors.get(participant=get_participant(meeting, "Hôpitaux 1"))
     stranger = signed_in(meeting, "Hôpitaux 2")
     data = {"scrutin": ballot.pk, "choix": "for", "pour": elector.pk}
-    assert "Dites pour qui" in read(stranger.post("/espace/instances/voter/", data))
+    assert "Indiquez au nom de qui" in read(stranger.post("/espace/instances/voter/", data))
     assert not ballot.electors.filter(voted=True).exists()
 
 
@@ -167,10 +167,10 @@ def test_conflict_of_interest_declared_in_mon_espace_is_settled_at_console(secre
     meeting = sitting()
     member = get_participant(meeting, "Hôpitaux 1")
     phone, url = signed_in(meeting, "Hôpitaux 1"), f"/espace/instances/{member.pk}/"
-    assert "J’ai un intérêt" in read(phone.get(url))
+    assert "Déclarer un lien d’intérêts avec" in read(phone.get(url))
     data = {"act": "interest", "item": meeting.current_item_id, "reason": "Je dirige ce laboratoire."}
-    assert "dira en séance" in read(phone.post(url, data, follow=True))
-    assert "a un intérêt dans ce point : Je dirige ce laboratoire." in read(
+    assert "indiquera en séance" in read(phone.post(url, data, follow=True))
+    assert "a déclaré un lien d’intérêts : Je dirige ce laboratoire." in read(
         secretary.get(console_url(meeting))
     )
     interest = meeting.current_item.interests.get()
@@ -186,9 +186,9 @@ def test_paper_ballots_need_two_matching_counts(secretary, staff):
     other_secretary.force_login(staff(Role.GOVERNANCE_SECRETARY))
     for _ in ("once", "again: one person is not two"):
         text = read(secretary.post(count_url, {"0-for": "5", "0-against": "3"}, headers=HTMX))
-        assert "Une autre personne" in text
+        assert "Une seconde personne" in text
     reply = read(other_secretary.post(count_url, {"0-for": "4", "0-against": "3"}, headers=HTMX))
-    assert "Les deux comptes diffèrent : Pour. Recomptez" in reply
+    assert "Les deux comptages diffèrent : Pour. Recomptez" in reply
     result_text = read(other_secretary.post(count_url, {"0-for": "5", "0-against": "3"}, headers=HTMX))
     assert "Adoptée : 5 voix pour, 3 contre" in result_text
     ballot.refresh_from_db()
@@ -209,7 +209,7 @@ def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(secr
     secretary.post(count_url, paper_count, headers=HTMX)
     assert "Terminer" not in read(secretary.get(console_url(meeting)))
     ending = secretary.post(console_url(meeting, "votes"), {"terminer": ballot.pk}, headers=HTMX)
-    assert "Des bulletins de papier sont déjà comptés" in read(ending)
+    assert "Des bulletins papier ont déjà été comptés" in read(ending)
     dissenting, agreeing = Client(), Client()
     for client in (dissenting, agreeing):
         client.force_login(staff(Role.GOVERNANCE_SECRETARY))
@@ -220,12 +220,12 @@ def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(secr
     (dissenter,) = ballot.sheet["dissenters"]
     assert "équipe du réseau, compte n°" in dissenter
     assert f"celui de {dissenter} en différait" in describe_ballot(ballot)
-    assert "Un autre compte différait" in describe_ballot(ballot, names_counters=False)
+    assert "Un autre comptage différait" in describe_ballot(ballot, names_counters=False)
     assert "équipe du réseau" not in read_pdf(extract_pdf(ballot.resolution)).words, "the public reads it"
 
     corrections.repeat_vote(ballot=ballot, because="Une urne oubliée", secret=True)
     content = secretary.get(f"/admin/resolution/resultat/{ballot.pk}/feuille/").content
-    assert "Ce vote a été refait, et ne vaut plus : Une urne oubliée." in read_pdf(content).words
+    assert "Ce vote a été refait et n’est plus valable : Une urne oubliée." in read_pdf(content).words
     assert "en différait" in read_pdf(content).words
 
 
@@ -236,27 +236,25 @@ def test_assessor_enters_second_count_from_their_phone(secretary):
         f"{console_url(meeting, 'count')}?scrutin={ballot.pk}",
         {"0-for": "5", "0-against": "3"},
     )
-    assert "Nommez d’abord un assesseur" in read(secretary.get(count_url))
+    assert "Pour le second comptage, nommez un assesseur" in read(secretary.get(count_url))
     assessor = get_participant(meeting, "Libéraux 1")
     assessor.presences.update(person=assessor.person)
     appoint_chair(meeting, "Hôpitaux 1", assessors=[assessor.presences.get()])
     phone, other_phone = signed_in(meeting, "Libéraux 1"), signed_in(meeting, "Libéraux 2")
     assert "saisit depuis un téléphone" in read(secretary.get(count_url))
     secretary.post(count_url, paper_count, headers=HTMX)
-    assert "Des bulletins sont à compter" in read(phone.get("/espace/"))
+    assert "Bulletins à dépouiller" in read(phone.get("/espace/"))
     assessor_url = "/espace/instances/compter/"
     assert "Aucun bulletin n’est à compter" in read(other_phone.get(assessor_url))
-    assert "n’est plus à compter" in read(
-        other_phone.post(assessor_url, paper_count | {"scrutin": ballot.pk})
-    )
+    assert "est terminé" in read(other_phone.post(assessor_url, paper_count | {"scrutin": ballot.pk}))
     mismatch_response = phone.post(assessor_url, {"0-for": "4", "0-against": "3", "scrutin": ballot.pk})
-    assert "Les deux comptes diffèrent : Pour. Recomptez" in read(mismatch_response)
+    assert "Les deux comptages diffèrent : Pour. Recomptez" in read(mismatch_response)
     result_text = read(phone.post(assessor_url, paper_count | {"scrutin": ballot.pk}, follow=True))
     assert "Adoptée : 5 voix pour, 3 contre" in result_text
     ballot.refresh_from_db()
     screens = other_phone.get("/espace/instances/voter/"), secretary.get(console_url(meeting, "projector"))
     for text in (*map(read, screens), describe_ballot(ballot)):
-        assert "(Libéraux 1)" in text.partition("8 bulletins de papier, comptés par")[2]
+        assert "(Libéraux 1)" in text.partition("8 bulletins papier, comptés par")[2]
 
 
 def test_arrival_of_former_assessor_cannot_be_undone():
@@ -287,7 +285,7 @@ def test_only_identified_voting_member_can_enter_second_count(secretary, who):
         Person.objects.filter(pk=assessor.person_id).update(to_confirm="identity")
     appoint_chair(meeting, "Hôpitaux 1", assessors=[attendance.record_arrival(participant=assessor)])
     response = phone.post("/espace/instances/compter/", {"0-for": "8", "scrutin": ballot.pk})
-    assert "n’est plus à compter" in read(response)
+    assert "est terminé" in read(response)
 
 
 def test_decision_has_detail_page_extract_and_follow_up(secretary):

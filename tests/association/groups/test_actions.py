@@ -22,23 +22,23 @@ def action(room):
 
 def test_lead_assigns_action_and_member_completes_it(client, lead, room):
     data = {"text": "Relire le référentiel", "owner": room.marc.pk, "due_on": in_days(5)}
-    assert "L’action est notée" in shown(client.post(f"{SCREEN}actions/", data, follow=True))
+    assert "L’action est enregistrée" in shown(client.post(f"{SCREEN}actions/", data, follow=True))
     client.force_login(room.marc.user)
     assert "Relire le référentiel" in shown(client.get("/espace/"))
-    assert "C’est fait" in shown(client.get(ROOM))
+    assert "Marquer comme terminée" in shown(client.get(ROOM))
     action = Action.objects.get()
     page = client.post(f"/espace/groupes/actions/{action.pk}/faite/", follow=True)
-    assert "notée comme faite" in shown(page)
+    assert "marquée comme terminée" in shown(page)
     action.refresh_from_db()
     assert action.done_on == in_days(0)
     assert "Relire le référentiel" not in shown(client.get("/espace/"))
     client.force_login(room.anne.user)
-    assert "faite le" in shown(client.get(SCREEN))
+    assert "terminée le" in shown(client.get(SCREEN))
 
 
 def test_action_is_assigned_to_current_members_only(lead, room):
     page = lead.post(f"{SCREEN}actions/", {"text": "Relire", "owner": room.paul.pk, "due_on": in_days(5)})
-    assert "Rien n’est enregistré" in shown(page)
+    assert "Le formulaire n’a pas été enregistré" in shown(page)
     with pytest.raises(BusinessRuleError, match="pas membre"):
         actions.add_action(group=room.group, text="Relire", owner=room.paul, due_on=in_days(1))
     assert "Paul" not in shown(lead.get(SCREEN)), "the list of owners is the group's members"
@@ -50,7 +50,7 @@ def test_past_due_date_or_meeting_of_another_group_is_refused(lead, room):
     text = shown(lead.post(f"{SCREEN}actions/", data))
     assert "déjà passée" in text
     assert "Relire" in text, "what was typed is still there"
-    with pytest.raises(BusinessRuleError, match="pas de ce groupe"):
+    with pytest.raises(BusinessRuleError, match="appartient à un autre groupe"):
         actions.add_action(
             group=room.group, text="x", owner=room.marc, due_on=in_days(1), meeting=planned(room.other)
         )
@@ -75,7 +75,7 @@ def test_member_cannot_complete_action_of_another(client, room, action):
 def test_lead_completes_or_drops_member_action_only_once(lead, action, act, said):
     url = f"{SCREEN}actions/{action.pk}/{act}/"
     assert said in shown(lead.post(url, follow=True))
-    assert "déjà faite" in shown(lead.post(url, follow=True)) or act == "abandonner"
+    assert "déjà terminée" in shown(lead.post(url, follow=True)) or act == "abandonner"
     with pytest.raises(BusinessRuleError, match="déjà faite|abandonnée depuis"):
         actions.finish_action(action=action)
 
@@ -83,7 +83,7 @@ def test_lead_completes_or_drops_member_action_only_once(lead, action, act, said
 def test_suspended_group_actions_are_read_only(client, room, action):
     groups.suspend(group=room.group, on=in_days(0))
     client.force_login(room.marc.user)
-    assert "C’est fait" not in shown(client.get(ROOM))
+    assert "Marquer comme terminée" not in shown(client.get(ROOM))
     page = client.post(f"/espace/groupes/actions/{action.pk}/faite/", follow=True)
     assert "suspendu" in shown(page)
     for service in (actions.finish_action, actions.drop_action):
@@ -98,10 +98,10 @@ def test_deliverable_is_created_then_marked_as_delivered(client, lead, room):
     url = f"{SCREEN}livrables/{deliverable.pk}/livrer/"
     assert "Référentiel sein" in shown(client.get(url))
     future_date_response = client.post(url, {"on": in_days(1)})
-    assert "dans l’avenir" in shown(future_date_response)
+    assert "dans le futur" in shown(future_date_response)
     link = "https://exemple.invalid/referentiel"
     page = client.post(url, {"on": in_days(0), "link": link, "public": "on"}, follow=True)
-    assert "noté comme livré" in shown(page)
+    assert "marqué comme livré" in shown(page)
     deliverable.refresh_from_db()
     assert (deliverable.delivered_on, deliverable.link, deliverable.public) == (in_days(0), link, True)
     with pytest.raises(BusinessRuleError, match="déjà livré"):

@@ -53,7 +53,7 @@ def test_page_shows_meeting_and_records_answer(client, meeting, durand):
     assert "Dominique Durand" in page
     assert "Salle des Essais" in page
     response = client.post(link(durand), {"answer": "remote"}, follow=True)
-    assert "Votre réponse est notée" in response.content.decode()
+    assert "Votre réponse est enregistrée" in response.content.decode()
     durand.refresh_from_db()
     assert durand.answer == "remote"
     assert durand.answered_at is not None
@@ -66,7 +66,7 @@ def test_an_answer_can_be_changed_until_the_meeting_starts(client, meeting, dura
     assert durand.answer == "no"
     GroupMeeting.objects.filter(pk=meeting.pk).update(starts_at=timezone.now() - timedelta(minutes=1))
     page = client.post(link(durand), {"answer": "on_site"}).content.decode()
-    assert "on n’y répond plus" in page
+    assert "il n’est plus possible de répondre" in page
     assert "<form" not in page.split("<main")[1].split("</main>")[0]
     durand.refresh_from_db()
     assert durand.answer == "no"
@@ -102,7 +102,7 @@ def test_tampered_link_is_rejected(client, durand):
     ):
         response = client.get(reverse("meeting_answer", args=[forged]))
         assert response.status_code == 404
-        assert "Ce lien ne sert plus" in response.content.decode()
+        assert "Ce lien n’est plus valable" in response.content.decode()
         assert (response["X-Robots-Tag"], response["Referrer-Policy"]) == (
             "noindex, noarchive",
             "strict-origin",
@@ -143,4 +143,4 @@ def test_page_query_count_is_bounded(client, durand, django_assert_max_num_queri
 
 def test_link_expires_two_days_after_meeting(client, meeting, durand):
     with time_machine.travel(meeting.ends_at + timedelta(days=2)):
-        assert "Ce lien ne sert plus" in client.get(link(durand)).text
+        assert "Ce lien n’est plus valable" in client.get(link(durand)).text

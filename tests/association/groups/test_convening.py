@@ -160,15 +160,15 @@ def test_date_change_resets_answers_but_room_change_does_not(meeting):
     meetings.answer(invitee=meeting.invitees.get(), answer="on_site")
     meetings.change(meeting=meeting, place="Salle Tarn")
     assert meeting.invitees.get().answer == "on_site"
-    assert "Votre réponse est gardée" in Message.objects.latest("pk").text
+    assert "Votre réponse est conservée" in Message.objects.latest("pk").text
     later = timedelta(days=1)
     meetings.change(meeting=meeting, starts_at=meeting.starts_at + later, ends_at=meeting.ends_at + later)
     assert meeting.invitees.get().answer == ""
-    assert "ne compte plus" in Message.objects.latest("pk").text
+    assert "n’est plus valable" in Message.objects.latest("pk").text
 
 
 def test_cancellation_gives_reason_and_cancels_calendar_event(meeting):
-    with pytest.raises(BusinessRuleError, match="Dites pourquoi"):
+    with pytest.raises(BusinessRuleError, match="Indiquez le motif d’annulation"):
         meetings.cancel(meeting=meeting, reason=" ")
     meetings.cancel(meeting=meeting, reason="L’animatrice est malade.")
     message = written("groups.meeting_cancelled")["durand@chu.invalid"]
@@ -186,7 +186,7 @@ def test_only_non_respondents_are_reminded_once_a_day(breast, meeting):
     meetings.invite(meeting=meeting, person=member(breast, "Petit"))
     assert meetings.remind(meeting=meeting).written == 1
     assert set(written("groups.meeting_reminder")) == {"petit@chu.invalid"}
-    with pytest.raises(BusinessRuleError, match="déjà été relancés"):
+    with pytest.raises(BusinessRuleError, match="déjà été envoyée"):
         meetings.remind(meeting=meeting)
 
 
@@ -212,7 +212,7 @@ def test_new_member_is_invited_to_convened_meeting(breast, meeting):
 @pytest.mark.parametrize(
     ("values", "reason"),
     [
-        ({"mode": "on_site", "place": ""}, "Dites où"),
+        ({"mode": "on_site", "place": ""}, "Indiquez le lieu de"),
         ({"mode": "remote", "link": ""}, "lien de visioconférence"),
         ({"mode": "mixed", "link": ""}, "lien de visioconférence"),
         ({"in_days": -1}, "déjà commencé"),

@@ -55,7 +55,7 @@ def address(document):
     ("content", "extension"), [(PDF, "pdf"), (png(), "png"), (DOCX, "docx"), (ODT, "odt")]
 )
 def test_lead_uploads_document_stored_under_opaque_name(lead, room, content, extension):
-    assert "Le document est déposé" in shown(upload(lead, content, "Mme Durand.exe"))
+    assert "Le document est ajouté" in shown(upload(lead, content, "Mme Durand.exe"))
     document = GroupDocument.objects.get()
     assert document.file.name.endswith(f".{extension}")
     assert "Durand" not in document.file.name
@@ -86,7 +86,7 @@ def test_lead_uploads_document_stored_under_opaque_name(lead, room, content, ext
 )
 def test_invalid_content_is_refused_whatever_the_file_name(lead, room, content):
     text = shown(upload(lead, content))
-    assert "Rien n’est enregistré" in text
+    assert "Le formulaire n’a pas été enregistré" in text
     assert "ni un PDF" in text or "vide" in text
     assert not GroupDocument.objects.exists()
 
@@ -102,7 +102,7 @@ def test_document_cannot_be_attached_to_meeting_of_another_group(lead, room):
     assert not GroupDocument.objects.exists()
     upload(lead, PDF, meeting=own_meeting.pk)
     assert GroupDocument.objects.get().meeting == own_meeting
-    with pytest.raises(BusinessRuleError, match="pas de ce groupe"):
+    with pytest.raises(BusinessRuleError, match="appartient à un autre groupe"):
         documents.add_document(
             group=room.group, title="x", upload=SimpleUploadedFile("x.pdf", PDF), meeting=other_meeting
         )

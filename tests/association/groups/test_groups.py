@@ -68,7 +68,7 @@ def test_concurrent_creation_of_same_group_shows_error(staffer, monkeypatch, nam
 
     monkeypatch.setattr(groups, "make_unique_slug", meanwhile)
     data = {"name": name, "kind": "project", "start_on": "01/03/2018"}
-    assert "vient d’être créé : voyez la liste" in shown(staffer.post(reverse("group:add"), data))
+    assert "vient d’être créé : consultez la liste" in shown(staffer.post(reverse("group:add"), data))
 
 
 def test_group_is_suspended_and_reopened_from_detail_page(staffer, thorax):
@@ -101,7 +101,7 @@ def test_closing_group_ends_roles_and_keeps_history(staffer, thorax):
     current_role = factories.group_role(thorax)
     ended_role = factories.group_role(thorax, end_on=date(2023, 1, 1))
     url = reverse("group:clore", args=[thorax.pk])
-    assert "Les rôles en cours se terminent le même jour" in shown(staffer.get(url))
+    assert "Les rôles en cours prennent fin en même temps" in shown(staffer.get(url))
     staffer.post(url, {"on": "01/06/2025", "decision": "CA du 20 mai 2025"})
     assert list(GroupRole.objects.order_by("pk").values_list("end_on", flat=True)) == [
         date(2025, 6, 1),
@@ -126,9 +126,9 @@ def test_future_role_blocks_closing(thorax):
 @pytest.mark.parametrize(
     ("act", "on", "said"),
     [
-        (groups.suspend, date(2020, 1, 1), "choisissez un jour plus tard"),
+        (groups.suspend, date(2020, 1, 1), "choisissez une date postérieure"),
         (groups.resume, date(2024, 1, 1), "est actif"),
-        (groups.close, date(2019, 1, 1), "choisissez un jour plus tard"),
+        (groups.close, date(2019, 1, 1), "choisissez une date postérieure"),
     ],
 )
 def test_invalid_action_is_refused_with_reason(thorax, act, on, said):
@@ -197,7 +197,7 @@ def test_the_list_and_its_export_count_people_and_name_leads(staffer, three):
 
 def test_group_texts_are_edited_in_form(staffer, thorax):
     url = reverse("group:edit", args=[thorax.pk])
-    assert "Qui doit y être" in shown(staffer.get(url))
+    assert "Composition attendue" in shown(staffer.get(url))
     data = {"name": "Thorax", "kind": "specialty", "order": 10, "mission": "Poumon", "slug": "thorax",
             "tumour_site": "", "source": ""}  # fmt: skip
     staffer.post(url, data)

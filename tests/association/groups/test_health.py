@@ -44,7 +44,7 @@ def test_healthy_group_has_no_warning():
     [
         ({"last_meeting": date(2024, 6, 2)}, ["Pas de réunion depuis le 02/06/2024"]),
         ({"last_meeting": date(2024, 6, 3)}, []),
-        ({"last_meeting": None}, ["Jamais réuni"]),
+        ({"last_meeting": None}, ["Aucune réunion tenue"]),
         ({"last_meeting": None, "since": date(2025, 1, 1)}, []),
         ({"leads": []}, ["Aucun animateur"]),
         ({"leads": [(BEGUN, date(2025, 3, 1))]}, ["Plus d’animateur depuis le 01/03/2025"]),
@@ -57,7 +57,7 @@ def test_healthy_group_has_no_warning():
             ["Plus d’animateur à partir du 01/07/2025, le suivant commence le 10/07/2025"],
         ),
         ({"leads": [(date(2025, 6, 10), None)]}, ["Pas d’animateur avant le 10/06/2025"]),
-        ({"silent": ["Anne Roux"]}, ["1 membre silencieux"]),
+        ({"silent": ["Anne Roux"]}, ["1 membre inactif"]),
         ({"overdue": 2}, ["2 actions en retard"]),
         ({"missing": ["Aucun radiologue"]}, ["Aucun radiologue"]),
         ({"suspended": True, "last_meeting": None, "leads": [], "missing": ["Aucun radiologue"]}, []),
@@ -156,4 +156,4 @@ def test_suspended_group_needs_no_meeting_and_closed_group_is_omitted():
     group("Thyroïde", until=date(2025, 1, 1))
     assert [row.group.name for row in get_group_health(on=TODAY)] == ["Sarcome"]
     assert said_of("Sarcome") == []
-    assert said_of("Sarcome", date(2024, 12, 31)) == ["Jamais réuni", "Aucun animateur"]
+    assert said_of("Sarcome", date(2024, 12, 31)) == ["Aucune réunion tenue", "Aucun animateur"]

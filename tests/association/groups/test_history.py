@@ -1,6 +1,6 @@
 """Tests of correcting the status periods of a group."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
@@ -41,7 +41,7 @@ def typed(group, *lines, reason="Mois mal lu"):
     for row, line in zip(group.periods.all(), lines, strict=True):
         status, start_on, end_on = line or (row.status, row.start_on, row.end_on)
         data |= {f"status_{row.pk}": status, f"start_{row.pk}": f"{start_on:%d/%m/%Y}"}
-        data[f"end_{row.pk}"] = f"{end_on:%d/%m/%Y}" if end_on else ""
+        data[f"end_{row.pk}"] = f"{end_on - timedelta(days=1):%d/%m/%Y}" if end_on else ""
         if line is None:
             data[f"remove_{row.pk}"] = "on"
     return data
@@ -55,9 +55,9 @@ def test_mistyped_date_is_corrected_from_detail_page(staffer, thorax):
     assert address(thorax) in staffer.get(thorax.get_backoffice_url()).text
     page = shown(staffer.get(address(thorax)))
     assert "période n° 2" in page
-    assert "le journal garde ce qu’elles disaient" in page
+    assert "remplacées et les anciennes valeurs restent consultables" in page
     data = typed(thorax, ("active", BEGUN, TRUE), ("suspended", TRUE, None))
-    assert "son histoire est corrigée" in shown(staffer.post(address(thorax), data, follow=True))
+    assert "l’historique est corrigé" in shown(staffer.post(address(thorax), data, follow=True))
     assert periods(thorax) == [("active", BEGUN, TRUE), ("suspended", TRUE, None)]
     assert thorax.periods.last().decision == "CA du 3 mars 2024"
     entry = AuditEntry.objects.for_instance(thorax).get(action="groups.correct_history")
@@ -74,11 +74,15 @@ def test_mistaken_suspension_is_removed(staffer, thorax):
 @pytest.mark.parametrize(
     ("lines", "reason", "said"),
     [
-        ([("active", BEGUN, TRUE), ("suspended", MISTYPED, None)], "Mois", "couvrent un même jour"),
+        (
+            [("active", BEGUN, TRUE), ("suspended", MISTYPED, None)],
+            "Mois",
+            "se chevauchent",
+        ),
         (
             [("active", BEGUN, date(2019, 1, 1)), ("suspended", MISTYPED, None)],
             "Mois",
-            "finit après son début",
+            "ne peut pas précéder son début",
         ),
         ([None, None], "Mois", "au moins une période"),
         ([("active", BEGUN, MISTYPED), ("suspended", MISTYPED, None)], "Mois", "Rien ne change"),
@@ -97,14 +101,14 @@ def test_correction_cannot_leave_even_ended_roles_outside_periods(staffer, thora
     factories.group_role(thorax, person, start_on=date(2020, 6, 1), end_on=date(2021, 1, 1))
     data = typed(thorax, ("active", date(2020, 9, 1), MISTYPED), ("suspended", MISTYPED, None))
     text = shown(staffer.post(address(thorax), data))
-    assert "Le groupe n’existerait pas pendant tout le rôle de : Anne Roux (membre)" in text
+    assert "Les rôles de ces personnes sortiraient des périodes du groupe : Anne Roux (membre)" in text
     assert periods(thorax)[0] == ("active", BEGUN, MISTYPED)
 
 
 def test_concurrent_change_is_not_silently_overwritten(thorax):
     stale_periods = wanted(thorax, ("active", BEGUN, TRUE), ("suspended", TRUE, None))
     groups.resume(group=thorax, on=date(2024, 9, 1))
-    with pytest.raises(BusinessRuleError, match="pendant que vous lisiez"):
+    with pytest.raises(BusinessRuleError, match="été modifié entre-temps"):
         correct_history(group=thorax, periods=stale_periods, reason="Mois mal lu")
 
 

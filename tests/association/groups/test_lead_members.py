@@ -55,13 +55,13 @@ def test_self_declared_identifier_grants_no_membership(lead, room):
     """Otherwise, someone who enters a colleague's RPPS number would get access to the group's documents."""
     own_profile.edit_own_profile(person=room.lea, user=room.lea.user, rpps="99700024450")
     page = lead.post(f"{SCREEN}membres/", {"who": "99700024450", "role": "member"})
-    assert "n’est connu sous cette adresse ou ce numéro" in shown(page)
+    assert "ne correspond à cette adresse ou à ce numéro" in shown(page)
     assert not room.group.roles.filter(person=room.lea).exists()
 
 
 def test_lead_cannot_add_lead_or_duplicate_member(lead, room):
     data = {"who": "paul@essais.invalid", "role": "lead"}
-    assert "Rien n’est enregistré" in shown(lead.post(f"{SCREEN}membres/", data))
+    assert "Le formulaire n’a pas été enregistré" in shown(lead.post(f"{SCREEN}membres/", data))
     page = lead.post(f"{SCREEN}membres/", {"who": "marc@essais.invalid", "role": "member"})
     assert "a déjà ce rôle" in shown(page)
     assert GroupRole.objects.count() == 3
@@ -81,7 +81,7 @@ def test_ending_role_asks_for_confirmation(lead, room):
 def test_lead_cannot_end_role_in_the_past(lead, room):
     url = f"{SCREEN}membres/{room.member.pk}/fin/"
     page = lead.post(url, {"on": timezone.localdate() - timedelta(days=1)}, follow=True)
-    assert "Ce jour est passé" in shown(page)
+    assert "Cette date est passée" in shown(page)
     room.member.refresh_from_db()
     assert room.member.end_on is None
     roles.end(
@@ -98,12 +98,12 @@ def test_lead_cannot_end_lead_role(lead, room):
 
 def test_lead_request_is_emailed_to_coordination(lead, room):
     page = lead.post(f"{SCREEN}demande/", {"text": "Ajoutez Mme Noir"}, follow=True)
-    assert "Votre demande est faite" in shown(page)
+    assert "Votre demande est envoyée" in shown(page)
     message = Message.objects.get()
     assert (message.address, message.reply_to) == ("contact@exemple.invalid", "anne@essais.invalid")
     assert "Ajoutez Mme Noir" in message.text
     NetworkSettings.objects.update(email="")
-    assert "téléphonez-lui" in shown(lead.post(f"{SCREEN}demande/", {"text": "Encore"}))
+    assert "contactez-le par téléphone" in shown(lead.post(f"{SCREEN}demande/", {"text": "Encore"}))
 
 
 def test_lead_requests_to_coordination_are_rate_limited(lead, set_rate_limit):
@@ -116,7 +116,7 @@ def test_unverified_account_is_not_found(lead, room):
     room.paul.user, room.paul.to_confirm = factories.UserFactory(), "identity"
     room.paul.save()
     page = lead.post(f"{SCREEN}membres/", {"who": "paul@essais.invalid", "role": "member"})
-    assert "n’est connu sous cette adresse" in shown(page)
+    assert "ne correspond à cette adresse" in shown(page)
 
 
 def test_member_added_by_mistake_can_be_removed_same_day(lead, room):
@@ -134,6 +134,6 @@ def test_lead_cannot_give_themselves_another_role(lead, room):
 
 def test_lead_member_additions_are_limited_per_day(lead, room, set_rate_limit):
     set_rate_limit("group_add_member", "1/d/user")
-    for expected in ("fait partie du groupe", "continuez demain"):
+    for expected in ("fait partie du groupe", "Réessayez demain"):
         page = lead.post(f"{SCREEN}membres/", {"who": "paul@essais.invalid", "role": "expert"}, follow=True)
         assert expected in shown(page)

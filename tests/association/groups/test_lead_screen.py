@@ -47,14 +47,14 @@ def test_lead_drafts_previews_recipients_and_convenes(lead, room):
     page = lead.post(f"{SCREEN}reunions/", typed(), follow=True)
     text = shown(page)
     for expected in (
-        "en préparation", "Salle des Essais", "14:30", "2 messages partiront", "Marc Petit",
+        "en préparation", "Salle des Essais", "14:30", "2 e-mails seront envoyés", "Marc Petit",
         "à prévenir autrement", "Sans Adresse",
     ):  # fmt: skip
         assert expected in text, expected
     assert not Message.objects.exists(), "nobody is written to before the convocation"
     meeting = GroupMeeting.objects.get()
     text = shown(act(lead, meeting, "convoquer"))
-    assert "La réunion est convoquée : 2 messages" in text
+    assert "La réunion est convoquée : Préparation de 2 e-mails" in text
     assert "3 sans réponse" in text
     assert len(messages_to(room.marc)) == 1
 
@@ -63,7 +63,7 @@ def test_lead_drafts_previews_recipients_and_convenes(lead, room):
     ("changes", "said"),
     [
         ({"title": ""}, "Champ requis"),
-        ({"ends": "13:00"}, "finit après son début"),
+        ({"ends": "13:00"}, "L’heure de fin doit être postérieure à l’heure de début"),
         ({"day": "demain"}, "date"),
         ({"link": "pas une adresse"}, "URL"),
     ],
@@ -73,7 +73,7 @@ def test_validation_errors_are_shown_in_form(lead, room, changes, said):
     text = shown(page)
     assert page.status_code == 200
     assert said in text
-    assert "Rien n’est enregistré" in text
+    assert "Le formulaire n’a pas été enregistré" in text
     assert "Bilan" in text, "what was typed is still there"
     assert not GroupMeeting.objects.exists()
 
@@ -86,7 +86,7 @@ def test_the_lead_changes_and_cancels_a_convened_meeting(lead, room):
         act(lead, meeting, "annuler")
     )
     text = shown(act(lead, meeting, "annuler", reason="Salle inondée"))
-    assert "La réunion est annulée : 2 messages s’écrivent sans partir." in text
+    assert "La réunion est annulée : Préparation de 2 e-mails (l’envoi est désactivé)." in text
     meeting.refresh_from_db()
     assert (meeting.state, meeting.cancelled_because) == ("cancelled", "Salle inondée")
     assert len(messages_to(room.marc)) == 3
@@ -106,13 +106,13 @@ def test_change_sending_no_email_still_lists_unreachable_invitees(lead, room):
     meeting = planned(room.group)
     factories.group_role(room.group, room.anne, "lead")
     text = shown(act(lead, meeting, "modifier", **typed(place="Salle Neuve")))
-    assert "Aucun message ne part" in text
+    assert "Aucun e-mail à envoyer" in text
     assert "Sans Adresse" in text
 
 
 def test_cancelling_draft_meeting_sends_no_email(lead, room):
     draft = planned(room.group, convened=False)
-    assert "personne n’avait été convoqué" in shown(act(lead, draft, "annuler", reason="Trop tôt"))
+    assert "elle n’était pas convoquée" in shown(act(lead, draft, "annuler", reason="Trop tôt"))
     assert not Message.objects.exists()
 
 
@@ -131,7 +131,7 @@ def test_lead_reminds_invitees_without_answer(lead, room):
     text = shown(act(lead, meeting, "relancer"))
     assert "1 oui, 0 non, 1 sans réponse" in text
     assert (len(messages_to(room.marc)), len(messages_to(room.anne))) == (2, 1)
-    assert "déjà été relancés" in shown(act(lead, meeting, "relancer"))
+    assert "déjà été envoyée" in shown(act(lead, meeting, "relancer"))
 
 
 def test_lead_invites_guest_without_creating_group_role(lead, room):
@@ -167,8 +167,8 @@ def test_the_lead_takes_attendance_in_one_form(lead, room):
 def test_attendance_with_unknown_email_or_no_attendee_is_rejected(lead, room):
     meeting = moved_back(planned(room.group))
     text = shown(act(lead, meeting, "presence", also="inconnu@essais.invalid"))
-    assert "n’est connu sous cette adresse" in text
-    assert "Personne n’est noté présent" in shown(act(lead, meeting, "presence"))
+    assert "ne correspond à cette adresse" in text
+    assert "Aucune présence n’est cochée" in shown(act(lead, meeting, "presence"))
     meeting.refresh_from_db()
     assert meeting.state == "convened"
 
@@ -213,7 +213,7 @@ def test_concurrent_edits_are_not_silently_overwritten(lead, room):
     save_summary(meeting=meeting, summary="Leur texte")
     page = act(lead, meeting, "decisions", **stale_data)
     text = shown(page)
-    assert "pendant que vous écriviez" in text
+    assert "entre-temps. Votre texte n’a pas été" in text
     for expected in ("Ma décision", "Une autre", "Mon texte", "Leur décision", "Leur texte"):
         assert expected in text, expected
     assert [row.text for row in meeting.decisions.all()] == ["Leur décision"]
@@ -226,14 +226,14 @@ def test_concurrent_edits_are_not_silently_overwritten(lead, room):
 
 def test_minutes_require_attendance(lead, room):
     meeting = moved_back(planned(room.group))
-    assert "émargement n’est pas fait" in shown(act(lead, meeting, "compte-rendu"))
+    assert "Saisissez les présences avant de publier" in shown(act(lead, meeting, "compte-rendu"))
     assert "Publier le compte rendu" not in shown(lead.get(SCREEN))
 
 
 def test_incomplete_form_data_causes_no_error(lead, room):
     meeting = moved_back(planned(room.group))
     page = act(lead, meeting, "decisions", summary="x")
-    assert "Rien n’est enregistré" in shown(page)
+    assert "Le formulaire n’a pas été enregistré" in shown(page)
     for rank in ("-1", "9999", "x"):
         page = act(
             lead, meeting, "decisions", **{"decisions-TOTAL_FORMS": rank, "decisions-INITIAL_FORMS": 0}
@@ -327,17 +327,17 @@ def test_a_suspended_group_is_read_only(lead, room):
 
 
 def test_screen_summarises_group_health(lead, room):
-    assert "Jamais réuni" in shown(lead.get(SCREEN))
+    assert "Aucune réunion tenue" in shown(lead.get(SCREEN))
     meeting = moved_back(planned(room.group))
     anne = meeting.invitees.get(person=room.anne)
     act(lead, meeting, "presence", **{f"i{anne.pk}": "on_site"})
     text = shown(lead.get(SCREEN))
     assert f"Dernière réunion le {timezone.localtime(meeting.starts_at):%d/%m/%Y}" in text
-    assert "silencieux" not in text, "one meeting says nothing yet"
+    assert "inactif" not in text, "one meeting says nothing yet"
     for _ in range(2):
         held = moved_back(planned(room.group))
         act(lead, held, "presence", **{f"i{held.invitees.get(person=room.anne).pk}": "on_site"})
-    assert "1 membre silencieux (Marc Petit)." in shown(lead.get(SCREEN))
+    assert "1 membre inactif (Marc Petit)." in shown(lead.get(SCREEN))
     room.group.meetings.exclude(pk=meeting.pk).delete()
     meeting.refresh_from_db()
     moved_back(meeting, 400)

@@ -49,7 +49,7 @@ def test_meeting_is_drafted_from_group_page_without_notification(staffer):
     factories.group_role(group, factories.person(email="durand@chu.invalid"))
     page = staffer.get(reverse("group:inspect", args=[group.pk]))
     url = next(item["url"] for item in page.context["acts"] if item["label"] == "Préparer une réunion")
-    assert "Personne n’est prévenu" in shown(staffer.get(url))
+    assert "Aucun e-mail n’est envoyé" in shown(staffer.get(url))
     day = timezone.localdate() + timedelta(days=20)
     response = staffer.post(url, form_data(day, group=group.pk), follow=True)
     assert "la réunion est préparée" in shown(response)
@@ -73,7 +73,7 @@ def test_convene_page_previews_recipients_and_sends_only_once(staffer):
     factories.group_role(group, factories.person(last_name="Petit", phone="05 61 00 00 00"))
     meeting = factories.group_meeting(group)
     page = shown(staffer.get(act(meeting, "convoquer")))
-    assert "Un message s’écrit sans partir" in page
+    assert "Préparation d’un e-mail" in page
     assert "durand@chu.invalid" in page
     assert "Sans adresse e-mail, à prévenir autrement (1)" in page
     assert "Une personne n’a pas d’adresse e-mail : prévenez-la autrement" in page
@@ -98,7 +98,7 @@ def test_detail_page_shows_answers_and_available_actions(staffer):
     assert labels(staffer, meeting) == [
         "Décisions et compte rendu",
         "Modifier la réunion",
-        "Inviter quelqu’un",
+        "Inviter une personne",
         "Relancer",
         "Annuler la réunion",
     ]
@@ -107,7 +107,7 @@ def test_detail_page_shows_answers_and_available_actions(staffer):
 def test_moving_convened_meeting_notifies_invitees(staffer):
     meeting = convened("Durand")
     page = staffer.get(act(meeting, "modifier"))
-    assert "Un message s’écrit sans partir" in shown(page)
+    assert "Préparation d’un e-mail" in shown(page)
     initial = page.context["form"].initial
     day = initial["on"] + timedelta(days=1)
     data = form_data(day, title=initial["title"], mode="mixed", link="https://visio.exemple.invalid/salle")
@@ -137,12 +137,14 @@ def test_staff_invite_guest_send_reminder_and_cancel_meeting(staffer):
     staffer.post(act(meeting, "inviter"), {"person": guest.pk})
     assert Message.objects.filter(address="passant@chu.invalid").count() == 1
     page = shown(staffer.get(act(meeting, "relancer")))
-    assert "2 messages s’écrivent sans partir" in page
+    assert "Préparation de 2 e-mails" in page
     assert "passant@chu.invalid" in page
     staffer.post(act(meeting, "relancer"))
     assert Message.objects.filter(kind="groups.meeting_reminder").count() == 2
     page = shown(staffer.get(act(meeting, "relancer")))
-    assert "Une autre relance peut partir demain" in page and 'type="submit"' not in page.split("<main")[1]
+    assert (
+        "Vous pourrez en envoyer une autre demain" in page and 'type="submit"' not in page.split("<main")[1]
+    )
     assert "Champ requis" in shown(staffer.post(act(meeting, "annuler"), {"reason": ""}))
     staffer.post(act(meeting, "annuler"), {"reason": "Grève des trains"})
     assert "Annulée : Grève des trains" in sheet(staffer, meeting)
@@ -228,7 +230,7 @@ def test_concurrent_edits_are_not_silently_overwritten(staffer):
     decisions.record_decisions(meeting=meeting, decisions=[("La leur", "majority")])
     page = staffer.post(act(meeting, "noter"), data)
     text = shown(page)
-    assert "pendant que vous écriviez" in text
+    assert "entre-temps. Votre texte n’a pas été" in text
     for expected in ("Mon texte", "Trois", "Cinq", "La leur (à la majorité)"):
         assert expected in text, expected
     assert [row.text for row in meeting.decisions.all()] == ["La leur"]
@@ -326,4 +328,4 @@ def test_convening_a_meeting_without_a_place_opens_its_form(staffer):
     meeting = factories.group_meeting(place="")
     response = staffer.get(act(meeting, "convoquer"), follow=True)
     assert response.redirect_chain == [(act(meeting, "modifier"), 302)]
-    assert "Dites où la réunion a lieu." in shown(response)
+    assert "Indiquez le lieu de la réunion." in shown(response)

@@ -95,7 +95,7 @@ def moved(meeting, days):
 class TestPlanning:
     def test_meeting_must_end_after_it_starts(self):
         starts_at = timezone.now() + timedelta(days=3)
-        with pytest.raises(BusinessRuleError, match="finit après son début"):
+        with pytest.raises(BusinessRuleError, match="doit être postérieure à son début"):
             factories.group_meeting(starts_at=starts_at, ends_at=starts_at)
 
     def test_meeting_requires_title(self):

@@ -69,14 +69,14 @@ def test_correction_requires_description_and_replaces_previous_file(
     publish_minutes(meeting=meeting)
     meeting.refresh_from_db()
     first = meeting.minutes.name
-    with pytest.raises(BusinessRuleError, match="dites ce que la nouvelle version corrige"):
+    with pytest.raises(BusinessRuleError, match="indiquez l’objet de la correction"):
         publish_minutes(meeting=meeting, correction=" ")
     with django_capture_on_commit_callbacks(execute=True):
         publish_minutes(meeting=meeting, correction="Le Dr Durand était à distance.")
     pdf = words(meeting)
     assert meeting.minutes_version == 2
     assert "Version 2" in pdf.words
-    assert "Corrigé : Le Dr Durand était à distance." in pdf.words
+    assert "Correction : Le Dr Durand était à distance." in pdf.words
     assert not meeting.minutes.storage.exists(first)
     assert meeting.minutes.storage.exists(meeting.minutes.name)
     assert AuditEntry.objects.for_instance(meeting).filter(action="groups.publish_minutes").count() == 2

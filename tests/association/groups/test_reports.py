@@ -122,13 +122,13 @@ def test_health_report_and_dashboard_panel(staffer, thorax):
     group("Sarcome")
     page = staffer.get(HEALTH).text
     assert "Aucun animateur" in page
-    assert "Jamais réuni" in page
+    assert "Aucune réunion tenue" in page
     assert "Sarcome" not in staffer.get(HEALTH, {"motif": "silent"}).text
     rows = csv_of(staffer.get(HEALTH, {"export": "csv", "motif": "lead"}))
     assert [row[1] for row in rows[1:]] == ["Sarcome"]
     home = staffer.get("/admin/").text
-    assert "Groupes de travail à voir" in home
-    assert "Sarcome : Jamais réuni" in home
+    assert "Groupes de travail à surveiller" in home
+    assert "Sarcome : Aucune réunion tenue" in home
 
 
 def test_report_menu_items_depend_on_staff_role(staffer, staff_client, thorax):

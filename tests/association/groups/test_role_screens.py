@@ -38,7 +38,7 @@ def test_person_is_added_from_group_detail_page(staffer, thorax, hospital):
     data = {"group": thorax.pk, "person": person.pk, "role": "lead", "start_on": "01/04/2024", "end_on": "",
             "organisation": "", "decision": "Élue par le groupe"}  # fmt: skip
     response = staffer.post(action["url"], data, follow=True)
-    assert "la personne est dans le groupe" in shown(response)
+    assert "la personne est ajoutée au groupe" in shown(response)
     for record in (thorax, person, hospital):
         text = sheet(staffer, record)
         assert "Animateur" in text and "1er avril 2024" in text, record
@@ -51,7 +51,7 @@ def test_unusual_role_shows_warning_and_needs_confirmation(staffer, thorax):
     url = reverse("grouprole:add")
     data = {"group": thorax.pk, "person": person.pk, "role": "member", "start_on": "01/01/2024"}
     page = shown(staffer.post(url, data))
-    for expected in ("pas d’affiliation en cours", "pas d’adresse e-mail", "Ajouter quand même"):
+    for expected in ("pas de poste en cours", "pas d’adresse e-mail", "Ajouter quand même"):
         assert expected in page, expected
     assert not GroupRole.objects.exists()
     assert staffer.post(url, data | {"anyway": "on"}).status_code == 302
@@ -64,14 +64,25 @@ def test_role_can_be_ended_once_and_is_then_listed_as_ended(staffer, thorax, hos
     row = factories.group_role(thorax, known(hospital))
     assert f"Terminer le rôle de {row.person}" in sheet(staffer, thorax)
     url = reverse("grouprole:terminer", args=[row.pk])
-    assert "jusqu’à la veille" in shown(staffer.get(url))
-    staffer.post(url, {"on": "01/05/2025"})
-    second_response = staffer.post(url, {"on": "01/05/2025"}, follow=True)
+    assert "jusqu’à cette date incluse" in shown(staffer.get(url))
+    staffer.post(url, {"on": "30/04/2025"})
+    second_response = staffer.post(url, {"on": "30/04/2025"}, follow=True)
     assert "n’est pas possible" in shown(second_response)
     text = sheet(staffer, thorax)
     assert "Un rôle terminé" in text and "Terminer le rôle" not in text
     assert "30 avril 2025" in text, "people read the last day, included"
     assert "Ce rôle est terminé depuis le 1er mai 2025" in sheet(staffer, row)
+
+
+def test_role_screens_show_and_ask_for_last_day_included(staffer, thorax, hospital):
+    row = factories.group_role(thorax, known(hospital), end_on=date(2025, 5, 1))
+    assert "jusqu’au 30 avril 2025" in sheet(staffer, row)
+    assert "30 avril 2025" in sheet(staffer, row.person)
+    url = reverse("grouprole:corriger", args=[row.pk])
+    assert staffer.get(url).context["form"]["end_on"].value() == date(2025, 4, 30)
+    staffer.post(url, {"role": row.role, "start_on": "01/05/2024", "end_on": "31/05/2025"})
+    row.refresh_from_db()
+    assert row.end_on == date(2025, 6, 1)
 
 
 def test_lead_is_replaced_from_role_detail_page(staffer, thorax, hospital):

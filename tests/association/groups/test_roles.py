@@ -70,14 +70,14 @@ def test_role_must_end_after_it_starts(thorax, anne):
     with pytest.raises(BusinessRuleError, match="La fin vient après le début"):
         enter(thorax, anne, end_on=JANUARY)
     row = enter(thorax, anne)
-    with pytest.raises(BusinessRuleError, match="la fin vient après"):
+    with pytest.raises(BusinessRuleError, match="il ne peut pas se terminer avant"):
         roles.end(row=row, on=JANUARY)
 
 
 def test_role_end_date_can_be_brought_forward_but_not_postponed(thorax, anne):
     row = enter(thorax, anne)
     roles.end(row=row, on=MAY)
-    with pytest.raises(BusinessRuleError, match="se termine déjà le 01/05/2025"):
+    with pytest.raises(BusinessRuleError, match="déjà enregistrée, avec effet le 01/05/2025"):
         roles.end(row=row, on=JULY)
     roles.end(row=row, on=date(2025, 3, 1))
     assert GroupRole.objects.get().end_on == date(2025, 3, 1), "an end to come may come sooner"

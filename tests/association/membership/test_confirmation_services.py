@@ -221,7 +221,7 @@ def test_people_parts_list_representatives_and_experts_without_emails(clinic):
     parts = dict(get_people_parts(clinic))
     assert "Martin" in parts["Représentant titulaire"][0]
     assert "Roux" in parts["Suppléants"][0]
-    [line] = parts["Experts dans les groupes, au titre de l’organisation"]
+    [line] = parts["Experts représentant l’organisation dans les groupes"]
     assert "Noir" in line
     assert "Sein" in line
     assert "invalid" not in str(parts)

@@ -46,19 +46,23 @@ class BodyForm(WagtailAdminModelForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["slug"].required = False
-        self.fields["slug"].help_text = "Vide : tirée du nom."
+        self.fields["slug"].help_text = "Laissez vide pour la générer à partir du nom."
         if self.instance.pk and (self.instance.of_members or self.instance.seats.exists()):
             self.fields["kind"].disabled = True
-            self.fields["kind"].help_text = "Ne change plus : qui y siège en dépend."
+            self.fields["kind"].help_text = "Non modifiable : la composition de l’instance en dépend."
 
     def clean(self):
         data = super().clean()
         if not data.get("slug") and "slug" not in self.errors:
             data["slug"] = slugify(data.get("name", ""))[:60]
             if not data["slug"] and data.get("name"):
-                self.add_error("slug", "Le nom n’a ni lettre latine ni chiffre : tapez une adresse.")
+                self.add_error(
+                    "slug", "Le nom ne contient ni lettre latine ni chiffre : saisissez une adresse."
+                )
             elif Body.objects.exclude(pk=self.instance.pk).filter(slug=data["slug"]).exists():
-                self.add_error("slug", "Une autre instance a déjà cette adresse : tapez-en une.")
+                self.add_error(
+                    "slug", "Une autre instance utilise déjà cette adresse : saisissez-en une autre."
+                )
         return data
 
 
@@ -66,8 +70,8 @@ class DefaultBodiesForm(forms.Form):
     start_on = DatePickerField(
         "Depuis le",
         initial=today,
-        help_text="Le jour d’où partent les règles proposées : celui de vos statuts, si vous le savez. "
-        "Les séances d’avant ce jour ne peuvent pas y être notées.",
+        help_text="Date d’effet des règles proposées (celle de vos statuts, si vous la connaissez). Aucune "
+        "séance antérieure ne pourra être enregistrée.",
     )
 
 
@@ -87,7 +91,7 @@ class CreateDefaultBodiesView(ActionView):
     label = "Créer les instances proposées"
     permission_required = "add"
     form_class = DefaultBodiesForm
-    done_message = "elle est créée, avec le conseil d’administration et le bureau."
+    done_message = "l’instance est créée, ainsi que le conseil d’administration et le bureau."
     outcome = [
         "L’assemblée générale, le conseil d’administration et le bureau sont créés, chacun avec son "
         "ordre du jour habituel.",
@@ -110,10 +114,10 @@ class CreateSeatsView(TransitionView):
     done_message = "les sièges sont créés."
     template_name = "backoffice/governance/create_seats.html"
     outcome = [
-        "Dites combien de sièges chaque collège reçoit en plus : ils sont numérotés à la suite, et "
-        "vacants jusqu’à ce que vous y nommiez quelqu’un.",
+        "Indiquez le nombre de sièges à ajouter par collège. Ils seront numérotés à la suite et vacants "
+        "jusqu’à la nomination d’un titulaire.",
         "Un collège à voix consultative reçoit des sièges à voix consultative.",
-        "Un siège de droit, ou celui d’une personnalité qualifiée, s’ajoute un à un.",
+        "Les sièges de droit et ceux des personnalités qualifiées doivent être ajoutés un par un.",
     ]
 
     @classmethod
@@ -145,7 +149,7 @@ PANELS = [
             FieldRowPanel([FieldPanel("term_years"), FieldPanel("order")]),
             FieldPanel("in_use"),
         ],
-        heading="L’instance",
+        heading="Informations générales",
     ),
     MultiFieldPanel(
         [
@@ -218,7 +222,7 @@ class BodyInspectView(RecordInspectView):
             sections.append(SeatChart(self.places, acting=user.has_perm("governance.change_seat")))
         sections.append(
             self.facts(
-                "L’instance",
+                "Informations générales",
                 [
                     "mission",
                     ("Durée d’un mandat", format_term_length),
@@ -265,7 +269,7 @@ def format_term_length(body: Body) -> str:
 def build_colleges_section() -> TableSection:
     rows = [[college.name, len(college.members), college.represented] for college in get_members_by_college()]
     return TableSection(
-        "Qui la compose aujourd’hui", ["Collège", "Membres", "Avec un représentant"], rows, "Aucun membre."
+        "Composition actuelle", ["Collège", "Membres", "Avec un représentant"], rows, "Aucun membre."
     )
 
 
@@ -274,7 +278,7 @@ def build_meetings_section(body: Body) -> TableSection:
         [link_to_record(meeting, meeting.title), french_date(meeting.starts_at), meeting.get_state_display()]
         for meeting in body.meetings.order_by("-starts_at")[:MAX_MEETINGS_SHOWN]
     ]
-    return TableSection("Séances", ["Objet", "Date", "État"], rows, "Aucune séance.")
+    return TableSection("Séances", ["Objet", "Date", "Statut"], rows, "Aucune séance.")
 
 
 class BodyViewSet(RecordViewSet):

@@ -20,7 +20,7 @@ from cms.core.french import french_date
 from cms.documents import exports
 
 FORMATS = {"pdf": "PDF", "xlsx": "Excel", "csv": "CSV"}
-INVALID_DATE_MESSAGE = "Cette date n’existe pas."
+INVALID_DATE_MESSAGE = "Cette date n’est pas valide."
 
 
 class CompositionDateForm(forms.Form):

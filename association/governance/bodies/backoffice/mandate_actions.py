@@ -42,8 +42,9 @@ class ReplaceView(term_actions.UnfinishedTermActionView):
 
     def consequences(self):
         return [
-            f"{self.object.person} cesse de siéger le jour choisi ; la suite commence ce jour-là.",
-            "Sauf autre date, elle finit le mandat en cours.",
+            f"{self.object.person} cesse de siéger à la date choisie, qui est le premier jour du nouveau "
+            "mandat.",
+            "Par défaut, le nouveau mandat se termine à la date prévue pour le mandat en cours.",
             *get_office_warnings(self.object.seat, self.object.kind),
             HOLDERS_NOTIFIED_NOTE,
             NEWCOMER_NOT_NOTIFIED_NOTE,
@@ -66,7 +67,8 @@ class EndView(term_actions.EndView):
 
     def consequences(self):
         sentences = [
-            f"{self.object.person} siège jusqu’à la veille. La ligne reste dans l’histoire du siège."
+            f"{self.object.person} siège jusqu’à la veille de cette date. Le mandat reste dans l’historique "
+            "du siège."
         ]
         if self.object.kind == Mandate.Kind.HOLDER:
             sentences.append("Sans autre titulaire, le siège est vacant et compte parmi les sièges à suivre.")

@@ -51,7 +51,7 @@ class MandateInspectView(RecordInspectView):
 
     def get_sections(self):
         fields = ["seat", ("Collège", lambda row: row.seat.college), "kind", "organisation", "start_on"]
-        fields += [("Dernier jour", seat_status.get_last_day), "end_reason", "origin", "decision"]
+        fields += [("Jusqu’au", seat_status.get_last_day), "end_reason", "origin", "decision"]
         return [
             self.facts("Mandat", fields),
             self.facts("Personne", ["person", ("Adresse e-mail", format_email_link)]),
@@ -78,12 +78,12 @@ class MandateViewSet(RecordViewSet):
     form_fields = []
     list_display = [
         "person",
-        Column("organisation", label="Au titre de", classname="bo-wide"),
+        Column("organisation", label="Organisation", classname="bo-wide"),
         Column("seat", label="Siège", sort_key="seat__order"),
         Column("get_kind_display", label="Qualité", sort_key="kind"),
         AbsoluteDateColumn("start_on", label="À partir du", sort_key="start_on", classname="bo-wide"),
         AbsoluteDateColumn(
-            "last_day", label="Dernier jour", accessor=seat_status.get_last_day, sort_key="end_on"
+            "last_day", label="Jusqu’au", accessor=seat_status.get_last_day, sort_key="end_on"
         ),
     ]
     export = [
@@ -97,9 +97,9 @@ class MandateViewSet(RecordViewSet):
         ("Nom", "person.last_name"),
         ("Prénom", "person.first_name"),
         ("Adresse e-mail", "person.preferred_email"),
-        ("Au titre de", "organisation"),
+        ("Organisation", "organisation"),
         ("À partir du", "start_on"),
-        ("Dernier jour", seat_status.get_last_day),
+        ("Jusqu’au", seat_status.get_last_day),
         ("Motif de fin", "get_end_reason_display"),
         ("Origine", "get_origin_display"),
         ("Décision", "decision"),
@@ -127,7 +127,7 @@ def build_person_section(person: Person, user: User) -> TableSection | None:
         + [french_date(row.start_on), french_date(seat_status.get_last_day(row))]
         for row in rows
     ]
-    headings = ["Siège", "Au titre de", "À partir du", "Jusqu’au"]
+    headings = ["Siège", "Organisation", "À partir du", "Jusqu’au"]
     return TableSection("Mandats dans les instances", headings, cells, "Dans aucune instance.")
 
 
@@ -146,7 +146,9 @@ def build_organisation_section(organisation: Organisation, user: User) -> TableS
         for row in rows
     ]
     headings = ["Siège", "Personne", "Jusqu’au"]
-    return TableSection("Sièges dans les instances", headings, cells, "Personne ne siège à son titre.")
+    return TableSection(
+        "Sièges dans les instances", headings, cells, "Personne ne siège pour cette organisation."
+    )
 
 
 mandates = MandateViewSet()

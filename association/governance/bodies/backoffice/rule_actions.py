@@ -23,8 +23,8 @@ class CreateDraftView(ActionView):
     form_class = forms.CreateDraftForm
     done_message = "la version est prête à être modifiée."
     outcome = [
-        "Elle commence par les règles en vigueur : vous n’y changez que ce qui change.",
-        "Rien ne s’applique tant qu’elle n’est pas adoptée.",
+        "La nouvelle version reprend les règles en vigueur : modifiez seulement celles qui changent.",
+        "Elle ne s’appliquera qu’après son adoption.",
     ]
 
     def perform(self, data):
@@ -85,8 +85,8 @@ class EditDraftView(DraftActionView):
     template_name = "backoffice/governance/write.html"
     done_message = "les règles sont enregistrées. Elles ne s’appliquent qu’une fois adoptées."
     outcome = [
-        "Rien ne s’applique tant que cette version n’est pas adoptée.",
-        "L’article écrit à côté d’une règle est cité tel quel partout où elle est rappelée.",
+        "Cette version ne s’appliquera qu’après son adoption.",
+        "L’article indiqué pour une règle est cité tel quel partout où elle est rappelée.",
     ]
 
     @cached_property
@@ -134,11 +134,11 @@ class AdoptView(DraftActionView):
     permission_required = "adopt"
     form_class = forms.AdoptForm
     template_name = "backoffice/governance/adopt.html"
-    done_message = "la version est adoptée. Elle ne change plus."
+    done_message = "la version est adoptée. Elle n’est plus modifiable."
     outcome = [
-        "Ces règles remplacent les précédentes à partir du jour choisi, et ne changent plus ensuite.",
-        "Les séances en préparation à partir de ce jour les suivent ; celles qui sont déjà "
-        "convoquées gardent les leurs.",
+        "Ces règles remplacent les précédentes à partir de la date choisie et ne seront plus modifiables.",
+        "Elles s’appliquent aux séances en préparation prévues à partir de cette date. Les séances déjà "
+        "convoquées conservent leurs règles.",
     ]
 
     def get_context_data(self, **kwargs):
@@ -162,8 +162,8 @@ class DiscardView(DraftActionView):
     service, subject = staticmethod(services.discard_rules), "rule_set"
     done_message = "la version en préparation est abandonnée."
     outcome = [
-        "Ce qui a été préparé est effacé. Les règles en vigueur ne bougent pas.",
-        "Le journal garde qui l’a abandonnée, et quand.",
+        "La version en préparation sera supprimée. Les règles en vigueur restent inchangées.",
+        "L’auteur et la date de l’abandon sont conservés dans l’historique.",
     ]
 
     def get_detail_url(self, record):

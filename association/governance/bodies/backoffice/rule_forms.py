@@ -149,7 +149,7 @@ class DecisionForm(forms.ModelForm):
             del self.fields["ruled"]
         else:
             self.initial["ruled"] = ruled
-            self.fields["ruled"].label = f"{Regime(regime).label} : des règles à part"
+            self.fields["ruled"].label = f"{Regime(regime).label} : règles particulières"
 
     @property
     def has_own_rules(self) -> bool:
@@ -204,7 +204,7 @@ class DraftForm(forms.ModelForm):
     def clean(self):
         data = super().clean()
         if data.get("callers_numerator", 0) > data.get("callers_denominator", 1):
-            self.add_error("callers_numerator", "Une part des membres est au plus la totalité.")
+            self.add_error("callers_numerator", "La proportion ne peut pas dépasser la totalité des membres.")
         return data
 
     def statutes(self) -> Statutes:
@@ -232,15 +232,15 @@ class DraftForm(forms.ModelForm):
         }
 
     def groups(self) -> Iterator[RuleGroup]:
-        yield RuleGroup("calling", "La convocation", self._rows(self, CONVOCATION_RULES))
+        yield RuleGroup("calling", "Convocation", self._rows(self, CONVOCATION_RULES))
         for form in self.decisions:
             ruled = form["ruled"] if "ruled" in form.fields else None
             errors = form.non_field_errors() if form.has_own_rules else []
             yield RuleGroup(
                 form.regime, Regime(form.regime).label, self._rows(form, DECISION_RULES), ruled, errors
             )
-        yield RuleGroup("proxies", "Les pouvoirs", self._rows(self, PROXY_RULES))
-        yield RuleGroup("voting", "Le vote", self._rows(self, VOTING_RULES))
+        yield RuleGroup("proxies", "Pouvoirs", self._rows(self, PROXY_RULES))
+        yield RuleGroup("voting", "Vote", self._rows(self, VOTING_RULES))
 
     def _rows(self, form: forms.BaseForm, rules: Iterable[tuple[list[str], str]]) -> list[RuleRow]:
         rows = [
@@ -252,14 +252,14 @@ class DraftForm(forms.ModelForm):
     def _note(self, names: list[str]) -> str:
         if names == ["speaking_slot"] and self.by_right:
             return (
-                "Les associations de patients ont la parole à chaque séance de cette instance : "
-                "cela ne se change pas."
+                "Le temps de parole des associations de patients est obligatoire à chaque séance de cette "
+                "instance."
             )
         if names == ["voices"]:
             voter = "membre" if self.instance.body.of_members else "siège"
             return f"Voix de chaque {voter}, par collège. 0 : voix consultative."
         if names == ["types"]:
-            return "Des voix par type d’organisation, dans les collèges qui votent"
+            return "Nombre de voix par type d’organisation, dans les collèges ayant voix délibérative"
         return ""
 
     def _cells(self, form: forms.BaseForm, names: list[str]) -> list[RuleCell]:
@@ -279,7 +279,7 @@ class CreateDraftForm(forms.Form):
         label="Instance",
         queryset=Body.objects.all(),
         empty_label="Choisir une instance",
-        help_text="Celles dont une version est déjà en préparation ne sont pas dans la liste.",
+        help_text="Les instances qui ont déjà une version en préparation ne sont pas proposées.",
     )
 
     def __init__(self, *args, **kwargs):
@@ -293,12 +293,12 @@ class AdoptForm(forms.Form):
     read_as = forms.CharField(widget=forms.HiddenInput)
     effective_on = DatePickerField(
         "En vigueur à partir du",
-        help_text="Les séances de ce jour et des suivants suivent ces règles.",
+        help_text="Ces règles s’appliquent aux séances tenues à partir de cette date.",
     )
     adopted_by = forms.CharField(
         label="Adoptée par",
         max_length=200,
-        help_text="« Assemblée générale extraordinaire du 12 mai 2026, résolution 3 ».",
+        help_text="Exemple : « Assemblée générale extraordinaire du 12 mai 2026, résolution 3 ».",
     )
 
 

@@ -29,7 +29,7 @@ class RuleChangesSection:
 
     heading: str
     changes: list
-    empty: str = "Les règles disent la même chose."
+    empty: str = "Les règles sont identiques."
     template_name = "backoffice/governance/changes.html"
 
 
@@ -48,7 +48,7 @@ def build_past_meetings_section(body: Body, statutes: Statutes) -> PastMeetingsS
     """Build the section that replays the latest meetings of a body under these statutes."""
     replays = replay_meetings(body, statutes)
     return PastMeetingsSection(
-        "Ce que seraient devenues les séances passées",
+        "Simulation sur les séances passées",
         summarise_replays(replays),
         [meeting for meeting in replays if meeting.changed],
         [meeting for meeting in replays if not meeting.changed],
@@ -58,7 +58,7 @@ def build_past_meetings_section(body: Body, statutes: Statutes) -> PastMeetingsS
 def summarise_replays(replays: Sequence[PastMeeting]) -> str:
     """Summarise the replayed meetings: « Sur 3 séances passées, 1 n’aurait pas eu le quorum. »"""
     if not replays:
-        return "Aucune séance de cette instance n’a encore eu lieu ici : rien à comparer."
+        return "Aucune séance passée n’est enregistrée pour cette instance : la simulation est impossible."
     phrases = [_format_outcome(number, *words) for number, *words in _count_outcomes(replays) if number]
     if not phrases:
         return f"{format_count(len(replays), 'séance passée')} : le quorum aurait été le même."
@@ -75,13 +75,13 @@ def _count_outcomes(replays: Sequence[PastMeeting]) -> list[tuple[int, str, str]
 
     return [
         (number("lost"), "n’aurait pas eu le quorum", "n’auraient pas eu le quorum"),
-        (number("gained"), "aurait eu le quorum manqué alors", "auraient eu le quorum manqué alors"),
+        (number("gained"), "aurait eu le quorum qui avait manqué", "auraient eu le quorum qui avait manqué"),
         (
             sum(bool(meeting.notice) for meeting in replays),
             "aurait été convoquée trop tard",
             "auraient été convoquées trop tard",
         ),
-        (number("unknown"), "ne peut pas être refaite", "ne peuvent pas être refaites"),
+        (number("unknown"), "ne peut pas être simulée", "ne peuvent pas être simulées"),
     ]
 
 

@@ -42,7 +42,7 @@ def format_effective_period(rule_set: RuleSet) -> str:
 
 class RuleSetFilterSet(WagtailFilterSet):
     body = RelatedRecordsFilter(label="Instance", queryset=lambda request: Body.objects.all())
-    standing = django_filters.MultipleChoiceFilter(label="État", choices=VersionStatus, widget=CHECKBOXES)
+    standing = django_filters.MultipleChoiceFilter(label="Statut", choices=VersionStatus, widget=CHECKBOXES)
 
     class Meta:
         model = RuleSet
@@ -60,7 +60,7 @@ class RuleSetInspectView(RecordInspectView):
     def get_notices(self):
         rule_set, notices = self.object, []
         if not rule_set.adopted:
-            notices.append(Notice("Rien ne s’applique tant que cette version n’est pas adoptée.", "info"))
+            notices.append(Notice("Cette version ne s’appliquera qu’après son adoption.", "info"))
         elif rule_set.adopted_by == PROPOSED_RULES_NOTE and rule_set.standing == VersionStatus.IN_FORCE:
             notices.append(
                 Notice(
@@ -96,15 +96,17 @@ class RuleSetInspectView(RecordInspectView):
         return actions
 
     def get_sections(self):
-        articles = ArticlesSection("Ce que disent ces règles", build_chapters(self.statutes))
+        articles = ArticlesSection("Règles", build_chapters(self.statutes))
         before = get_previous_rule_set(self.object)
         changed = []
         if before:
-            heading = f"Ce qui change par rapport à la version {before.version}"
+            heading = f"Modifications par rapport à la version {before.version}"
             changed = [RuleChangesSection(heading, self.get_changes_since(before))]
         if not self.object.adopted:
             return [build_past_meetings_section(self.object.body, self.statutes), *changed, articles]
-        about = self.facts("Cette version", ["body", "adopted_by", ("Appliquée", format_effective_period)])
+        about = self.facts(
+            "Cette version", ["body", "adopted_by", ("Période d’application", format_effective_period)]
+        )
         return [articles, about, *changed, self.build_versions_section()]
 
     def get_changes_since(self, before: RuleSet) -> list:
@@ -114,7 +116,7 @@ class RuleSetInspectView(RecordInspectView):
         rows = self.object.body.rule_sets.select_related("body").with_version_status().order_by("-version")
         return TableSection(
             "Toutes les versions de cette instance",
-            ["Version", "État", "Appliquée", "Adoptée par"],
+            ["Version", "Statut", "Période d’application", "Adoptée par"],
             [
                 [
                     link_to_record(row, f"Version {row.version}"),
@@ -148,7 +150,7 @@ class RuleSetViewSet(RecordViewSet):
         "__str__",
         StatusTagColumn(
             "standing",
-            label="État",
+            label="Statut",
             accessor=format_version_status,
             primary=lambda rule_set: rule_set.standing == VersionStatus.IN_FORCE,
         ),
@@ -158,7 +160,7 @@ class RuleSetViewSet(RecordViewSet):
     export = [
         ("Instance", "body.name"),
         ("Version", "version"),
-        ("État", format_version_status),
+        ("Statut", format_version_status),
         ("En vigueur le", "effective_on"),
         ("Remplacée le", "until"),
         ("Adoptée par", "adopted_by"),

@@ -29,15 +29,17 @@ if TYPE_CHECKING:
 
 # Forms of the actions on seats.
 
-DECISION_HELP = "Instance, date et numéro : « AG du 12 mars 2026, n° 4 » ; ou la lettre."
-LAST_DAY_HELP = "Ce jour-là, la personne ne siège plus."
+DECISION_HELP = "Instance, date et numéro (« AG du 12 mars 2026, n° 4 »), ou référence du courrier."
+LAST_DAY_HELP = "Premier jour où la personne ne siège plus."
 Origin, EndReason = Mandate.Origin, Mandate.EndReason
 
 
 class CreateSeatsForm(forms.Form):
     """The form that asks how many seats to create for each college."""
 
-    start_on = DatePickerField("À partir du", help_text="Avant le premier mandat à noter sur ces sièges.")
+    start_on = DatePickerField(
+        "À partir du", help_text="Choisissez une date antérieure au premier mandat à saisir sur ces sièges."
+    )
 
     def __init__(self, *args, colleges, **kwargs):
         """Add one field per college. `colleges` maps each to (existing seats, suggested number to add)."""
@@ -50,7 +52,7 @@ class CreateSeatsForm(forms.Form):
                 max_value=200,
                 required=False,
                 initial=proposed or None,
-                help_text=f"En a déjà {existing}." if existing else "",
+                help_text=f"Sièges existants : {existing}." if existing else "",
             )
         self.order_fields([name for name in self.fields if name != "start_on"])
 
@@ -63,9 +65,11 @@ class CreateSeatsForm(forms.Form):
 class MandateForm(forms.Form):
     """The base form of a mandate: the organisation represented, the dates, the origin and the decision."""
 
-    organisation = forms.ModelChoiceField(label="Au titre de", queryset=Organisation.objects.all())
+    organisation = forms.ModelChoiceField(label="Organisation", queryset=Organisation.objects.all())
     start_on = DatePickerField("À partir du")
-    end_on = DatePickerField("Jusqu’au", required=False, help_text=f"{LAST_DAY_HELP} Vide : sans terme.")
+    end_on = DatePickerField(
+        "Date de fin", required=False, help_text=f"{LAST_DAY_HELP} Laissez vide si la durée est illimitée."
+    )
     origin = forms.ChoiceField(label="Origine", choices=Origin)
     decision = forms.CharField(label="Décision", max_length=200, required=False, help_text=DECISION_HELP)
 
@@ -82,7 +86,9 @@ class AppointmentForm(MandateForm):
 
     person = PersonField()
     no_term = forms.BooleanField(
-        label="Sans terme", required=False, help_text="Siège tant que dure la fonction, ou la désignation."
+        label="Sans limite de durée",
+        required=False,
+        help_text="Le mandat dure aussi longtemps que la fonction ou la désignation.",
     )
 
     def __init__(self, *args, seat, kind, **kwargs):
@@ -92,10 +98,12 @@ class AppointmentForm(MandateForm):
             self.fields["person"].required = False
             self.fields[
                 "person"
-            ].help_text = f"Vide : le représentant {Mandate.Kind(kind).label.lower()} de l’organisation."
+            ].help_text = f"Par défaut, le représentant {Mandate.Kind(kind).label.lower()} de l’organisation."
         years = seat.body.term_years
         self.fields["end_on"].help_text = (
-            f"Vide : {format_count(years, 'an')} après le début, la durée d’un mandat ici. " if years else ""
+            f"Par défaut, {format_count(years, 'an')} après le début (durée habituelle d’un mandat). "
+            if years
+            else ""
         ) + LAST_DAY_HELP
 
     def clean(self):
@@ -121,7 +129,7 @@ class AppointmentForm(MandateForm):
 
 
 class EndForm(forms.Form):
-    on = DatePickerField("Fin le", initial=today, help_text=LAST_DAY_HELP)
+    on = DatePickerField("Date de fin", initial=today, help_text=LAST_DAY_HELP)
     reason = forms.ChoiceField(
         label="Motif",
         choices=[(reason.value, reason.label) for reason in EndReason if reason != EndReason.SEAT],
@@ -145,7 +153,7 @@ class CorrectForm(MandateForm):
 
 
 class CloseSeatForm(forms.Form):
-    on = DatePickerField("Supprimé le", initial=today, help_text="Ce jour-là, le siège n’existe plus.")
+    on = DatePickerField("Supprimé le", initial=today, help_text="Premier jour où le siège n’existe plus.")
 
 
 def configure_organisation_field(field: forms.ModelChoiceField, seat: Seat) -> None:
@@ -156,7 +164,7 @@ def configure_organisation_field(field: forms.ModelChoiceField, seat: Seat) -> N
         return
     field.widget = organisation_chooser.widget_class()
     field.required = False
-    field.help_text = "Vide pour une personnalité qualifiée."
+    field.help_text = "Laissez vide pour une personnalité qualifiée."
 
 
 def get_suggested_seat_counts(body: Body) -> dict[College, tuple[int, int]]:
@@ -174,9 +182,9 @@ def get_suggested_seat_counts(body: Body) -> dict[College, tuple[int, int]]:
 
 Kind = Mandate.Kind
 HOLDERS_NOTIFIED_NOTE = (
-    "Qui a déjà un mandat sur ce siège, en cours ou à venir, est prévenu par e-mail de ce qui change."
+    "Les personnes ayant un mandat en cours ou à venir sur ce siège sont informées par e-mail."
 )
-NEWCOMER_NOT_NOTIFIED_NOTE = "Qui y arrive ne reçoit aucun message : prévenez cette personne."
+NEWCOMER_NOT_NOTIFIED_NOTE = "La personne nommée ne reçoit aucun e-mail : pensez à la prévenir."
 
 
 def get_seat_chart_url(seat: Seat) -> str:
@@ -189,8 +197,8 @@ def get_office_warnings(seat: Seat, kind: str) -> list[str]:
     if not seat.office or kind != Kind.HOLDER:
         return []
     return [
-        f"La fonction « {seat.get_office_display()} » est celle du siège : la personne "
-        "l’exerce aussi. Si une autre est désignée, changez la fonction des deux sièges."
+        f"La fonction « {seat.get_office_display()} » est attachée au siège : la personne nommée "
+        "l’exercera. Pour la confier à quelqu’un d’autre, modifiez la fonction des deux sièges."
     ]
 
 
@@ -229,18 +237,19 @@ class AppointView(TransitionView):
         sentences = []
         if last and last.end_on > today():
             sentences.append(
-                f"{last.person} siège jusqu’au {french_date(last.end_on)} : la suite commence ce jour-là."
+                f"Le mandat de {last.person} prend fin le {french_date(last.end_on)} : le suivant commence "
+                "à cette date."
             )
         if seat.college:
             sentences.append(
-                f"Ce siège est au collège « {seat.college} » : la personne y siège au titre "
-                "d’un de ses membres."
+                f"Ce siège est réservé au collège « {seat.college} » : la personne y représente un membre "
+                "de ce collège."
             )
         return [
             *sentences,
             *get_office_warnings(seat, self.kind),
-            "Son nom paraît sur le site si l’instance y est montrée, et les prochaines convocations lui sont "
-            "adressées.",
+            "Son nom sera affiché sur le site si l’instance est publique, et les prochaines convocations "
+            "lui seront adressées.",
             HOLDERS_NOTIFIED_NOTE,
             NEWCOMER_NOT_NOTIFIED_NOTE,
         ]
@@ -273,8 +282,8 @@ class CloseView(TransitionView):
     form_class = CloseSeatForm
     done_message = "le siège est supprimé."
     outcome = [
-        "Le siège existe jusqu’à la veille. Qui l’occupe ce jour-là cesse d’y siéger.",
-        "Son histoire reste : la composition des jours passés ne change pas.",
+        "Le siège existe jusqu’à la veille de cette date. Les mandats en cours prennent fin en même temps.",
+        "Son historique est conservé : la composition aux dates passées reste inchangée.",
         HOLDERS_NOTIFIED_NOTE,
     ]
 

@@ -37,7 +37,7 @@ class SeatChart:
 
     places: list
     acting: bool = False
-    heading: str = "Les sièges, collège par collège"
+    heading: str = "Sièges par collège"
     #: One (CollegeSeats, its tiles) pair per college.
     parts: list = field(init=False)
     template_name = "backoffice/governance/seat_chart.html"

@@ -58,7 +58,7 @@ def get_colleges(request: HttpRequest) -> QuerySet[College]:
 
 class SeatFilterSet(AsOfDateFilterSet):
     standing = django_filters.ChoiceFilter(
-        label="État",
+        label="Statut",
         method="filter_standing",
         empty_label="Tous",
         choices=[(NEEDS_ATTENTION_CHOICE, "À suivre"), *SeatStatus.choices],
@@ -130,11 +130,11 @@ PANELS = [
             FieldPanel("for_general_practitioner"),
             FieldRowPanel([FieldPanel("start_on"), FieldPanel("order")]),
         ],
-        heading="Le siège",
+        heading="Siège",
     )
 ]
 DUPLICATE_LABEL_MESSAGE = "Un siège de cette instance a déjà cet intitulé."
-MANDATE_HEADINGS = ["Qualité", "Personne", "Au titre de", "À partir du", "Jusqu’au", "Origine", "Décision"]
+MANDATE_HEADINGS = ["Qualité", "Personne", "Organisation", "À partir du", "Jusqu’au", "Origine", "Décision"]
 
 
 class SeatForm(WagtailAdminModelForm):
@@ -153,10 +153,14 @@ class SeatForm(WagtailAdminModelForm):
         if self.instance.pk:
             self.first = self.instance.mandates.order_by("start_on").first()
         if self.first:
-            self.fields["votes"].help_text = "Si cela change, qui a un mandat sur ce siège reçoit un e-mail."
+            self.fields[
+                "votes"
+            ].help_text = (
+                "En cas de modification, les personnes ayant un mandat sur ce siège reçoivent un e-mail."
+            )
             for name in LOCKED_FIELDS:
                 self.fields[name].disabled = True
-                self.fields[name].help_text = "Ne change plus : quelqu’un a déjà occupé ce siège."
+                self.fields[name].help_text = "Non modifiable : ce siège a déjà été occupé."
             if self.instance.is_officer_seat and self.instance.college_id:
                 college = self.fields["college"]
                 college.disabled, college.queryset = (
@@ -188,7 +192,8 @@ class SeatForm(WagtailAdminModelForm):
             for mandate in self.instance.mandates.active().select_related("person"):
                 if not can_hold_seat(changed_seat, mandate.person):
                     self.add_error(
-                        "for_general_practitioner", f"{mandate.person} y siège, sans cette spécialité."
+                        "for_general_practitioner",
+                        f"{mandate.person} occupe ce siège et n’a pas cette spécialité.",
                     )
         if self.instance.end_on is None and data.get("body") and data.get("label"):
             others = Seat.objects.open().exclude(pk=self.instance.pk)
@@ -257,10 +262,10 @@ class SeatInspectView(RecordInspectView):
         past = [row for row in self.object.history if row not in current]
         sections = [
             TableSection(
-                "Qui y siège",
+                "Mandats en cours",
                 MANDATE_HEADINGS,
                 [build_mandate_cells(row) for row in current],
-                "Personne aujourd’hui.",
+                "Aucun mandat en cours.",
             )
         ]
         if past:
@@ -271,7 +276,7 @@ class SeatInspectView(RecordInspectView):
             )
         return [
             *sections,
-            self.facts("Le siège", ["body", "college", "office", "votes", "start_on", "end_on"]),
+            self.facts("Siège", ["body", "college", "office", "votes", "start_on", "end_on"]),
         ]
 
 
@@ -330,7 +335,7 @@ class SeatViewSet(RecordViewSet):
         "label",
         Column("body", label="Instance", accessor="body.short_name", sort_key="body__order"),
         Column("college", label="Collège", sort_key="college__order", classname="bo-wide"),
-        StatusTagColumn("standing", label="État", accessor=format_seat_status, primary=is_filled),
+        StatusTagColumn("standing", label="Statut", accessor=format_seat_status, primary=is_filled),
         Column("holder", label="Titulaire", accessor=make_mandate_accessor(Mandate.Kind.HOLDER, "person")),
         Column("why", label="Précision", accessor=explain_seat_status, classname="bo-wide"),
     ]
@@ -340,12 +345,12 @@ class SeatViewSet(RecordViewSet):
         ("Siège", "label"),
         ("Fonction", "get_office_display"),
         ("Voix délibérative", "votes"),
-        ("État", format_seat_status),
+        ("Statut", format_seat_status),
         ("Titulaire", make_mandate_accessor(Mandate.Kind.HOLDER, "person")),
-        ("Titulaire au titre de", make_mandate_accessor(Mandate.Kind.HOLDER, "organisation")),
+        ("Organisation du titulaire", make_mandate_accessor(Mandate.Kind.HOLDER, "organisation")),
         ("Précision", explain_seat_status),
         ("Suppléant", make_mandate_accessor(Mandate.Kind.DEPUTY, "person")),
-        ("Suppléant au titre de", make_mandate_accessor(Mandate.Kind.DEPUTY, "organisation")),
+        ("Organisation du suppléant", make_mandate_accessor(Mandate.Kind.DEPUTY, "organisation")),
     ]
 
     def get_queryset(self, request):

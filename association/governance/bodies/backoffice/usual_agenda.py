@@ -31,7 +31,7 @@ class UsualItemForm(forms.ModelForm):
     def __init__(self, *args, regimes, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["title"].required = False
-        self.fields["minutes"].label = "Minutes"
+        self.fields["minutes"].label = "Durée (min)"
         self.fields["minutes"].validators.append(MaxValueValidator(MAX_ITEM_MINUTES))
         self.fields["regime"].help_text = self.fields["papers_expected"].help_text = ""
         self.fields["regime"].choices = regimes
@@ -101,7 +101,7 @@ class UsualAgendaView(BaseObjectMixin, ActionView):
 
     def consequences(self):
         sentences = [
-            "Chaque nouvelle séance commence par ces points, que l’on change ensuite pour elle seule."
+            "Ces points sont repris dans chaque nouvelle séance, dont l’ordre du jour reste modifiable."
         ]
         if self.object.kind in Body.Kind.with_patient_slot():
             sentences.append("La parole des associations de patients en fait toujours partie.")

@@ -36,26 +36,29 @@ class Body(models.Model):
     class Part(models.TextChoices):
         """The role of a body: it decides, executes or advises."""
 
-        DECIDES = "decides", "Décide"
-        EXECUTES = "executes", "Exécute"
-        ADVISES = "advises", "Conseille"
+        DECIDES = "decides", "Instance délibérative"
+        EXECUTES = "executes", "Instance exécutive"
+        ADVISES = "advises", "Instance consultative"
 
     name = models.CharField("nom", max_length=120, unique=True)
-    short_name = models.CharField("nom court", max_length=40, unique=True, help_text="« CA ».")
+    short_name = models.CharField("nom court", max_length=40, unique=True, help_text="Exemple : « CA ».")
     slug = models.SlugField("adresse", max_length=60, unique=True)
     kind = models.CharField("nature", max_length=12, choices=Kind)
     part = models.CharField("rôle", max_length=10, choices=Part, default=Part.DECIDES)
-    mission = models.TextField("mission", blank=True, help_text="Ce que fait l’instance, pour le public.")
+    mission = models.TextField(
+        "mission", blank=True, help_text="Présentation de l’instance sur le site public."
+    )
     term_years = models.PositiveSmallIntegerField(
-        "durée d’un mandat, en années", default=3, help_text="Propose la fin des mandats, sans l’imposer."
+        "durée d’un mandat, en années", default=3, help_text="Sert à proposer la date de fin des mandats."
     )
     published = models.BooleanField(
-        "montrée au public", default=True, help_text="Décoché : l’instance n’est pas sur le site."
+        "visible sur le site", default=True, help_text="Décochez pour masquer l’instance sur le site."
     )
     publishes_decisions = models.BooleanField(
         "registre des décisions public",
         default=False,
-        help_text="Le site montre les décisions des points publics, une fois leur procès-verbal approuvé.",
+        help_text="Les décisions des points publics sont affichées sur le site après l’approbation du "
+        "procès-verbal.",
     )
     order = models.PositiveSmallIntegerField("ordre", default=0)
     in_use = models.BooleanField("en vigueur", default=True)
@@ -97,15 +100,19 @@ class Seat(Dated):
         blank=True,
         related_name="seats",
         verbose_name="collège",
-        help_text="Vide : siège de droit, ou personnalité qualifiée.",
+        help_text="Laissez vide pour un siège de droit ou une personnalité qualifiée.",
     )
-    label = models.CharField("intitulé", max_length=120, help_text="« Siège 3 », « Présidence de la CRSA ».")
+    label = models.CharField(
+        "intitulé", max_length=120, help_text="Exemples : « Siège 3 », « Présidence de la CRSA »."
+    )
     office = models.CharField("fonction", max_length=15, choices=Office, blank=True)
-    votes = models.BooleanField("voix délibérative", default=True, help_text="Décoché : voix consultative.")
+    votes = models.BooleanField(
+        "voix délibérative", default=True, help_text="Décochez pour une voix consultative."
+    )
     for_general_practitioner = models.BooleanField(
         "réservé à un médecin généraliste",
         default=False,
-        help_text="Titulaire et suppléant, d’après leur fiche.",
+        help_text="Concerne le titulaire et le suppléant, d’après la spécialité indiquée sur leur fiche.",
     )
     order = models.PositiveSmallIntegerField("ordre", default=0)
 
@@ -165,7 +172,7 @@ class Mandate(Dated):
     class EndReason(models.TextChoices):
         TERM = "term", "Fin du mandat"
         RESIGNATION = "resignation", "Démission"
-        LEFT = "left", "N’est plus dans l’organisation"
+        LEFT = "left", "Départ de l’organisation"
         REPLACED = "replaced", "Remplacement"
         SEAT = "seat", "Suppression du siège"
         OTHER = "other", "Autre motif"
@@ -179,12 +186,15 @@ class Mandate(Dated):
         null=True,
         blank=True,
         related_name="mandates",
-        verbose_name="au titre de",
-        help_text="Vide pour une personnalité qualifiée.",
+        verbose_name="organisation",
+        help_text="Laissez vide pour une personnalité qualifiée.",
     )
     origin = models.CharField("origine", max_length=12, choices=Origin, default=Origin.ELECTION)
     decision = models.CharField(
-        "décision", max_length=200, blank=True, help_text="Instance, date et numéro ; ou la lettre."
+        "décision",
+        max_length=200,
+        blank=True,
+        help_text="Instance, date et numéro, ou référence du courrier.",
     )
     end_reason = models.CharField("motif de fin", max_length=12, choices=EndReason, blank=True)
     updated_at = models.DateTimeField("modifié le", auto_now=True)

@@ -37,7 +37,7 @@ class RuleSet(models.Model):
 
     class BlankProxies(models.TextChoices):
         REFUSED = "refused", "Refusés"
-        FEWEST = "fewest", "Confiés à qui, parmi les présents, en a le moins"
+        FEWEST = "fewest", "Attribués au membre présent qui en détient le moins"
 
     body = models.ForeignKey(Body, models.PROTECT, related_name="rule_sets", verbose_name="instance")
     version = models.PositiveSmallIntegerField("version", editable=False)
@@ -50,16 +50,18 @@ class RuleSet(models.Model):
     board_calls = models.BooleanField("le conseil d’administration peut convoquer", default=True)
     president_calls = models.BooleanField("la présidence peut convoquer", default=True)
     callers_numerator = models.PositiveSmallIntegerField(
-        "part des membres qui peut convoquer", default=1, help_text="0 : aucune."
+        "proportion de membres pouvant convoquer", default=1, help_text="0 : aucune."
     )
     callers_denominator = models.PositiveSmallIntegerField(
         "sur", default=4, validators=[MinValueValidator(1)]
     )
     callers_strict = make_strict_field()
-    callers_article = make_article_field(" de qui convoque")
+    callers_article = make_article_field(" de l’auteur de la convocation")
 
     proxy_cap = models.PositiveSmallIntegerField(
-        "pouvoirs par personne, au plus", default=2, help_text="En plus de sa propre voix. 0 : aucun."
+        "nombre maximal de pouvoirs par personne",
+        default=2,
+        help_text="En plus de sa propre voix. 0 : aucun.",
     )
     proxies_same_college = models.BooleanField("pouvoirs donnés dans le même collège seulement", default=True)
     blank_proxies = models.CharField(
@@ -72,12 +74,12 @@ class RuleSet(models.Model):
 
     secret_for_people = models.BooleanField("scrutin secret pour élire des personnes", default=True)
     secret_on_request_of = models.PositiveSmallIntegerField(
-        "membres qui peuvent demander le scrutin secret", default=1, help_text="0 : personne."
+        "nombre de membres requis pour demander le scrutin secret", default=1, help_text="0 : personne."
     )
     secret_article = make_article_field(" du scrutin secret")
 
     election_method = models.CharField(
-        "on élit", max_length=10, choices=ElectionMethod, default=ElectionMethod.PEOPLE
+        "mode d’élection", max_length=10, choices=ElectionMethod, default=ElectionMethod.PEOPLE
     )
     first_round_absolute = models.BooleanField(
         "majorité absolue au premier tour d’une élection", default=True
@@ -85,22 +87,25 @@ class RuleSet(models.Model):
     college_elects_officers = models.BooleanField(
         "membres du bureau élus par leur seul collège",
         default=False,
-        help_text="Décoché : toute l’instance les élit, même si leur siège est réservé à un collège.",
+        help_text="Si la case est décochée, ils sont élus par toute l’instance, même si leur siège est "
+        "réservé à un collège.",
     )
     election_article = make_article_field(" des élections")
 
     withdrawn_count = models.BooleanField(
-        "qui se retire d’un point compte dans son quorum",
+        "un membre qui se retire d’un point compte dans le quorum",
         default=True,
-        help_text="Pour un intérêt déclaré. Il ne vote pas dans tous les cas.",
+        help_text="En cas de lien d’intérêts déclaré. Dans tous les cas, ce membre ne vote pas.",
     )
-    withdrawal_article = make_article_field(" des intérêts déclarés")
+    withdrawal_article = make_article_field(" des liens d’intérêts")
 
     remote_attendance = models.BooleanField(
-        "présence à distance admise", default=False, help_text="Qui suit à distance compte dans le quorum."
+        "présence à distance admise",
+        default=False,
+        help_text="Les participants à distance comptent dans le quorum.",
     )
     remote_voting = models.BooleanField("vote électronique à distance admis", default=False)
-    remote_article = make_article_field(" de la distance")
+    remote_article = make_article_field(" de la participation à distance")
 
     speaking_slot = models.BooleanField(
         "temps de parole des associations de patients",
@@ -168,7 +173,7 @@ class DecisionRule(models.Model):
         DISSOLUTION = "dissolution", "Dissolution"
 
     class Of(models.TextChoices):
-        HEADS = "heads", "des membres qui votent"
+        HEADS = "heads", "des membres ayant voix délibérative"
         VOICES = "voices", "des voix"
 
     rule_set = models.ForeignKey(
@@ -190,7 +195,7 @@ class DecisionRule(models.Model):
     second_denominator = models.PositiveSmallIntegerField("sur", default=1, validators=[MinValueValidator(1)])
     second_strict = make_strict_field()
     second_call_days = models.PositiveSmallIntegerField(
-        "jours avant la seconde réunion, au moins", default=15, validators=[MaxValueValidator(365)]
+        "délai minimal avant la seconde séance, en jours", default=15, validators=[MaxValueValidator(365)]
     )
     quorum_article = make_article_field(" du quorum")
 
@@ -214,12 +219,12 @@ class DecisionRule(models.Model):
                 condition=Q(quorum_numerator__lte=F("quorum_denominator"))
                 & Q(second_numerator__lte=F("second_denominator")),
                 name="decision_rule_quorum_is_a_part",
-                violation_error_message="Un quorum est au plus la totalité.",
+                violation_error_message="Le quorum ne peut pas dépasser 100 %.",
             ),
             models.CheckConstraint(
                 condition=Q(majority_numerator__lte=F("majority_denominator")),
                 name="decision_rule_majority_is_a_part",
-                violation_error_message="Une majorité est au plus l’unanimité.",
+                violation_error_message="La majorité ne peut pas dépasser 100 %.",
             ),
         ]
 

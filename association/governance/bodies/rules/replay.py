@@ -93,7 +93,7 @@ def describe_replayed_quorum(
     """Describe in French how other rules change the quorum of a meeting.
 
     The figures are those of the lowest count, among the counts whose result changes if there are any: «
-    Quorum atteint avec un quart, pas avec un tiers : 46 sur 180 membres qui votent, il en faut 60. »
+    Quorum atteint avec un quart, non atteint avec un tiers : 46 sur 180 voix, il en faut 60. »
 
     Args:
         comparisons: At least one.
@@ -105,14 +105,18 @@ def describe_replayed_quorum(
     lowest = min(changed or comparisons, key=lambda comparison: comparison.now.whole.counted)
     reached = lowest.now.reached
     if not changed:
-        message = f"Quorum {'atteint' if reached else 'manqué'}, comme alors"
+        message = f"Quorum {'atteint' if reached else 'non atteint'}, sans changement"
     elif before.share != after.share:
-        results = ("manqué", "atteint") if reached else ("atteint", "pas")
+        results = ("non atteint", "atteint") if reached else ("atteint", "non atteint")
         message = (
             f"Quorum {results[0]} {_describe_threshold(before)}, {results[1]} {_describe_threshold(after)}"
         )
     else:
-        message = "Quorum manqué alors, atteint ainsi" if reached else "Quorum atteint alors, manqué ainsi"
+        message = (
+            "Quorum non atteint en séance, atteint avec ces règles"
+            if reached
+            else "Quorum atteint en séance, non atteint avec ces règles"
+        )
     if 0 < len(changed) < len(comparisons):
         message += f", pour {format_count(len(changed), 'point')} sur {len(comparisons)}"
         if lowest.item:
@@ -126,7 +130,7 @@ def _describe_threshold(rule: QuorumRule) -> str:
 
 def _format_counts(result: Quorum, rule: QuorumRule, names: Mapping[Hashable, str]) -> str:
     count = result.whole
-    unit = "voix" if result.by_voices else "membres qui votent"
+    unit = "voix" if result.by_voices else "membres ayant voix délibérative"
     text = f"{count.counted} sur {count.entitled} {unit}"
     if rule.share:
         text += f", il en faut {count.required}"

@@ -81,9 +81,9 @@ def get_adoption_error(statutes: Statutes) -> str | None:
     """Return the French message that explains why a version cannot be adopted yet, or None."""
     rules = statutes.rules
     if statutes.decision("ordinary") is None:
-        return "Dites le quorum et la majorité des décisions ordinaires."
+        return "Indiquez le quorum et la majorité des décisions ordinaires."
     if not (rules.board_calls or rules.president_calls or rules.callers):
-        return "Personne ne pourrait convoquer de séance : dites qui le peut."
+        return "Indiquez qui peut convoquer une séance."
     if statutes.voices and not any(entry.number for entry in statutes.voices):
-        return "Aucun collège n’aurait de voix."
+        return "Au moins un collège doit avoir voix délibérative."
     return None

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 #: The label of each clause, by key. Keys are the same in every version, so versions are compared by key.
 SUBJECTS = {
     "notice": "Délai",
-    "callers": "Qui convoque",
+    "callers": "Auteur de la convocation",
     "speaking": "Parole des patients",
     "quorum": "Quorum",
     "second": "Seconde convocation",
@@ -28,7 +28,7 @@ SUBJECTS = {
     "casting": "Partage des voix",
     "secret": "Scrutin secret",
     "election": "Élections",
-    "withdrawal": "Intérêts déclarés",
+    "withdrawal": "Liens d’intérêts",
     "remote": "À distance",
 }
 
@@ -102,14 +102,14 @@ def build_chapters(statutes: Statutes) -> list[Chapter]:
     return [
         Chapter(
             "calling",
-            "La convocation",
+            "Convocation",
             (_describe_notice(rules), _describe_callers(rules), _describe_patient_slot(statutes)),
         ),
         *(_build_decision_chapter(rule) for rule in statutes.decisions),
-        Chapter("proxies", "Les pouvoirs", _describe_proxies(rules)),
+        Chapter("proxies", "Pouvoirs", _describe_proxies(rules)),
         Chapter(
             "voting",
-            "Le vote",
+            "Vote",
             (
                 _describe_vote_weights(statutes),
                 _describe_casting_vote(rules),
@@ -145,9 +145,9 @@ def _index_clauses(statutes: Statutes) -> dict[str, tuple[str, Clause]]:
 def _describe_notice(rules: RuleSet) -> Clause:
     days = rules.notice_days
     text = (
-        f"La convocation part au moins {_format_days(days)} avant la séance, avec l’ordre du jour."
+        f"La convocation est envoyée au moins {_format_days(days)} avant la séance, avec l’ordre du jour."
         if days
-        else "La convocation peut partir jusqu’au jour de la séance."
+        else "La convocation peut être envoyée jusqu’au jour de la séance."
     )
     return Clause("notice", text, rules.notice_article)
 
@@ -159,7 +159,7 @@ def _describe_callers(rules: RuleSet) -> Clause:
     text = (
         f"La séance est convoquée par {_join_alternatives(callers)}."
         if callers
-        else "Personne ne peut convoquer la séance : dites qui."
+        else "Indiquez qui peut convoquer la séance."
     )
     return Clause("callers", text, rules.callers_article)
 
@@ -167,8 +167,8 @@ def _describe_callers(rules: RuleSet) -> Clause:
 def _describe_patient_slot(statutes: Statutes) -> Clause:
     if statutes.hears_patients:
         text = (
-            "Chaque séance réserve un temps de parole aux associations de patients : "
-            "la convocation ne part pas sans lui."
+            "Chaque séance réserve un temps de parole aux associations de patients : il est obligatoire "
+            "pour envoyer la convocation."
         )
     elif statutes.rules.speaking_slot:
         text = "Chaque séance réserve un temps de parole aux associations de patients."
@@ -186,7 +186,7 @@ def _build_decision_chapter(rule: DecisionRule) -> Chapter:
         "cast": " : les blancs et les abstentions ne comptent pas",
         "ballots": "",
         "present": " : ne pas voter revient à voter contre",
-        "members": " : ne pas venir revient à voter contre",
+        "members": " : une absence équivaut à un vote contre",
     }[majority.base]
     text = f"Une décision est adoptée avec {majority}{base_note}."
     clauses.append(Clause("majority", text, rule.majority_article, rule.regime))
@@ -208,34 +208,36 @@ def _describe_second_call(rule: DecisionRule) -> str:
         else "quel que soit le nombre de présents"
     )
     return (
-        "À défaut, une seconde séance, au moins "
-        f"{_format_days(rule.second_call_days)} après, décide {threshold}."
+        f"À défaut, une seconde séance, tenue au moins {_format_days(rule.second_call_days)} après, "
+        f"délibère {threshold}."
     )
 
 
 def _describe_quorum_base(rule: QuorumRule) -> str:
     if rule.in_person:
-        return f"{'des voix' if rule.by_voices else 'des membres qui votent'}, sans compter les pouvoirs"
+        base = "des voix" if rule.by_voices else "des membres ayant voix délibérative"
+        return f"{base}, sans compter les pouvoirs"
     if rule.by_voices:
         return "des voix, présentes ou représentées"
-    return "des membres qui votent, présents ou représentés"
+    return "des membres ayant voix délibérative, présents ou représentés"
 
 
 def _describe_proxies(rules: RuleSet) -> tuple[Clause, ...]:
     article = rules.proxies_article
     if not rules.proxy_cap:
-        return (Clause("proxies", "Le vote par pouvoir n’est pas admis : on vote soi-même.", article),)
+        return (Clause("proxies", "Le vote par procuration n’est pas autorisé.", article),)
     holder = "un autre membre de son collège" if rules.proxies_same_college else "un autre membre"
     cap = "un seul pouvoir" if rules.proxy_cap == 1 else f"{rules.proxy_cap} pouvoirs au plus"
     blank = (
-        "Un pouvoir donné sans nom va au membre présent qui en porte le moins."
+        "Un pouvoir en blanc est attribué au membre présent qui en détient le moins."
         if rules.takes_blank_proxies
-        else "Un pouvoir donné sans nom n’est pas admis : on choisit à qui le donner."
+        else "Les pouvoirs en blanc ne sont pas autorisés : le mandataire doit être désigné."
     )
     return (
         Clause(
             "proxies",
-            f"Un absent peut donner pouvoir à {holder}. Chacun porte {cap}, en plus de sa propre voix.",
+            f"Un membre absent peut donner pouvoir à {holder}. Chaque membre peut détenir {cap}, en plus de "
+            "sa propre voix.",
             article,
         ),
         Clause("blank", blank, article),
@@ -252,7 +254,7 @@ def _describe_vote_weights(statutes: Statutes) -> Clause:
         else _format_weight_groups(statutes.voices, voter_noun)
     )
     if statutes.types:
-        text += f" Mais, par type d’organisation, {_format_weight_groups(statutes.types, voter_noun)}"
+        text += f" Exceptions par type d’organisation, {_format_weight_groups(statutes.types, voter_noun)}"
     return Clause("voices", text, statutes.rules.weights_article)
 
 
@@ -269,15 +271,15 @@ def _format_weight_groups(voices: Sequence[VoteWeight], voter_noun: str) -> str:
 
 def _format_vote_count(number: int) -> str:
     if number == 0:
-        return "est entendu sans voter (voix consultative)"
+        return "a voix consultative"
     return "a une voix" if number == 1 else f"a {number} voix"
 
 
 def _describe_casting_vote(rules: RuleSet) -> Clause:
     text = (
-        "Quand les voix se partagent également, celle de la présidence l’emporte."
+        "En cas d’égalité des voix, celle de la présidence est prépondérante."
         if rules.casting_vote
-        else "Quand les voix se partagent également, la décision n’est pas adoptée."
+        else "En cas d’égalité des voix, la décision n’est pas adoptée."
     )
     return Clause("casting", text, rules.casting_article)
 
@@ -289,24 +291,24 @@ def _describe_secret_ballot(rules: RuleSet) -> Clause:
     elif min_requests:
         method += f", ou au scrutin secret dès que {min_requests} membres le demandent"
     if rules.secret_for_people:
-        text = f"On élit des personnes au scrutin secret. Le reste se vote {method}."
+        text = f"Les élections ont lieu au scrutin secret. Les autres votes ont lieu {method}."
     else:
-        text = f"On vote {method}."
+        text = f"Les votes ont lieu {method}."
     return Clause("secret", text, rules.secret_article)
 
 
 def _describe_election(rules: RuleSet) -> Clause:
     if rules.election_method in ElectionMethod.proportional():
-        text = f"On élit {ElectionMethod(rules.election_method).label}, dans l’ordre de chaque liste."
+        text = f"L’instance élit {ElectionMethod(rules.election_method).label}, dans l’ordre de chaque liste."
     else:
         text = (
-            "Au premier tour, on est élu avec plus de la moitié des suffrages exprimés ; ensuite, avec "
-            "le plus de voix."
+            "La majorité absolue des suffrages exprimés est requise au premier tour, puis la majorité "
+            "relative suffit."
             if rules.first_round_absolute
-            else "Qui a le plus de voix est élu, dès le premier tour."
+            else "La majorité relative suffit dès le premier tour."
         )
         if rules.election_method == ElectionMethod.WINNER:
-            text = f"On élit {ElectionMethod.WINNER.label}. {text}"
+            text = f"L’instance élit {ElectionMethod.WINNER.label}. {text}"
     voters = "le collège de leur siège" if rules.college_elects_officers else "toute l’instance"
     text += f" Les membres du bureau sont élus par {voters}."
     return Clause("election", text, rules.election_article)
@@ -314,22 +316,25 @@ def _describe_election(rules: RuleSet) -> Clause:
 
 def _describe_withdrawal(rules: RuleSet) -> Clause:
     counts = "compte toujours" if rules.withdrawn_count else "ne compte plus"
-    text = f"Qui a un intérêt dans un point se retire et ne vote pas ; il {counts} dans son quorum."
+    text = (
+        f"Un membre ayant un lien d’intérêts avec un point se retire et ne vote pas ; il {counts} dans le "
+        "quorum de ce point."
+    )
     return Clause("withdrawal", text, rules.withdrawal_article)
 
 
 def _describe_remote_attendance(rules: RuleSet) -> Clause:
     text = {
         (True, True): (
-            "On peut prendre part à la séance à distance, compter dans le quorum, et y voter par voie "
-            "électronique."
+            "La participation à distance est autorisée et compte dans le quorum. Le vote électronique à "
+            "distance est autorisé."
         ),
         (True, False): (
-            "On peut prendre part à la séance à distance, et compter dans le quorum ; le vote "
-            "électronique se fait sur place seulement."
+            "La participation à distance est autorisée et compte dans le quorum. Le vote électronique a "
+            "lieu sur place uniquement."
         ),
-        (False, True): ("On prend part à la séance sur place ; le vote électronique à distance est admis."),
-        (False, False): "On prend part à la séance et on vote sur place seulement.",
+        (False, True): ("La participation a lieu sur place. Le vote électronique à distance est autorisé."),
+        (False, False): "La participation et le vote ont lieu sur place uniquement.",
     }[rules.remote_attendance, rules.remote_voting]
     return Clause("remote", text, rules.remote_article)
 

@@ -47,9 +47,10 @@ class MandateService(TermService):
     end_all_options = {"reason": EndReason.OTHER}
     refusals = {
         TermConflict.TAKEN: "Ce siège a déjà un {role} : {row.person}, {since}.",
-        TermConflict.TWICE: "Cette personne occupe déjà ce siège à l’autre qualité : {row.person}, {since}.",
+        TermConflict.TWICE: "Cette personne est déjà titulaire ou suppléante de ce siège : {row.person}, "
+        "{since}.",
         "over": "Ce mandat se termine déjà le {row.end_on:%d/%m/%Y}.",
-        "early": "Ce mandat commence le {row.start_on:%d/%m/%Y} : il finit après.",
+        "early": "Ce mandat commence le {row.start_on:%d/%m/%Y} : la date de fin doit être postérieure.",
     }
 
     def is_superseded_by(self, other: Mandate, row: Mandate) -> bool:
@@ -74,9 +75,12 @@ class MandateService(TermService):
         if seat.end_on and seat.end_on <= on:
             raise BusinessRuleError(f"Ce siège est supprimé depuis le {seat.end_on:%d/%m/%Y}.")
         if on <= seat.start_on:
-            raise BusinessRuleError(f"Ce siège existe depuis le {seat.start_on:%d/%m/%Y} : il finit après.")
+            raise BusinessRuleError(
+                f"Ce siège existe depuis le {seat.start_on:%d/%m/%Y} : la date de suppression doit être "
+                "postérieure."
+            )
         if seat.mandates.filter(start_on__gte=on).exists():
-            raise BusinessRuleError("Un mandat commence sur ce siège ce jour-là, ou plus tard.")
+            raise BusinessRuleError("Un mandat commence sur ce siège à cette date ou plus tard.")
         for mandate in seat.mandates.active(on):
             self.end_locked(mandate, on, user, EndReason.SEAT)
         before, seat.end_on = seat.end_on, on
@@ -98,9 +102,10 @@ def validate_seat_dates(seat: Seat, start_on: date, end_on: date | None) -> None
     if start_on < seat.start_on or (seat.end_on and (end_on is None or end_on > seat.end_on)):
         since = f"{seat.start_on:%d/%m/%Y}"
         raise BusinessRuleError(
-            f"Ce siège existe du {since} au {seat.end_on:%d/%m/%Y} : le mandat s’y tient."
+            f"Ce siège existe du {since} au {seat.end_on:%d/%m/%Y} : le mandat doit être compris dans cette "
+            "période."
             if seat.end_on
-            else f"Ce siège existe depuis le {since} : le mandat ne commence pas avant."
+            else f"Ce siège existe depuis le {since} : le mandat ne peut pas commencer avant."
         )
 
 
@@ -121,13 +126,16 @@ def validate_seat_holder(seat: Seat, person: Person, organisation: Organisation 
     A person whose identity is in doubt is accepted only if they already represent that organisation.
     """
     if person.is_erased:
-        raise BusinessRuleError(f"{person} : une fiche effacée ne reçoit pas de siège.")
+        raise BusinessRuleError(
+            f"{person} : cette fiche a été effacée, aucun siège ne peut lui être attribué."
+        )
     represents = Representative.objects.active().filter(person=person, organisation=organisation)
     if person.may_be_impostor and not represents.exists():
         raise BusinessRuleError(person.unverified_identity_message)
     if not can_hold_seat(seat, person):
         raise BusinessRuleError(
-            f"Ce siège est réservé à un médecin généraliste : la fiche de {person} n’a pas cette spécialité."
+            f"Ce siège est réservé à un médecin généraliste : la fiche de {person} n’indique pas cette "
+            "spécialité."
         )
 
 
@@ -137,15 +145,15 @@ def validate_seat_college(seat: Seat, organisation: Organisation | None, on: dat
         return
     if organisation is None:
         raise BusinessRuleError(
-            f"Ce siège est au collège « {seat.college} » : dites au titre de quel membre."
+            f"Ce siège est réservé au collège « {seat.college} » : indiquez l’organisation représentée."
         )
     membership = organisation.memberships.active(on).with_college(on).first()
     if membership is None:
         raise BusinessRuleError(f"{organisation} n’est pas membre du réseau le {on:%d/%m/%Y}.")
     if membership.college_id != seat.college_id:
         raise BusinessRuleError(
-            f"Ce siège est au collège « {seat.college} » ; {organisation} est du collège "
-            f"« {membership.college_name} »."
+            f"Ce siège est réservé au collège « {seat.college} », alors que {organisation} appartient au "
+            f"collège « {membership.college_name} »."
         )
 
 

@@ -47,8 +47,8 @@ if TYPE_CHECKING:
 
 #: Only the latest meetings are replayed: older ones say little about current attendance.
 MAX_REPLAYED_MEETINGS = 12
-NO_QUORUM_RECORD_MESSAGE = "Aucun constat de quorum n’a été enregistré : on ne peut pas le refaire."
-WIDER_PROXIES_MESSAGE = " D’autres pouvoirs auraient pu être donnés : on ne peut pas savoir lesquels."
+NO_QUORUM_RECORD_MESSAGE = "Simulation impossible : aucun constat de quorum n’a été enregistré."
+WIDER_PROXIES_MESSAGE = " La simulation ne tient pas compte des autres pouvoirs qui auraient pu être donnés."
 
 
 @dataclass(frozen=True)
@@ -158,7 +158,8 @@ def _replay_regime_quorum(
     meeting_rule, new_rule = (statutes.decision(stamps[0].regime) for statutes in (before, after))
     if new_rule is None or meeting_rule is None:
         message = (
-            f"{'Ces règles' if new_rule is None else 'Les règles d’alors'} ne disent rien de ces décisions."
+            f"{'Ces règles' if new_rule is None else 'Les règles de l’époque'} ne prévoient pas ce type de "
+            "décision."
         )
         return ReplayResult(part, message, "unknown")
     second = meeting.is_second_call
@@ -222,8 +223,9 @@ def _get_stamp_counts(stamp: QuorumStamp) -> tuple[Count, dict[str, Count]]:
 
 def _describe_missing_details(stamp: QuorumStamp) -> str:
     return (
-        f"On ne peut pas le refaire : du constat ({stamp.present + stamp.represented} sur "
-        f"{stamp.entitled}) restent les totaux, et ces règles comptent autrement les pouvoirs ou les voix."
+        "Simulation impossible : seuls les totaux du constat sont conservés "
+        f"({stamp.present + stamp.represented} sur {stamp.entitled}), et ces règles comptent autrement les "
+        "pouvoirs ou les voix."
     )
 
 
@@ -238,7 +240,7 @@ def _get_late_notice_warning(meeting: Meeting, rules: RuleSet) -> str:
     days = (meeting.day - timezone.localdate(meeting.convened_at)).days
     if not meeting.rule_set.notice_days <= days < rules.notice_days:
         return ""
-    return f"Convoquée trop tard : {days} jours avant, il en faut {rules.notice_days}."
+    return f"Convoquée trop tard : {days} jours avant, au lieu de {rules.notice_days}."
 
 
 def _has_advisory_seat(participant: Participant) -> bool:
@@ -312,6 +314,6 @@ def _describe_changed_outcome(ballot: Ballot, rule: MajorityRule, new_outcome: O
     for_, against, blank = votes.of(FOR), votes.of(AGAINST), votes.blank + votes.void
     whole = count_base_votes(rule, for_=for_, against=against, blank=blank, present=ballot.sheet["present"])
     text = Truncator(ballot.resolution.text.rstrip(".")).chars(MAX_EXCERPT_LENGTH)
-    change = f"{OUTCOME_LABELS[ballot.outcome]} alors, {OUTCOME_LABELS[new_outcome]} ainsi"
+    change = f"{OUTCOME_LABELS[ballot.outcome]} en séance, {OUTCOME_LABELS[new_outcome]} avec ces règles"
     needed = f"avec {for_} voix pour sur {whole} (il en faut {rule.needed(whole)})"
     return f"« {text} » : {change}, {needed}."

@@ -40,7 +40,7 @@ def create_seats(
     if body.of_members:
         raise BusinessRuleError("Tous les membres du réseau siègent à l’assemblée : elle n’a pas de sièges.")
     if not any(numbers.values()):
-        raise BusinessRuleError("Dites combien de sièges, pour un collège au moins.")
+        raise BusinessRuleError("Indiquez un nombre de sièges pour au moins un collège.")
     last = _get_last_seat_number(body)
     seats = []
     for college, number in numbers.items():

@@ -28,8 +28,8 @@ if TYPE_CHECKING:
 #: The fields that a new draft does not copy from the last adopted version.
 UNCOPIED_FIELDS = ("id", "body", "version", "effective_on", "adopted_by", "updated_at")
 CONCURRENT_EDIT_MESSAGE = (
-    "Quelqu’un a changé cette version pendant que vous la lisiez. Rien n’est enregistré : regardez "
-    "ci-dessous ce qu’elle dit maintenant, puis recommencez."
+    "Quelqu’un a modifié cette version entre-temps. Rien n’a été enregistré : relisez la version actuelle "
+    "ci-dessous, puis recommencez."
 )
 
 
@@ -162,7 +162,7 @@ def change_rules(
     for name, value in values.items():
         setattr(draft, name, value)
     if draft.callers_numerator > draft.callers_denominator:
-        raise BusinessRuleError("La part des membres qui peut convoquer est au plus la totalité.")
+        raise BusinessRuleError("La proportion de membres pouvant convoquer ne peut pas dépasser 100 %.")
     draft.decision_rules.all().delete()
     draft.college_voices.all().delete()
     draft.type_voices.all().delete()
@@ -223,12 +223,12 @@ def adopt_rules(
     if error := get_adoption_error(load_statutes(draft)):
         raise BusinessRuleError(error)
     if not adopted_by.strip():
-        raise BusinessRuleError("Dites par quelle décision ces règles sont adoptées.")
+        raise BusinessRuleError("Indiquez la décision qui adopte ces règles.")
     last = RuleSet.objects.filter(body=draft.body_id, effective_on__gte=effective_on).first()
     if last is not None:
         raise BusinessRuleError(
             f"La version {last.version} est en vigueur depuis le {french_date(last.effective_on)} : "
-            "choisissez un jour plus tard."
+            "choisissez une date postérieure."
         )
     draft.effective_on, draft.adopted_by = effective_on, adopted_by.strip()[:200]
     draft.save(update_fields=["effective_on", "adopted_by", "updated_at"])
@@ -248,8 +248,8 @@ def _lock_draft(rule_set: RuleSet, seen_as: str | None = None) -> RuleSet:
         raise BusinessRuleError("Cette version n’existe plus : quelqu’un l’a abandonnée.")
     if draft.adopted:
         raise BusinessRuleError(
-            f"Cette version est adoptée, en vigueur à partir du {french_date(draft.effective_on)} : "
-            "elle ne change plus. Préparez la suivante."
+            f"Cette version est adoptée, en vigueur à partir du {french_date(draft.effective_on)} : elle "
+            "n’est plus modifiable. Préparez une nouvelle version."
         )
     if seen_as is not None and seen_as != get_rule_set_fingerprint(draft):
         raise RuleSetChangedError(CONCURRENT_EDIT_MESSAGE)

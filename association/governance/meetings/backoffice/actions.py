@@ -74,8 +74,8 @@ class PlanView(ActionView):
     form_class = forms.PlanForm
     done_message = "la séance est préparée. Relisez son ordre du jour, puis convoquez."
     outcome = [
-        "La séance commence avec l’ordre du jour habituel de l’instance : à vous de le changer.",
-        "Personne n’est prévenu : la convocation se fait d’un clic, quand tout est prêt.",
+        "La séance reprend l’ordre du jour habituel de l’instance, que vous pourrez modifier.",
+        "Aucun e-mail n’est envoyé à cette étape : vous enverrez la convocation ensuite.",
     ]
 
     def get_initial(self):
@@ -100,7 +100,7 @@ class ChangeView(MeetingActionView):
     act = MeetingAction.PREPARE
     form_class = forms.MeetingForm
     done_message = "la séance est modifiée."
-    outcome = ["Personne n’est prévenu : la séance n’est pas encore convoquée."]
+    outcome = ["Aucun e-mail n’est envoyé : la séance n’est pas encore convoquée."]
 
     def get_initial(self):
         return self.form_class.get_initial_for(self.object)
@@ -122,13 +122,14 @@ class InviteView(NotifyParticipantsView):
         return meeting.state in (State.DRAFT, State.CONVENED)
 
     def consequences(self):
-        sentences = ["Un invité assiste à la séance sans voix, et ne compte pas dans le quorum."]
+        sentences = ["Un invité assiste à la séance sans droit de vote et ne compte pas dans le quorum."]
         if self.object.state == State.DRAFT:
             return [
                 *sentences,
-                "Il recevra la convocation avec les autres. Personne n’est prévenu maintenant.",
+                "L’invité recevra la convocation en même temps que les membres. Aucun e-mail n’est envoyé "
+                "pour le moment.",
             ]
-        return [*sentences, "Il reçoit la convocation tout de suite, et personne d’autre."]
+        return [*sentences, "La convocation est envoyée immédiatement, à l’invité uniquement."]
 
 
 class CancelView(BaseCancelView, NotifyParticipantsView):

@@ -185,7 +185,7 @@ class AgendaView(MeetingActionView):
     def remove(self) -> str:
         item = self.get_posted_item()
         agendas.remove_item(item=item, user=self.request.user)
-        message = f"« {item} » n’est plus à l’ordre du jour. Il se remet d’un clic, en bas de page."
+        message = f"« {item} » n’est plus à l’ordre du jour. Vous pouvez le restaurer en bas de page."
         messages.success(self.request, message)
         return ""
 
@@ -224,7 +224,9 @@ class AgendaView(MeetingActionView):
 
     def get_posted_document(self, among=AgendaDocument.objects):
         rows = among.filter(item__meeting=self.object, item__removed_at=None).select_related("item__meeting")
-        return get_submitted_record(rows, self.request.POST.get("paper"), "Ce document n’est plus là.")
+        return get_submitted_record(
+            rows, self.request.POST.get("paper"), "Ce document n’est plus disponible."
+        )
 
     def get_posted_item(self) -> AgendaItem:
         items, number = self.object.items.all(), self.request.POST.get("item")

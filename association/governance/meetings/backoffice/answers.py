@@ -13,18 +13,24 @@ from association.governance.models import Answer, Participant
 from association.people.models import Person
 
 Kind = Answer.Kind
-BLANK_PROXY_LABEL = "En blanc : à la personne présente qui en porte le moins"
+BLANK_PROXY_LABEL = "En blanc : attribué au membre présent qui en détient le moins"
 
 
 class RecordAnswerForm(forms.Form):
     """The form to record a participant's answer. `speakers` gives the participant's holder and deputies."""
 
-    kind = forms.ChoiceField(label="Ce que le membre répond", widget=forms.RadioSelect)
+    kind = forms.ChoiceField(label="Réponse du membre", widget=forms.RadioSelect)
     deputy = forms.ModelChoiceField(
-        label="Suppléant", queryset=None, required=False, help_text="Seulement si un suppléant vient."
+        label="Suppléant",
+        queryset=None,
+        required=False,
+        help_text="À renseigner si un suppléant remplace le membre.",
     )
     holder = forms.ModelChoiceField(
-        label="Pouvoir donné à", queryset=None, required=False, help_text="Seulement pour un pouvoir."
+        label="Pouvoir donné à",
+        queryset=None,
+        required=False,
+        help_text="À renseigner si le membre donne pouvoir.",
     )
 
     def __init__(self, *args, participant: Participant, speakers: HolderAndDeputies, **kwargs) -> None:
@@ -55,20 +61,21 @@ class RecordAnswerForm(forms.Form):
     def clean(self):
         data = super().clean()
         if data.get("kind") == Kind.DEPUTY and not data.get("deputy") and "deputy" not in self.errors:
-            self.add_error("deputy", "Dites quel suppléant vient.")
+            self.add_error("deputy", "Indiquez le suppléant qui sera présent.")
         return data
 
 
 class AnswerView(MeetingActionView):
     """The action that records an answer. Its URL holds the meeting's id, then the participant's."""
 
-    slug, label, icon = "reponse", "Noter une réponse", "edit"
+    slug, label, icon = "reponse", "Saisir une réponse", "edit"
     act = MeetingAction.ANSWER
     form_class = RecordAnswerForm
-    done_message = "la réponse est notée."
+    done_message = "la réponse est enregistrée."
     outcome = [
-        "La réponse est gardée avec l’heure, et notée par le secrétariat. La dernière compte.",
-        "Le suppléant ou le porteur d’un pouvoir est prévenu par e-mail.",
+        "La réponse est horodatée et indiquée comme saisie par le secrétariat. Seule la dernière réponse "
+        "est prise en compte.",
+        "Le suppléant ou le mandataire est prévenu par e-mail.",
     ]
 
     @cached_property

@@ -57,7 +57,7 @@ class ConveneView(ParticipantListView):
         email = convocation.send_convocation_preview(
             meeting=self.object, user=self.request.user, **form.cleaned_data
         )
-        messages.success(self.request, f"Un exemplaire est écrit à {email}, et à personne d’autre.")
+        messages.success(self.request, f"Un e-mail de test est adressé à {email} uniquement.")
         warn_if_emails_not_sent(self.request, since=started_at)
         return self.render_to_response(self.get_context_data(form=form))
 
@@ -79,10 +79,11 @@ class ConveneView(ParticipantListView):
         is_or_was = "était" if last < timezone.localdate() else "est"
         return [
             f"{meeting.body} : {format_meeting_time(meeting)}, {format_meeting_place(meeting)}.",
-            f"{self.email_count_display}, chacun avec la convocation en PDF, l’ordre du jour, le "
-            "rendez-vous pour l’agenda et un lien personnel pour répondre sans compte.",
-            "La liste est celle du registre pour le jour de la séance. L’ordre du jour ne changera plus.",
-            f"Le dernier jour pour convoquer {is_or_was} le {format_long_date(last)}.",
+            f"{self.email_count_display}, chacun avec la convocation en PDF, l’ordre du jour, l’invitation "
+            "pour l’agenda et un lien personnel pour répondre sans compte.",
+            "Les destinataires sont les membres de l’instance à la date de la séance. L’ordre du jour ne "
+            "sera plus modifiable.",
+            f"La date limite de convocation {is_or_was} le {format_long_date(last)}.",
         ]
 
 
@@ -106,14 +107,16 @@ class UpdateParticipantsView(ParticipantListView):
 
     def consequences(self):
         if not self.drift:
-            return ["La liste des convoqués est celle du registre : il n’y a rien à faire."]
-        sentences = [f"{self.email_count_display}, aux nouveaux seulement."] if self.drift.to_convene else []
+            return ["La liste des convoqués est déjà à jour."]
+        sentences = (
+            [f"{self.email_count_display}, aux nouveaux membres uniquement."] if self.drift.to_convene else []
+        )
         if departed := self.drift.gone:
             names = ", ".join(str(participant) for participant in departed)
             sentences.append(f"Ne siègent plus le jour de la séance, et ne voteront pas : {names}.")
         if vote_changed := self.drift.otherwise:
             names = ", ".join(str(participant) for participant in vote_changed)
-            sentences.append(f"Leur droit de vote devient celui du registre : {names}.")
+            sentences.append(f"Droit de vote mis à jour : {names}.")
         return sentences
 
 
@@ -140,8 +143,8 @@ class RescheduleView(NotifyParticipantsView):
     def consequences(self):
         earliest = timezone.localdate() + timedelta(days=self.object.rule_set.notice_days)
         return [
-            f"{self.email_count_display} pour annoncer le changement ; le rendez-vous "
-            "joint remplace le premier.",
+            f"{self.email_count_display} pour annoncer le changement ; l’invitation jointe remplace la "
+            "précédente.",
             "Si le jour change, le délai de convocation court de nouveau (au plus tôt le "
             f"{earliest:%d/%m/%Y}), et les réponses et les pouvoirs sont redemandés. L’émargement et les "
             "codes de vote sont alors à refaire. Il en va de même si la séance passe entièrement sur place "

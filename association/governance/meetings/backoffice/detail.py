@@ -73,14 +73,14 @@ class MeetingInspectView(RecordInspectView):
         if meeting.state == State.CONVENED:
             return self.get_convened_notices()
         if is_left_open(meeting):
-            return [Notice("Cette séance est encore ouverte : si elle est finie, levez-la.")]
+            return [Notice("Cette séance est encore ouverte : si elle est terminée, levez la séance.")]
         if meeting.state == State.CANCELLED:
             return [Notice(f"Annulée : {meeting.cancelled_because}", "info")]
         if meeting.closed_at and meeting.lacked_quorum and not meeting.called_again:
             if meeting.without_quorum:
                 next_step = "la séance peut être convoquée une seconde fois"
             else:
-                next_step = "les points qui n’ont pu se décider peuvent revenir à une seconde séance"
+                next_step = "les points restés sans décision peuvent être repris lors d’une seconde séance"
             return [Notice(f"Le quorum n’était pas atteint : {next_step}.")]
         if meeting.state == State.CLOSED:
             return [Notice("Le procès-verbal n’est pas encore établi.", "info")]
@@ -91,13 +91,15 @@ class MeetingInspectView(RecordInspectView):
         blocked = any(remark.blocking for remark in problems)
         deadline = get_convocation_deadline(self.object.day, self.object.rule_set.notice_days)
         if deadline < timezone.localdate():
-            message = "Il est trop tard pour convoquer cette séance à sa date : le dernier jour était le"
+            message = "Il est trop tard pour convoquer cette séance à sa date : la date limite était le"
         elif blocked:
-            message = "Cette séance ne peut pas encore être convoquée. Dernier jour pour le faire :"
+            message = "Cette séance ne peut pas encore être convoquée. Date limite de convocation :"
         elif problems:
-            message = "Cette séance peut être convoquée, mais il y manque quelque chose. Dernier jour :"
+            message = (
+                "Cette séance peut être convoquée, mais elle est incomplète. Date limite de convocation :"
+            )
         else:
-            message = "Tout est prêt pour convoquer. Dernier jour pour le faire :"
+            message = "La convocation est prête à être envoyée. Date limite de convocation :"
         return [
             Notice(f"{message} {format_long_date(deadline)}.", "info"),
             *(Notice(remark.text, "error" if remark.blocking else "warning") for remark in problems),
@@ -105,7 +107,12 @@ class MeetingInspectView(RecordInspectView):
 
     def get_convened_notices(self) -> list[Notice]:
         if self.object.ends_at < timezone.now():
-            return [Notice("Cette séance est passée sans avoir été ouverte : tenez-la, ou annulez-la.")]
+            return [
+                Notice(
+                    "La date de cette séance est passée et elle n’a pas été ouverte : ouvrez-la ou "
+                    "annulez-la."
+                )
+            ]
         differences = get_roll_differences(self.object)
         if not differences:
             return []
@@ -124,8 +131,8 @@ class MeetingInspectView(RecordInspectView):
                 else f"{departed_count} convoqués ne siègent plus"
             )
         if differences.otherwise:
-            parts.append("le droit de vote de certains n’est plus le même")
-        message = f"Le registre a changé depuis la convocation : {', '.join(parts)}."
+            parts.append("le droit de vote de certains membres a changé")
+        message = f"La composition de l’instance a changé depuis la convocation : {', '.join(parts)}."
         return [Notice(f"{message} Mettez la liste à jour.")]
 
     def get_sections(self):
@@ -134,7 +141,7 @@ class MeetingInspectView(RecordInspectView):
         return [
             *([emails] if emails else []),
             self.facts(
-                "La séance",
+                "Séance",
                 [
                     "body",
                     ("Date", format_meeting_time),
@@ -148,7 +155,7 @@ class MeetingInspectView(RecordInspectView):
             ),
             FieldsSection("Réponses", roll.totals()),
             self.facts(
-                "Son déroulement",
+                "Déroulement",
                 [
                     "convened_at",
                     "reminded_on",
@@ -174,7 +181,7 @@ class MeetingInspectView(RecordInspectView):
         parts = get_agenda_parts(self.object, papers=True)
         total = timedelta(minutes=sum(item.minutes for _, items in parts for item in items))
         has_notes = any(item.said for _, items in parts for item in items)
-        headings = ["Point", "Nature", "Durée", "Documents", *(["Ce qui a été dit"] if has_notes else [])]
+        headings = ["Point", "Nature", "Durée", "Documents", *(["Résumé des débats"] if has_notes else [])]
         rows = [
             [
                 f"{number}. {item}{f' ({heading.lower()})' if heading else ''}",
@@ -212,7 +219,7 @@ class MeetingInspectView(RecordInspectView):
             ]
             for stamp in self.object.stamps.all()
         ]
-        return TableSection("Vérifications du quorum", ["À", "Partie", "Quorum", "Compte"], rows)
+        return TableSection("Vérifications du quorum", ["Heure", "Partie", "Quorum", "Décompte"], rows)
 
 
 def _render_document_links(item: AgendaItem) -> str:

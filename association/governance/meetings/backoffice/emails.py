@@ -20,7 +20,7 @@ class EmailProgressSection:
     """The section that shows a meeting's latest batch. It is polled until all the e-mails are queued."""
 
     batch: EmailBatch
-    heading: str = "Envoi des messages"
+    heading: str = "Envoi des e-mails"
     template_name = "backoffice/governance/meetings/emails.html"
 
     @classmethod

@@ -23,11 +23,11 @@ class MeetingForm(ScheduleForm):
         initial=Meeting.Caller.PRESIDENT,
     )
     requesters = forms.IntegerField(
-        label="Membres qui la demandent",
+        label="Nombre de membres demandeurs",
         min_value=0,
         max_value=32767,
         initial=0,
-        help_text="Quand ce sont des membres qui convoquent ; sinon 0.",
+        help_text="Indiquez 0 si la séance n’est pas convoquée à la demande de membres.",
     )
 
 
@@ -43,23 +43,23 @@ class PlanForm(MeetingForm):
 
 class ConvocationForm(forms.Form):
     note = forms.CharField(
-        label="Un mot pour accompagner la convocation",
+        label="Message d’accompagnement",
         max_length=1000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
-        help_text="Facultatif : tous le lisent, en tête du message et sur la convocation.",
+        help_text="Facultatif. Il figure en tête de l’e-mail et sur la convocation.",
     )
 
 
 class GuestForm(forms.Form):
     person = PersonField(validators=[validate_not_impostor])
-    organisation = OrganisationField("Au titre de", required=False, help_text="Facultatif.")
+    organisation = OrganisationField("Organisation", required=False, help_text="Facultatif.")
 
 
 class SecondCallForm(forms.Form):
     """The date and time of the second meeting."""
 
-    on = DatePickerField("Jour")
+    on = DatePickerField("Date")
     begins = forms.TimeField(label="Heure", widget=AdminTimeInput)
 
 
@@ -72,12 +72,12 @@ class ApproveForm(forms.Form):
     signed = forms.FileField(
         label="Procès-verbal signé",
         required=False,
-        help_text="Facultatif : le PDF numérisé, gardé à la place du nôtre.",
+        help_text="Facultatif. Le PDF numérisé remplace celui généré par le site.",
     )
     read_as = forms.CharField(widget=forms.HiddenInput, required=False, empty_value=None)
 
     def clean_signed(self):
         upload = self.cleaned_data["signed"]
         if upload and not clean_uploaded_document(upload).name.endswith(".pdf"):
-            raise ValidationError("Le procès-verbal signé est un PDF.")
+            raise ValidationError("Le procès-verbal signé doit être un fichier PDF.")
         return upload

@@ -18,13 +18,14 @@ from association.governance.register import services
 from association.meetings.schedule import format_long_date, make_datetime_range
 from cms.core.french import format_list
 
-PATIENT_SLOT_HELP_TEXT = "Qui a parlé, ou que personne n’a demandé la parole."
+PATIENT_SLOT_HELP_TEXT = "Indiquez qui a pris la parole, ou que personne ne l’a demandée."
 DRAFT_VISIBLE_WARNING = (
-    "Les membres le lisent aussitôt dans Mon espace, marqué comme projet jusqu’à son approbation. Pour le "
-    "relire avant eux, téléchargez « Projet de procès-verbal » sur la page de la séance."
+    "Il est aussitôt visible par les membres dans Mon espace, avec la mention « projet » jusqu’à son "
+    "approbation. Pour le relire avant eux, téléchargez « Projet de procès-verbal » sur la page de la "
+    "séance."
 )
 CONFIDENTIAL_HELP_TEXT = (
-    "Confidentiel : gardé ici, pas repris dans le procès-verbal. Les résolutions, elles, y figurent."
+    "Point confidentiel : ce résumé ne figure pas dans le procès-verbal, contrairement aux résolutions."
 )
 
 
@@ -74,7 +75,7 @@ class NotesForm(forms.Form):
 
 
 class NotesView(MeetingActionView):
-    slug, label, icon = "notes", "Ce qui a été dit", "edit"
+    slug, label, icon = "notes", "Résumé des débats", "edit"
     main = True
     form_class = NotesForm
     template_name = "backoffice/governance/meetings/notes.html"
@@ -97,9 +98,9 @@ class NotesView(MeetingActionView):
         return {"chair": chair, "secretary": secretary}
 
     def consequences(self):
-        sentences = ["Sans aucune donnée de patient. Ces textes font le procès-verbal."]
+        sentences = ["Ces textes sont repris dans le procès-verbal. N’indiquez aucune donnée de patient."]
         if self.object.state == State.DRAFTED:
-            sentences.append("Le procès-verbal est déjà établi : il est refait avec ce que vous enregistrez.")
+            sentences.append("Le procès-verbal est déjà établi : il sera mis à jour avec vos modifications.")
         return sentences
 
     def get_context_data(self, **kwargs):
@@ -159,9 +160,10 @@ class GenerateMinutesView(BaseGenerateMinutesView):
     slug, label = "proces-verbal", "Établir le procès-verbal"
     done_message = "le procès-verbal est établi. Téléchargez-le pour le faire signer."
     outcome = [
-        "Un PDF est fait de ce qui a été noté : présents et pouvoirs par collège, quorum, "
-        "délibérations, et deux cadres pour signer.",
-        "Il se refait tant qu’il n’est pas approuvé, et se télécharge aussi en Word, pour le corriger.",
+        "Le PDF généré contient les présents et les pouvoirs par collège, le quorum, les délibérations et "
+        "deux cadres de signature.",
+        "Tant qu’il n’est pas approuvé, vous pouvez le générer à nouveau. Il est aussi téléchargeable au "
+        "format Word.",
     ]
 
     def consequences(self):
@@ -170,10 +172,12 @@ class GenerateMinutesView(BaseGenerateMinutesView):
         empty = empty.exclude(pk__in=items_with_resolutions).count()
         sentences = super().consequences()
         if not self.object.get_signers()[0]:
-            sentences.append("Personne n’est noté comme ayant présidé : dites-le dans « Ce qui a été dit ».")
+            sentences.append(
+                "La présidence de séance n’est pas renseignée : indiquez-la dans « Résumé des débats »."
+            )
         if empty:
             points = "Un point n’a" if empty == 1 else f"{empty} points n’ont"
-            sentences.append(f"{points} rien de noté : le procès-verbal dira « Rien à consigner ».")
+            sentences.append(f"{points} pas de résumé : le procès-verbal indiquera « Rien à consigner ».")
         return sentences
 
 
@@ -182,8 +186,8 @@ class RecordNonQuorumView(BaseGenerateMinutesView):
     done_message = "le procès-verbal de carence est établi."
     without_quorum = True
     outcome = [
-        "Un PDF constate que le quorum n’était pas atteint : qui était là, les pouvoirs, le compte "
-        "par collège, et deux cadres pour signer.",
+        "Le PDF généré constate que le quorum n’était pas atteint. Il contient les présents, les pouvoirs, "
+        "le décompte par collège et deux cadres de signature.",
     ]
 
 
@@ -200,23 +204,24 @@ class ApproveView(MeetingActionView):
 
     def consequences(self):
         meeting = self.object
-        sentences = ["La séance ne change plus : ni ses notes, ni ses présences, ni son procès-verbal."]
+        sentences = ["Les notes, les présences et le procès-verbal de la séance ne seront plus modifiables."]
         if meeting.day == timezone.localdate():
             sentences.append(
-                "Elle s’est tenue aujourd’hui : un procès-verbal s’approuve d’ordinaire à la séance "
-                "suivante, une fois relu par ceux qui y étaient."
+                "La séance s’est tenue aujourd’hui. Un procès-verbal est généralement approuvé à la séance "
+                "suivante, après relecture par les participants."
             )
         number = services.get_minutes_number(meeting)
         name = f"{meeting.body.short_name} {meeting.day.year}-{number}"
         sentences.append(
-            f"Son procès-verbal est le {name} du registre : les numéros suivent le jour des séances."
+            f"Le procès-verbal sera le {name} du registre. La numérotation suit la date des séances."
         )
         if waiting := services.get_earlier_unapproved_meetings(meeting):
             days = format_list([format_long_date(earlier_meeting.starts_at) for earlier_meeting in waiting])
-            sentences.append(f"Un numéro plus petit est gardé pour ce qui s’est tenu avant : {days}.")
+            sentences.append(f"Un numéro inférieur est réservé aux séances antérieures : {days}.")
         if services.is_numbered_out_of_order(meeting, number):
             sentences.append(
-                "Une séance plus récente a déjà un numéro plus petit : un numéro donné ne change pas."
+                "Une séance plus récente porte déjà un numéro inférieur : les numéros attribués sont "
+                "définitifs."
             )
         return sentences
 
@@ -244,11 +249,12 @@ class SecondCallView(MeetingActionView):
     def consequences(self):
         return [
             f"Elle peut se tenir au plus tôt le {format_long_date(self.earliest)}, selon les statuts.",
-            "Même ordre du jour, mêmes documents, même lieu, et le quorum d’une seconde convocation."
+            "Elle reprend l’ordre du jour, les documents et le lieu de la première, avec le quorum d’une "
+            "seconde convocation."
             if self.object.without_quorum
             else "Elle reprend les points qui n’avaient pas le quorum, avec leurs documents et le temps de "
             "parole des associations de patients.",
-            "Personne n’est prévenu maintenant : la convocation se fait ensuite.",
+            "Aucun e-mail n’est envoyé à cette étape : vous enverrez la convocation ensuite.",
         ]
 
     def perform(self, data):

@@ -66,9 +66,9 @@ def _make_entry(meeting: Meeting, links: list[tuple[str, str]]) -> dashboard.Ent
 def _get_console_links(meeting: Meeting) -> list[tuple[str, str]]:
     label = "Tenir la séance"
     if is_left_open(meeting):
-        label = f"Encore ouverte depuis {french_date(meeting.opened_at, 'l j F')} : levez-la"
+        label = f"Encore ouverte depuis {french_date(meeting.opened_at, 'l j F')} : séance à lever"
     elif is_over(meeting):
-        label = "Jamais ouverte : tenez-la, ou annulez-la"
+        label = "Non ouverte : séance à tenir ou à annuler"
     return [(label, reverse("sitting:console", args=[meeting.pk]))]
 
 
@@ -97,7 +97,7 @@ def _get_agenda_links(meeting: Meeting) -> list[tuple[str, str]]:
     missing_count = sum(item.papers_expected and not item.papers for item in items)
     if items and not missing_count:
         return []
-    label = f"{format_count(missing_count, 'document')} à joindre" if items else "Ordre du jour à écrire"
+    label = f"{format_count(missing_count, 'document')} à joindre" if items else "Ordre du jour à rédiger"
     return [(label, reverse("meeting:ordre-du-jour", args=[meeting.pk]))]
 
 

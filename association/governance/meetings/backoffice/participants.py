@@ -28,11 +28,11 @@ if TYPE_CHECKING:
 STATES_TO_CHECK = (State.UNCERTAIN, State.REJECTED)
 #: The label of the total for each kind of answer.
 ANSWER_TOTAL_LABELS = {
-    "present": "Viennent",
+    "present": "Présence confirmée",
     "remote": "À distance",
-    "deputy": "Envoient un suppléant",
-    "proxy": "Donnent pouvoir",
-    "absent": "Ne viennent pas",
+    "deputy": "Suppléés",
+    "proxy": "Pouvoir donné",
+    "absent": "Excusés",
     "": "Sans réponse",
 }
 
@@ -79,7 +79,14 @@ class ParticipantSections:
         )
         proxies_by_giver = {proxy.giver_id: proxy for proxy in self.proxies if proxy.ended_at is None}
         latest_answers = {answer.participant_id: answer for answer in reversed(self.answers)}
-        headings = ["Membre", "Collège", "Par", "Vote", "Réponse", *(["Au téléphone"] if can_record else [])]
+        headings = [
+            "Membre",
+            "Collège",
+            "Représentant",
+            "Vote",
+            "Réponse",
+            *(["Actions"] if can_record else []),
+        ]
         rows = [
             [
                 add_undelivered_tag(
@@ -96,7 +103,7 @@ class ParticipantSections:
             ]
             for participant in self.lines
         ]
-        return TableSection("Convoqués", headings, rows, "La liste se fait à la convocation.")
+        return TableSection("Convoqués", headings, rows, "La liste sera établie à l’envoi de la convocation.")
 
     def said(self, line: Participant, answer: Answer | None, proxy: Proxy | None) -> str:
         """Describe an answer (« Je donne pouvoir à CHU de Toulouse »). It is empty if it no longer counts."""
@@ -112,7 +119,7 @@ class ParticipantSections:
     def get_record_answer_link(self, participant: Participant) -> str:
         url = reverse("meeting:reponse", args=[self.meeting.pk, participant.pk])
         return format_html(
-            '<a href="{}">Noter<span class="w-sr-only"> la réponse de {}</span></a>', url, participant
+            '<a href="{}">Saisir<span class="w-sr-only"> la réponse de {}</span></a>', url, participant
         )
 
     def evidence(self) -> list[TableSection | CollapsedTableSection]:
@@ -123,13 +130,13 @@ class ParticipantSections:
         sections = []
         if to_check:
             sections.append(
-                TableSection("Messages non distribués ou incertains", *self.messages_table(to_check))
+                TableSection("E-mails non distribués ou incertains", *self.messages_table(to_check))
             )
         return [
             *sections,
             CollapsedTableSection(
-                f"Preuves : les réponses reçues ({len(self.answers)})",
-                ["Le", "Membre", "Réponse", "Par"],
+                f"Historique des réponses ({len(self.answers)})",
+                ["Date", "Membre", "Réponse", "Origine"],
                 [
                     [
                         _format_datetime(answer.answered_at),
@@ -141,14 +148,14 @@ class ParticipantSections:
                 ],
             ),
             CollapsedTableSection(
-                f"Preuves : les messages écrits ({len(self.messages)})",
+                f"Historique des e-mails ({len(self.messages)})",
                 *self.messages_table(self.messages),
             ),
         ]
 
     def messages_table(self, messages: Iterable[Message]) -> tuple[list[str], list[list[str]]]:
         can_view_messages = self.user.has_perm("outbox.view_message")
-        return ["Le", "Adresse", "Message", "État"], [
+        return ["Date", "Adresse e-mail", "Objet", "Statut"], [
             [
                 _format_datetime(message.created_at),
                 message.address,
@@ -173,13 +180,13 @@ class ParticipantSections:
             ]
             for proxy in self.proxies
         ]
-        return TableSection("Pouvoirs", ["Donné par", "Donné à", "Le", "Par", "État"], rows)
+        return TableSection("Pouvoirs", ["Donné par", "Donné à", "Date", "Origine", "Statut"], rows)
 
 
 def _format_voting_right(participant: Participant) -> str:
     if participant.votes:
         return f"{participant.voices} voix"
-    return participant.no_vote_because or "Sans voix"
+    return participant.no_vote_because or "Sans droit de vote"
 
 
 def _format_source(row: Answer | Proxy, user: User | None) -> str:

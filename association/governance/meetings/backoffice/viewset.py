@@ -45,10 +45,12 @@ class ReplaceLinkView(MeetingActionView):
     service = staticmethod(replace_links)
     done_message = "le lien est remplacé."
     outcome = [
-        "Les liens déjà envoyés à ses représentants pour cette séance ne servent plus, même transférés.",
-        "La personne convoquée, et le suppléant s’il est attendu, en reçoivent un nouveau à l’adresse de "
-        "leur fiche : si quelqu’un d’autre la lit, faites-la d’abord corriger.",
-        "La réponse, le pouvoir ou l’arrivée déjà notés restent : vérifiez-les avec elle.",
+        "Les liens déjà envoyés à ses représentants pour cette séance ne seront plus valables, même s’ils "
+        "ont été transférés.",
+        "Un nouveau lien est envoyé à la personne convoquée, et au suppléant s’il est attendu. Si un tiers "
+        "a accès à l’adresse e-mail de leur fiche, faites-la d’abord corriger.",
+        "La réponse, le pouvoir et l’arrivée déjà enregistrés sont conservés : vérifiez-les avec la "
+        "personne.",
     ]
 
     def get_form_kwargs(self):
@@ -65,7 +67,7 @@ class MeetingFilterSet(WagtailFilterSet):
         empty_label="Toutes",
         choices=[("ahead", "À venir"), ("past", "Passées")],
     )
-    state = django_filters.MultipleChoiceFilter(label="État", choices=State, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
     body = RelatedRecordsFilter(label="Instance", queryset=lambda request: Body.objects.all())
     since = DateFilter(
         label="À partir du", field_name="starts_at", lookup_expr="date__gte", widget=AdminDateInput
@@ -145,7 +147,7 @@ class MeetingViewSet(RecordViewSet):
         AbsoluteDateColumn("starts_at", label="Date", accessor=get_local_start, sort_key="starts_at"),
         StatusTagColumn(
             "state",
-            label="État",
+            label="Statut",
             accessor="get_state_display",
             sort_key="state",
             primary=lambda meeting: meeting.state in (State.CONVENED, State.OPEN),
@@ -159,7 +161,7 @@ class MeetingViewSet(RecordViewSet):
         ("Fin", "ends_at"),
         ("Modalité", "get_mode_display"),
         ("Lieu", "place"),
-        ("État", "get_state_display"),
+        ("Statut", "get_state_display"),
         ("Convoquée le", "convened_at"),
         ("Convoqués", "number_convened"),
         ("Réponses", "number_answered"),

@@ -135,7 +135,7 @@ class PresenceView(ConsoleActionView):
         Any other search shows its results.
         """
         if not query.strip():
-            raise BusinessRuleError("Tapez un nom, ou lisez un badge.")
+            raise BusinessRuleError("Saisissez un nom ou scannez un badge.")
         if badge_codes.is_badge_code(query):
             line = self.line(str(badge_codes.get_participant_by_badge(self.meeting, query).pk))
             return self.arrive(line, line.expected)
@@ -156,11 +156,11 @@ class PresenceView(ConsoleActionView):
     def arrive(self, line: ParticipantLine, person: Person | None) -> str:
         if line.presence:
             since = french_time(line.presence.arrived_at)
-            return f"{line.title} est déjà dans la salle depuis {since} : rien n’a changé."
+            return f"{line.title} est déjà dans la salle depuis {since}."
         user, is_remote = self.request.user, self.distance
         attendance.record_arrival(participant=line.participant, person=person, remote=is_remote, user=user)
         self.undoable = line.pk
-        message = f"{line.title} : arrivée notée" + (", à distance" if is_remote else "")
+        message = f"{line.title} : arrivée enregistrée" + (", à distance" if is_remote else "")
         message += f", {person} siège." if person and str(person) != line.title else "."
         if line.proxy:
             holder = f" à {line.proxy.holder.title}" if line.proxy.holder else ""
@@ -171,8 +171,8 @@ class PresenceView(ConsoleActionView):
         """Record a departure, and report the proxies that stop counting and whether the chair left."""
         chair = officers.get_current_chair(self.meeting)
         if not attendance.record_departure(participant=line.participant, user=self.request.user):
-            return f"{line.title} n’est pas dans la salle : rien n’a changé."
-        message = f"{line.title} : départ noté."
+            return f"{line.title} n’est pas dans la salle."
+        message = f"{line.title} : départ enregistré."
         if giver_names := [
             proxy.giver.title for proxy in self.roll.proxies if proxy.counted and proxy.holder is line
         ]:
@@ -184,13 +184,13 @@ class PresenceView(ConsoleActionView):
             message += f" {number} ne compte{verb_suffix} plus : {format_list(giver_names)}."
         if chair and chair.presence.participant_id == line.pk:
             self.asks_who_presides = True
-            message += f" {chair} présidait : dites qui préside maintenant."
+            message += f" {chair} présidait : indiquez qui préside désormais."
         return message
 
     def undo(self, line: ParticipantLine) -> str:
         if attendance.undo_arrival(participant=line.participant, user=self.request.user):
-            return f"{line.title} : arrivée retirée, comme si elle n’avait pas été notée."
-        return f"{line.title} n’est pas dans la salle : rien n’a changé."
+            return f"{line.title} : arrivée annulée."
+        return f"{line.title} n’est pas dans la salle."
 
 
 class RunMeetingView(ConsoleActionView):
@@ -212,12 +212,14 @@ class RunMeetingView(ConsoleActionView):
             opening_and_closing.save_item_notes(
                 item=item, said="Personne n’a demandé la parole.", seen="", user=user
             )
-            return f"« {item.title} » : personne n’a demandé la parole, c’est noté."
+            return f"« {item.title} » : personne n’a demandé la parole."
         if "confier" in data:
             number = proxies.assign_blank_proxies(meeting=self.meeting, user=user)
-            return "Un pouvoir en blanc confié." if number == 1 else f"{number} pouvoirs en blanc confiés."
+            return (
+                "Un pouvoir en blanc attribué." if number == 1 else f"{number} pouvoirs en blanc attribués."
+            )
         if "constater" not in data:
-            raise BusinessRuleError("Rien n’a été demandé : rien n’a changé.")
+            raise BusinessRuleError("Aucune action n’a été sélectionnée.")
         stamps = quorum.record_quorum(meeting=self.meeting, item=self.meeting.current_item, user=user)
         return f"{capfirst(quorum.describe_quorum(stamps))}."
 

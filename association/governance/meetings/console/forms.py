@@ -68,7 +68,7 @@ class ConsoleFormView(ConsoleActionView, BaseConsolePageView):
 class PaperProxyView(ConsoleFormView):
     """The form that records a proxy received on paper, or revokes one recorded by mistake."""
 
-    page_title = "Pouvoir apporté sur papier"
+    page_title = "Pouvoir remis sur papier"
     form_template = "backoffice/governance/console/proxy.html"
     missing = "Cherchez d’abord le membre qui donne pouvoir."
 
@@ -102,10 +102,10 @@ class PaperProxyView(ConsoleFormView):
         data, user = self.request.POST, self.request.user
         if "reprendre" in data:
             proxies.revoke_proxy(giver=self.subject, user=user)
-            return f"{self.giver.title} : le pouvoir est repris."
+            return f"{self.giver.title} : le pouvoir est retiré."
         holder = self.roll.line(parse_pk(data.get("porteur")))
         if holder is None and data.get("porteur") != "blanc":
-            raise BusinessRuleError("Choisissez qui porte ce pouvoir.")
+            raise BusinessRuleError("Choisissez le mandataire de ce pouvoir.")
         holder_participant = holder.participant if holder else None
         instruction = normalize_text(data.get("consigne", "")).strip()[:500]
         proxies.give_proxy(
@@ -121,7 +121,7 @@ class PaperProxyView(ConsoleFormView):
 class ItemNotesView(ConsoleFormView):
     """The form for an item's notes: the discussion summary, or who spoke for the patients' associations."""
 
-    page_title = "Ce qui a été dit"
+    page_title = "Résumé des débats"
     form_template = "backoffice/governance/console/speaking.html"
     missing = "Choisissez le point dans l’ordre du jour."
 
@@ -159,7 +159,7 @@ class ItemNotesView(ConsoleFormView):
 class CloseMeetingView(ConsoleFormView):
     """The form that closes the meeting, or records a lack of quorum if no regime has reached its quorum."""
 
-    page_title = "Finir la séance"
+    page_title = "Lever la séance"
     form_template = "backoffice/governance/console/ending.html"
 
     def get_context_data(self, **kwargs):
@@ -183,7 +183,10 @@ class CloseMeetingView(ConsoleFormView):
         user = self.request.user
         if "carence" in self.request.POST:
             opening_and_closing.close_without_quorum(meeting=self.meeting, user=user)
-            return "La carence est constatée, et la séance levée. Une seconde convocation peut se préparer."
+            return (
+                "La carence est constatée et la séance est levée. Vous pouvez préparer une seconde "
+                "convocation."
+            )
         if "lever" not in self.request.POST:
             raise BusinessRuleError("Choisissez de lever la séance, ou de constater la carence.")
         opening_and_closing.close_meeting(meeting=self.meeting, ended=self.hour(), user=user)
@@ -197,5 +200,5 @@ class CloseMeetingView(ConsoleFormView):
         except ValueError:  # The time is well formed but out of range, such as "25 h".
             end_time = None
         if typed and end_time is None:
-            raise BusinessRuleError("Écrivez l’heure comme ceci : 22 h 30.")
+            raise BusinessRuleError("Saisissez l’heure au format 22 h 30.")
         return end_time

@@ -115,7 +115,10 @@ class LiveMeeting:
         if not self.may_open or self.meeting.starts_at <= timezone.now():
             return ""
         hour = french_time(self.meeting.starts_at)
-        return f"Convoquée pour {hour} : ouverte avant, elle commence sans ceux qui viennent à l’heure."
+        return (
+            f"La séance est convoquée pour {hour}. Si vous l’ouvrez avant, des membres risquent de manquer "
+            "le début."
+        )
 
     @property
     def running(self) -> bool:

@@ -11,7 +11,7 @@ MYSELF = "moi"
 
 
 class OfficersView(ConsoleFormView):
-    page_title = "Qui préside"
+    page_title = "Bureau de séance"
     form_template = "backoffice/governance/console/officers.html"
 
     def get_context_data(self, **kwargs):
@@ -36,5 +36,5 @@ class OfficersView(ConsoleFormView):
     def presence(self, presence_id: str | None) -> Presence:
         rows = Presence.objects.filter(participant__meeting=self.meeting).select_related("person")
         return get_submitted_record(
-            rows.exclude(person=None), presence_id, "Choisissez parmi ceux qui sont dans la salle."
+            rows.exclude(person=None), presence_id, "Choisissez parmi les personnes présentes."
         )

@@ -17,14 +17,14 @@ from association.records.names import normalize_for_search
 
 #: The reason why a proxy does not count, shown after « pas compté : ».
 OBSTACLE_LABELS = {
-    UncountedReason.BLANK: "en blanc, à confier",
+    UncountedReason.BLANK: "en blanc, à attribuer",
     UncountedReason.SELF: "donné à soi-même",
-    UncountedReason.GIVER_PRESENT: "le membre est là",
+    UncountedReason.GIVER_PRESENT: "le membre est présent",
     UncountedReason.GIVER_WITHOUT_VOTE: "le membre ne vote pas",
-    UncountedReason.HOLDER_ABSENT: "porteur absent",
-    UncountedReason.HOLDER_WITHOUT_VOTE: "porteur sans droit de vote",
-    UncountedReason.COLLEGE: "porteur d’un autre collège",
-    UncountedReason.CAP: "porteur au maximum permis",
+    UncountedReason.HOLDER_ABSENT: "mandataire absent",
+    UncountedReason.HOLDER_WITHOUT_VOTE: "mandataire sans droit de vote",
+    UncountedReason.COLLEGE: "mandataire d’un autre collège",
+    UncountedReason.CAP: "le mandataire a le maximum de pouvoirs",
 }
 
 

@@ -84,5 +84,5 @@ def format_quorum_sentence(live: QuorumStatus) -> str:
             name for name, college_count in live.colleges if college_count.counted < college_count.required
         ]
         where = f"un collège, {names[0]}" if len(names) == 1 else f"{len(names)} collèges"
-        return f"Pas encore de quorum : {attendance}, il en manque dans {where}."
-    return f"Pas encore de quorum : {attendance}, il en manque {count.missing}."
+        return f"Quorum non atteint : {attendance}, il en manque dans {where}."
+    return f"Quorum non atteint : {attendance}, il en manque {count.missing}."

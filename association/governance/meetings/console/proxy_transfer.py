@@ -27,9 +27,9 @@ class TransferProxiesView(ConsoleFormView):
     The query parameter "membre" is the id of the current holder.
     """
 
-    page_title = "Confier ses pouvoirs à d’autres"
+    page_title = "Réattribuer ses pouvoirs"
     form_template = "backoffice/governance/console/hand_on.html"
-    missing = "Ce membre ne porte aucun pouvoir."
+    missing = "Ce membre ne détient aucun pouvoir."
 
     @cached_property
     def roll(self) -> ParticipantList:
@@ -64,8 +64,6 @@ class TransferProxiesView(ConsoleFormView):
             if holder:
                 transfers[giver.participant] = holder.participant
         if not transfers:
-            raise BusinessRuleError("Choisissez qui porte ces pouvoirs.")
+            raise BusinessRuleError("Choisissez le mandataire de ces pouvoirs.")
         proxies.transfer_proxies(meeting=self.meeting, to=transfers, user=self.request.user)
-        return (
-            f"{format_count(len(transfers), 'pouvoir')} à nouveau porté{'s' if len(transfers) > 1 else ''}."
-        )
+        return f"{format_count(len(transfers), 'pouvoir')} réattribué{'s' if len(transfers) > 1 else ''}."

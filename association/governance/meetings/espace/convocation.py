@@ -99,7 +99,10 @@ class ConvocationView(MemberAreaConvocationMixin, BaseConvocationView):
             reason=normalize_text(data.get("reason", "")),
             user=self.request.user,
         )
-        return "C’est noté. La présidence dira en séance si vous vous retirez de ce point."
+        return (
+            "Votre déclaration est enregistrée. La présidence indiquera en séance si vous devez vous "
+            "retirer de ce point."
+        )
 
     acts = BaseConvocationView.acts | {"interest": declare_interest}
 

@@ -87,5 +87,9 @@ def describe_answer(participant: Participant, person: Person) -> str:
         kind = Kind.PROXY if participant.gives else participant.answer
         return Kind(kind).label if kind else ""
     if is_expected_deputy(participant, person):
-        return "Vous êtes attendu comme suppléant"
-    return "Suppléant : vous n’avez pas à venir" if participant.answer else "Suppléant : réponse attendue"
+        return "Suppléance : votre présence est attendue"
+    return (
+        "Suppléance : votre présence n’est pas nécessaire"
+        if participant.answer
+        else "Suppléance : réponse du titulaire attendue"
+    )

@@ -17,15 +17,15 @@ class EmailBatch(models.Model):
     occasion = models.CharField("occasion", max_length=20)
     context = models.JSONField("précisions", default=dict)
     to = models.JSONField("destinataires", default=list)
-    total = models.PositiveIntegerField("à écrire")
-    written = models.PositiveIntegerField("écrits", default=0)
+    total = models.PositiveIntegerField("e-mails prévus")
+    written = models.PositiveIntegerField("e-mails préparés", default=0)
     asked_at = models.DateTimeField("demandé le", auto_now_add=True)
     #: When the last e-mail was queued. It is used to detect and resume a stalled batch.
-    moved_at = models.DateTimeField("avancé le", auto_now_add=True)
+    moved_at = models.DateTimeField("dernière activité le", auto_now_add=True)
 
     class Meta:
-        verbose_name = "envoi de messages"
-        verbose_name_plural = "envois de messages"
+        verbose_name = "envoi d’e-mails"
+        verbose_name_plural = "envois d’e-mails"
         ordering = ["-asked_at", "-id"]
 
     def __str__(self):

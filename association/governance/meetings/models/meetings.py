@@ -35,7 +35,9 @@ class Meeting(BaseMeeting):
     body = models.ForeignKey(Body, models.PROTECT, related_name="meetings", verbose_name="instance")
     called_by = models.CharField("convoquée par", max_length=10, choices=Caller, default=Caller.PRESIDENT)
     requesters = models.PositiveSmallIntegerField(
-        "membres qui la demandent", default=0, help_text="Quand ce sont des membres qui convoquent."
+        "nombre de membres demandeurs",
+        default=0,
+        help_text="Si la séance est convoquée à la demande de membres.",
     )
     rule_set = models.ForeignKey(
         RuleSet,
@@ -44,9 +46,9 @@ class Meeting(BaseMeeting):
         verbose_name="règles appliquées",
         editable=False,
     )
-    state = models.CharField("état", max_length=12, choices=State, default=State.DRAFT, editable=False)
+    state = models.CharField("statut", max_length=12, choices=State, default=State.DRAFT, editable=False)
     convocation_note = models.TextField(
-        "mot joint à la convocation", max_length=1000, blank=True, editable=False
+        "message d’accompagnement", max_length=1000, blank=True, editable=False
     )
     #: For a second call, the earlier meeting that had no quorum.
     first_call = models.ForeignKey(
@@ -94,7 +96,7 @@ class Meeting(BaseMeeting):
             models.CheckConstraint(
                 condition=Q(ends_at__gt=F("starts_at")),
                 name="meeting_ends_after_it_starts",
-                violation_error_message="La séance finit après son début.",
+                violation_error_message="L’heure de fin doit être postérieure à l’heure de début.",
             ),
             models.UniqueConstraint(
                 fields=["first_call"],
@@ -151,14 +153,16 @@ class AgendaLine(models.Model):
         max_length=15,
         choices=DecisionRule.Regime,
         default=DecisionRule.Regime.ORDINARY,
-        help_text="Les règles sous lesquelles ce point se décide.",
+        help_text="Détermine le quorum et la majorité applicables à ce point.",
     )
     order = models.PositiveSmallIntegerField("ordre", default=0)
     title = models.CharField("point", max_length=200)
     kind = models.CharField("nature", max_length=12, choices=ItemKind, default=ItemKind.INFORMATION)
     minutes = models.PositiveSmallIntegerField("durée, en minutes", default=10)
     papers_expected = models.BooleanField(
-        "documents à joindre", default=False, help_text="La convocation est signalée incomplète sans eux."
+        "documents à joindre",
+        default=False,
+        help_text="La convocation est signalée comme incomplète tant qu’ils ne sont pas joints.",
     )
 
     class Meta:
@@ -191,7 +195,7 @@ class AgendaItem(AgendaLine, Removable):
     audience = models.CharField("confidentialité", max_length=12, choices=Audience, default=Audience.BODY)
     opened_at = models.DateTimeField("abordé à", null=True, blank=True, editable=False)
     #: The summary for the minutes. For the patients' slot, it says who spoke, or that nobody asked to.
-    said = models.TextField("ce qui a été dit", blank=True, help_text="Sans aucune donnée de patient.")
+    said = models.TextField("résumé des débats", blank=True, help_text="N’indiquez aucune donnée de patient.")
 
     objects = NotRemovedManager.from_queryset(AgendaItemQuerySet)()
 

@@ -25,7 +25,7 @@ class Officer(models.Model):
     presence = models.ForeignKey(
         Presence, models.CASCADE, null=True, blank=True, related_name="roles", verbose_name="présence"
     )
-    name = models.CharField("nom", max_length=150, help_text="Tel que le procès-verbal l’écrit.")
+    name = models.CharField("nom", max_length=150, help_text="Tel qu’il figure au procès-verbal.")
     since = models.DateTimeField("depuis")
     until = models.DateTimeField("jusqu’à", null=True, blank=True)
 
@@ -38,7 +38,7 @@ class Officer(models.Model):
                 fields=["meeting", "role"],
                 condition=Q(until__isnull=True) & ~Q(role="assessor"),
                 name="officer_one_chair_and_one_secretary",
-                violation_error_message="Quelqu’un d’autre tient déjà ce rôle.",
+                violation_error_message="Ce rôle est déjà attribué.",
             ),
         ]
 

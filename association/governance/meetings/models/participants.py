@@ -13,7 +13,7 @@ from association.people.models import Person
 from cms.core.account_field import account_field
 
 #: Headings for the participants who belong to no college, in lists grouped by college.
-EX_OFFICIO, GUESTS = "Sièges de droit", "Invités, sans voix"
+EX_OFFICIO, GUESTS = "Sièges de droit", "Invités, sans droit de vote"
 
 
 class Participant(models.Model):
@@ -37,7 +37,7 @@ class Participant(models.Model):
     person = models.ForeignKey(
         Person, models.PROTECT, null=True, blank=True, related_name="convocations", verbose_name="titulaire"
     )
-    guest = models.BooleanField("invité, sans voix", default=False)
+    guest = models.BooleanField("invité, sans droit de vote", default=False)
     voices = models.PositiveSmallIntegerField("voix", default=1, help_text="0 : voix consultative.")
     #: Why a voting member has lost its vote (unpaid dues, for example), as displayed to that member.
     no_vote_because = models.CharField("ne vote pas", max_length=300, blank=True)
@@ -111,7 +111,7 @@ class Answer(models.Model):
         related_name="answers_as_deputy",
         verbose_name="suppléant",
     )
-    via = models.CharField("par", max_length=6, choices=Via)
+    via = models.CharField("origine", max_length=6, choices=Via)
     answered_by = account_field(verbose_name=None)
     answered_at = models.DateTimeField("répondu le", auto_now_add=True)
 
@@ -133,11 +133,11 @@ class Proxy(models.Model):
     """
 
     class End(models.TextChoices):
-        REVOKED = "revoked", "Repris"
+        REVOKED = "revoked", "Retiré"
         REPLACED = "replaced", "Remplacé par un autre"
         GIVER_CAME = "giver_came", "Le membre est venu"
-        DECLINED = "declined", "Refusé par qui le recevait"
-        MOVED = "moved", "La séance a changé de jour"
+        DECLINED = "declined", "Refusé par le mandataire"
+        MOVED = "moved", "La date de la séance a changé"
 
     giver = models.ForeignKey(Participant, models.CASCADE, related_name="given", verbose_name="donné par")
     holder = models.ForeignKey(
@@ -150,8 +150,8 @@ class Proxy(models.Model):
     #: secret vote.
     instruction = models.CharField("consigne de vote", max_length=500, blank=True)
     #: Set when a blank proxy is assigned to a holder under the rule of the statutes.
-    assigned_at = models.DateTimeField("confié le", null=True, blank=True, editable=False)
-    via = models.CharField("par", max_length=6, choices=Answer.Via)
+    assigned_at = models.DateTimeField("attribué le", null=True, blank=True, editable=False)
+    via = models.CharField("origine", max_length=6, choices=Answer.Via)
     recorded_by = account_field(verbose_name=None)
     given_at = models.DateTimeField("donné le", auto_now_add=True)
     ended_at = models.DateTimeField("caduc depuis", null=True, blank=True, editable=False)
@@ -184,7 +184,7 @@ class Presence(models.Model):
         Participant, models.CASCADE, related_name="presences", verbose_name="membre convoqué"
     )
     person = models.ForeignKey(
-        Person, models.PROTECT, null=True, blank=True, related_name="sittings", verbose_name="par"
+        Person, models.PROTECT, null=True, blank=True, related_name="sittings", verbose_name="représentant"
     )
     remote = models.BooleanField("à distance", default=False)
     arrived_at = models.DateTimeField("arrivée")

@@ -66,7 +66,7 @@ class MeetingAction(TextChoices):
     PREPARE_VOTE = "prepare_vote", "Préparer un vote"
     OPEN = "open", "Ouvrir"
     RUN = "run", "Tenir la séance"
-    COUNT = "count", "Compter un vote"
+    COUNT = "count", "Dépouiller un vote"
     CLOSE = "close", "Lever"
     CALL_AGAIN = "call_again", "Convoquer une seconde fois"
     DRAFT_MINUTES = "draft_minutes", "Établir le procès-verbal"
@@ -109,11 +109,11 @@ TARGET_STATES = {
 #: The error message for an action that the current state does not allow.
 WRONG_STATE_MESSAGES = {
     State.DRAFT: "Cette séance n’est pas encore convoquée.",
-    State.CONVENED: "Cette séance est convoquée, et n’est pas ouverte.",
+    State.CONVENED: "Cette séance est convoquée, mais pas encore ouverte.",
     State.OPEN: "Cette séance est en cours.",
     State.CLOSED: "Cette séance est levée.",
     State.DRAFTED: "Cette séance est levée, et son procès-verbal est rédigé.",
-    State.APPROVED: "Le procès-verbal de cette séance est approuvé : elle ne change plus.",
+    State.APPROVED: "Le procès-verbal de cette séance est approuvé : elle n’est plus modifiable.",
     State.CANCELLED: "Cette séance est annulée.",
 }
 #: Actions refused once the day of a convened meeting has passed. The meeting can still be cancelled, or
@@ -121,7 +121,7 @@ WRONG_STATE_MESSAGES = {
 ACTIONS_REFUSED_AFTER_MEETING_DAY = frozenset(
     {MeetingAction.ANSWER, MeetingAction.GIVE_PROXY, MeetingAction.CHECK_IN, MeetingAction.REMIND}
 )
-MEETING_DAY_PASSED_MESSAGE = "Le jour de cette séance est passé."
+MEETING_DAY_PASSED_MESSAGE = "La date de cette séance est passée."
 #: A meeting still open this long after its scheduled end is assumed to have been left open by mistake.
 LEFT_OPEN_AFTER = timedelta(hours=6)
 #: How long before the scheduled start check-in begins and the meeting may be opened.
@@ -186,9 +186,7 @@ def get_agenda_and_notice_problems(
         )
     if missing_titles := [item.title for item in agenda if item.papers_expected and not item.papers]:
         titles = ", ".join(f"« {title} »" for title in missing_titles)
-        problems.append(
-            ConvocationProblem(f"Document attendu, et pas encore joint : {titles}.", blocking=False)
-        )
+        problems.append(ConvocationProblem(f"Document à joindre : {titles}.", blocking=False))
     return problems
 
 
@@ -204,14 +202,14 @@ def get_convener_error(meeting: Meeting, rules: RuleSet, *, members: int) -> str
         members: The number of members of the body.
     """
     if meeting.called_by == "president" and not rules.president_calls:
-        return "Les statuts ne laissent pas la présidence convoquer cette instance."
+        return "Les statuts n’autorisent pas la présidence à convoquer cette instance."
     if meeting.called_by == "board" and not rules.board_calls:
-        return "Les statuts ne laissent pas le conseil d’administration convoquer cette instance."
+        return "Les statuts n’autorisent pas le conseil d’administration à convoquer cette instance."
     if meeting.called_by != "members":
         return None
     share = rules.callers
     if share is None:
-        return "Les statuts ne laissent pas les membres convoquer cette instance."
+        return "Les statuts n’autorisent pas les membres à convoquer cette instance."
     if not share.reached(meeting.requesters, members):
         return f"Il faut {share} des membres pour convoquer : {share.least(members)} sur {members}."
     return None

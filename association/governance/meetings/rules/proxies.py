@@ -67,14 +67,14 @@ class GivenProxy:
 class UncountedReason(TextChoices):
     """The reason why a proxy does not count now, with labels that suit one proxy or several."""
 
-    BLANK = "blank", "en blanc, sans porteur"
+    BLANK = "blank", "en blanc, sans mandataire"
     SELF = "self", "le membre se l’est donné à lui-même"
     GIVER_PRESENT = "giver_present", "le membre est présent"
     GIVER_WITHOUT_VOTE = "giver_without_vote", "le membre n’a pas le droit de vote"
-    HOLDER_ABSENT = "holder_absent", "le porteur est absent"
-    HOLDER_WITHOUT_VOTE = "holder_without_vote", "le porteur n’a pas le droit de vote"
-    COLLEGE = "college", "le porteur est d’un autre collège"
-    CAP = "cap", "le porteur en a déjà le nombre permis"
+    HOLDER_ABSENT = "holder_absent", "le mandataire est absent"
+    HOLDER_WITHOUT_VOTE = "holder_without_vote", "le mandataire n’a pas le droit de vote"
+    COLLEGE = "college", "le mandataire est d’un autre collège"
+    CAP = "cap", "le mandataire a déjà le maximum de pouvoirs"
 
 
 def partition_proxies(
@@ -131,17 +131,17 @@ def _get_uncounted_reason(
 class ProxyDenialReason(TextChoices):
     """The reason why a proxy cannot be given."""
 
-    NONE_ALLOWED = "none_allowed", "Les statuts n’admettent pas de pouvoir."
-    SELF = "self", "On ne se donne pas pouvoir à soi-même."
+    NONE_ALLOWED = "none_allowed", "Les statuts n’autorisent pas les pouvoirs."
+    SELF = "self", "Un membre ne peut pas se donner pouvoir à lui-même."
     GIVER = "giver", "Ce membre n’a pas le droit de vote à cette séance."
     HOLDER = "holder", "Le membre choisi n’a pas le droit de vote à cette séance."
-    COLLEGE = "college", "Un pouvoir se donne dans le même collège."
-    CAP = "cap", "Le membre choisi a déjà reçu tous les pouvoirs qu’il peut porter."
+    COLLEGE = "college", "Le pouvoir doit être donné à un membre du même collège."
+    CAP = "cap", "Le membre choisi a déjà reçu le nombre maximal de pouvoirs."
     HOLDER_GAVE = (
         "holder_gave",
         "Le membre choisi a lui-même donné pouvoir : il ne peut pas voter pour un autre.",
     )
-    GIVER_HOLDS = "giver_holds", "Ce membre porte des pouvoirs : il ne peut pas donner le sien."
+    GIVER_HOLDS = "giver_holds", "Ce membre détient des pouvoirs : il ne peut pas donner le sien."
 
 
 def get_proxy_denial_reason(

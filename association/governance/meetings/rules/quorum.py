@@ -149,8 +149,8 @@ def _get_required_in_college(college: Hashable, entitled: int, rule: QuorumRule)
 def explain_quorum(result: Quorum, *, rule: QuorumRule, version: int, names: Mapping[Hashable, str]) -> str:
     """Explain a quorum in French.
 
-    Example: « 29 sur 57 membres qui votent (27 présents, 2 représentés) · il en faut 15 (au moins un quart de
-    57) · 3 pouvoirs non comptés : le porteur est absent · règles, version 3, art. 12 ».
+    Example: « 29 voix sur 57 (27 présentes, 2 représentées) · il en faut 15 (au moins un quart de
+    57) · 3 pouvoirs non comptés : le mandataire est absent · règles, version 3, art. 12 ».
 
     Args:
         version: The version of the rule set.
@@ -179,7 +179,7 @@ def _describe_attendance(result: Quorum, rule: QuorumRule) -> str:
         parts = "les pouvoirs ne comptent pas"
     if result.by_voices:
         return f"{count.counted} voix sur {count.entitled} ({parts})"
-    noun = "membre qui vote" if count.entitled == 1 else "membres qui votent"
+    noun = "membre ayant voix délibérative" if count.entitled == 1 else "membres ayant voix délibérative"
     return f"{count.counted} sur {count.entitled} {noun} ({parts})"
 
 
@@ -187,7 +187,7 @@ def _describe_requirement(result: Quorum, rule: QuorumRule) -> str:
     call = "sur seconde convocation, " if rule.second_call else ""
     count = result.whole
     if not rule.share:
-        nobody = "" if count.reached else ", mais il faut quelqu’un qui vote"
+        nobody = "" if count.reached else ", mais il faut au moins un votant"
         return f"{call}aucun minimum n’est exigé{nobody}"
     per_college = f", et {rule} de chaque collège" if rule.per_college else ""
     missing = "" if count.reached else f", il en manque {count.missing}"

@@ -93,9 +93,9 @@ def _lock_editable_document(document: AgendaDocument) -> tuple[Meeting, AgendaDo
     meeting = lock_meeting(document.item.meeting, MeetingAction.CHANGE_PAPERS)
     current = AgendaDocument.objects.select_related("item__meeting").filter(pk=document.pk).first()
     if current is None:
-        raise BusinessRuleError("Ce document n’est plus là.")
+        raise BusinessRuleError("Ce document n’est plus disponible.")
     if meeting.state != Meeting.State.DRAFT and not current.joined_since:
-        raise BusinessRuleError("La convocation annonce ce document : il ne change plus.")
+        raise BusinessRuleError("La convocation annonce ce document : il n’est plus modifiable.")
     return meeting, current
 
 

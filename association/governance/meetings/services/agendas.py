@@ -174,7 +174,10 @@ def get_rule_set_in_force(body: Body, moment: datetime) -> RuleSet:
     day = timezone.localdate(moment)
     rule_set = RuleSet.objects.filter(body=body).in_force(day).first()
     if rule_set is None:
-        raise BusinessRuleError(f"{body} : aucune règle n’est en vigueur le {day:%d/%m/%Y}. Adoptez-en une.")
+        raise BusinessRuleError(
+            f"{body} : aucune règle n’est en vigueur le {day:%d/%m/%Y}. Adoptez d’abord les règles de "
+            "l’instance."
+        )
     return rule_set
 
 
@@ -185,12 +188,13 @@ def _check_item(meeting: Meeting, item: AgendaItem, *, is_new_decision: bool) ->
     """
     if item.kind == ItemKind.PATIENTS and item.is_confidential:
         raise BusinessRuleError(
-            "Le procès-verbal dit qui a parlé pour les patients : ce point n’est pas confidentiel."
+            "Ce point ne peut pas être confidentiel : le procès-verbal doit indiquer qui a parlé au nom des "
+            "patients."
         )
     if meeting.is_second_call and is_new_decision and item.kind in ItemKind.deciding():
         raise BusinessRuleError(
-            "Une seconde séance ne décide que de ce que la première avait à son ordre du jour. "
-            "Préparez une autre séance pour une décision nouvelle."
+            "Une seconde séance ne peut délibérer que sur l’ordre du jour de la première. Pour une nouvelle "
+            "décision, préparez une autre séance."
         )
 
 

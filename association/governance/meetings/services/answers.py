@@ -64,7 +64,9 @@ def record_answer(
     # Each channel has its own count, so that abuse of a forwarded link does not block « Mon espace ».
     made = participant.answers.filter(via=via, answered_at__gte=get_rate_limit_start(participant))
     if via != Answer.Via.STAFF and not revokes_proxy and made.count() >= MAX_ANSWERS:
-        raise BusinessRuleError("Votre réponse a changé trop souvent : demandez au réseau de la noter.")
+        raise BusinessRuleError(
+            "Vous avez modifié votre réponse trop souvent : contactez le réseau pour l’enregistrer."
+        )
     last = participant.answers.standing().order_by("pk").last()
     proxy = None
     if kind == Kind.PROXY:
@@ -109,7 +111,7 @@ def withdraw_deputy(
         return last
     if last is None or last.kind != Kind.DEPUTY or last.deputy != deputy:
         raise BusinessRuleError(
-            "Vous n’êtes plus attendu à cette séance : quelqu’un d’autre a répondu depuis."
+            "Votre présence n’est plus attendue à cette séance : quelqu’un d’autre a répondu depuis."
         )
     absence = Answer.objects.create(
         participant=participant, kind=Kind.ABSENT, deputy=deputy, via=via, answered_by=user
@@ -131,12 +133,12 @@ def get_allowed_answers(meeting: Meeting) -> list[Answer.Kind]:
 
 def _check_answer(meeting: Meeting, participant: Participant, kind: str, deputy: Person | None) -> None:
     if kind not in get_allowed_answers(meeting):
-        raise BusinessRuleError("Cette séance n’admet pas cette réponse.")
+        raise BusinessRuleError("Cette réponse n’est pas possible pour cette séance.")
     if participant.guest and kind in (Kind.DEPUTY, Kind.PROXY):
-        raise BusinessRuleError("Un invité vient lui-même, ou ne vient pas.")
+        raise BusinessRuleError("Un invité ne peut ni se faire remplacer ni donner pouvoir.")
     if (kind == Kind.DEPUTY) != (deputy is not None):
-        raise BusinessRuleError("Dites quel suppléant vient.")
+        raise BusinessRuleError("Indiquez le suppléant qui sera présent.")
     if deputy is not None and deputy not in get_holders_and_deputies(meeting, [participant])[0].deputies:
         raise BusinessRuleError("Cette personne n’est pas suppléante le jour de la séance.")
     if participant.presences.filter(left_at=None).exists():
-        raise BusinessRuleError(f"{participant} est dans la salle : notez d’abord son départ.")
+        raise BusinessRuleError(f"{participant} est dans la salle : enregistrez d’abord son départ.")

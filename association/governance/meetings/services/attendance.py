@@ -45,7 +45,7 @@ def record_arrival(
     if current := participant.presences.filter(left_at=None).first():
         return current
     if remote and not meeting.rule_set.remote_attendance:
-        raise BusinessRuleError("Les statuts n’admettent pas la présence à distance.")
+        raise BusinessRuleError("Les statuts n’autorisent pas la participation à distance.")
     person = person or participant.person
     if person is not None and not can_represent(participant, person):
         raise BusinessRuleError(f"{person} ne peut pas siéger pour {participant}.")
@@ -108,12 +108,14 @@ def undo_arrival(*, participant: Participant, user: User | None = None) -> bool:
         return False
     if presence.stamped:
         raise BusinessRuleError(
-            f"Le quorum a été vérifié avec {participant} dans la salle : notez plutôt son départ."
+            f"Le quorum a été vérifié avec {participant} dans la salle : enregistrez plutôt son départ."
         )
     if presence.voted:
-        raise BusinessRuleError(f"{participant} a pris part à un vote : notez plutôt son départ.")
+        raise BusinessRuleError(f"{participant} a pris part à un vote : enregistrez plutôt son départ.")
     if presence.assessed:
-        raise BusinessRuleError(f"{participant} est assesseur d’un vote secret : notez plutôt son départ.")
+        raise BusinessRuleError(
+            f"{participant} est assesseur d’un vote secret : enregistrez plutôt son départ."
+        )
     proxies.reinstate_proxy(meeting, participant, ended_since=presence.arrived_at)
     # An unused code printed before the arrival stays valid for whoever comes later.
     participant.voting_codes.exclude(issued_at__lt=presence.arrived_at, used=False).delete()

@@ -41,7 +41,9 @@ def get_participant_by_badge(meeting: Meeting, typed: str) -> Participant:
         raise BusinessRuleError("Ce badge est illisible : cherchez la personne par son nom.")
     if participant.meeting_id != meeting.pk:
         other = f"« {participant.meeting} », {format_long_date(participant.meeting.starts_at)}"
-        raise BusinessRuleError(f"Ce badge est celui d’une autre séance : {other}. Rien n’est noté.")
+        raise BusinessRuleError(
+            f"Ce badge est celui d’une autre séance : {other}. L’arrivée n’est pas enregistrée."
+        )
     return participant
 
 

@@ -90,7 +90,7 @@ def get_location_problems(meeting: Meeting) -> list[ConvocationProblem]:
     """Return the problems, all blocking, with the place, video link or mode of a meeting."""
     errors = get_location_errors(meeting)
     if meeting.mode != Meeting.Mode.ON_SITE and not meeting.rule_set.remote_attendance:
-        errors.append("Les statuts n’admettent pas la présence à distance.")
+        errors.append("Les statuts n’autorisent pas la participation à distance.")
     return [ConvocationProblem(text, blocking=True) for text in errors]
 
 
@@ -265,7 +265,7 @@ def _get_regime_problems(meeting: Meeting) -> list[ConvocationProblem]:
         item.get_regime_display() for item in meeting.items.all() if item.regime not in known
     )
     return [
-        ConvocationProblem(f"Les règles de l’instance ne disent rien de la partie « {part} ».", blocking=True)
+        ConvocationProblem(f"Les règles de l’instance ne prévoient pas la partie « {part} ».", blocking=True)
         for part in unknown_parts
     ]
 
@@ -275,7 +275,7 @@ def _get_vote_problems(meeting: Meeting) -> list[ConvocationProblem]:
     resolutions = Resolution.objects.filter(item__meeting=meeting).exclude(state=Resolution.State.WITHDRAWN)
     problems = []
     for kind, message, ready in (
-        (ItemKind.DECISION, "Texte à voter, pas encore écrit", resolutions),
+        (ItemKind.DECISION, "Texte à voter non rédigé", resolutions),
         (ItemKind.ELECTION, "Élection encore sans candidat", resolutions.filter(candidates__withdrawn=False)),
     ):
         items = meeting.items.filter(kind=kind).exclude(pk__in=ready.values("item"))

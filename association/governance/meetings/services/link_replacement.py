@@ -30,7 +30,7 @@ def replace_links(*, meeting: Meeting, participant: Participant, user: User | No
     meeting = lock_meeting(meeting, MeetingAction.GIVE_PROXY)
     people = get_holders_and_deputies(meeting, [participant])[0].everybody
     if not people:
-        raise BusinessRuleError("Personne ne représente ce membre : aucun lien ne sert en son nom.")
+        raise BusinessRuleError("Personne ne représente ce membre : il n’y a aucun lien à remplacer.")
     meeting_emails.ConvocationLink.revoke(meeting, people)
     data = {"participant": participant.pk, "people": [person.pk for person in people]}
     entry = log_meeting_action(meeting, "governance.replace_links", user, data=data)

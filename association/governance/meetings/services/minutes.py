@@ -41,8 +41,8 @@ class NotesConflictError(BusinessRuleError):
 
     def __init__(self, items: list[AgendaItem]) -> None:
         super().__init__(
-            "Quelqu’un d’autre a écrit sur les mêmes points pendant que vous écriviez : son texte est "
-            "montré à côté du vôtre. Gardez ce qu’il faut des deux, puis enregistrez."
+            "Quelqu’un a modifié les mêmes points entre-temps : son texte est affiché à côté du vôtre. "
+            "Fusionnez les deux textes, puis enregistrez."
         )
         self.items = items
 
@@ -147,10 +147,13 @@ def approve_minutes(
     meeting = lock_meeting(meeting, MeetingAction.APPROVE_MINUTES)
     if read_as not in (None, get_minutes_hash(meeting)):
         raise BusinessRuleError(
-            "Le procès-verbal vient de changer : refaites-le, relisez-le, puis rouvrez cette page."
+            "Le procès-verbal vient d’être modifié : générez-le à nouveau, relisez-le, puis rouvrez cette "
+            "page."
         )
     if not meeting.day <= on <= timezone.localdate():
-        raise BusinessRuleError("Les procès-verbaux s’approuvent après la séance, et pas à l’avance.")
+        raise BusinessRuleError(
+            "La date d’approbation ne peut être ni antérieure à la séance ni dans le futur."
+        )
     meeting.minutes_approved_on = on
     if signed:
         signed.seek(0)

@@ -148,7 +148,7 @@ def appoint_officers(
     present = {row.pk: row for row in present}
     if departed := [attendee for _, attendee in requested if attendee.pk not in present]:
         raise BusinessRuleError(
-            f"{departed[0].person} n’est plus dans la salle : choisissez quelqu’un qui y est."
+            f"{departed[0].person} n’est plus dans la salle : choisissez une personne présente."
         )
     wanted = {(role, attendee.pk, present[attendee.pk].person.formal_name) for role, attendee in requested}
     if secretary is None and user is not None:

@@ -51,7 +51,7 @@ def open_meeting(
     meeting = lock_meeting(meeting, MeetingAction.OPEN)
     now = timezone.now()
     if now < meeting.starts_at - MAX_EARLY_OPENING:
-        raise BusinessRuleError("La séance s’ouvre au plus tôt trois heures avant son heure.")
+        raise BusinessRuleError("La séance peut être ouverte au plus tôt trois heures avant l’heure prévue.")
     if chair is None and officers.needs_chair(meeting):
         raise BusinessRuleError(officers.NO_CHAIR_MESSAGE)
     update_roll(meeting)
@@ -106,7 +106,7 @@ def save_item_notes(
     row, said = meeting.items.get(pk=item.pk), said.strip()
     if seen is not None and row.said not in (seen.strip(), said):
         raise BusinessRuleError(
-            "Quelqu’un vient d’écrire ici : relisez sa note, complétez-la, puis enregistrez de nouveau."
+            "Quelqu’un vient de modifier cette note : relisez-la, complétez-la, puis enregistrez de nouveau."
         )
     if not said and row.kind == ItemKind.PATIENTS and meeting.state != Meeting.State.OPEN:
         raise BusinessRuleError(_get_missing_notes_message(row))
@@ -159,7 +159,8 @@ def _resolve_end_time(meeting: Meeting, end_time: time) -> datetime:
     if at > timezone.now():
         noted = french_date(last, "j F à H:i")
         raise BusinessRuleError(
-            f"La dernière chose notée date du {noted} : la séance a fini après, et pas à l’avance."
+            f"L’heure de fin doit être postérieure au dernier enregistrement ({noted}) et ne peut pas être "
+            "dans le futur."
         )
     return at
 
@@ -180,7 +181,9 @@ def close_without_quorum(*, meeting: Meeting, user: User | None = None) -> Meeti
     _check_no_pending_result(meeting)
     if timezone.now() < meeting.starts_at:
         hour = french_time(meeting.starts_at)
-        raise BusinessRuleError(f"La séance est convoquée à {hour} : la carence ne se constate pas avant.")
+        raise BusinessRuleError(
+            f"La séance est convoquée à {hour} : la carence ne peut pas être constatée avant."
+        )
     if quorate := [part for part in get_current_quorums(meeting) if part.reached]:
         raise BusinessRuleError(
             f"Le quorum est atteint ({quorate[0].label.lower()}) : {quorate[0].explanation}."
@@ -199,7 +202,7 @@ def close_without_quorum(*, meeting: Meeting, user: User | None = None) -> Meeti
 def _check_votes_are_over(meeting: Meeting) -> None:
     running = Ballot.objects.running().filter(resolution__item__meeting=meeting)
     if ballot := running.select_related("resolution").first():
-        raise BusinessRuleError(f"On vote encore : « {ballot.resolution} ». Closez d’abord ce vote.")
+        raise BusinessRuleError(f"Un vote est en cours : « {ballot.resolution} ». Clôturez-le d’abord.")
 
 
 def _check_no_pending_result(meeting: Meeting) -> None:
@@ -213,7 +216,7 @@ def _check_no_pending_result(meeting: Meeting) -> None:
         raise BusinessRuleError(f"« {elected} » : proclamez d’abord les élus.")
     tied = Ballot.objects.filter(resolution__in=waiting, state=Ballot.State.CLOSED, outcome=Outcome.TIED)
     if ballot := tied.select_related("resolution").first():
-        raise BusinessRuleError(f"« {ballot.resolution} » : les voix sont à égalité, tranchez d’abord.")
+        raise BusinessRuleError(f"« {ballot.resolution} » : les voix sont à égalité, départagez-les d’abord.")
 
 
 def _check_patients_slot_has_notes(meeting: Meeting) -> None:
@@ -222,7 +225,7 @@ def _check_patients_slot_has_notes(meeting: Meeting) -> None:
 
 
 def _get_missing_notes_message(item: AgendaItem) -> str:
-    return f"« {item.title} » : notez qui a parlé, ou que personne n’a demandé la parole."
+    return f"« {item.title} » : indiquez qui a pris la parole, ou que personne ne l’a demandée."
 
 
 def _close(meeting: Meeting, action: str, user: User | None, at: datetime, **values) -> Meeting:

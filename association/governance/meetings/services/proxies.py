@@ -45,7 +45,9 @@ if TYPE_CHECKING:
 MAX_PROXY_CHANGES = 30
 #: One refusal is not final: a holder may decline by mistake, or answer that they are absent and then come.
 MAX_DECLINES = 2
-TOO_MANY_CHANGES_MESSAGE = "Votre pouvoir a changé trop souvent : demandez au réseau de le noter."
+TOO_MANY_CHANGES_MESSAGE = (
+    "Vous avez modifié votre pouvoir trop souvent : contactez le réseau pour l’enregistrer."
+)
 
 
 @transaction.atomic
@@ -96,7 +98,7 @@ def give_proxy_locked(
         raise BusinessRuleError("Le membre choisi n’est pas convoqué à cette séance.")
     snapshot = get_attendance_snapshot(meeting)
     if giver.pk in snapshot.present:
-        raise BusinessRuleError(f"{giver} est dans la salle : il vote lui-même.")
+        raise BusinessRuleError(f"{giver} est dans la salle : ce membre ne peut pas donner pouvoir.")
     _check_proxy_rules(meeting, snapshot, giver, holder)
     if giver.seat_id:
         check_single_seat(giver, next(iter(get_holders_and_deputies(meeting, [giver])[0].everybody), None))
@@ -236,12 +238,12 @@ def assign_blank_proxies(*, meeting: Meeting, user: User | None = None) -> int:
     """
     meeting = lock_meeting(meeting, MeetingAction.GIVE_PROXY)
     if not meeting.rule_set.takes_blank_proxies:
-        raise BusinessRuleError("Les statuts n’admettent pas de pouvoir en blanc.")
+        raise BusinessRuleError("Les statuts n’autorisent pas les pouvoirs en blanc.")
     snapshot = get_attendance_snapshot(meeting)
     roll = snapshot.roll
     holders = choose_blank_proxy_holders(roll, snapshot.present, snapshot.given, meeting.rule_set.proxy_rule)
     if not holders:
-        raise BusinessRuleError("Aucun pouvoir en blanc ne trouve de porteur parmi les présents.")
+        raise BusinessRuleError("Aucun membre présent ne peut recevoir de pouvoir en blanc.")
     proxies = list(Proxy.objects.filter(giver__in=holders, ended_at=None))
     for proxy in proxies:
         if (
@@ -293,7 +295,7 @@ def _check_proxy_rules(
     rules = meeting.rule_set
     if holder is None and not rules.takes_blank_proxies:
         raise BusinessRuleError(
-            "Les statuts n’admettent pas de pouvoir en blanc : choisissez à qui donner le vôtre."
+            "Les statuts n’autorisent pas les pouvoirs en blanc : choisissez à qui donner le vôtre."
         )
     roll = snapshot.roll
     wanted = GivenProxy(giver.pk, holder.pk if holder else None)

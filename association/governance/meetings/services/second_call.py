@@ -39,7 +39,9 @@ def plan_second_call(*, meeting: Meeting, starts_at: datetime, user: User | None
     meeting = lock_meeting(meeting, MeetingAction.CALL_AGAIN)
     items = get_second_call_items(meeting)
     if not items:
-        raise BusinessRuleError("Cette séance avait le quorum : elle ne se convoque pas une seconde fois.")
+        raise BusinessRuleError(
+            "Le quorum était atteint : cette séance ne peut pas être convoquée une seconde fois."
+        )
     if meeting.second_call:
         raise BusinessRuleError("La seconde séance est déjà préparée.")
     earliest = get_earliest_day_for_items(meeting, items)
@@ -91,7 +93,7 @@ def get_earliest_day_after_first_call(second: Meeting) -> date:
 
 
 def get_too_early_message(earliest: date) -> str:
-    return f"La seconde séance se tient au plus tôt le {earliest:%d/%m/%Y}."
+    return f"La seconde séance peut se tenir au plus tôt le {earliest:%d/%m/%Y}."
 
 
 def _get_delay_days(meeting: Meeting, items: Iterable[AgendaItem]) -> int:

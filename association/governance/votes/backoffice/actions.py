@@ -37,7 +37,7 @@ class AddCandidateView(ElectionActionView):
     form_class = forms.CandidateForm
     service = staticmethod(resolutions.add_candidate)
     done_message = "la candidature est enregistrée."
-    outcome = ["Son nom est proposé au prochain tour. Aucun message n’est envoyé."]
+    outcome = ["Son nom est proposé au prochain tour. Aucun e-mail n’est envoyé."]
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"resolution": self.object}
@@ -87,16 +87,18 @@ class WithdrawResolutionView(BeforeVoteActionView):
     service = staticmethod(resolutions.withdraw)
     serious = True
     done_message = "ce texte ne sera pas voté."
-    outcome = ["Le texte n’est pas mis aux voix. Sa fiche reste, avec ce qui s’est passé."]
+    outcome = ["Le texte ne sera pas mis aux voix. Sa fiche et son historique sont conservés."]
 
 
 class AssignFollowUpView(ResolutionActionView):
-    slug, label, icon = "suivi", "Confier l’exécution", "user"
+    slug, label, icon = "suivi", "Désigner un responsable", "user"
     main = True
     form_class = forms.DecisionFollowUpForm
     service = staticmethod(resolutions.assign_follow_up)
     done_message = "le suivi est enregistré."
-    outcome = ["La décision paraît parmi celles à exécuter jusqu’à ce qu’on la note faite."]
+    outcome = [
+        "La décision figure parmi les décisions à exécuter jusqu’à ce qu’elle soit marquée comme exécutée."
+    ]
 
     @classmethod
     def possible(cls, resolution):
@@ -107,9 +109,9 @@ class AssignFollowUpView(ResolutionActionView):
 
 
 class MarkCarriedOutView(ResolutionActionView):
-    slug, label, icon = "faite", "Noter qu’elle est faite", "check"
+    slug, label, icon = "faite", "Marquer comme exécutée", "check"
     service = staticmethod(resolutions.mark_implemented)
-    done_message = "c’est fait, et daté d’aujourd’hui."
+    done_message = "la décision est marquée comme exécutée à la date d’aujourd’hui."
 
     @classmethod
     def possible(cls, resolution):
@@ -117,9 +119,9 @@ class MarkCarriedOutView(ResolutionActionView):
 
 
 class MarkNotCarriedOutView(ResolutionActionView):
-    slug, label, icon = "a-faire", "Noter qu’elle reste à faire", "rotate"
+    slug, label, icon = "a-faire", "Marquer comme non exécutée", "rotate"
     service = staticmethod(partial(resolutions.mark_implemented, done=False))
-    done_message = "elle est de nouveau à exécuter."
+    done_message = "la décision est de nouveau à exécuter."
 
     @classmethod
     def possible(cls, resolution):
@@ -158,7 +160,9 @@ class PrepareVoteView(TransitionView):
         message = f"Aucun point de l’ordre du jour n’est de nature « {self.item_kind.label} »"
         if is_action_allowed(self.object, MeetingAction.PREPARE):
             return f"{message} : ajoutez-en un, ou changez la nature de l’un d’eux."
-        return f"{message}, et la convocation est partie : rien ne se vote qui n’ait été annoncé."
+        return (
+            f"{message}, et la convocation est déjà envoyée : seuls les points annoncés peuvent être votés."
+        )
 
     def get_detail_url(self, record):
         return record.get_backoffice_url()
@@ -169,7 +173,7 @@ class PrepareTextView(PrepareVoteView):
     item_kind = ItemKind.DECISION
     form_class = forms.PrepareResolutionForm
     done_message = "le texte est prêt à être mis aux voix, quand son point sera abordé."
-    outcome = ["Le texte se change jusqu’au vote. La convocation annonce le point, pas encore ces mots."]
+    outcome = ["Le texte est modifiable jusqu’au vote. La convocation annonce le point, sans ce texte."]
 
     def perform(self, data):
         return resolutions.prepare_resolution(item=data["item"], text=data["text"], user=self.request.user)

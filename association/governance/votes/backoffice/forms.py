@@ -18,7 +18,7 @@ class ResolutionTextForm(forms.Form):
         label="Texte mis aux voix",
         max_length=4000,
         widget=forms.Textarea(attrs={"rows": 5}),
-        help_text="Tel que la salle le lit et que le procès-verbal le garde.",
+        help_text="Ce texte est affiché en séance et repris dans le procès-verbal.",
     )
 
 
@@ -63,7 +63,7 @@ class ElectionForm(forms.Form):
             "et chaque collège élit ses autres sièges."
         )
         if not everything:
-            more = "Montrer tous les sièges"
+            more = "Afficher tous les sièges"
             field.help_text = format_html('{} <a href="?tous">{}</a>', field.help_text, more)
 
     @staticmethod
@@ -75,7 +75,7 @@ class ElectionForm(forms.Form):
 class CandidateForm(forms.Form):
     person = forms.ModelChoiceField(label="Candidat", queryset=Person.objects.all())
     seat = forms.ModelChoiceField(label="Poste visé", queryset=None, widget=forms.RadioSelect)
-    organisation = OrganisationField("Au titre de", required=False)
+    organisation = OrganisationField("Organisation", required=False)
     deputy = PersonField("Suppléant", required=False, help_text="Facultatif : élu avec le candidat.")
     list_name = forms.CharField(
         label="Liste", max_length=100, help_text=Candidate._meta.get_field("list_name").help_text
@@ -107,7 +107,7 @@ class CandidateForm(forms.Form):
 
 
 class WithdrawCandidateForm(forms.Form):
-    candidate = forms.ModelChoiceField(label="Qui se retire", queryset=None, empty_label=None)
+    candidate = forms.ModelChoiceField(label="Candidature à retirer", queryset=None, empty_label=None)
 
     def __init__(self, *args, resolution, **kwargs):
         super().__init__(*args, **kwargs)
@@ -116,5 +116,5 @@ class WithdrawCandidateForm(forms.Form):
 
 
 class DecisionFollowUpForm(forms.Form):
-    owner = PersonField("Qui s’en charge", required=False)
-    due_on = DatePickerField("Pour le", required=False)
+    owner = PersonField("Responsable", required=False)
+    due_on = DatePickerField("Échéance", required=False)

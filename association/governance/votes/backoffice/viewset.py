@@ -37,9 +37,9 @@ class ResolutionFilterSet(WagtailFilterSet):
         label="Suivi",
         method="filter_follow",
         empty_label="Toutes",
-        choices=[("open", "À exécuter"), ("late", "En retard"), ("done", "Faites")],
+        choices=[("open", "À exécuter"), ("late", "En retard"), ("done", "Exécutées")],
     )
-    state = django_filters.MultipleChoiceFilter(label="État", choices=State, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
     body = RelatedRecordsFilter(
         label="Instance", field_name="item__meeting__body", queryset=lambda request: Body.objects.all()
     )
@@ -67,7 +67,7 @@ def is_overdue(resolution: Resolution) -> bool:
 def describe_status(resolution: Resolution) -> str:
     """Return « Faite » or « En retard » if either applies, else the label of the state."""
     if resolution.done_on:
-        return "Faite"
+        return "Exécutée"
     return "En retard" if is_overdue(resolution) else resolution.get_state_display()
 
 
@@ -93,18 +93,20 @@ class ResolutionInspectView(RecordInspectView):
                 "person", "organisation"
             )
             if not candidates:
-                return [Notice("Personne n’est encore candidat.")]
+                return [Notice("Aucune candidature pour le moment.")]
             return [
                 Notice(
-                    f"La fiche de {candidate} dit aujourd’hui « {candidate.renamed} ». Les bulletins "
-                    "gardent les noms de la candidature : avant le vote, retirez-la puis ajoutez-la "
-                    "pour les corriger."
+                    f"La fiche de {candidate} indique désormais « {candidate.renamed} ». Les bulletins "
+                    "conservent le nom d’origine : pour le corriger, retirez la candidature puis "
+                    "ajoutez-la de nouveau avant le vote."
                 )
                 for candidate in candidates
                 if candidate.renamed
             ]
         return (
-            [Notice(f"À faire pour le {french_date(resolution.due_on)}.")] if is_overdue(resolution) else []
+            [Notice(f"À exécuter pour le {french_date(resolution.due_on)}.")]
+            if is_overdue(resolution)
+            else []
         )
 
     def get_sections(self):
@@ -112,16 +114,16 @@ class ResolutionInspectView(RecordInspectView):
         ballots = list(resolution.ballots.order_by("pk"))
         return [
             self.facts(
-                "Ce qui est mis aux voix",
-                [("Texte", self.whole_text), ("Sièges", self.seats), ("Qui vote", self.voters)],
+                "Objet du vote",
+                [("Texte", self.whole_text), ("Sièges", self.seats), ("Votants", self.voters)],
             ),
             *([self.candidates(ballots)] if resolution.elects else []),
             *(self.ballot(ballot) for ballot in ballots),
             FieldsSection(
-                "D’où elle vient",
+                "Origine",
                 [("Séance", link_to_record(resolution.item.meeting)), ("Point", resolution.item.title)],
             ),
-            self.facts("Ce qu’elle devient", ["owner", "due_on", "done_on"]),
+            self.facts("Suivi", ["owner", "due_on", "done_on"]),
         ]
 
     @staticmethod
@@ -163,21 +165,21 @@ class ResolutionInspectView(RecordInspectView):
             for one in candidates
         ]
         round_headings = [f"Tour {one.round}" for one in rounds]
-        headings = ["Candidat", "Au titre de", "Suppléant", *posts, *lists, *round_headings, "Issue"]
-        return TableSection("Candidatures", headings, cells, "Personne pour l’instant.")
+        headings = ["Candidat", "Organisation", "Suppléant", *posts, *lists, *round_headings, "Résultat"]
+        return TableSection("Candidatures", headings, cells, "Aucune candidature.")
 
     def ballot(self, ballot: Ballot) -> FieldsSection:
         """Return the section for a ballot: its result, the calculation and the downloads for a recount."""
-        heading = f"Tour {ballot.round}" if self.object.elects else "Le vote"
-        rows = [("Comment", describe_voting_method(ballot).capitalize())]
+        heading = f"Tour {ballot.round}" if self.object.elects else "Vote"
+        rows = [("Mode de vote", describe_voting_method(ballot).capitalize())]
         if ballot.state == Ballot.State.VOID:
             return FieldsSection(heading, [*rows, ("Annulé", ballot.void_because)])
         if not ballot.sheet:
-            return FieldsSection(heading, [*rows, ("État", ballot.get_state_display())])
+            return FieldsSection(heading, [*rows, ("Statut", ballot.get_state_display())])
         links = (
             (reverse("resolution:sheet", args=[ballot.pk]), "Feuille de résultat (PDF)"),
-            (reverse("resolution:data", args=[ballot.pk]), "Les données (JSON)"),
-            (reverse("resolution:redo"), "Le programme qui refait le compte"),
+            (reverse("resolution:data", args=[ballot.pk]), "Données du vote"),
+            (reverse("resolution:redo"), "Programme de vérification"),
         )
         link_items = format_html_join("", '<li><a href="{}">{}</a></li>', links)
         return FieldsSection(
@@ -188,11 +190,11 @@ class ResolutionInspectView(RecordInspectView):
                     "Résultat",
                     Outcome(ballot.outcome).label if self.object.elects else describe_ballot_result(ballot),
                 ),
-                ("Refait", ballot.void_because),
-                ("Compte corrigé", self.corrections(ballot)),
+                ("Motif du nouveau vote", ballot.void_because),
+                ("Résultats corrigés", self.corrections(ballot)),
                 ("Calcul", display_value("\n".join(describe_count_steps(ballot.sheet)))),
                 ("Quorum", ballot.quorum),
-                ("Pour refaire le compte", format_html('<ul class="bo-links">{}</ul>', link_items)),
+                ("Vérification du résultat", format_html('<ul class="bo-links">{}</ul>', link_items)),
             ],
         )
 
@@ -204,7 +206,7 @@ class ResolutionInspectView(RecordInspectView):
             url = reverse(
                 "sitting:correct", args=[ballot.resolution.item.meeting_id], query={"scrutin": ballot.pk}
             )
-            lines.append((format_html('<a href="{}">Corriger le compte</a>', url),))
+            lines.append((format_html('<a href="{}">Corriger les résultats</a>', url),))
         return format_html_join(mark_safe("<br>"), "{}", lines)
 
 
@@ -232,12 +234,12 @@ class ResolutionViewSet(RecordViewSet):
         ),
         StatusTagColumn(
             "state",
-            label="État",
+            label="Statut",
             accessor=describe_status,
             primary=lambda row: row.state in PASSED_STATES and not is_overdue(row),
         ),
-        Column("owner", label="Qui s’en charge", classname="bo-wide"),
-        AbsoluteDateColumn("due_on", label="Pour le", sort_key="due_on", classname="bo-wide"),
+        Column("owner", label="Responsable", classname="bo-wide"),
+        AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),
     ]
     export = [
         ("Instance", "item.meeting.body.name"),
@@ -245,11 +247,11 @@ class ResolutionViewSet(RecordViewSet):
         ("Date", get_meeting_start),
         ("Point", "item.title"),
         ("Texte", "text"),
-        ("État", "get_state_display"),
+        ("Statut", "get_state_display"),
         ("Résultat", describe_last_result),
-        ("Qui s’en charge", "owner"),
-        ("Pour le", "due_on"),
-        ("Faite le", "done_on"),
+        ("Responsable", "owner"),
+        ("Échéance", "due_on"),
+        ("Exécutée le", "done_on"),
     ]
 
     def get_queryset(self, request):

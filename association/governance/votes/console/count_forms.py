@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 class BallotConsoleView(ConsoleFormView):
     """The base view for a console form about one ballot, whose ID is in the `scrutin` query parameter."""
 
-    missing = "Ce vote n’est pas de cette séance."
+    missing = "Ce vote ne fait pas partie de cette séance."
 
     @cached_property
     def subject(self):
@@ -51,7 +51,7 @@ class EnterCountView(BallotConsoleView):
     counted by two people, neither of whom sees the other's figures.
     """
 
-    page_title = "Saisir le compte"
+    page_title = "Saisir les résultats"
     form_template = "backoffice/governance/console/count.html"
     #: The result of the show of hands just entered, displayed for confirmation.
     read_back = ""
@@ -126,7 +126,7 @@ class CorrectCountView(EnterCountView):
     form.
     """
 
-    page_title = "Corriger le compte"
+    page_title = "Corriger les résultats"
     form_template = "backoffice/governance/console/correct.html"
 
     def get_context_data(self, **kwargs):
@@ -146,7 +146,7 @@ class CorrectCountView(EnterCountView):
         corrections.reopen_count(ballot=self.subject, because=self.because, user=self.request.user)
         form = "sitting:roll_call" if self.subject.by_name else "sitting:count"
         self.next_form = reverse(form, args=[self.meeting.pk], query={"scrutin": self.subject.pk})
-        return "Le résultat est repris : comptez de nouveau."
+        return "Le résultat est annulé : procédez à un nouveau comptage."
 
     def enter(self, tallies):
         return corrections.correct_show_of_hands(

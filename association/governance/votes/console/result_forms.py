@@ -20,7 +20,7 @@ class CancelBallotView(BallotConsoleView):
     def do(self):
         because = normalize_text(self.request.POST.get("motif", ""))
         ballots.cancel_ballot(ballot=self.subject, because=because, user=self.request.user)
-        return "Ce vote est annulé : rien n’en est lu. Il peut se refaire."
+        return "Ce vote est annulé et ne sera pas dépouillé. Vous pouvez le recommencer."
 
 
 class BreakTieView(BallotConsoleView):
@@ -61,7 +61,7 @@ class ProclaimView(ConsoleFormView):
 
     page_title = "Proclamer l’élection"
     form_template = "backoffice/governance/console/proclaim.html"
-    missing = "Cette élection n’est pas de cette séance."
+    missing = "Cette élection ne fait pas partie de cette séance."
 
     @cached_property
     def subject(self):

@@ -27,7 +27,7 @@ class RollCallView(BallotConsoleView):
     the remaining electors as in favour, and `fin` closes the vote.
     """
 
-    page_title = "Appel des noms"
+    page_title = "Appel nominal"
     form_template = "backoffice/governance/console/roll_call.html"
     ended = False
 
@@ -82,14 +82,14 @@ class RollCallView(BallotConsoleView):
             return f"{describe_ballot_result(ballot)}."
         if "autres" in data:
             number = roll_call.record_roll_call_answer(ballot=self.subject, answer="pour", user=user)
-            return f"{number} votes pour sont notés."
+            return f"{number} votes pour sont enregistrés."
         for answer in ANSWER_BUTTONS:
             if elector := parse_pk(data.get(answer)):
                 roll_call.record_roll_call_answer(
                     ballot=self.subject, answer=answer, elector=elector, user=user
                 )
-                return "C’est noté."
-        raise BusinessRuleError("Rien n’a été demandé : rien n’a changé.")
+                return "Le vote est enregistré."
+        raise BusinessRuleError("Aucune action n’a été sélectionnée.")
 
     def live(self, said, tone):
         """Redisplay the list for the next name, or the console once the vote is closed."""

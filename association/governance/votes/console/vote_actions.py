@@ -20,7 +20,7 @@ def get_submitted_ballot(meeting: Meeting, ballot_id: str | None) -> Ballot:
     """Return the meeting's ballot whose ID a form submitted, or raise BusinessRuleError if there is none."""
     meeting_ballots = Ballot.objects.filter(resolution__item__meeting=meeting)
     meeting_ballots = meeting_ballots.select_related("resolution__item__meeting")
-    return get_submitted_record(meeting_ballots, ballot_id, "Ce vote n’est pas de cette séance.")
+    return get_submitted_record(meeting_ballots, ballot_id, "Ce vote ne fait pas partie de cette séance.")
 
 
 class VoteActionsView(ConsoleActionView):
@@ -43,7 +43,7 @@ class VoteActionsView(ConsoleActionView):
             return self.close(get_submitted_ballot(self.meeting, data["clore"]), user)
         if "rouvrir" in data:
             ballots.reopen_phone_voting(ballot=get_submitted_ballot(self.meeting, data["rouvrir"]), user=user)
-            return "On vote à nouveau depuis les téléphones."
+            return "Le vote par téléphone est rouvert."
         if "terminer" in data:
             ballot = counting.close_without_manual_count(
                 ballot=get_submitted_ballot(self.meeting, data["terminer"]), user=user
@@ -54,14 +54,14 @@ class VoteActionsView(ConsoleActionView):
                 interest = interests.settle_interest(
                     interest=self.interest(data[name]), withdraws=withdraws, user=user
                 )
-                decision_label = "se retire de ce point" if withdraws else "reste, et vote"
-                return f"{interest.participant} {decision_label} : c’est noté."
+                decision_label = "se retire de ce point" if withdraws else "participe au vote"
+                return f"{interest.participant} {decision_label}."
         for name, in_favour in (("pour", True), ("contre", False)):
             if name in data:
                 ballot = get_submitted_ballot(self.meeting, data[name])
                 ballot = counting.cast_deciding_vote(ballot=ballot, in_favour=in_favour, user=user)
                 return f"{describe_ballot_result(ballot)}."
-        raise BusinessRuleError("Rien n’a été demandé : rien n’a changé.")
+        raise BusinessRuleError("Aucune action n’a été sélectionnée.")
 
     @staticmethod
     def close(ballot: Ballot, user: User) -> str:
@@ -69,7 +69,7 @@ class VoteActionsView(ConsoleActionView):
         ballot = ballots.close_phone_voting(ballot=ballot, user=user)
         if remaining := ballot.electors.filter(voted=False, declines=False).count():
             return (
-                f"Plus personne ne vote depuis un téléphone. {format_count(remaining, 'votant')} "
+                f"Le vote par téléphone est clos. {format_count(remaining, 'votant')} "
                 f"{'restent' if remaining > 1 else 'reste'} : "
                 f"{'appelez' if ballot.by_name else 'comptez'}-les, ou rouvrez le vote."
             )
@@ -80,5 +80,5 @@ class VoteActionsView(ConsoleActionView):
             item__meeting=self.meeting
         )
         return get_submitted_record(
-            meeting_interests, interest_id, "Cet intérêt n’est pas déclaré à cette séance."
+            meeting_interests, interest_id, "Ce lien d’intérêts n’est pas déclaré à cette séance."
         )

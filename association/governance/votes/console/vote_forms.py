@@ -69,7 +69,7 @@ class ResolutionTextView(CurrentItemFormView):
 class AllowVoteView(CurrentItemFormView):
     """The form that allows a vote on an item not announced as a decision, with a reason for the minutes."""
 
-    page_title = "Faire voter ce point"
+    page_title = "Soumettre ce point au vote"
     form_template = "backoffice/governance/console/allow_vote.html"
 
     def get_context_data(self, **kwargs):
@@ -81,13 +81,13 @@ class AllowVoteView(CurrentItemFormView):
     def do(self) -> str:
         reason = normalize_text(self.request.POST.get("motif", ""))
         resolutions.allow_vote(item=self.subject, because=reason, user=self.request.user)
-        return "Ce point se vote. Écrivez maintenant le texte à mettre aux voix."
+        return "Ce point sera soumis au vote. Rédigez maintenant le texte à mettre aux voix."
 
 
 class ConflictOfInterestView(CurrentItemFormView):
     """The form that records a conflict of interest. The member withdraws unless the chair overrules."""
 
-    page_title = "Intérêt dans ce point"
+    page_title = "Lien d’intérêts"
     form_template = "backoffice/governance/console/interest.html"
 
     def get_context_data(self, **kwargs):
@@ -110,7 +110,7 @@ class ConflictOfInterestView(CurrentItemFormView):
             user=user,
         )
         interests.settle_interest(interest=interest, withdraws=True, user=user)
-        return f"{participant} se retire de ce point : ni vote, ni pouvoir."
+        return f"{participant} se retire de ce point : ce membre ne vote ni en son nom ni par procuration."
 
 
 class OpenBallotView(ConsoleFormView):
@@ -163,7 +163,7 @@ class OpenBallotView(ConsoleFormView):
     def do(self) -> str:
         method = self.WAYS.get(self.request.POST.get("comment"))
         if method is None:
-            raise BusinessRuleError("Choisissez comment on vote.")
+            raise BusinessRuleError("Choisissez le mode de vote.")
         secret, by_phone = method
         options = {"secret": secret, "by_phone": by_phone, "user": self.request.user}
         if self.contested:
@@ -173,10 +173,10 @@ class OpenBallotView(ConsoleFormView):
             ballot = ballots.open_ballot(resolution=self.subject, **options)
         message = f"Le vote est ouvert : {format_count(ballot.electors.count(), 'votant')}"
         if by_phone:
-            message += ", depuis les téléphones."
+            message += ", par téléphone."
         else:
             self.next_form = reverse("sitting:count", args=[self.meeting.pk], query={"scrutin": ballot.pk})
-            message += ". Comptez, puis saisissez le compte."
+            message += ". Comptez les voix, puis saisissez les résultats."
         return f"{message} {get_secrecy_warning(ballot.of)}".strip() if secret else message
 
 
@@ -198,7 +198,6 @@ class IssueVotingCodeView(ConsoleFormView):
     def do(self) -> str:
         code = voting_codes.issue_code(participant=self.subject, user=self.request.user)
         return (
-            f"Code de vote de {self.subject} : {format_code_in_groups(code)}. "
-            "Recopiez-le sur un papier, remis en "
-            "main propre : il ne sera plus affiché, et sert sur un seul téléphone."
+            f"Code de vote de {self.subject} : {format_code_in_groups(code)}. Notez-le et remettez-le en "
+            "main propre : il ne sera plus affiché. Il est valable sur un seul téléphone."
         )

@@ -53,11 +53,11 @@ def get_secrecy_warning(urns: Sequence[Urn]) -> str:
     if not rare_weights:
         return ""
     if 2 * max(rare_weights) > sum(urn.voices * urn.heads for urn in urns):
-        return "Un membre a plus de voix que tous les autres ensemble : le résultat dira ce qu’il a voté."
+        return "Un membre a plus de voix que tous les autres ensemble : le résultat révélera son vote."
     numbers = format_list([str(voices) for voices in rare_weights])
     return (
-        "Seul le résultat sera publié, sans les voix : trop peu de membres en ont "
-        f"{numbers}, et leur total dirait ce qu’ils ont voté."
+        f"Seul le résultat sera publié, sans les voix : trop peu de membres en ont {numbers}, et leur total "
+        "révélerait leur vote."
     )
 
 

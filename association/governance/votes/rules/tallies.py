@@ -99,12 +99,9 @@ def get_tally_error(count: Tally, *, remaining_electors: int, max_choices: int) 
         return "Un candidat a plus de voix qu’il n’y a de bulletins valables."
     total_votes = sum(count.votes.values())
     if not count.valid <= total_votes <= count.valid * max_choices:
-        return (
-            f"Les voix ({total_votes}) ne s’accordent pas avec les bulletins valables ({count.valid}) : "
-            + (
-                "un bulletin porte un nom."
-                if max_choices == 1
-                else f"un bulletin porte d’un à {max_choices} noms."
-            )
+        return f"Les voix ({total_votes}) ne correspondent pas aux bulletins valables ({count.valid}) : " + (
+            "un bulletin porte un nom."
+            if max_choices == 1
+            else f"un bulletin porte d’un à {max_choices} noms."
         )
     return None

@@ -112,7 +112,7 @@ def close_phone_voting(*, ballot: Ballot, user: User | None = None) -> Ballot:
     """
     locked_ballot = lock_ballot(ballot)
     if locked_ballot.state != State.OPEN:
-        raise BusinessRuleError("Le vote depuis les téléphones est déjà clos.")
+        raise BusinessRuleError("Le vote par téléphone est déjà clos.")
     casters = list(locked_ballot.electors.filter(voted=True).values_list("caster", flat=True))
     if (
         locked_ballot.secret
@@ -120,8 +120,8 @@ def close_phone_voting(*, ballot: Ballot, user: User | None = None) -> Ballot:
         and locked_ballot.electors.filter(voted=False).exists()
     ):
         raise BusinessRuleError(
-            "Une seule personne a voté depuis son téléphone : le résultat dirait ce qu’elle a voté. "
-            "Attendez un autre vote, ou annulez celui-ci et refaites-le sur papier pour tous."
+            "Une seule personne a voté par téléphone : le résultat révélerait son vote. Attendez un autre "
+            "votant, ou annulez ce vote et refaites-le sur papier pour tous."
         )
     locked_ballot.state = State.COUNTING
     locked_ballot.save(update_fields=["state"])
@@ -153,7 +153,7 @@ def reopen_phone_voting(*, ballot: Ballot, user: User | None = None) -> Ballot:
     """
     locked_ballot = lock_ballot(ballot)
     if not locked_ballot.may_reopen:
-        raise BusinessRuleError("Ce vote ne se rouvre plus : on a commencé à compter.")
+        raise BusinessRuleError("Ce vote ne peut plus être rouvert : le dépouillement a commencé.")
     locked_ballot.state = State.OPEN
     locked_ballot.save(update_fields=["state"])
     log_meeting_action(
@@ -177,9 +177,11 @@ def cancel_ballot(*, ballot: Ballot, because: str, user: User | None = None) -> 
     """
     locked_ballot = lock_ballot(ballot)
     if not locked_ballot.running or locked_ballot.corrections:
-        raise BusinessRuleError("Ce vote a eu un résultat : il ne s’annule plus, mais il peut se refaire.")
+        raise BusinessRuleError(
+            "Ce vote a déjà un résultat : il ne peut plus être annulé, mais vous pouvez le refaire."
+        )
     if not because.strip():
-        raise BusinessRuleError("Dites pourquoi ce vote est annulé : le procès-verbal le dira.")
+        raise BusinessRuleError("Indiquez le motif de l’annulation : il figurera au procès-verbal.")
     locked_ballot.secret_votes.all().delete()
     locked_ballot.counts.all().delete()
     locked_ballot.electors.update(choice=None)
@@ -234,16 +236,16 @@ def _check_can_open(meeting: Meeting, resolution: Resolution, secret: bool) -> N
         resolution.state != Resolution.State.PREPARED
         or resolution.ballots.standing().filter(outcome="tied").exists()
     ):
-        raise BusinessRuleError("Ce texte a déjà son résultat.")
+        raise BusinessRuleError("Ce texte a déjà été voté.")
     rules = meeting.rule_set
     if resolution.elects and rules.secret_for_people and not secret:
         article = format_article_reference(rules.secret_article)
-        raise BusinessRuleError(f"Les statuts veulent un scrutin secret pour élire des personnes{article}.")
+        raise BusinessRuleError(f"Les statuts imposent un scrutin secret pour les élections{article}.")
     pending_interests = resolution.item.interests.filter(withdraws=None).select_related(
         "participant__organisation", "participant__person", "participant__seat"
     )
     if interest := pending_interests.first():
-        raise BusinessRuleError(f"Dites d’abord si {interest.participant} se retire de ce point.")
+        raise BusinessRuleError(f"Indiquez d’abord si {interest.participant} se retire de ce point.")
 
 
 def _require_quorum(meeting: Meeting, resolution: Resolution, attendance: AttendanceSnapshot) -> str:
@@ -254,7 +256,7 @@ def _require_quorum(meeting: Meeting, resolution: Resolution, attendance: Attend
         if quorum.regime == resolution.item.regime
     )
     if not item_quorum.reached:
-        raise BusinessRuleError(f"Pas de quorum pour voter : {item_quorum.explanation}.")
+        raise BusinessRuleError(f"Vote impossible, le quorum n’est pas atteint : {item_quorum.explanation}.")
     return item_quorum.explanation
 
 
@@ -266,7 +268,7 @@ def _get_options(resolution: Resolution) -> tuple[list[str], int]:
     choices = get_remaining_options(resolution)
     open_seats = resolution.seats.count() - resolution.candidates.filter(elected=True).count()
     if not open_seats:
-        raise BusinessRuleError("Tous les sièges ont leur élu : proclamez l’élection.")
+        raise BusinessRuleError("Tous les sièges sont pourvus : proclamez l’élection.")
     if not choices:
         raise BusinessRuleError("Personne n’est candidat : ajoutez d’abord une candidature.")
     for option in choices:
@@ -277,7 +279,7 @@ def _get_options(resolution: Resolution) -> tuple[list[str], int]:
         first = option.candidates[0]
         if bool(first.list_name) == (method == ElectionMethod.PEOPLE):
             list_status = "est sur une liste" if first.list_name else "n’est sur aucune liste"
-            raise BusinessRuleError(f"Les statuts font élire {method.label}. {first} {list_status}.")
+            raise BusinessRuleError(f"Les statuts prévoient d’élire {method.label}. {first} {list_status}.")
     candidates = [choice.candidates[0] for choice in choices]
     max_choices = len(fit_open_seats(resolution, candidates)) if method == ElectionMethod.PEOPLE else 1
     return [option.key for option in choices], max_choices

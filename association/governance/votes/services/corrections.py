@@ -33,7 +33,7 @@ def get_revote_error(ballot: Ballot) -> str | None:
     Runs no query if the resolution's ballots are prefetched.
     """
     if ballot.state != State.CLOSED:
-        return "Ce vote n’a pas de résultat à revoir."
+        return "Ce vote n’a pas de résultat à corriger."
     if ballot.resolution.state == Resolution.State.PROCLAIMED:
         return "L’élection est proclamée : les mandats ont commencé."
     later_ballots = [other for other in ballot.resolution.ballots.all() if other.pk > ballot.pk]
@@ -48,11 +48,15 @@ def get_recount_error(ballot: Ballot) -> str | None:
     if error := get_revote_error(ballot) or get_action_error(MeetingAction.COUNT, meeting.state):
         return error
     if ballot.secret and ballot.by_phone:
-        return "Les votes secrets des téléphones sont effacés une fois comptés : ce vote se refait."
+        return (
+            "Les votes secrets par téléphone sont effacés après le dépouillement : il faut refaire ce vote."
+        )
     if meeting.state != Meeting.State.OPEN and (ballot.resolution.elects or not ballot.by_hand):
-        return "La séance est levée : seul un compte de mains se corrige encore."
+        return "La séance est levée : seul le résultat d’un vote à main levée peut encore être corrigé."
     if ballot.resolution.elects and not _has_same_candidates(ballot):
-        return "Les candidatures ont changé depuis : ce vote ne se recompte plus, il se refait."
+        return (
+            "Les candidatures ont changé depuis ce vote : il ne peut plus être recompté, il faut le refaire."
+        )
     return None
 
 
@@ -79,7 +83,7 @@ def reopen_count(*, ballot: Ballot, because: str, user: User | None = None) -> B
     if error := get_recount_error(locked_ballot):
         raise BusinessRuleError(error)
     if not because.strip():
-        raise BusinessRuleError("Dites ce qui est corrigé : le procès-verbal le dira.")
+        raise BusinessRuleError("Indiquez le motif de la correction : il figurera au procès-verbal.")
     revert_result(locked_ballot)
     locked_ballot.corrections = [
         *locked_ballot.corrections,
@@ -121,11 +125,12 @@ def correct_show_of_hands(
         ballot=reopen_count(ballot=ballot, because=because, user=user), tallies=tallies, user=user
     )
     if recounted.sheet["urns"] == former_figures:
-        raise BusinessRuleError("Ce sont les chiffres déjà comptés : rien ne change.")
+        raise BusinessRuleError("Ces chiffres sont identiques à ceux déjà enregistrés.")
     meeting = recounted.resolution.item.meeting
     if meeting.state != Meeting.State.OPEN and recounted.outcome == Outcome.TIED:
         raise BusinessRuleError(
-            "Les voix seraient à égalité, et la séance est levée : personne ne peut trancher."
+            "Correction impossible : les voix seraient à égalité et ne peuvent plus être départagées, la "
+            "séance étant levée."
         )
     if meeting.state == Meeting.State.DRAFTED:
         minutes.draft_minutes(meeting=meeting, user=user)
@@ -147,7 +152,7 @@ def repeat_vote(
     if error := get_revote_error(locked_ballot):
         raise BusinessRuleError(error)
     if not because.strip():
-        raise BusinessRuleError("Dites pourquoi ce vote est refait : le procès-verbal le dira.")
+        raise BusinessRuleError("Indiquez le motif du nouveau vote : il figurera au procès-verbal.")
     locked_ballot.state, locked_ballot.void_because = State.REDONE, because.strip()[:300]
     locked_ballot.save(update_fields=["state", "void_because"])
     revert_result(locked_ballot)

@@ -65,7 +65,7 @@ def enter_count(*, ballot: Ballot, tallies: Sequence[Tally], user: User | None) 
     """
     locked_ballot = _lock_for_counting(ballot)
     if locked_ballot.by_name:
-        raise BusinessRuleError("Ce vote est nominatif : appelez ceux qui n’ont pas voté, un par un.")
+        raise BusinessRuleError("Ce vote est nominatif : appelez les membres qui n’ont pas voté, un par un.")
     remaining = count_remaining_electors(locked_ballot)
     for urn, urn_tally, number in zip(locked_ballot.of, tallies, remaining, strict=True):
         if error := get_tally_error(
@@ -118,7 +118,8 @@ def _refuse_second_candidate(ballot: Ballot, user: User | None) -> None:
         and ballot.counts.filter(entered_by__in=candidate_user_ids - {user.pk}).exists()
     ):
         raise BusinessRuleError(
-            "Un candidat a déjà compté : le second comptage revient à qui ne se présente pas."
+            "Un candidat a déjà compté : le second comptage doit être fait par une personne qui n’est pas "
+            "candidate."
         )
 
 
@@ -137,7 +138,7 @@ def adopt_unanimously(*, ballot: Ballot, user: User | None = None) -> Ballot:
         BusinessRuleError: The vote is not a show of hands on a text.
     """
     if ballot.secret or ballot.resolution.elects:
-        raise BusinessRuleError("Seul un texte voté à main levée s’adopte ainsi.")
+        raise BusinessRuleError("Seul un texte voté à main levée peut être adopté ainsi.")
     tallies = [Tally(number, 0, 0, {FOR: number}) for number in count_remaining_electors(ballot)]
     return enter_count(ballot=ballot, tallies=tallies, user=user)
 
@@ -155,13 +156,13 @@ def close_without_manual_count(*, ballot: Ballot, user: User | None = None) -> B
         raise BusinessRuleError("Personne n’a voté : comptez les voix, ou annulez ce vote.")
     if locked_ballot.has_papers:
         raise BusinessRuleError(
-            "Des bulletins de papier sont déjà comptés : une autre personne les compte à son tour, et "
-            "le vote se termine. S’il n’y en a pas, saisissez 0 partout."
+            "Des bulletins papier ont déjà été comptés : une seconde personne doit les compter pour "
+            "terminer le vote. S’il n’y en a pas, saisissez 0 partout."
         )
     if locked_ballot.secret and _is_cut_short(locked_ballot):
         raise BusinessRuleError(
-            "Si peu de personnes ont voté que le résultat dirait leur vote : rouvrez les téléphones, "
-            "comptez les bulletins de papier, ou annulez ce vote."
+            "Trop peu de personnes ont voté : le résultat révélerait leur vote. Rouvrez le vote par "
+            "téléphone, comptez les bulletins papier ou annulez ce vote."
         )
     return _close_ballot(locked_ballot, [Tally() for _ in locked_ballot.urns], user)
 
@@ -198,7 +199,7 @@ def cast_deciding_vote(*, ballot: Ballot, in_favour: bool, user: User | None = N
         raise BusinessRuleError("Les voix ne sont pas à égalité.")
     chair = get_chair_with_casting_vote(locked_ballot)
     if in_favour and chair is None:
-        raise BusinessRuleError("Personne n’a de voix prépondérante : dites d’abord qui préside.")
+        raise BusinessRuleError("Personne n’a de voix prépondérante : indiquez d’abord qui préside.")
     locked_ballot.outcome = Outcome.ADOPTED if in_favour else Outcome.REJECTED
     cast, name = "for" if in_favour else "against", chair.name if chair else ""
     locked_ballot.sheet |= {
@@ -232,9 +233,9 @@ def get_chair_with_casting_vote(ballot: Ballot) -> Officer | None:
 def _lock_for_counting(ballot: Ballot) -> Ballot:
     locked_ballot = lock_ballot(ballot, MeetingAction.COUNT)
     if locked_ballot.state == Ballot.State.OPEN:
-        raise BusinessRuleError("On vote encore depuis les téléphones : closez d’abord ce vote.")
+        raise BusinessRuleError("Le vote par téléphone est en cours : clôturez-le d’abord.")
     if locked_ballot.state != Ballot.State.COUNTING:
-        raise BusinessRuleError("Ce vote est déjà compté.")
+        raise BusinessRuleError("Ce vote est déjà dépouillé.")
     return locked_ballot
 
 
@@ -395,7 +396,7 @@ def choose_among_tied(
     if str(candidate.pk) not in tied or later_ballots.exists():
         raise BusinessRuleError(f"{candidate} n’est pas à égalité pour un siège.")
     if not because.strip():
-        raise BusinessRuleError("Dites ce qui les départage : l’âge, le tirage au sort…")
+        raise BusinessRuleError("Indiquez le critère de départage : âge, tirage au sort…")
     seated = _elect_tied_candidate(locked_ballot, candidate)
     all_seats_filled = (
         locked_ballot.resolution.seats.count()

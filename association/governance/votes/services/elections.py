@@ -37,7 +37,7 @@ def proclaim(*, resolution: Resolution, user: User | None = None) -> list[Mandat
     election = Resolution.objects.get(pk=resolution.pk)
     elected = _get_winners(election)
     if election.state != Resolution.State.PREPARED or election.ballots.running().exists():
-        raise BusinessRuleError("Cette élection ne se proclame pas maintenant.")
+        raise BusinessRuleError("Cette élection ne peut pas être proclamée pour le moment.")
     if not elected:
         raise BusinessRuleError("Personne n’est élu : il n’y a rien à proclamer.")
     day = meeting.day

@@ -29,9 +29,9 @@ def declare_interest(
     """
     meeting = lock_meeting(item.meeting, MeetingAction.PREPARE_VOTE)
     if not reason.strip():
-        raise BusinessRuleError("Dites de quel intérêt il s’agit : le procès-verbal le mentionne.")
+        raise BusinessRuleError("Précisez le lien d’intérêts : il figurera au procès-verbal.")
     if item.interests.filter(participant=participant).exists():
-        raise BusinessRuleError(f"Un intérêt de {participant} est déjà déclaré pour ce point.")
+        raise BusinessRuleError(f"Un lien d’intérêts de {participant} est déjà déclaré pour ce point.")
     _check_voting_not_started(item)
     interest = Interest.objects.create(
         item=item, participant=participant, reason=normalize_line(reason)[:300], declared_by=user
@@ -66,4 +66,6 @@ def settle_interest(*, interest: Interest, withdraws: bool, user: User | None = 
 
 def _check_voting_not_started(item: AgendaItem) -> None:
     if item.resolutions.filter(ballots__state__in=["open", "counting", "closed"]).exists():
-        raise BusinessRuleError("On a déjà voté sur ce point : l’électorat ne change plus.")
+        raise BusinessRuleError(
+            "Un vote a déjà eu lieu sur ce point : la liste des votants n’est plus modifiable."
+        )

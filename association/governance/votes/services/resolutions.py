@@ -32,9 +32,9 @@ Kind, State = Resolution.Kind, Resolution.State
 def get_unannounced_vote_error(item: AgendaItem) -> str | None:
     """Return the French reason why an item not announced as a decision cannot be voted on, or None."""
     if item.kind == ItemKind.PATIENTS:
-        return "Ce temps est celui des associations de patients : rien ne s’y vote."
+        return "Aucun vote n’est possible pendant le temps de parole des associations de patients."
     if item.meeting.is_second_call:
-        return "Une seconde convocation ne décide que ce que la première annonçait."
+        return "Sur seconde convocation, seules les décisions annoncées dans la première peuvent être votées."
     return None
 
 
@@ -53,9 +53,9 @@ def allow_vote(*, item: AgendaItem, because: str, user: User | None = None) -> A
     if message := get_unannounced_vote_error(current):
         raise BusinessRuleError(message)
     if current.kind in ItemKind.deciding():
-        raise BusinessRuleError("Ce point se vote déjà.")
+        raise BusinessRuleError("Ce point est déjà soumis au vote.")
     if not because.strip():
-        raise BusinessRuleError("Dites pourquoi ce point se vote : le procès-verbal le dira.")
+        raise BusinessRuleError("Indiquez le motif de la mise aux voix : il figurera au procès-verbal.")
     announced_kind, current.kind = current.get_kind_display(), ItemKind.DECISION
     current.save(update_fields=["kind"])
     message = f"Annoncé comme « {announced_kind} », ce point est mis aux voix : {because.strip()}"
@@ -74,7 +74,7 @@ def prepare_resolution(*, item: AgendaItem, text: str, user: User | None = None)
     """
     meeting = lock_meeting(item.meeting, MeetingAction.PREPARE_VOTE)
     if item.kind != ItemKind.DECISION:
-        raise BusinessRuleError(f"« {item} » n’annonce pas de décision : rien ne s’y vote.")
+        raise BusinessRuleError(f"« {item} » n’annonce pas de décision : aucun vote n’est possible.")
     resolution = _create_resolution(item, text=_clean_text(text))
     _log(resolution, "governance.prepare_resolution", user, meeting)
     return resolution
@@ -106,7 +106,9 @@ def prepare_election(
     if len({seat.body_id for seat in seats}) != 1:
         raise BusinessRuleError("Choisissez des sièges d’une même instance.")
     if len({seat.for_general_practitioner for seat in seats}) != 1:
-        raise BusinessRuleError("Un siège réservé à un médecin généraliste a son élection à part.")
+        raise BusinessRuleError(
+            "Un siège réservé à un médecin généraliste doit faire l’objet d’une élection séparée."
+        )
     if meeting.rule_set.election_method in ElectionMethod.proportional() and len(group_seats(seats)) > 1:
         raise BusinessRuleError(
             "La proportionnelle répartit des sièges identiques. Préparez une élection par collège ou par "
@@ -185,10 +187,10 @@ def add_candidate(
     for nominee in filter(None, (person, deputy)):
         validate_seat_holder(post.seats[0], nominee, organisation)
     if deputy is not None and deputy == person:
-        raise BusinessRuleError("Le suppléant est une autre personne que le candidat.")
+        raise BusinessRuleError("Le suppléant doit être une autre personne que le candidat.")
     former = election.candidates.filter(person=person).first()
     if former and not former.withdrawn:
-        raise BusinessRuleError(f"{person} est déjà candidat.")
+        raise BusinessRuleError(f"La candidature de {person} est déjà enregistrée.")
     if former and not election.ballots.exists():
         former.delete()  # A person who stands again goes to the end of the list.
     values = {
@@ -304,7 +306,9 @@ def _check_after_a_round(
     """
     others = election.candidates.filter(list_name=list_name).exclude(pk=former and former.pk)
     if (not former or former.withdrawn) and list_name and others.exists():
-        raise BusinessRuleError("Un tour a eu lieu : cette liste ne s’allonge plus. Présentez-en une autre.")
+        raise BusinessRuleError(
+            "Un tour a eu lieu : cette liste ne peut plus être complétée. Présentez-en une autre."
+        )
     if former and (former.organisation, former.deputy, former.list_name) != (organisation, deputy, list_name):
         raise BusinessRuleError(
             f"Un tour a eu lieu : {former.person} garde la même organisation, le même suppléant et la "
@@ -329,7 +333,7 @@ def _create_resolution(item: AgendaItem, **values: object) -> Resolution:
 
 def _clean_text(text: str) -> str:
     if not text.strip():
-        raise BusinessRuleError("Écrivez ce qui est mis aux voix.")
+        raise BusinessRuleError("Saisissez le texte mis aux voix.")
     return text.strip()
 
 
@@ -339,7 +343,7 @@ def _lock_unvoted(resolution: Resolution) -> Resolution:
     lock_meeting(current.item.meeting, MeetingAction.PREPARE_VOTE)
     current.refresh_from_db(fields=["state"])
     if current.state != State.PREPARED or current.ballots.exclude(state="void").exists():
-        raise BusinessRuleError("Ce texte a déjà été mis aux voix : il ne change plus.")
+        raise BusinessRuleError("Ce texte a déjà été mis aux voix : il n’est plus modifiable.")
     return current
 
 
@@ -351,7 +355,7 @@ def _lock_open_election(resolution: Resolution) -> Resolution:
     if election.state != State.PREPARED or not election.elects:
         raise BusinessRuleError("Cette élection est terminée.")
     if election.ballots.running().exists():
-        raise BusinessRuleError("On vote en ce moment : les candidatures ne changent pas.")
+        raise BusinessRuleError("Un vote est en cours : les candidatures ne sont pas modifiables.")
     return election
 
 
@@ -359,7 +363,7 @@ def _lock_adopted(resolution: Resolution) -> Resolution:
     resolutions = Resolution.objects.select_for_update(of=("self",)).select_related("item__meeting")
     decision = resolutions.get(pk=resolution.pk)
     if decision.state not in (State.ADOPTED, State.PROCLAIMED):
-        raise BusinessRuleError("Seule une décision adoptée se suit.")
+        raise BusinessRuleError("Seule une décision adoptée peut faire l’objet d’un suivi.")
     return decision
 
 

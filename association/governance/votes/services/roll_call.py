@@ -56,12 +56,12 @@ def record_roll_call_answer(
     """
     locked_ballot = lock_ballot(ballot)
     if not locked_ballot.by_name or not locked_ballot.running:
-        raise BusinessRuleError("Ce vote n’est pas à l’appel : rien n’est noté.")
+        raise BusinessRuleError("Aucun appel nominal n’est en cours pour ce vote : rien n’a été enregistré.")
     electors = locked_ballot.electors.filter(pk=elector) if elector else get_electors_to_call(locked_ballot)
     if elector and get_phone_voters(locked_ballot).filter(pk=elector).exists():
         raise BusinessRuleError("Ce membre a voté depuis son téléphone : lui seul peut changer son vote.")
     if elector and get_departed_electors(locked_ballot).filter(pk=elector).exists():
-        raise BusinessRuleError("Ce membre a quitté la salle : notez d’abord son retour.")
+        raise BusinessRuleError("Ce membre a quitté la salle : enregistrez d’abord son retour.")
     choice = ROLL_CALL_ANSWERS[answer]
     data = {"ballot": locked_ballot.pk, "elector": elector, "choice": answer}
     if replaced := electors.filter(voted=True).first():
@@ -71,7 +71,7 @@ def record_roll_call_answer(
         voted=choice is not None, declines=choice is None, choice=choice, by_call=True
     )
     if not updated_count:
-        raise BusinessRuleError("Il n’y a plus personne à appeler : rien ne change.")
+        raise BusinessRuleError("Tous les membres ont déjà été appelés.")
     entry = log_meeting_action(locked_ballot.resolution.item.meeting, "governance.call_name", user, data=data)
     for changed_elector in changed:
         notify_recorded_answer(locked_ballot, changed_elector, answer, f"called{entry.pk}", corrected=True)

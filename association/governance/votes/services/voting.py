@@ -57,7 +57,7 @@ def cast_phone_vote(
     locked_electors = list(_with_presence(locked_electors).order_by("pk"))
     if not locked_electors or len(locked_electors) != len(elector_ids):
         is_open = Ballot.objects.filter(pk=ballot.pk, state=Ballot.State.OPEN).exists()
-        raise BusinessRuleError("Dites pour qui vous votez." if is_open else BALLOT_CLOSED_MESSAGE)
+        raise BusinessRuleError("Indiquez au nom de qui vous votez." if is_open else BALLOT_CLOSED_MESSAGE)
     current_ballot = locked_electors[0].ballot
     keys = {elector.pk: make_secret_vote_key(sending, elector.pk) for elector in locked_electors}
     receipts = [make_vote_receipt(key) for key in keys.values()] if current_ballot.secret else []
@@ -68,13 +68,13 @@ def cast_phone_vote(
     if current_ballot.state != Ballot.State.OPEN:
         raise BusinessRuleError(BALLOT_CLOSED_MESSAGE)
     if current_ballot.secret and any(elector.voted for elector in locked_electors):
-        raise BusinessRuleError(
-            "Ce vote est déjà enregistré : secret, il compte une fois, et ne se change pas."
-        )
+        raise BusinessRuleError("Ce vote est déjà enregistré. Un vote secret ne peut pas être modifié.")
     if by_code and any(
         elector.voted and not (elector.by_code or elector.by_call) for elector in locked_electors
     ):
-        raise BusinessRuleError("Ce vote a été donné depuis Mon espace : il ne se change pas avec un code.")
+        raise BusinessRuleError(
+            "Ce vote a été exprimé depuis Mon espace : il ne peut pas être modifié avec un code."
+        )
     options = _clean_choice(current_ballot, choice)
     _check_presence(current_ballot, locked_electors)
     open_electors = Elector.objects.filter(pk__in=elector_ids, ballot__state=Ballot.State.OPEN)
@@ -131,11 +131,14 @@ def _check_posts(ballot: Ballot, choice: Collection[str]) -> None:
 
 def _check_presence(ballot: Ballot, electors: list[Elector]) -> None:
     if any(elector.remote is None for elector in electors):
-        raise BusinessRuleError("Vous êtes noté parti de la séance : notez-vous présent pour voter.")
+        raise BusinessRuleError(
+            "Votre départ de la séance a été enregistré : signalez de nouveau votre présence pour voter."
+        )
     if not any(elector.remote for elector in electors):
         return
     rules = ballot.resolution.item.meeting.rule_set
     if not rules.remote_voting:
         raise BusinessRuleError(
-            f"Les statuts n’admettent pas le vote à distance{format_article_reference(rules.remote_article)}."
+            "Les statuts n’autorisent pas le vote à "
+            f"distance{format_article_reference(rules.remote_article)}."
         )

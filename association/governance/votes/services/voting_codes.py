@@ -55,7 +55,7 @@ def issue_code(*, participant: Participant, user: User | None = None) -> str:
     if not participant.votes:
         raise BusinessRuleError(f"{participant} ne vote pas à cette séance.")
     if not participant.presences.filter(left_at=None).exists():
-        raise BusinessRuleError(f"Notez d’abord l’arrivée de {participant}.")
+        raise BusinessRuleError(f"Enregistrez d’abord l’arrivée de {participant}.")
     [code] = _replace_codes([participant], user)
     log_meeting_action(meeting, "governance.issue_voting_code", user, data={"participant": participant.pk})
     return code
@@ -71,7 +71,9 @@ def issue_codes_for_printing(*, meeting: Meeting, user: User | None = None) -> l
     meeting = lock_meeting(meeting, MeetingAction.CHECK_IN)
     participants = list(get_members_needing_code(meeting))
     if not participants:
-        raise BusinessRuleError("Tous les membres qui votent ont un compte, ou se servent déjà de leur code.")
+        raise BusinessRuleError(
+            "Tous les membres ayant voix délibérative ont un compte ou utilisent déjà leur code."
+        )
     codes = _replace_codes(participants, user)
     log_meeting_action(meeting, "governance.print_voting_codes", user, data={"codes": len(participants)})
     return list(zip(participants, codes, strict=True))
@@ -105,13 +107,12 @@ def redeem_code(entered_code: str, telephone: str, user: User | None = None) -> 
     matches = valid_codes().filter(digest__in=_get_code_digests(normalize_typed_code(entered_code)))
     voting_code = matches.select_for_update(of=("self",)).first()
     if voting_code is None:
-        raise BusinessRuleError(
-            "Ce code n’ouvre aucun vote. Vérifiez-le, ou demandez-en un autre à l’accueil."
-        )
+        raise BusinessRuleError("Ce code n’est pas valide. Vérifiez-le, ou demandez-en un autre à l’accueil.")
     telephone = make_signatures("governance.telephone", telephone)[0]
     if voting_code.used and voting_code.telephone != telephone:
         raise BusinessRuleError(
-            "Ce code a déjà servi sur un autre téléphone. Dites-le, et demandez-en un autre à l’accueil."
+            "Ce code a déjà été utilisé sur un autre téléphone. Signalez-le à l’accueil pour en obtenir un "
+            "autre."
         )
     if not voting_code.used:
         voting_code.used, voting_code.telephone = True, telephone
