@@ -18,7 +18,8 @@ register(
         FacilitiesPage,
         title="Établissements autorisés",
         slug="etablissements",
-        description="Les établissements autorisés par type de cancer, d’après les autorisations importées, et "
+        description="Les établissements autorisés par type de cancer, d’après les autorisations "
+        "importées, et "
         "les 3C.",
         order=14,
     )

@@ -128,7 +128,9 @@ def plan_confirmations_merge(sides: MergeSides) -> list:
         moved.append(row)
         if duplicate:
             drops.append(Drop(duplicate, into=row))
-    collisions = [ConflictNotice(f"« {drop.row} » est en double : une seule est conservée.") for drop in drops]
+    collisions = [
+        ConflictNotice(f"« {drop.row} » est en double : une seule est conservée.") for drop in drops
+    ]
     return [*drops, *([Move(moved)] if moved else []), *collisions]
 
 

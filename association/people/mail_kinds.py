@@ -18,9 +18,7 @@ kinds.register(
 )
 kinds.register("people.profile_reminder", "Profil à confirmer")
 kinds.register("people.profile_online", "Fiche publique en ligne")
-kinds.register(
-    "people.address_changed", "Changement de l’adresse de contact", is_security_warning=True
-)
+kinds.register("people.address_changed", "Changement de l’adresse de contact", is_security_warning=True)
 kinds.register(
     "people.declared_for_you",
     "Déclaration d’intérêts enregistrée",

@@ -450,7 +450,8 @@ registry.register(
         unwatched=("profile_confirmed_on", "links_revoked_at", "updated_at"),
         notification_text="Si le réseau a déjà écrit à l’une des deux fiches, "
         "la personne est prévenue par e-mail.",
-        undo_advice="Si la fiche est reliée au compte de quelqu’un d’autre, utilisez « Détacher ce compte » sur "
+        undo_advice="Si la fiche est reliée au compte de quelqu’un d’autre, utilisez « Détacher ce "
+        "compte » sur "
         "la fiche.",
     )
 )

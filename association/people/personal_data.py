@@ -124,7 +124,8 @@ declare_table(
     **DECLARATION_POLICY
     | {
         "retention": (
-            f"{DECLARATION_POLICY['retention']}. Pour les déclarations faites avec une autre adresse, contactez "
+            f"{DECLARATION_POLICY['retention']}. Pour les déclarations faites avec une autre "
+            "adresse, contactez "
             "le réseau"
         )
     },

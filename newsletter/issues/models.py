@@ -192,7 +192,9 @@ class NewsletterIndexPage(RoutablePageMixin, BasePage):
 class IssuePage(BasePage):
     """An issue of a newsletter, which is a page of the site and the source of the e-mail."""
 
-    newsletter = models.ForeignKey(Newsletter, models.PROTECT, related_name="issues", verbose_name="newsletter")
+    newsletter = models.ForeignKey(
+        Newsletter, models.PROTECT, related_name="issues", verbose_name="newsletter"
+    )
     number = models.PositiveIntegerField(
         "numéro", null=True, blank=True, help_text="Par défaut : le numéro suivant."
     )

@@ -39,7 +39,9 @@ class HearingForm(forms.Form):
 
 
 class AbsenceForm(HearingForm):
-    hearing_report = forms.CharField(label="Circonstances", required=False, widget=forms.Textarea(attrs={"rows": 3}))
+    hearing_report = forms.CharField(
+        label="Circonstances", required=False, widget=forms.Textarea(attrs={"rows": 3})
+    )
 
 
 class ExcludeMemberForm(forms.Form):

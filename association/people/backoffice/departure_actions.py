@@ -10,9 +10,7 @@ from cms.core.dated import today
 
 
 class DepartureForm(forms.Form):
-    reason = forms.ChoiceField(
-        label="Motif", choices=Person.DepartureReason, widget=forms.RadioSelect
-    )
+    reason = forms.ChoiceField(label="Motif", choices=Person.DepartureReason, widget=forms.RadioSelect)
     on = DatePickerField(
         "Depuis le",
         initial=today,

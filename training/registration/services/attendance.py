@@ -182,7 +182,8 @@ def _find_equivalent_mark(
     recorded_label, rejected_label = ("présent", "absent") if newer_mark.present else ("absent", "présent")
     where = "par le réseau" if newer_mark.marked_by_id else "sur la feuille des intervenants"
     raise BusinessRuleError(
-        f"{registration.participant.formal_name} : « {recorded_label} » a été enregistré entre-temps {where}, à "
+        f"{registration.participant.formal_name} : « {recorded_label} » a été enregistré "
+        f"entre-temps {where}, à "
         f"{french_time(newer_mark.marked_at)}. Votre saisie « {rejected_label} » n’a pas été prise en "
         "compte : recommencez si elle est exacte."
     )

@@ -42,7 +42,7 @@ def format_effective_period(rule_set: RuleSet) -> str:
 
 class RuleSetFilterSet(WagtailFilterSet):
     body = RelatedRecordsFilter(label="Instance", queryset=lambda request: Body.objects.all())
-    status = django_filters.MultipleChoiceFilter(label="État", choices=VersionStatus, widget=CHECKBOXES)
+    status = django_filters.MultipleChoiceFilter(label="Statut", choices=VersionStatus, widget=CHECKBOXES)
 
     class Meta:
         model = RuleSet
@@ -60,7 +60,7 @@ class RuleSetInspectView(RecordInspectView):
     def get_notices(self):
         rule_set, notices = self.object, []
         if not rule_set.adopted:
-            notices.append(Notice("Rien ne s’applique tant que cette version n’est pas adoptée.", "info"))
+            notices.append(Notice("Cette version ne s’appliquera qu’après son adoption.", "info"))
         elif rule_set.adopted_by == PROPOSED_RULES_NOTE and rule_set.status == VersionStatus.IN_FORCE:
             notices.append(
                 Notice(
@@ -98,16 +98,16 @@ class RuleSetInspectView(RecordInspectView):
         return actions
 
     def get_sections(self):
-        articles = ArticlesSection("Ce que disent ces règles", build_chapters(self.statutes))
+        articles = ArticlesSection("Règles", build_chapters(self.statutes))
         before = get_previous_rule_set(self.object)
         changed = []
         if before:
-            heading = f"Ce qui change par rapport à la version {before.version}"
+            heading = f"Modifications par rapport à la version {before.version}"
             changed = [RuleChangesSection(heading, self.get_changes_since(before))]
         if not self.object.adopted:
             return [build_past_meetings_section(self.object.body, self.statutes), *changed, articles]
         about = self.build_fields_section(
-            "Cette version", ["body", "adopted_by", ("Appliquée", format_effective_period)]
+            "Cette version", ["body", "adopted_by", ("Période d’application", format_effective_period)]
         )
         return [articles, about, *changed, self.build_versions_section()]
 
@@ -118,7 +118,7 @@ class RuleSetInspectView(RecordInspectView):
         rows = self.object.body.rule_sets.select_related("body").with_version_status().order_by("-version")
         return TableSection(
             "Toutes les versions de cette instance",
-            ["Version", "État", "Appliquée", "Adoptée par"],
+            ["Version", "Statut", "Période d’application", "Adoptée par"],
             [
                 [
                     link_to_record(row, f"Version {row.version}"),
@@ -152,7 +152,7 @@ class RuleSetViewSet(RecordViewSet):
         "__str__",
         StatusTagColumn(
             "status",
-            label="État",
+            label="Statut",
             accessor=format_version_status,
             primary=lambda rule_set: rule_set.status == VersionStatus.IN_FORCE,
         ),
@@ -162,7 +162,7 @@ class RuleSetViewSet(RecordViewSet):
     export = [
         ("Instance", "body.name"),
         ("Version", "version"),
-        ("État", format_version_status),
+        ("Statut", format_version_status),
         ("En vigueur le", "effective_on"),
         ("Remplacée le", "until"),
         ("Adoptée par", "adopted_by"),

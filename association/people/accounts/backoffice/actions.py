@@ -107,7 +107,9 @@ class GrantRoleView(ReauthenticationRequiredMixin, AccountActionView):
     label, icon = "Attribuer un rôle", "plus"
     form_class = GrantRoleForm
     success_message = "Le rôle est attribué."
-    consequences = ["La personne est prévenue par e-mail. Si c’est son premier rôle, elle doit se reconnecter."]
+    consequences = [
+        "La personne est prévenue par e-mail. Si c’est son premier rôle, elle doit se reconnecter."
+    ]
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
