@@ -49,12 +49,12 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='facilitiespage',
             name='share_image',
-            field=models.ForeignKey(blank=True, help_text='Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
+            field=models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
         ),
         migrations.AddField(
             model_name='helppage',
             name='share_image',
-            field=models.ForeignKey(blank=True, help_text='Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
+            field=models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
         ),
         migrations.AddField(
             model_name='regionalneed',
@@ -69,12 +69,12 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='validationbatch',
             name='created_by',
-            field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='arrêté par'),
+            field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='préparé par'),
         ),
         migrations.AddField(
             model_name='validationbatch',
             name='recorded_by',
-            field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='réponse notée par'),
+            field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='réponse enregistrée par'),
         ),
         migrations.AddField(
             model_name='change',
@@ -124,7 +124,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='tumorboard',
             name='coordinator',
-            field=models.ForeignKey(blank=True, help_text='Son nom ne paraît que si sa fiche publique montre ses lieux d’exercice.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='coordinated_boards', to='people.person', verbose_name='médecin coordonnateur'),
+            field=models.ForeignKey(blank=True, help_text='Son nom est affiché uniquement si sa fiche publique indique ses lieux d’exercice.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='coordinated_boards', to='people.person', verbose_name='médecin coordonnateur'),
         ),
         migrations.AddField(
             model_name='tumorboard',
@@ -139,7 +139,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='boardsession',
             name='substitute_board',
-            field=models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='substituted_sessions', to='care.tumorboard', verbose_name='relais pris par'),
+            field=models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='substituted_sessions', to='care.tumorboard', verbose_name='RCP de remplacement'),
         ),
         migrations.AddConstraint(
             model_name='entry',
@@ -147,11 +147,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='centreattachment',
-            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='centre_attachment_ends_after_it_starts', violation_error_message='La fin vient après le début.'),
+            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='centre_attachment_ends_after_it_starts', violation_error_message='La fin ne peut pas précéder le début.'),
         ),
         migrations.AddConstraint(
             model_name='centreattachment',
-            constraint=models.UniqueConstraint(condition=models.Q(('end_on__isnull', True)), fields=('facility',), name='centre_attachment_one_open', violation_error_message='Un établissement n’a qu’un 3C à la fois.'),
+            constraint=models.UniqueConstraint(condition=models.Q(('end_on__isnull', True)), fields=('facility',), name='centre_attachment_one_open', violation_error_message='Un établissement ne peut être rattaché qu’à un seul 3C à la fois.'),
         ),
         migrations.AddConstraint(
             model_name='crisisdirectory',
@@ -159,7 +159,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='dccdeployment',
-            constraint=models.UniqueConstraint(fields=('organisation',), name='dcc_deployment_one_per_facility', violation_error_message='Cet établissement a déjà sa ligne\xa0: modifiez-la.'),
+            constraint=models.UniqueConstraint(fields=('organisation',), name='dcc_deployment_one_per_facility', violation_error_message='Cet établissement figure déjà dans la liste\xa0: modifiez sa fiche.'),
         ),
         migrations.AddConstraint(
             model_name='declaredactivity',
@@ -167,7 +167,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='directorycontact',
-            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='directory_contact_ends_after_it_starts', violation_error_message='La fin vient après le début.'),
+            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='directory_contact_ends_after_it_starts', violation_error_message='La fin ne peut pas précéder le début.'),
         ),
         migrations.AddConstraint(
             model_name='entryconfirmation',

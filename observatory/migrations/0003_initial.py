@@ -23,7 +23,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='lesson',
             name='responsible',
-            field=models.ForeignKey(blank=True, help_text='Cette personne est prévenue par e-mail, et relancée à l’échéance.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='people.person', verbose_name='qui s’en charge'),
+            field=models.ForeignKey(blank=True, help_text='Cette personne est prévenue par e-mail, et relancée à l’échéance.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='people.person', verbose_name='responsable'),
         ),
         migrations.AddField(
             model_name='meetingcount',
@@ -33,7 +33,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='meetingcount',
             name='extract',
-            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='observatory.extract', verbose_name='dépôt'),
+            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='+', to='observatory.extract', verbose_name='import'),
         ),
         migrations.AddField(
             model_name='meetingcount',
@@ -43,7 +43,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='observatorypage',
             name='share_image',
-            field=models.ForeignKey(blank=True, help_text='Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
+            field=models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
         ),
         migrations.AddField(
             model_name='practiceaudit',
@@ -158,7 +158,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='practicemeasure',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('compliant_count', None), ('sample', None)), models.Q(('compliant_count__isnull', False), ('compliant_count__lte', models.F('sample')), ('sample__gt', 0), ('sample__isnull', False)), _connector='OR'), name='measure_within_its_sample', violation_error_message='Donnez les deux nombres\xa0: les dossiers conformes sont parmi les dossiers examinés.'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('compliant_count', None), ('sample', None)), models.Q(('compliant_count__isnull', False), ('compliant_count__lte', models.F('sample')), ('sample__gt', 0), ('sample__isnull', False)), _connector='OR'), name='measure_within_its_sample', violation_error_message='Indiquez les deux nombres. Les dossiers conformes ne peuvent pas être plus nombreux que les dossiers examinés.'),
         ),
         migrations.AddConstraint(
             model_name='chapter',

@@ -35,7 +35,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='candidate',
             name='organisation',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='organisations.organisation', verbose_name='au titre de'),
+            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='organisations.organisation', verbose_name='organisation'),
         ),
         migrations.AddField(
             model_name='candidate',
@@ -55,7 +55,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='governancepage',
             name='share_image',
-            field=models.ForeignKey(blank=True, help_text='Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
+            field=models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
         ),
         migrations.AddField(
             model_name='interest',
@@ -70,7 +70,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='mandate',
             name='organisation',
-            field=models.ForeignKey(blank=True, help_text='Vide pour une personnalité qualifiée.', null=True, on_delete=django.db.models.deletion.PROTECT, related_name='mandates', to='organisations.organisation', verbose_name='au titre de'),
+            field=models.ForeignKey(blank=True, help_text='Laissez vide pour une personnalité qualifiée.', null=True, on_delete=django.db.models.deletion.PROTECT, related_name='mandates', to='organisations.organisation', verbose_name='organisation'),
         ),
         migrations.AddField(
             model_name='mandate',
@@ -160,7 +160,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='presence',
             name='person',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='meeting_presences', to='people.person', verbose_name='par'),
+            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='meeting_presences', to='people.person', verbose_name='représentant'),
         ),
         migrations.AddField(
             model_name='presence',
@@ -215,7 +215,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='resolution',
             name='college',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='membership.college', verbose_name='collège qui élit'),
+            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='membership.college', verbose_name='collège électeur'),
         ),
         migrations.AddField(
             model_name='resolution',
@@ -225,7 +225,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='resolution',
             name='owner',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='governance_decisions', to='people.person', verbose_name='qui s’en charge'),
+            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='governance_decisions', to='people.person', verbose_name='responsable'),
         ),
         migrations.AddField(
             model_name='candidate',
@@ -265,7 +265,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='seat',
             name='college',
-            field=models.ForeignKey(blank=True, help_text='Vide\xa0: siège de droit, ou personnalité qualifiée.', null=True, on_delete=django.db.models.deletion.PROTECT, related_name='seats', to='membership.college', verbose_name='collège'),
+            field=models.ForeignKey(blank=True, help_text='Laissez vide pour un siège de droit ou une personnalité qualifiée.', null=True, on_delete=django.db.models.deletion.PROTECT, related_name='seats', to='membership.college', verbose_name='collège'),
         ),
         migrations.AddField(
             model_name='resolution',
@@ -329,7 +329,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='interest',
-            constraint=models.UniqueConstraint(fields=('item', 'participant'), name='interest_once_an_item', violation_error_message='Un intérêt est déjà déclaré pour ce point.'),
+            constraint=models.UniqueConstraint(fields=('item', 'participant'), name='interest_once_an_item', violation_error_message='Un lien d’intérêts est déjà déclaré pour ce point.'),
         ),
         migrations.AddConstraint(
             model_name='elector',
@@ -345,7 +345,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='officer',
-            constraint=models.UniqueConstraint(condition=models.Q(('until__isnull', True), models.Q(('role', 'assessor'), _negated=True)), fields=('meeting', 'role'), name='officer_one_chair_and_one_secretary', violation_error_message='Quelqu’un d’autre tient déjà ce rôle.'),
+            constraint=models.UniqueConstraint(condition=models.Q(('until__isnull', True), models.Q(('role', 'assessor'), _negated=True)), fields=('meeting', 'role'), name='officer_one_chair_and_one_secretary', violation_error_message='Ce rôle est déjà attribué.'),
         ),
         migrations.AddConstraint(
             model_name='proxy',
@@ -385,7 +385,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='meeting',
-            constraint=models.CheckConstraint(condition=models.Q(('ends_at__gt', models.F('starts_at'))), name='meeting_ends_after_it_starts', violation_error_message='La séance finit après son début.'),
+            constraint=models.CheckConstraint(condition=models.Q(('ends_at__gt', models.F('starts_at'))), name='meeting_ends_after_it_starts', violation_error_message='L’heure de fin doit être postérieure à l’heure de début.'),
         ),
         migrations.AddConstraint(
             model_name='meeting',
@@ -397,11 +397,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='decisionrule',
-            constraint=models.CheckConstraint(condition=models.Q(('quorum_numerator__lte', models.F('quorum_denominator')), ('second_numerator__lte', models.F('second_denominator'))), name='decision_rule_quorum_is_a_part', violation_error_message='Un quorum est au plus la totalité.'),
+            constraint=models.CheckConstraint(condition=models.Q(('quorum_numerator__lte', models.F('quorum_denominator')), ('second_numerator__lte', models.F('second_denominator'))), name='decision_rule_quorum_is_a_part', violation_error_message='Le quorum ne peut pas dépasser 100 %.'),
         ),
         migrations.AddConstraint(
             model_name='decisionrule',
-            constraint=models.CheckConstraint(condition=models.Q(('majority_numerator__lte', models.F('majority_denominator'))), name='decision_rule_majority_is_a_part', violation_error_message='Une majorité est au plus l’unanimité.'),
+            constraint=models.CheckConstraint(condition=models.Q(('majority_numerator__lte', models.F('majority_denominator'))), name='decision_rule_majority_is_a_part', violation_error_message='La majorité ne peut pas dépasser 100 %.'),
         ),
         migrations.AddConstraint(
             model_name='collegevoteweight',
@@ -409,7 +409,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='seat',
-            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='seat_ends_after_it_starts', violation_error_message='La fin vient après le début.'),
+            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='seat_ends_after_it_starts', violation_error_message='La fin ne peut pas précéder le début.'),
         ),
         migrations.AddConstraint(
             model_name='seat',
@@ -445,7 +445,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='mandate',
-            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='mandate_ends_after_it_starts', violation_error_message='La fin vient après le début.'),
+            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='mandate_ends_after_it_starts', violation_error_message='La fin ne peut pas précéder le début.'),
         ),
         migrations.AddConstraint(
             model_name='mandate',

@@ -49,7 +49,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='grouprole',
             name='organisation',
-            field=models.ForeignKey(blank=True, help_text='L’organisation au titre de laquelle cette personne participe ; vide : son affiliation principale.', null=True, on_delete=django.db.models.deletion.PROTECT, related_name='group_roles', to='organisations.organisation', verbose_name='au titre de'),
+            field=models.ForeignKey(blank=True, help_text='Organisation que la personne représente. Par défaut, celle de son poste principal.', null=True, on_delete=django.db.models.deletion.PROTECT, related_name='group_roles', to='organisations.organisation', verbose_name='organisation'),
         ),
         migrations.AddField(
             model_name='grouprole',
@@ -59,7 +59,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='groupspage',
             name='share_image',
-            field=models.ForeignKey(blank=True, help_text='Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
+            field=models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
         ),
         migrations.AddField(
             model_name='invitee',
@@ -84,7 +84,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='workinggroup',
             name='required_specialties',
-            field=models.ManyToManyField(blank=True, help_text='Le groupe est signalé tant que l’une d’elles n’y est pas.', related_name='requiring_groups', to='people.specialty', verbose_name='spécialités attendues'),
+            field=models.ManyToManyField(blank=True, help_text='Le groupe est signalé tant que l’une d’elles n’y est pas représentée.', related_name='requiring_groups', to='people.specialty', verbose_name='spécialités attendues'),
         ),
         migrations.AddField(
             model_name='workinggroup',
@@ -131,7 +131,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='statusperiod',
-            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='group_period_ends_after_it_starts', violation_error_message='La fin vient après le début.'),
+            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='group_period_ends_after_it_starts', violation_error_message='La fin ne peut pas précéder le début.'),
         ),
         migrations.AddConstraint(
             model_name='statusperiod',
@@ -147,7 +147,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='grouprole',
-            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='group_role_ends_after_it_starts', violation_error_message='La fin vient après le début.'),
+            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='group_role_ends_after_it_starts', violation_error_message='La fin ne peut pas précéder le début.'),
         ),
         migrations.AddConstraint(
             model_name='grouprole',
@@ -159,7 +159,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='groupmeeting',
-            constraint=models.CheckConstraint(condition=models.Q(('ends_at__gt', models.F('starts_at'))), name='group_meeting_ends_after_it_starts', violation_error_message='La réunion finit après son début.'),
+            constraint=models.CheckConstraint(condition=models.Q(('ends_at__gt', models.F('starts_at'))), name='group_meeting_ends_after_it_starts', violation_error_message='L’heure de fin doit être postérieure à l’heure de début.'),
         ),
         migrations.AddIndex(
             model_name='action',

@@ -110,7 +110,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='memberspage',
             name='share_image',
-            field=models.ForeignKey(blank=True, help_text='Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
+            field=models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
         ),
         migrations.AddField(
             model_name='onlinesignature',
@@ -219,11 +219,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='duesrate',
-            constraint=models.CheckConstraint(condition=models.Q(('amount__gte', 0)), name='dues_rate_not_negative', violation_error_message='Un montant n’est jamais négatif.'),
+            constraint=models.CheckConstraint(condition=models.Q(('amount__gte', 0)), name='dues_rate_not_negative', violation_error_message='Le montant ne peut pas être négatif.'),
         ),
         migrations.AddConstraint(
             model_name='duesrate',
-            constraint=models.CheckConstraint(condition=models.Q(('year__range', (1901, 2200))), name='dues_rate_year_in_range', violation_error_message='Une année s’écrit avec quatre chiffres.'),
+            constraint=models.CheckConstraint(condition=models.Q(('year__range', (1901, 2200))), name='dues_rate_year_in_range', violation_error_message='L’année doit comporter quatre chiffres.'),
         ),
         migrations.AddConstraint(
             model_name='foundingtext',
@@ -303,7 +303,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='representative',
-            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='representative_ends_after_it_starts', violation_error_message='La fin vient après le début.'),
+            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='representative_ends_after_it_starts', violation_error_message='La fin ne peut pas précéder le début.'),
         ),
         migrations.AddConstraint(
             model_name='representative',
@@ -315,7 +315,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='resignation',
-            constraint=models.CheckConstraint(condition=models.Q(('letter_on__lte', models.F('received_on'))), name='resignation_written_before_received', violation_error_message='La lettre est écrite avant d’être reçue.'),
+            constraint=models.CheckConstraint(condition=models.Q(('letter_on__lte', models.F('received_on'))), name='resignation_written_before_received', violation_error_message='La date de réception ne peut pas précéder la date de la lettre.'),
         ),
         migrations.AddConstraint(
             model_name='signature',

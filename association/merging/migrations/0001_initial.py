@@ -18,7 +18,7 @@ class Migration(migrations.Migration):
             name='Merge',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('survivor_id', models.BigIntegerField(db_index=True, verbose_name='fiche gardée')),
+                ('survivor_id', models.BigIntegerField(db_index=True, verbose_name='fiche conservée')),
                 ('absorbed_id', models.BigIntegerField(db_index=True, verbose_name='fiche absorbée')),
                 ('journal', models.JSONField(editable=False, encoder=django.core.serializers.json.DjangoJSONEncoder, null=True)),
                 ('merged_at', models.DateTimeField(auto_now_add=True, verbose_name='fusionnés le')),
@@ -43,7 +43,7 @@ class Migration(migrations.Migration):
                 ('second_id', models.BigIntegerField(verbose_name='second')),
                 ('reasons', models.JSONField(default=list, verbose_name='raisons')),
                 ('score', models.PositiveSmallIntegerField(verbose_name='ressemblance')),
-                ('state', models.CharField(choices=[('waiting', 'À examiner'), ('dismissed', 'Écarté'), ('merged', 'Fusionné')], default='waiting', max_length=10, verbose_name='état')),
+                ('state', models.CharField(choices=[('waiting', 'À examiner'), ('dismissed', 'Ignoré'), ('merged', 'Fusionné')], default='waiting', max_length=10, verbose_name='statut')),
                 ('found_at', models.DateTimeField(auto_now_add=True, verbose_name='repéré le')),
                 ('decided_at', models.DateTimeField(blank=True, null=True, verbose_name='décidé le')),
                 ('content_type', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to='contenttypes.contenttype', verbose_name='genre')),

@@ -30,8 +30,8 @@ class Migration(migrations.Migration):
                 ('source', models.CharField(blank=True, editable=False, max_length=200, verbose_name='source')),
             ],
             options={
-                'verbose_name': 'affiliation',
-                'verbose_name_plural': 'affiliations',
+                'verbose_name': 'poste',
+                'verbose_name_plural': 'postes',
                 'ordering': ['-main', '-start_on', 'id'],
             },
         ),
@@ -39,7 +39,7 @@ class Migration(migrations.Migration):
             name='Consent',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('purpose', models.CharField(choices=[('public_profile', 'Figurer dans l’annuaire public'), ('newsletters', 'Recevoir les lettres d’information'), ('surveys', 'Être sollicité pour des enquêtes'), ('image', 'Apparaître sur des photographies et des films')], max_length=20, verbose_name='finalité')),
+                ('purpose', models.CharField(choices=[('public_profile', 'Figurer dans l’annuaire public'), ('newsletters', 'Recevoir les newsletters'), ('surveys', 'Être sollicité pour des enquêtes'), ('image', 'Apparaître sur des photographies et des films')], max_length=20, verbose_name='finalité')),
                 ('given', models.BooleanField(verbose_name='accordé')),
                 ('at', models.DateTimeField(verbose_name='le')),
                 ('source', models.CharField(choices=[('space', 'Mon espace'), ('paper', 'Document signé'), ('spoken', 'De vive voix'), ('import', 'Fichier importé')], max_length=10, verbose_name='recueilli par')),
@@ -57,7 +57,7 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('shipped', models.JSONField(default=dict, editable=False)),
                 ('code', models.SlugField(max_length=60, unique=True, verbose_name='code')),
-                ('purpose', models.CharField(choices=[('public_profile', 'Figurer dans l’annuaire public'), ('newsletters', 'Recevoir les lettres d’information'), ('surveys', 'Être sollicité pour des enquêtes'), ('image', 'Apparaître sur des photographies et des films')], max_length=20, verbose_name='finalité')),
+                ('purpose', models.CharField(choices=[('public_profile', 'Figurer dans l’annuaire public'), ('newsletters', 'Recevoir les newsletters'), ('surveys', 'Être sollicité pour des enquêtes'), ('image', 'Apparaître sur des photographies et des films')], max_length=20, verbose_name='finalité')),
                 ('version', models.PositiveSmallIntegerField(default=1, verbose_name='version')),
                 ('text', models.TextField(verbose_name='texte')),
                 ('in_force_from', models.DateField(verbose_name='en vigueur à partir du')),
@@ -72,7 +72,7 @@ class Migration(migrations.Migration):
             name='DeclarationAccess',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('reason', models.CharField(max_length=200, verbose_name='pour quelle raison')),
+                ('reason', models.CharField(max_length=200, verbose_name='motif')),
                 ('accessed_at', models.DateTimeField(auto_now_add=True, verbose_name='le')),
             ],
             options={
@@ -109,8 +109,8 @@ class Migration(migrations.Migration):
                 ('nature', models.CharField(choices=[('employment', 'Emploi ou activité principale'), ('board', 'Participation à une instance décisionnelle'), ('consulting', 'Conseil ou expertise'), ('trial', 'Essai ou étude'), ('speaking', 'Conférence, formation, article'), ('hospitality', 'Invitation à un congrès ou une réunion'), ('patent', 'Brevet ou invention'), ('funding', 'Financement d’une structure que je dirige'), ('shares', 'Participation financière'), ('relative', 'Proche ayant un lien'), ('other', 'Autre lien')], max_length=12, verbose_name='nature du lien')),
                 ('subject', models.CharField(blank=True, max_length=200, verbose_name='objet')),
                 ('start_on', models.DateField(verbose_name='depuis le')),
-                ('end_on', models.DateField(blank=True, help_text='Vide : le lien est en cours.', null=True, verbose_name='jusqu’au')),
-                ('amount_band', models.CharField(choices=[('none', 'Sans rémunération'), ('under_1000', 'Moins de 1 000 €'), ('under_5000', 'De 1 000 à moins de 5 000 €'), ('under_10000', 'De 5 000 à moins de 10 000 €'), ('over_10000', '10 000 € ou plus'), ('unknown', 'Montant non connu')], max_length=12, verbose_name='montant annuel')),
+                ('end_on', models.DateField(blank=True, help_text='Laissez vide si le lien est en cours.', null=True, verbose_name='jusqu’au')),
+                ('amount_band', models.CharField(choices=[('none', 'Sans rémunération'), ('under_1000', 'Moins de 1 000 €'), ('under_5000', 'De 1 000 à moins de 5 000 €'), ('under_10000', 'De 5 000 à moins de 10 000 €'), ('over_10000', '10 000 € ou plus'), ('unknown', 'Montant inconnu')], max_length=12, verbose_name='montant annuel')),
             ],
             options={
                 'verbose_name': 'lien d’intérêts',
@@ -146,20 +146,20 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('title', models.CharField(blank=True, choices=[('dr', 'Dr'), ('pr', 'Pr'), ('mme', 'Mme'), ('m', 'M.')], max_length=3, verbose_name='civilité')),
-                ('last_name', models.CharField(max_length=80, verbose_name='nom d’exercice')),
-                ('first_name', models.CharField(blank=True, help_text='Vide pour qui n’a qu’un nom.', max_length=80, verbose_name='prénom d’exercice')),
-                ('gender', models.CharField(blank=True, choices=[('f', 'Femme'), ('m', 'Homme')], help_text='Facultatif, pour les chiffres des groupes seulement. Jamais déduit d’un prénom.', max_length=1, verbose_name='genre')),
+                ('last_name', models.CharField(max_length=80, verbose_name='nom')),
+                ('first_name', models.CharField(blank=True, help_text='Laissez vide si la personne n’a pas de prénom.', max_length=80, verbose_name='prénom')),
+                ('gender', models.CharField(blank=True, choices=[('f', 'Femme'), ('m', 'Homme')], help_text='Facultatif, utilisé uniquement pour les statistiques des groupes. Ne le déduisez pas du prénom.', max_length=1, verbose_name='genre')),
                 ('rpps', models.CharField(blank=True, help_text='11 chiffres.', max_length=11, null=True, unique=True, verbose_name='n° RPPS')),
                 ('palliative_care', models.BooleanField(default=False, help_text='Compétence sans code au RPPS.', verbose_name='soins palliatifs')),
                 ('phone', models.CharField(blank=True, max_length=20, verbose_name='téléphone professionnel')),
                 ('to_confirm', models.CharField(blank=True, choices=[('identity', 'Nom et titre'), ('work', 'Profession ou lieu d’exercice')], default='', editable=False, max_length=8, verbose_name='à confirmer par le réseau')),
                 ('profile_confirmed_on', models.DateField(blank=True, editable=False, null=True, verbose_name='fiche confirmée le')),
-                ('links_revoked_at', models.DateTimeField(editable=False, null=True, verbose_name='reprise à un autre compte le')),
+                ('links_revoked_at', models.DateTimeField(editable=False, null=True, verbose_name='détachée d’un autre compte le')),
                 ('departed_on', models.DateField(blank=True, editable=False, null=True, verbose_name='ne participe plus depuis le')),
                 ('departure_reason', models.CharField(blank=True, choices=[('died', 'Décès'), ('left', 'Départ de la profession')], editable=False, max_length=4, verbose_name='parce que')),
                 ('departure_undo_data', models.JSONField(editable=False, null=True)),
                 ('source', models.CharField(blank=True, max_length=200, verbose_name='source')),
-                ('notes', models.TextField(blank=True, help_text='Lues par l’équipe seule. Jamais de donnée de santé.', verbose_name='notes internes')),
+                ('notes', models.TextField(blank=True, help_text='Visibles par l’équipe uniquement. N’indiquez aucune donnée de santé.', verbose_name='notes internes')),
                 ('search_text', models.CharField(db_index=True, default='', editable=False, max_length=250)),
                 ('name_key', models.CharField(db_index=True, default='', editable=False, max_length=200)),
                 ('created_at', models.DateTimeField(auto_now_add=True, verbose_name='créée le')),
@@ -177,7 +177,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('address', models.EmailField(max_length=254, verbose_name='adresse e-mail')),
-                ('preferred', models.BooleanField(default=False, verbose_name='à utiliser de préférence')),
+                ('preferred', models.BooleanField(default=False, verbose_name='adresse préférée')),
                 ('verified_at', models.DateTimeField(blank=True, editable=False, null=True, verbose_name='vérifiée le')),
                 ('source', models.CharField(blank=True, max_length=200, verbose_name='source')),
             ],
@@ -195,7 +195,7 @@ class Migration(migrations.Migration):
                 ('code', models.SlugField(max_length=30, unique=True, verbose_name='code')),
                 ('label', models.CharField(max_length=200, verbose_name='libellé')),
                 ('order', models.PositiveSmallIntegerField(default=0, verbose_name='ordre')),
-                ('in_use', models.BooleanField(default=True, help_text='Décoché : gardé pour l’historique, plus proposé.', verbose_name='proposé')),
+                ('in_use', models.BooleanField(default=True, help_text='Décochez pour ne plus proposer cette valeur. Elle reste dans l’historique.', verbose_name='actif')),
                 ('source', models.CharField(blank=True, max_length=200, verbose_name='source')),
             ],
             options={
@@ -236,8 +236,8 @@ class Migration(migrations.Migration):
                 ('role', models.CharField(choices=[('communication_officer', 'Communication'), ('editor_in_chief', 'Rédaction en chef'), ('membership_administrator', 'Administration des adhésions'), ('governance_secretary', 'Secrétariat des instances'), ('training_manager', 'Gestion des formations'), ('newsletter_manager', 'Gestion des lettres'), ('directory_manager', 'Gestion des annuaires'), ('observatory_manager', 'Gestion de l’observatoire'), ('network_administrator', 'Administration du réseau')], max_length=30, verbose_name='rôle')),
             ],
             options={
-                'verbose_name': 'rôle confié',
-                'verbose_name_plural': 'rôles confiés',
+                'verbose_name': 'rôle attribué',
+                'verbose_name_plural': 'rôles attribués',
                 'ordering': ['role', '-start_on', 'id'],
                 'permissions': [('manage_roleassignment', 'Gérer équipe')],
             },
@@ -271,17 +271,17 @@ class Migration(migrations.Migration):
                 ('file', models.FileField(blank=True, storage=cms.storage.private_storage.private_storage, upload_to='rpps/', verbose_name='fichier')),
                 ('file_name', models.CharField(max_length=200, verbose_name='nom du fichier')),
                 ('file_date', models.DateField(verbose_name='date du fichier')),
-                ('status', models.CharField(choices=[('waiting', 'En attente'), ('reading', 'Lecture en cours'), ('done', 'Chargé'), ('failed', 'Refusé')], default='waiting', max_length=10, verbose_name='état')),
+                ('status', models.CharField(choices=[('waiting', 'En attente'), ('reading', 'Import en cours'), ('done', 'Importé'), ('failed', 'Refusé')], default='waiting', max_length=10, verbose_name='statut')),
                 ('line_count', models.PositiveIntegerField(default=0, verbose_name='lignes lues')),
-                ('professional_count', models.PositiveIntegerField(default=0, verbose_name='professionnels gardés')),
+                ('professional_count', models.PositiveIntegerField(default=0, verbose_name='professionnels importés')),
                 ('unreadable_count', models.PositiveIntegerField(default=0, verbose_name='lignes illisibles')),
                 ('error', models.TextField(blank=True, verbose_name='erreur')),
                 ('created_at', models.DateTimeField(auto_now_add=True, verbose_name='demandé le')),
                 ('finished_at', models.DateTimeField(null=True, verbose_name='terminé le')),
             ],
             options={
-                'verbose_name': 'chargement du fichier RPPS',
-                'verbose_name_plural': 'chargements du fichier RPPS',
+                'verbose_name': 'import du fichier RPPS',
+                'verbose_name_plural': 'imports du fichier RPPS',
                 'ordering': ['-created_at', '-id'],
                 'default_permissions': (),
             },
@@ -294,7 +294,7 @@ class Migration(migrations.Migration):
                 ('code', models.SlugField(max_length=30, unique=True, verbose_name='code')),
                 ('label', models.CharField(max_length=200, verbose_name='libellé')),
                 ('order', models.PositiveSmallIntegerField(default=0, verbose_name='ordre')),
-                ('in_use', models.BooleanField(default=True, help_text='Décoché : gardé pour l’historique, plus proposé.', verbose_name='proposé')),
+                ('in_use', models.BooleanField(default=True, help_text='Décochez pour ne plus proposer cette valeur. Elle reste dans l’historique.', verbose_name='actif')),
                 ('source', models.CharField(blank=True, max_length=200, verbose_name='source')),
                 ('family', models.CharField(choices=[('oncology', 'Oncologie et radiothérapie'), ('medical', 'Spécialités médicales'), ('surgical', 'Spécialités chirurgicales'), ('imaging', 'Radiologie et médecine nucléaire'), ('pathology', 'Anatomie et cytologie pathologiques'), ('pharmacy', 'Pharmacie')], max_length=10, verbose_name='famille')),
             ],
@@ -341,7 +341,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='declarationaccess',
             name='reader',
-            field=models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='lue par'),
+            field=models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='consultée par'),
         ),
         migrations.AddField(
             model_name='interestdeclaration',
@@ -406,7 +406,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='roleassignment',
             name='granted_by',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='confié par'),
+            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='attribué par'),
         ),
         migrations.AddField(
             model_name='roleassignment',
@@ -416,7 +416,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='rppsload',
             name='created_by',
-            field=models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='chargé par'),
+            field=models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='importé par'),
         ),
         migrations.AddField(
             model_name='specialty',
@@ -430,11 +430,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='interestlink',
-            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gte', models.F('start_on')), _connector='OR'), name='interest_link_ends_after_it_starts', violation_error_message='La fin vient après le début.'),
+            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gte', models.F('start_on')), _connector='OR'), name='interest_link_ends_after_it_starts', violation_error_message='La date de fin doit être postérieure à la date de début.'),
         ),
         migrations.AddConstraint(
             model_name='invitation',
-            constraint=models.UniqueConstraint(condition=models.Q(('accepted_at__isnull', True), ('revoked_at__isnull', True)), fields=('email',), name='invitation_one_waiting_per_address', violation_error_message='Une invitation attend déjà à cette adresse.'),
+            constraint=models.UniqueConstraint(condition=models.Q(('accepted_at__isnull', True), ('revoked_at__isnull', True)), fields=('email',), name='invitation_one_waiting_per_address', violation_error_message='Une invitation est déjà en attente pour cette adresse.'),
         ),
         migrations.AddIndex(
             model_name='interestdeclaration',
@@ -458,15 +458,15 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='affiliation',
-            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='affiliation_ends_after_it_starts', violation_error_message='La fin vient après le début.'),
+            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='affiliation_ends_after_it_starts', violation_error_message='La fin ne peut pas précéder le début.'),
         ),
         migrations.AddConstraint(
             model_name='affiliation',
-            constraint=models.UniqueConstraint(condition=models.Q(('end_on__isnull', True)), fields=('person', 'organisation', 'function'), name='affiliation_open_once', violation_error_message='Cette affiliation est déjà en cours.'),
+            constraint=models.UniqueConstraint(condition=models.Q(('end_on__isnull', True)), fields=('person', 'organisation', 'function'), name='affiliation_open_once', violation_error_message='Ce poste est déjà en cours.'),
         ),
         migrations.AddConstraint(
             model_name='affiliation',
-            constraint=models.UniqueConstraint(condition=models.Q(('end_on__isnull', True), ('main', True)), fields=('person',), name='affiliation_one_main', violation_error_message='Une seule affiliation est principale.'),
+            constraint=models.UniqueConstraint(condition=models.Q(('end_on__isnull', True), ('main', True)), fields=('person',), name='affiliation_one_main', violation_error_message='Une personne ne peut avoir qu’un poste principal.'),
         ),
         migrations.AddIndex(
             model_name='personemail',
@@ -474,18 +474,18 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='personemail',
-            constraint=models.UniqueConstraint(models.F('person'), django.db.models.functions.text.Lower('address'), name='person_email_once', violation_error_message='Cette adresse est déjà notée pour cette personne.'),
+            constraint=models.UniqueConstraint(models.F('person'), django.db.models.functions.text.Lower('address'), name='person_email_once', violation_error_message='Cette adresse est déjà enregistrée pour cette personne.'),
         ),
         migrations.AddConstraint(
             model_name='personemail',
-            constraint=models.UniqueConstraint(condition=models.Q(('preferred', True)), fields=('person',), name='person_email_one_preferred', violation_error_message='Une seule adresse est à utiliser de préférence.'),
+            constraint=models.UniqueConstraint(condition=models.Q(('preferred', True)), fields=('person',), name='person_email_one_preferred', violation_error_message='Une personne ne peut avoir qu’une adresse préférée.'),
         ),
         migrations.AddConstraint(
             model_name='roleassignment',
-            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='role_assignment_ends_after_it_starts', violation_error_message='La fin vient après le début.'),
+            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='role_assignment_ends_after_it_starts', violation_error_message='La fin ne peut pas précéder le début.'),
         ),
         migrations.AddConstraint(
             model_name='roleassignment',
-            constraint=models.UniqueConstraint(condition=models.Q(('end_on__isnull', True)), fields=('user', 'role'), name='role_assignment_open_once', violation_error_message='Ce rôle est déjà confié à cette personne.'),
+            constraint=models.UniqueConstraint(condition=models.Q(('end_on__isnull', True)), fields=('user', 'role'), name='role_assignment_open_once', violation_error_message='Ce rôle est déjà attribué à cette personne.'),
         ),
     ]

@@ -22,8 +22,8 @@ class Migration(migrations.Migration):
                 ('answer', models.TextField(verbose_name='réponse')),
             ],
             options={
-                'verbose_name': 'réponse retenue',
-                'verbose_name_plural': 'réponses retenues',
+                'verbose_name': 'réponse mémorisée',
+                'verbose_name_plural': 'réponses mémorisées',
                 'ordering': ['question'],
             },
         ),
@@ -35,7 +35,7 @@ class Migration(migrations.Migration):
                 ('file', models.FileField(storage=cms.storage.private_storage.private_storage, upload_to='imports/', verbose_name='fichier')),
                 ('file_name', models.CharField(max_length=200, verbose_name='nom du fichier')),
                 ('sha256', models.CharField(max_length=64, verbose_name='empreinte')),
-                ('status', models.CharField(choices=[('uploaded', 'En attente d’analyse'), ('analysing', 'Analyse en cours'), ('pairing', 'Colonnes à préciser'), ('ready', 'À relire'), ('confirmed', 'Importé'), ('undoing', 'Annulation en cours'), ('undone', 'Annulé après import'), ('abandoned', 'Abandonné'), ('failed', 'Fichier refusé')], default='uploaded', max_length=10, verbose_name='état')),
+                ('status', models.CharField(choices=[('uploaded', 'En attente d’analyse'), ('analysing', 'Analyse en cours'), ('pairing', 'Colonnes à préciser'), ('ready', 'À relire'), ('confirmed', 'Importé'), ('undoing', 'Annulation en cours'), ('undone', 'Annulé après import'), ('abandoned', 'Abandonné'), ('failed', 'Fichier refusé')], default='uploaded', max_length=10, verbose_name='statut')),
                 ('rows_total', models.PositiveIntegerField(default=0, verbose_name='lignes')),
                 ('rows_done', models.PositiveIntegerField(default=0, verbose_name='lignes analysées')),
                 ('options', models.JSONField(blank=True, default=dict, verbose_name='choix faits au dépôt')),
@@ -61,7 +61,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('line', models.PositiveIntegerField(verbose_name='ligne')),
-                ('state', models.CharField(choices=[('new', 'Nouvelle'), ('changed', 'Modifiée'), ('unchanged', 'Inchangée'), ('refused', 'Refusée'), ('asked', 'À préciser')], max_length=10, verbose_name='état')),
+                ('state', models.CharField(choices=[('new', 'Nouvelle'), ('changed', 'Modifiée'), ('unchanged', 'Inchangée'), ('refused', 'Refusée'), ('asked', 'À préciser')], max_length=10, verbose_name='statut')),
                 ('has_warning', models.BooleanField(default=False, verbose_name='avec avertissement')),
                 ('is_included', models.BooleanField(default=True, verbose_name='à importer')),
                 ('raw', models.JSONField(encoder=django.core.serializers.json.DjangoJSONEncoder, verbose_name='contenu de la ligne')),
@@ -69,8 +69,8 @@ class Migration(migrations.Migration):
                 ('changes', models.JSONField(default=dict, encoder=django.core.serializers.json.DjangoJSONEncoder, verbose_name='changements')),
                 ('messages', models.JSONField(default=list, encoder=django.core.serializers.json.DjangoJSONEncoder, verbose_name='remarques')),
                 ('keys', models.JSONField(default=list, verbose_name='identifiants')),
-                ('title', models.CharField(blank=True, max_length=250, verbose_name='de quoi parle la ligne')),
-                ('object_id', models.BigIntegerField(null=True, verbose_name='fiche visée')),
+                ('title', models.CharField(blank=True, max_length=250, verbose_name='libellé de la ligne')),
+                ('object_id', models.BigIntegerField(null=True, verbose_name='fiche concernée')),
                 ('batch', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='rows', to='imports.importbatch')),
             ],
             options={
@@ -81,7 +81,7 @@ class Migration(migrations.Migration):
             name='ImportEffect',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('object_id', models.BigIntegerField(verbose_name='fiche écrite')),
+                ('object_id', models.BigIntegerField(verbose_name='fiche enregistrée')),
                 ('before', models.JSONField(encoder=django.core.serializers.json.DjangoJSONEncoder, null=True, verbose_name='avant')),
                 ('undo_data', models.JSONField(default=dict, help_text='Les lignes ajoutées sous la fiche, par table.', verbose_name='ajouté')),
                 ('written_at', models.DateTimeField(verbose_name='date portée par la fiche')),

@@ -15,6 +15,6 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='subscriptionpreference',
             name='newsletter',
-            field=models.ForeignKey(blank=True, help_text='Vide\xa0: toutes.', null=True, on_delete=django.db.models.deletion.CASCADE, related_name='subscription_preferences', to='issues.newsletter', verbose_name='lettre'),
+            field=models.ForeignKey(blank=True, help_text='Par défaut\xa0: toutes.', null=True, on_delete=django.db.models.deletion.CASCADE, related_name='subscription_preferences', to='issues.newsletter', verbose_name='newsletter'),
         ),
     ]

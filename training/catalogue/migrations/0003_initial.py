@@ -65,7 +65,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='sessionslot',
             name='trainers',
-            field=modelcluster.fields.ParentalManyToManyField(blank=True, help_text='Aucun : toute l’équipe de la formation.', related_name='slots', to='catalogue.trainer', verbose_name='intervenants'),
+            field=modelcluster.fields.ParentalManyToManyField(blank=True, help_text='Par défaut\xa0: tous les intervenants de la formation.', related_name='slots', to='catalogue.trainer', verbose_name='intervenants'),
         ),
         migrations.AddField(
             model_name='coursetrainer',
@@ -75,7 +75,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='trainingneed',
             name='course',
-            field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='needs', to='catalogue.course', verbose_name='formation qui y répond'),
+            field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='needs', to='catalogue.course', verbose_name='formation proposée'),
         ),
         migrations.AddField(
             model_name='trainingneed',
@@ -127,11 +127,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='coursesession',
-            constraint=models.UniqueConstraint(condition=models.Q(('code', ''), _negated=True), fields=('course', 'code'), name='session_code_once_per_course', violation_error_message='Cette formation a déjà une session de cette référence.'),
+            constraint=models.UniqueConstraint(condition=models.Q(('code', ''), _negated=True), fields=('course', 'code'), name='session_code_once_per_course', violation_error_message='Cette formation a déjà une session avec cette référence.'),
         ),
         migrations.AddConstraint(
             model_name='coursesession',
-            constraint=models.CheckConstraint(condition=models.Q(('opens_at', None), ('closes_at', None), ('closes_at__gt', models.F('opens_at')), _connector='OR'), name='session_closes_after_it_opens', violation_error_message='Les inscriptions ferment après avoir ouvert.'),
+            constraint=models.CheckConstraint(condition=models.Q(('opens_at', None), ('closes_at', None), ('closes_at__gt', models.F('opens_at')), _connector='OR'), name='session_closes_after_it_opens', violation_error_message='La fin des inscriptions doit être postérieure à leur ouverture.'),
         ),
         migrations.AddConstraint(
             model_name='coursesession',
@@ -143,11 +143,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='sessionslot',
-            constraint=models.CheckConstraint(condition=models.Q(('end__gt', models.F('start'))), name='slot_ends_after_it_starts', violation_error_message='Une demi-journée finit après avoir commencé.'),
+            constraint=models.CheckConstraint(condition=models.Q(('end__gt', models.F('start'))), name='slot_ends_after_it_starts', violation_error_message='L’heure de fin doit être postérieure à l’heure de début.'),
         ),
         migrations.AddConstraint(
             model_name='sessionslot',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('modality', ''), _negated=True), models.Q(('address', ''), ('city', ''), ('department', None), ('place', ''), ('remote_link', '')), _connector='OR'), name='slot_place_of_its_own', violation_error_message='Dites si cette demi-journée est sur place ou à distance.'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('modality', ''), _negated=True), models.Q(('address', ''), ('city', ''), ('department', None), ('place', ''), ('remote_link', '')), _connector='OR'), name='slot_place_of_its_own', violation_error_message='Indiquez si cette demi-journée est sur place ou à distance.'),
         ),
         migrations.AddConstraint(
             model_name='coursetrainer',
@@ -155,7 +155,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='trainingneed',
-            constraint=models.CheckConstraint(condition=models.Q(('people__gte', 1)), name='need_of_somebody', violation_error_message='Un besoin concerne au moins une personne.'),
+            constraint=models.CheckConstraint(condition=models.Q(('people__gte', 1)), name='need_of_somebody', violation_error_message='Indiquez au moins une personne concernée.'),
         ),
         migrations.AddConstraint(
             model_name='trainingneed',
@@ -167,7 +167,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='course',
-            constraint=models.UniqueConstraint(condition=models.Q(('code', ''), _negated=True), fields=('provider', 'code'), name='course_code_once_per_provider', violation_error_message='Cet organisme a déjà une formation de cette référence.'),
+            constraint=models.UniqueConstraint(condition=models.Q(('code', ''), _negated=True), fields=('provider', 'code'), name='course_code_once_per_provider', violation_error_message='Cet organisme a déjà une formation avec cette référence.'),
         ),
         migrations.AddConstraint(
             model_name='course',

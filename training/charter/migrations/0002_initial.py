@@ -75,7 +75,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='fundingline',
-            constraint=models.CheckConstraint(condition=models.Q(('ends_on', None), ('agreed_on', None), ('ends_on__gte', models.F('agreed_on')), _connector='OR'), name='funding_agreement_ends_after_it_starts', violation_error_message='La convention finit après avoir été signée.'),
+            constraint=models.CheckConstraint(condition=models.Q(('ends_on', None), ('agreed_on', None), ('ends_on__gte', models.F('agreed_on')), _connector='OR'), name='funding_agreement_ends_after_it_starts', violation_error_message='La date de fin de la convention doit être postérieure à sa signature.'),
         ),
         migrations.AddConstraint(
             model_name='programmeinterest',

@@ -18,7 +18,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('requested_at', models.DateTimeField(default=django.utils.timezone.now, verbose_name='demandé le')),
-                ('parts_done', models.PositiveIntegerField(default=0, verbose_name='parties écrites')),
+                ('parts_done', models.PositiveIntegerField(default=0, verbose_name='éléments exportés')),
                 ('parts_total', models.PositiveIntegerField(default=0, verbose_name='parties')),
                 ('size', models.PositiveBigIntegerField(null=True, verbose_name='taille')),
                 ('error', models.CharField(blank=True, max_length=250, verbose_name='erreur')),

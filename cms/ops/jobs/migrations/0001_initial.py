@@ -34,7 +34,7 @@ class Migration(migrations.Migration):
             name='Worker',
             fields=[
                 ('id', models.UUIDField(default=uuid.uuid4, editable=False, primary_key=True, serialize=False)),
-                ('kind', models.CharField(choices=[('worker', 'Permanent'), ('cron', 'Passage planifié (cron)'), ('sender', 'Envoi des e-mails')], max_length=10, verbose_name='genre')),
+                ('kind', models.CharField(choices=[('worker', 'Permanent'), ('cron', 'Passage planifié (cron)'), ('sender', 'Envoi des e-mails')], max_length=10, verbose_name='type')),
                 ('host', models.CharField(max_length=255, verbose_name='machine')),
                 ('pid', models.PositiveIntegerField(verbose_name='processus')),
                 ('started_at', models.DateTimeField(db_default=django.db.models.functions.datetime.Now(), verbose_name='démarré le')),

@@ -25,7 +25,7 @@ class Migration(migrations.Migration):
                 ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
                 ('introduction', models.TextField(blank=True, max_length=600, verbose_name='chapeau')),
-                ('text', wagtail.fields.RichTextField(blank=True, help_text='Lu en premier, avec l’heure de la dernière mise à jour.', verbose_name='ce qu’il faut savoir')),
+                ('text', wagtail.fields.RichTextField(blank=True, help_text='Affichées en haut de la page, avec l’heure de la dernière mise à jour.', verbose_name='informations essentielles')),
                 ('contacts', cms.site.pages.fields.BodyField([], blank=True, verbose_name='contacts utiles')),
             ],
             options={
@@ -43,8 +43,8 @@ class Migration(migrations.Migration):
                 ('host', models.CharField(db_index=True, max_length=255, verbose_name='site')),
                 ('checked_at', models.DateTimeField(null=True, verbose_name='vérifiée le')),
                 ('due_at', models.DateTimeField(db_index=True, verbose_name='à vérifier le')),
-                ('failures', models.PositiveSmallIntegerField(default=0, verbose_name='échecs de suite')),
-                ('reason', models.CharField(blank=True, max_length=200, verbose_name='constat')),
+                ('failures', models.PositiveSmallIntegerField(default=0, verbose_name='échecs consécutifs')),
+                ('reason', models.CharField(blank=True, max_length=200, verbose_name='problème')),
                 ('is_dead', models.BooleanField(default=False, verbose_name='morte')),
             ],
             options={
@@ -57,9 +57,9 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('kind', models.CharField(choices=[('outside', 'Autre site'), ('page', 'Page du site'), ('document', 'Document')], max_length=10, verbose_name='nature')),
-                ('target', models.CharField(max_length=2000, verbose_name='vers')),
-                ('problem', models.CharField(blank=True, max_length=200, verbose_name='constat')),
-                ('found_at', models.DateTimeField(auto_now_add=True, verbose_name='relevé le')),
+                ('target', models.CharField(max_length=2000, verbose_name='destination')),
+                ('problem', models.CharField(blank=True, max_length=200, verbose_name='problème')),
+                ('found_at', models.DateTimeField(auto_now_add=True, verbose_name='détecté le')),
             ],
             options={
                 'verbose_name': 'lien',
@@ -70,10 +70,10 @@ class Migration(migrations.Migration):
             name='PublishingRules',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('reviewed_by', models.CharField(blank=True, choices=[('nobody', 'Oui\xa0: qui écrit publie'), ('another', 'Non\xa0: quelqu’un d’autre relit et publie')], default='', max_length=10, verbose_name='une personne peut publier seule')),
+                ('reviewed_by', models.CharField(blank=True, choices=[('nobody', 'Oui\xa0: publication sans relecture'), ('another', 'Non\xa0: une autre personne relit et publie')], default='', max_length=10, verbose_name='une personne peut publier seule')),
             ],
             options={
-                'verbose_name': 'qui publie',
+                'verbose_name': 'droits de publication',
             },
         ),
         migrations.CreateModel(
@@ -83,7 +83,7 @@ class Migration(migrations.Migration):
                 ('title', models.CharField(help_text='En tête du bandeau, sur toutes les pages.', max_length=120, verbose_name='titre')),
                 ('message', models.CharField(blank=True, help_text='Une phrase ou deux\xa0: ce qui change, et pour qui.', max_length=300, verbose_name='texte du bandeau')),
                 ('remind_every', models.PositiveSmallIntegerField(default=15, help_text='Tant que la crise dure, la personne responsable de la page reçoit un rappel à ce rythme.', validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(90)], verbose_name='rappel de mise à jour, en jours')),
-                ('state', models.CharField(choices=[('prepared', 'Prête'), ('on', 'En cours'), ('over', 'Terminée')], default='prepared', editable=False, max_length=10, verbose_name='état')),
+                ('state', models.CharField(choices=[('prepared', 'Prête'), ('on', 'En cours'), ('over', 'Terminée')], default='prepared', editable=False, max_length=10, verbose_name='statut')),
                 ('begun_at', models.DateTimeField(editable=False, null=True, verbose_name='déclenchée le')),
                 ('updated_at', models.DateTimeField(editable=False, null=True, verbose_name='mise à jour le')),
                 ('ended_at', models.DateTimeField(editable=False, null=True, verbose_name='terminée le')),
@@ -102,7 +102,7 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('sort_order', models.IntegerField(blank=True, editable=False, null=True)),
                 ('title', models.CharField(max_length=160, verbose_name='titre')),
-                ('source', models.CharField(help_text='Qui le dit\xa0: ministère, ARS, INCa, le réseau…', max_length=80, verbose_name='organisme')),
+                ('source', models.CharField(help_text='Source de l’information\xa0: ministère, ARS, INCa, le réseau…', max_length=80, verbose_name='organisme')),
                 ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
                 ('published_on', models.DateField(verbose_name='publiée le')),
                 ('updated_on', models.DateField(blank=True, null=True, verbose_name='mise à jour le')),

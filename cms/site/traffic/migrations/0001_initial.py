@@ -64,7 +64,7 @@ class Migration(migrations.Migration):
                 ('year', models.PositiveSmallIntegerField(validators=[django.core.validators.MinValueValidator(1990), django.core.validators.MaxValueValidator(2100)], verbose_name='année')),
                 ('month', models.PositiveSmallIntegerField(choices=[(0, 'Année entière'), (1, 'Janvier'), (2, 'Février'), (3, 'Mars'), (4, 'Avril'), (5, 'Mai'), (6, 'Juin'), (7, 'Juillet'), (8, 'Août'), (9, 'Septembre'), (10, 'Octobre'), (11, 'Novembre'), (12, 'Décembre')], default=0, help_text='Pour l’année entière, les visiteurs uniques sont la moyenne des mois.', verbose_name='mois')),
                 ('value', models.PositiveIntegerField(verbose_name='valeur')),
-                ('source', models.CharField(help_text='D’où vient ce chiffre : un rapport, un ancien outil de mesure.', max_length=250, verbose_name='source')),
+                ('source', models.CharField(help_text='Origine du chiffre\xa0: un rapport, un ancien outil de mesure.', max_length=250, verbose_name='source')),
                 ('created_at', models.DateTimeField(auto_now_add=True, verbose_name='saisi le')),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifié le')),
             ],
