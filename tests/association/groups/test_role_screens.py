@@ -76,8 +76,8 @@ def test_role_can_be_ended_once_and_is_then_listed_as_ended(staffer, thorax, hos
 
 def test_role_screens_show_and_ask_for_last_day_included(staffer, thorax, hospital):
     row = factories.group_role(thorax, known(hospital), end_on=date(2025, 5, 1))
-    assert "jusqu’au 30 avril 2025" in sheet(staffer, row)
-    assert "30 avril 2025" in sheet(staffer, row.person)
+    assert "jusqu’au 30 avril 2025" in detail_page(staffer, row)
+    assert "30 avril 2025" in detail_page(staffer, row.person)
     url = reverse("grouprole:corriger", args=[row.pk])
     assert staffer.get(url).context["form"]["end_on"].value() == date(2025, 4, 30)
     staffer.post(url, {"role": row.role, "start_on": "01/05/2024", "end_on": "31/05/2025"})
