@@ -54,7 +54,10 @@ def merge_participants(
         if values := _get_inherited_fields(survivor, absorbed):
             steps.append(Change.only(survivor, **values))
         steps.append(
-            ConflictNotice(f"« {survivor.meeting} » : les deux fiches y sont, une seule ligne reste.")
+            ConflictNotice(
+                f"« {survivor.meeting} » : les deux fiches y sont convoquées, une seule "
+                "convocation est conservée."
+            )
         )
     return steps
 

@@ -8,8 +8,8 @@ site_sections.register(
         GovernancePage,
         title="Instances",
         slug="instances",
-        description="L’assemblée, le conseil d’administration, le bureau et qui y siège : elle se tient "
-        "à jour seule.",
+        description="Composition de l’assemblée, du conseil d’administration et du bureau, mise à jour "
+        "automatiquement.",
         order=12,
         in_menus=True,
     )

@@ -6,7 +6,7 @@ MEETINGS = {
     "convocation": "Convocation à une réunion de groupe",
     "meeting_changed": "Réunion de groupe modifiée",
     "meeting_cancelled": "Réunion de groupe annulée",
-    "invitation_withdrawn": "Convocation retirée à qui quitte un groupe",
+    "invitation_withdrawn": "Convocation annulée après un départ du groupe",
     "meeting_reminder": "Relance pour une réunion de groupe",
 }
 
@@ -15,4 +15,4 @@ for name, label in MEETINGS.items():
         f"groups.{name}", label, resend_advice="Relancez la personne depuis la fiche de la réunion."
     )
 kinds.register("groups.lead_request", "Demande d’un animateur à la coordination")
-kinds.register("groups.added", "Entrée dans un groupe, notée par son animateur")
+kinds.register("groups.added", "Ajout à un groupe par son animateur")

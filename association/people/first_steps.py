@@ -23,7 +23,8 @@ def has_affiliations() -> bool:
     "staff_invite",
     rank=110,
     permission="people.manage_roleassignment",
-    description="Cette personne pourra rétablir votre accès si vous perdez votre téléphone. Attribuez-lui le rôle "
+    description="Cette personne pourra rétablir votre accès si vous perdez votre téléphone. "
+    "Attribuez-lui le rôle "
     f"« {Role.NETWORK_ADMINISTRATOR.label} ».",
 )
 def has_second_administrator() -> bool:

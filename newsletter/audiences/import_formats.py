@@ -86,7 +86,9 @@ class ContactsFormat(KeyedFormat):
             with suppress(ValueError):
                 cells["known_since"] = reader.columns["known_since"].widget.clean(confirmed_at)
         if cells.get("newsletters") and not cells.get("known_since"):
-            line_result.add_error("Indiquez depuis quand cette personne reçoit la newsletter.", "Date de collecte")
+            line_result.add_error(
+                "Indiquez depuis quand cette personne reçoit la newsletter.", "Date de collecte"
+            )
         return cells
 
     def _apply_status(self, line, cells, line_result):

@@ -82,8 +82,7 @@ class CrisisAlertPart(CrisisPart):
                 "Personne ne recevrait cet e-mail : changez de destinataires, ou n’en envoyez pas."
             )
         sentences = [
-            "Un e-mail sera envoyé immédiatement à "
-            f"{format_large_count(number, 'personne', 'personnes')}.",
+            f"Un e-mail sera envoyé immédiatement à {format_large_count(number, 'personne', 'personnes')}.",
             describe_kinds(
                 Counter(recipient.kind for recipient in candidates if not recipient.exclusion_reason)
             ),

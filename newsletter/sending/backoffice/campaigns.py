@@ -74,7 +74,9 @@ class CampaignInspectView(RecordInspectView):
             return [Notice(f"Quelques destinataires reçoivent la newsletter en premier, {when}.", "info")]
         if campaign.state == Campaign.State.SCHEDULED:
             return [
-                Notice(f"L’envoi est programmé le {french_date(campaign.scheduled_at, 'j F Y à H:i')}.", "info")
+                Notice(
+                    f"L’envoi est programmé le {french_date(campaign.scheduled_at, 'j F Y à H:i')}.", "info"
+                )
             ]
         now = timezone.localtime()
         follows_office_hours = (

@@ -116,8 +116,7 @@ def test_unpublished_page_blocks_sending(issue, news):
 def test_link_to_deleted_page_blocks_sending(issue, block):
     issue.body = [block]
     assert any(
-        "ne fonctionne pas" in finding.text and finding.is_blocking
-        for finding in run_preflight_checks(issue)
+        "ne fonctionne pas" in finding.text and finding.is_blocking for finding in run_preflight_checks(issue)
     )
 
 

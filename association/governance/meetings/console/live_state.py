@@ -114,7 +114,10 @@ class LiveMeeting:
         if not self.can_open or self.meeting.starts_at <= timezone.now():
             return ""
         hour = french_time(self.meeting.starts_at)
-        return f"Convoquée pour {hour} : ouverte avant, elle commence sans ceux qui viennent à l’heure."
+        return (
+            f"La séance est convoquée pour {hour}. Si vous l’ouvrez avant, des membres risquent de manquer "
+            "le début."
+        )
 
     @property
     def is_running(self) -> bool:
