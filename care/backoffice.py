@@ -164,7 +164,7 @@ def organisation_boards_section(organisation: Organisation, user: User) -> Table
         TumorBoard.objects.involving(organisation).select_related("organisation").prefetch_related("changes")
     )
     rows = [[link_to_record(board), board.schedule, get_entry_status(board)] for board in boards]
-    return TableSection("RCP", ["RCP", "Rythme", "Statut"], rows) if rows else None
+    return TableSection("RCP", ["RCP", "Rythme", "Statut"], rows, tab="Offre de soins") if rows else None
 
 
 @sections.register
@@ -176,4 +176,8 @@ def organisation_services_section(organisation: Organisation, user: User) -> Tab
         [link_to_record(service, service.title), service.get_kind_display(), get_entry_status(service)]
         for service in services.prefetch_related("changes")
     ]
-    return TableSection("Offres de soins", ["Offre", "Nature", "Statut"], rows) if rows else None
+    return (
+        TableSection("Offres de soins", ["Offre", "Nature", "Statut"], rows, tab="Offre de soins")
+        if rows
+        else None
+    )

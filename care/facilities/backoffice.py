@@ -7,6 +7,7 @@ from association.organisations.backoffice.organisations import organisation_choo
 from care.entries.backoffice.entries import ChangeView, ConfirmView, EntryViewSet
 from care.entries.forms import CONTACTS, SUSPENSION_FIELDS, EntryForm
 from care.entries.status import get_entry_status
+from care.facilities.detail_sections import FacilityRecordCreateView
 from care.models import AssociatedSite, DccDeployment, DeclaredActivity
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.viewsets import RecordViewSet
@@ -57,6 +58,7 @@ class DeclaredActivityViewSet(RecordViewSet):
     """The viewset of declared activity. It has no export: the figures must stay in the back office."""
 
     model = DeclaredActivity
+    add_view_class = FacilityRecordCreateView
     icon = "table"
     menu_label = "Activité déclarée"
     add_label = "Ajouter une activité"
@@ -96,6 +98,7 @@ class DeclaredActivityViewSet(RecordViewSet):
 
 class DccViewSet(RecordViewSet):
     model = DccDeployment
+    add_view_class = FacilityRecordCreateView
     icon = "desktop"
     add_label = "Suivre un établissement"
     form_fields = ("organisation", "stage", "in_use_on", "trained_count", "accounts")

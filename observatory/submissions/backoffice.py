@@ -347,7 +347,11 @@ def get_submissions_section(organisation: Organisation, user: User) -> TableSect
         .select_related("collection")
         .order_by("-pk")
     ]
-    return TableSection("Données transmises", ["Collecte", "Statut", "Transmis le"], rows) if rows else None
+    return (
+        TableSection("Données transmises", ["Collecte", "Statut", "Transmis le"], rows, tab="Activité")
+        if rows
+        else None
+    )
 
 
 collection_viewset = CollectionViewSet()

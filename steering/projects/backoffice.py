@@ -11,7 +11,7 @@ from association.people.backoffice.choosers import person_chooser
 from association.people.services.follow_up_tasks import notify_responsible
 from cms.backoffice.display import AbsoluteDateColumn, link, link_to_record
 from cms.backoffice.link_permissions import can_view_model
-from cms.backoffice.views.inspection import Notice
+from cms.backoffice.views.inspection import Notice, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import euros
 from steering.backoffice import child_tables
@@ -105,9 +105,10 @@ class ProjectDetailView(child_tables.DetailViewWithChildTables):
         )
         funded = rows or self.object.kind in (Kind.PROJECT, Kind.STUDY)
         url = reverse("agreement:add", query={"nature": "subvention", "projet": self.object.pk})
-        add = ("Ajouter une subvention", url) if self.request.user.has_perm("steering.add_agreement") else ()
+        can_add = self.request.user.has_perm("steering.add_agreement")
+        add_link = ("Ajouter une subvention", url) if can_add else None
         section = TableSection(
-            "Financement", ["Origine", "Financeur", "Montant"], rows, empty, add
+            "Financement", ["Origine", "Financeur", "Montant"], rows, empty, add_link=add_link
         )
         return [*super().get_sections(), *([section] if funded else [])]
 

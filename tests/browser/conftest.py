@@ -41,6 +41,16 @@ document.addEventListener("securitypolicyviolation", (event) => {
   window.refusals.push(`${event.violatedDirective} ${event.blockedURI} ${event.sourceFile}`);
 });
 """
+#: Opens the menu and all the tabs of a detail page for good, by detaching them from Wagtail's scripts before
+#: these start. A journey can then follow any link, and axe checks every section.
+UNFOLD_DETAIL_PAGE = """
+document.addEventListener("DOMContentLoaded", () => {
+  for (const widget of document.querySelectorAll(".bo-tabs, .bo-acts .w-dropdown")) {
+    widget.removeAttribute("data-controller");
+    for (const part of widget.querySelectorAll(":scope > [hidden]")) part.hidden = false;
+  }
+});
+"""
 
 
 # Match Playwright's click timeout: a slow machine needs more than the default five seconds to render a PDF.
@@ -69,10 +79,13 @@ def chromium():
 
 @pytest.fixture
 def open_page(chromium, live_server):
-    """Return open_page(viewport=WIDE, javascript=True). Violations by its pages fail the test at teardown."""
+    """Return open_page(viewport=WIDE, javascript=True). Violations by its pages fail the test at teardown.
+
+    The menu and all the tabs of detail pages are open, unless `unfolded=False`.
+    """
     contexts, errors = [], []
 
-    def make(viewport=WIDE, javascript=True, **options):
+    def make(viewport=WIDE, javascript=True, unfolded=True, **options):
         context = chromium.new_context(
             base_url=live_server.url,
             viewport=viewport,
@@ -82,6 +95,8 @@ def open_page(chromium, live_server):
         )
         contexts.append(context)
         context.add_init_script(WATCH_POLICY)
+        if unfolded:
+            context.add_init_script(UNFOLD_DETAIL_PAGE)
         page = context.new_page()
         page.on("request", lambda request: errors.extend(_third_party_errors(request.url, live_server.url)))
         page.on("pageerror", lambda error: errors.append(f"script error: {error}"))

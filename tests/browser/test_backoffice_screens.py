@@ -43,6 +43,40 @@ def test_member_screens_are_accessible(enter, records, defects_at_both_widths):
     assert problems == []
 
 
+def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(enter, records, sound):
+    page = enter(Role.MEMBERSHIP_ADMINISTRATOR, unfolded=False)
+    page.goto(records["member"].get_backoffice_url())
+    summary, dues = (page.get_by_role("heading", name=name) for name in ("Situation", "Cotisations"))
+    expect(dues).to_be_hidden()
+    page.get_by_role("tab", name="Résumé").press("ArrowRight")
+    expect(page.get_by_role("tab", name="Représentants")).to_be_focused()
+    expect(summary).to_be_hidden()
+
+    page.get_by_role("tab", name="Cotisations").click()
+    assert page.url.endswith("#onglet-cotisations")
+    page.reload()
+    expect(dues).to_be_visible()
+    expect(summary).to_be_hidden()
+    sound(page, fits=True)
+    page.emulate_media(media="print")
+    expect(summary).to_be_visible()
+    page.emulate_media(media="screen")
+
+    suspend = page.get_by_role("link", name="Suspendre")
+    expect(suspend).to_be_hidden()
+    page.get_by_role("button", name="Autres actions").press("Enter")
+    suspend.click()
+    page.wait_for_url("**/suspend/*/")
+
+
+def test_detail_page_shows_everything_without_javascript(enter, records):
+    page = enter(Role.MEMBERSHIP_ADMINISTRATOR, javascript=False)
+    page.goto(records["member"].get_backoffice_url())
+    expect(page.get_by_role("heading", name="Cotisations")).to_be_visible()
+    expect(page.get_by_role("link", name="Suspendre")).to_be_visible()
+    expect(page.get_by_role("tablist")).to_be_hidden()
+
+
 def test_organisation_chooser_ignores_accents(enter, records):
     page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
     college = CollegeFactory()

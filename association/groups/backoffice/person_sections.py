@@ -42,7 +42,7 @@ def build_person_groups_section(person: Person, user: User) -> TableSection | No
         for row in rows
     ]
     headings = ["Groupe", "Rôle", "Organisation", "Depuis le", "Jusqu’au"]
-    return TableSection("Groupes", headings, cells, "Dans aucun groupe.")
+    return TableSection("Groupes", headings, cells, "Dans aucun groupe.", tab="Instances et groupes")
 
 
 @organisation_sections.register
@@ -71,5 +71,9 @@ def build_organisation_groups_section(organisation: Organisation, user: User) ->
     ]
     headings = ["Groupe", "Personne", "Rôle", "Depuis le"]
     return TableSection(
-        "Groupes", headings, cells, "Personne ne représente cette organisation dans un groupe."
+        "Groupes",
+        headings,
+        cells,
+        "Personne ne représente cette organisation dans un groupe.",
+        tab="Instances et groupes",
     )

@@ -62,7 +62,6 @@ class SignView(MembershipTransition):
     label = "Enregistrer une signature"
     icon = "edit"
     permission_required = "sign"
-    is_primary = True
     form_class = forms.SignatureForm
     service = staticmethod(memberships.sign_text)
     success_message = "la signature est enregistrée."

@@ -27,12 +27,17 @@ from association.membership.backoffice.requirements import (
     get_missing_requirements,
 )
 from association.membership.backoffice.timeline import build_timeline
+from association.membership.confirmations.backoffice.confirmations import build_confirmations_section
 from association.membership.dues.backoffice.dues import get_arrears_notices
 from association.membership.dues.espace import pdf_download_response
 from association.membership.dues.rules import DueState
 from association.membership.joining.backoffice import detail_sections
 from association.membership.leaving.models import Resignation
 from association.membership.models import CollegePeriod, Membership, OnlineSignature, Signature
+from association.membership.representatives.backoffice.detail_sections import (
+    build_representatives_section,
+    get_sorted_representatives,
+)
 from association.membership.rules.lifecycle import Status
 from association.membership.services import deletion
 from association.organisations.models import Organisation
@@ -182,14 +187,24 @@ class MembershipInspectView(RecordInspectView):
                     "merged_into",
                 ],
             ),
-            self.signatures_section(signatures),
-            self.colleges_section(periods),
+            *self.get_organisation_sections(),
             *([dues_section(membership)] if self.request.user.has_perm(VIEW_DUES_PERMISSION) else []),
+            self.signatures_section(signatures),
             *detail_sections.get_joining_sections(membership, self.request.user),
+            self.colleges_section(periods),
             TimelineSection(
                 "Historique", build_timeline(events, signatures, periods, with_reasons=can_decide)
             ),
         ]
+
+    def get_organisation_sections(self) -> list[TableSection]:
+        """Return the member's representatives and yearly confirmations, if the user may view them."""
+        organisation, user, sections = self.object.organisation, self.request.user, []
+        if user.has_perm("membership.view_representative"):
+            sections.append(build_representatives_section(get_sorted_representatives(organisation)))
+        if user.has_perm("membership.view_confirmation"):
+            sections.append(build_confirmations_section(organisation))
+        return sections
 
     def signatures_section(self, signatures: list[Signature]) -> TableSection:
         online_ids = dict(
@@ -219,7 +234,9 @@ class MembershipInspectView(RecordInspectView):
             ]
             for period in reversed(periods)
         ]
-        return TableSection("Collèges", ["Collège", "À partir du", "Jusqu’au", "Décision"], rows, "Aucun.")
+        return TableSection(
+            "Collèges", ["Collège", "À partir du", "Jusqu’au", "Décision"], rows, "Aucun.", tab="Historique"
+        )
 
 
 def dues_section(membership: Membership) -> TableSection:

@@ -28,7 +28,7 @@ from association.organisations.backoffice.organisations import (
 )
 from cms.backoffice.display import link_to_record
 from cms.backoffice.filters import get_as_of_date
-from cms.backoffice.views.inspection import TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, TableSection
 from cms.core.french import format_start_date, french_date
 
 if TYPE_CHECKING:
@@ -89,7 +89,11 @@ class MemberOrganisationInspectView(OrganisationInspectView):
             for membership in self.memberships
         ]
         return TableSection(
-            "Adhésions", ["Statut", "Collège", "Membre depuis", "Jusqu’au"], rows, "Jamais candidate."
+            "Adhésions",
+            ["Statut", "Collège", "Membre depuis", "Jusqu’au"],
+            rows,
+            "Jamais candidate.",
+            tab=SUMMARY_TAB,
         )
 
 

@@ -26,7 +26,7 @@ from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import link_to_record, mailto
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 
@@ -241,7 +241,7 @@ class OrganisationInspectView(RecordInspectView):
             for contact in self.object.contacts.all()
         ]
         headings = ["Service", "Téléphone", "Adresse e-mail", "Public"]
-        return TableSection("Services à contacter", headings, rows, "Aucun.")
+        return TableSection("Services à contacter", headings, rows, "Aucun.", tab=SUMMARY_TAB)
 
     def partnerships_section(self) -> TableSection:
         rows = [
@@ -270,7 +270,13 @@ def licences_section(organisation: Organisation) -> TableSection:
         for licence in sorted(licences, key=lambda row: row.end_on is not None)
     ]
     headings = ["Activité", "N° d’autorisation", "Depuis le", "Jusqu’au", "Source"]
-    return TableSection("Autorisations en cancérologie", headings, rows, "Aucune autorisation enregistrée.")
+    return TableSection(
+        "Autorisations en cancérologie",
+        headings,
+        rows,
+        "Aucune autorisation enregistrée.",
+        tab="Offre de soins",
+    )
 
 
 def format_activity(activity: CancerActivity) -> str:

@@ -138,7 +138,6 @@ class ConfirmIdentityView(PersonActionView):
 class BeginAffiliationView(PersonActionView):
     slug, label, icon = "affilier", "Ajouter un poste", "plus"
     form_class = BeginAffiliationForm
-    is_primary = True
     success_message = "le poste est enregistré."
 
     def perform(self, data):

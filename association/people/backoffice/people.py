@@ -29,7 +29,13 @@ from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.search import EMAIL_SEARCH_FIELD
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
 from cms.backoffice.views.history import RecordHistoryView
-from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import (
+    SUMMARY_TAB,
+    FieldsSection,
+    Notice,
+    RecordInspectView,
+    TableSection,
+)
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -209,7 +215,9 @@ class PersonInspectView(RecordInspectView):
             ]
             for email in self.object.emails.all()
         ]
-        return TableSection("Adresses e-mail", ["Adresse", "Préférée", "Vérifiée"], rows, "Aucune.")
+        return TableSection(
+            "Adresses e-mail", ["Adresse", "Préférée", "Vérifiée"], rows, "Aucune.", tab=SUMMARY_TAB
+        )
 
     def affiliations_section(self) -> TableSection:
         rows = [
@@ -223,7 +231,7 @@ class PersonInspectView(RecordInspectView):
             for affiliation in self.affiliations
         ]
         headings = ["Organisation", "Fonction", "Depuis", "Jusqu’au", "Confirmée le"]
-        return TableSection("Postes", headings, rows, "Aucune.")
+        return TableSection("Postes", headings, rows, "Aucune.", tab=SUMMARY_TAB)
 
     def declarations_section(self) -> TableSection:
         rows = [
@@ -251,7 +259,11 @@ class PersonInspectView(RecordInspectView):
             if status.answer
         ]
         return TableSection(
-            "Consentements", ["Finalité", "Réponse", "Date", "Recueillie par"], rows, "Aucune réponse."
+            "Consentements",
+            ["Finalité", "Réponse", "Date", "Recueillie par"],
+            rows,
+            "Aucune réponse.",
+            tab="Données personnelles",
         )
 
     def account_section(self) -> FieldsSection:
@@ -278,7 +290,9 @@ class PersonInspectView(RecordInspectView):
             ]
             for message in sent.defer("text", "html")[:MAX_MESSAGES_SHOWN]
         ]
-        return TableSection("Derniers e-mails envoyés", ["Objet", "Date", "Statut"], rows, "Aucun.")
+        return TableSection(
+            "Derniers e-mails envoyés", ["Objet", "Date", "Statut"], rows, "Aucun.", tab="E-mails"
+        )
 
 
 class PersonCreateView(PrefillFromRppsMixin, RecordCreateView):

@@ -18,7 +18,7 @@ from association.people.models import Person, Profession, RppsEntry, RppsLoad, S
 from association.people.rules.rpps_comparison import capitalize_name, get_register_differences, get_title_code
 from association.people.services import rpps_loads
 from association.people.tasks import read_rpps_file
-from cms.backoffice.views.inspection import TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, TableSection
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_large_count
@@ -231,7 +231,11 @@ def build_rpps_comparison_section(person: Person, user: User) -> TableSection | 
         link = format_html('<a href="{}">Modifier la fiche avec les valeurs du RPPS</a>', edit_url)
         rows.append([link, "", ""])
     return TableSection(
-        heading, ["Différences", "Notre fiche", "RPPS"], rows, "Aucune différence avec la fiche."
+        heading,
+        ["Différences", "Notre fiche", "RPPS"],
+        rows,
+        "Aucune différence avec la fiche.",
+        tab=SUMMARY_TAB,
     )
 
 

@@ -29,7 +29,7 @@ from cms.backoffice.display import AbsoluteDateColumn, detail_url_names, link, l
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.cleaners import clean_phone
@@ -139,6 +139,7 @@ class RequestInspectView(RecordInspectView):
                 heading,
                 headings,
                 [[line.policy.description, line.number, line.policy.reason] for line in lines],
+                tab=SUMMARY_TAB,
             )
             for heading, lines in plan.groups
         ]
@@ -173,7 +174,9 @@ class RequestInspectView(RecordInspectView):
             "orthographié, les liens d’intérêts ni le contenu des fichiers."
         )
         headings = ["Donnée trouvée", "Emplacement", "Champ", "Action à mener"]
-        return [TableSection("Mentions restantes de la personne", headings, rows, empty_message)]
+        return [
+            TableSection("Mentions restantes de la personne", headings, rows, empty_message, tab=SUMMARY_TAB)
+        ]
 
 
 class ErasureDecisionView(TransitionView):

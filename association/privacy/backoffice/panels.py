@@ -52,4 +52,4 @@ def erasure_requests_section(person: Person, user: User) -> TableSection | None:
         for request in person.erasure_requests.all()
     ]
     headings = ["Demande", "Reçue le", "Statut", "Échéance"]
-    return TableSection("Demandes d’effacement", headings, rows) if rows else None
+    return TableSection("Demandes d’effacement", headings, rows, tab="Données personnelles") if rows else None

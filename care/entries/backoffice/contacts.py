@@ -5,6 +5,7 @@ from wagtail.admin.ui.tables import Column
 
 from care.boards.services.centres import update_board_centres
 from care.entries.services.contacts import send_contact_welcome
+from care.facilities.detail_sections import FacilityRecordCreateView
 from care.models import CentreAttachment, DirectoryContact
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.viewsets import RecordViewSet
@@ -18,6 +19,7 @@ PERIOD_COLUMNS = [
 
 class AttachmentViewSet(RecordViewSet):
     model = CentreAttachment
+    add_view_class = FacilityRecordCreateView
     icon = "link"
     menu_label = "Rattachements aux 3C"
     add_label = "Rattacher un établissement"

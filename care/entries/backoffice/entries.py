@@ -66,7 +66,7 @@ class CreateEntryView(EntryFormMixin, ActionView):
 
 
 class ChangeView(EntryFormMixin, TransitionView):
-    slug, label, icon, is_primary = "modifier", "Modifier", "edit", True
+    slug, label, icon = "modifier", "Modifier", "edit"
 
     @classmethod
     def is_possible(cls, entry):
@@ -185,7 +185,11 @@ class EntryDetailView(RecordInspectView):
             FieldsSection("Dates", dates),
             *self.get_directory_sections(),
             *(
-                [_make_changes_section(CollapsedTableSection, "Historique des modifications", past)]
+                [
+                    _make_changes_section(
+                        CollapsedTableSection, "Historique des modifications", past, tab="Historique"
+                    )
+                ]
                 if past
                 else []
             ),
@@ -196,7 +200,7 @@ class EntryDetailView(RecordInspectView):
         return []
 
 
-def _make_changes_section(section_class, heading, lines):
+def _make_changes_section(section_class, heading, lines, tab=""):
     rows = [
         [
             f"{line.proposed_on:%d/%m/%Y}",
@@ -208,7 +212,9 @@ def _make_changes_section(section_class, heading, lines):
         ]
         for line in lines
     ]
-    return section_class(heading, ["Demandée le", "Objet", "Avant", "Après", "Statut", "Validation"], rows)
+    return section_class(
+        heading, ["Demandée le", "Objet", "Avant", "Après", "Statut", "Validation"], rows, tab=tab
+    )
 
 
 class EntryViewSet(RecordViewSet):

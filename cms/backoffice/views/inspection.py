@@ -170,7 +170,10 @@ def arrange_actions(actions: Sequence[ActionButton]) -> dict[str, Any]:
     candidates = [action for action in actions if action["is_primary"]]
     candidates += [action for action in actions if not action["is_destructive"]]
     primary = candidates[0] if candidates else None
-    return {"primary_action": primary, "other_actions": [action for action in ordered if action is not primary]}
+    return {
+        "primary_action": primary,
+        "other_actions": [action for action in ordered if action is not primary],
+    }
 
 
 @dataclass

@@ -219,7 +219,7 @@ class GuidelineInspectView(RecordInspectView):
                 ]
             )
         headings = ["Version", "Validée le", "Par", "Diffusée à", "Rappels envoyés"]
-        return TableSection("Versions publiées", headings, rows, "Aucune version publiée.")
+        return TableSection("Versions publiées", headings, rows, "Aucune version publiée.", tab="Versions")
 
     def get_revisions_section(self) -> TableSection:
         """Return the section that lists the revisions opened on this guideline."""
@@ -233,7 +233,7 @@ class GuidelineInspectView(RecordInspectView):
             for row in self.object.page.opened_revisions.all()
         ]
         headings = ["Ouverte le", "Événement", "Motif", "Transmise à"]
-        return TableSection("Révisions ouvertes", headings, rows, "Aucune révision ouverte.")
+        return TableSection("Révisions ouvertes", headings, rows, "Aucune révision ouverte.", tab="Versions")
 
     def get_feedback_section(self) -> FieldsSection | CollapsedTableSection:
         if not self.request.user.has_perm("knowledge.view_guidelinefeedback"):
@@ -248,4 +248,6 @@ class GuidelineInspectView(RecordInspectView):
             for row in self.object.page.feedback.all()[:50]
         ]
         headings = ["Reçu le", "Auteur", "Utile", "Statut"]
-        return CollapsedTableSection(f"Avis des lecteurs ({len(rows)})", headings, rows, "Aucun avis.")
+        return CollapsedTableSection(
+            f"Avis des lecteurs ({len(rows)})", headings, rows, "Aucun avis.", tab="Avis des lecteurs"
+        )

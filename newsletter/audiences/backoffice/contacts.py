@@ -160,4 +160,8 @@ def subscription_history_section(person: Person, user: User) -> CollapsedTableSe
     if not user.has_perm("audiences.view_subscriptionpreference"):
         return None
     rows = get_preference_rows(person.subscription_preferences)
-    return CollapsedTableSection("Abonnements aux newsletters", PREFERENCE_HEADINGS, rows) if rows else None
+    return (
+        CollapsedTableSection("Abonnements aux newsletters", PREFERENCE_HEADINGS, rows, tab="E-mails")
+        if rows
+        else None
+    )

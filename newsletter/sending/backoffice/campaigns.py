@@ -140,7 +140,7 @@ class CampaignInspectView(RecordInspectView):
             [join_with_line_breaks(row.values.get("nom"), row.address), getattr(row, reason_field)]
             for row in deliveries
         ]
-        return [TableSection(heading, ["Destinataire", "Motif"], rows)] if rows else []
+        return [TableSection(heading, ["Destinataire", "Motif"], rows, tab="Non délivrés")] if rows else []
 
     def get_exclusion_sections(self) -> list[CollapsedTableSection]:
         """Return a collapsed section for each reason for exclusion, with its count and first recipients."""
@@ -154,6 +154,7 @@ class CampaignInspectView(RecordInspectView):
                     [join_with_line_breaks(delivery.values.get("nom"), delivery.address)]
                     for delivery in excluded.filter(why=reason)[:MAX_LISTED_DELIVERIES]
                 ],
+                tab="Non délivrés",
             )
             for reason, number in counts
         ]
@@ -168,7 +169,7 @@ class CampaignInspectView(RecordInspectView):
             ]
             for bounce in bounces
         ]
-        return [TableSection("Rebonds", ["Destinataire", "Motif"], rows)] if rows else []
+        return [TableSection("Rebonds", ["Destinataire", "Motif"], rows, tab="Non délivrés")] if rows else []
 
     @property
     def header_more_buttons(self):

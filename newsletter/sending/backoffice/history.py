@@ -32,7 +32,9 @@ def delivery_history_section(person: Person, user: User) -> CollapsedTableSectio
         for row in deliveries
     ]
     return (
-        CollapsedTableSection("Newsletters", ["Date", "Objet", "Statut", "Motif"], lines) if lines else None
+        CollapsedTableSection("Newsletters", ["Date", "Objet", "Statut", "Motif"], lines, tab="E-mails")
+        if lines
+        else None
     )
 
 

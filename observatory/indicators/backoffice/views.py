@@ -246,7 +246,7 @@ class IndicatorDetailView(RecordInspectView):
                 if any(item.number is not None for item in self.figures)
                 else []
             ),
-            TableSection("Historique", ["Année", "Valeur", "Évolution", "Source"], years),
+            TableSection("Historique", ["Année", "Valeur", "Évolution", "Source"], years, tab="Valeurs"),
             *self.by_organisation(),
             TableSection("Cibles", ["Année", "Cible", "Adoptée", "ARS", "INCa"], targets, "Aucune."),
             TableSection(
@@ -256,7 +256,10 @@ class IndicatorDetailView(RecordInspectView):
             *(
                 [
                     CollapsedTableSection(
-                        "Valeurs saisies", ["Période", "Lieu", "Valeur", "Statut", "Source", "Saisie"], lines
+                        "Valeurs saisies",
+                        ["Période", "Lieu", "Valeur", "Statut", "Source", "Saisie"],
+                        lines,
+                        tab="Valeurs",
                     )
                 ]
                 if lines

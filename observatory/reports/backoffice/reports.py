@@ -285,7 +285,9 @@ class ReportDetailView(RecordInspectView):
         annexes = [[record.title] for record in self.object.annexes.all() if not record.withdrawn]
         return [
             TableSection("Chapitres", ["Chapitre", "Statut", "Chiffres", "Confié à", "Échéance"], chapters),
-            TableSection("★ Pour le rapport", ["Fait marquant", "Chapitre", "Date"], starred),
+            TableSection(
+                "★ Pour le rapport", ["Fait marquant", "Chapitre", "Date"], starred, tab="Faits marquants"
+            ),
             TableSection("Annexes", ["Titre"], annexes, "Aucune."),
             TableSection(
                 "Versions", ["Version", "Validée le", "Publiée le"], editions, "Aucune version validée."

@@ -19,7 +19,7 @@ from cms.backoffice.filters import CHECKBOXES, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.uploaded_documents import DocumentField, FileView
-from cms.backoffice.views.inspection import RecordInspectView, TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import euros, french_date
@@ -283,7 +283,7 @@ class BillingDocumentInspectView(RecordInspectView):
             [line.label, euros(line.total), "annulée par un avoir" if hasattr(line, "credited_by") else ""]
             for line in self.object.lines.select_related("credited_by")
         ]
-        return TableSection("Participants", ["Personne", "Montant", "Statut"], rows)
+        return TableSection("Participants", ["Personne", "Montant", "Statut"], rows, tab=SUMMARY_TAB)
 
     def payments(self) -> TableSection:
         can_cancel = self.user_has_permission("manage")

@@ -97,7 +97,11 @@ class TrainerDocumentsPart(DetailPart):
         ]
         return [
             TableSection(
-                "CV et diplômes", ["Intitulé", "Nature", "Date", "Fichier"], rows, "Aucun document joint."
+                "CV et diplômes",
+                ["Intitulé", "Nature", "Date", "Fichier"],
+                rows,
+                "Aucun document joint.",
+                tab="CV et diplômes",
             )
         ]
 

@@ -128,7 +128,9 @@ def build_person_section(person: Person, user: User) -> TableSection | None:
         for row in rows
     ]
     headings = ["Siège", "Organisation", "À partir du", "Jusqu’au"]
-    return TableSection("Mandats dans les instances", headings, cells, "Dans aucune instance.")
+    return TableSection(
+        "Mandats dans les instances", headings, cells, "Dans aucune instance.", tab="Instances et groupes"
+    )
 
 
 @organisation_sections.register
@@ -147,7 +149,11 @@ def build_organisation_section(organisation: Organisation, user: User) -> TableS
     ]
     headings = ["Siège", "Personne", "Jusqu’au"]
     return TableSection(
-        "Sièges dans les instances", headings, cells, "Personne ne siège pour cette organisation."
+        "Sièges dans les instances",
+        headings,
+        cells,
+        "Personne ne siège pour cette organisation.",
+        tab="Instances et groupes",
     )
 
 

@@ -41,7 +41,10 @@ class MeetingInspectView(RecordInspectView):
     def header_buttons(self):
         meeting = self.object
         if meeting.minutes:
-            downloads = (("Télécharger le procès-verbal", "minutes"), ("En Word", "minutes_in_word"))
+            downloads = (
+                ("Télécharger le procès-verbal", "minutes"),
+                ("Procès-verbal en Word", "minutes_in_word"),
+            )
             return [
                 HeaderButton(
                     label,
@@ -194,7 +197,7 @@ class MeetingInspectView(RecordInspectView):
             for number, item in enumerate(items, start=1)
         ]
         heading = f"Ordre du jour, {format_agenda_duration(total)}" if rows else "Ordre du jour"
-        return TableSection(heading, headings, rows, "L’ordre du jour est vide.")
+        return TableSection(heading, headings, rows, "L’ordre du jour est vide.", tab="Ordre du jour")
 
     def decisions(self) -> list[TableSection]:
         """Return the section that lists the resolutions, or no section if there are none."""
@@ -205,7 +208,9 @@ class MeetingInspectView(RecordInspectView):
             for row in rows
         ]
         return (
-            [TableSection("Décisions et élections", ["Texte", "Point", "Résultat"], cells)] if cells else []
+            [TableSection("Décisions et élections", ["Texte", "Point", "Résultat"], cells, tab="Décisions")]
+            if cells
+            else []
         )
 
     def quorum_records(self) -> TableSection:
@@ -219,7 +224,9 @@ class MeetingInspectView(RecordInspectView):
             ]
             for stamp in self.object.quorum_records.all()
         ]
-        return TableSection("Vérifications du quorum", ["Heure", "Partie", "Quorum", "Décompte"], rows)
+        return TableSection(
+            "Vérifications du quorum", ["Heure", "Partie", "Quorum", "Décompte"], rows, tab="Décisions"
+        )
 
 
 def _render_document_links(item: AgendaItem) -> str:

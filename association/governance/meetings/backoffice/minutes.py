@@ -76,7 +76,6 @@ class NotesForm(forms.Form):
 
 class NotesView(MeetingActionView):
     slug, label, icon = "notes", "Résumé des débats", "edit"
-    is_primary = True
     form_class = NotesForm
     template_name = "backoffice/governance/meetings/notes.html"
     success_message = "les notes sont enregistrées."

@@ -16,7 +16,7 @@ from association.governance.meetings.services.meeting_emails import get_meeting_
 from association.governance.models import Answer, Meeting, Participant, Proxy
 from cms.backoffice.display import link_to_record
 from cms.backoffice.mail.undelivered import add_undelivered_tag, with_email_state
-from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, CollapsedTableSection, TableSection
 from cms.mail import kinds
 from cms.mail.models import Message, State
 
@@ -103,7 +103,13 @@ class ParticipantSections:
             ]
             for participant in self.lines
         ]
-        return TableSection("Convoqués", headings, rows, "La liste sera établie à l’envoi de la convocation.")
+        return TableSection(
+            "Convoqués",
+            headings,
+            rows,
+            "La liste sera établie à l’envoi de la convocation.",
+            tab="Participants",
+        )
 
     def describe_answer(self, line: Participant, answer: Answer | None, proxy: Proxy | None) -> str:
         """Describe an answer (« Je donne pouvoir à CHU de Toulouse »). It is empty if it no longer counts."""
@@ -130,7 +136,9 @@ class ParticipantSections:
         sections = []
         if to_check:
             sections.append(
-                TableSection("E-mails non distribués ou incertains", *self.messages_table(to_check))
+                TableSection(
+                    "E-mails non distribués ou incertains", *self.messages_table(to_check), tab=SUMMARY_TAB
+                )
             )
         return [
             *sections,
@@ -146,10 +154,12 @@ class ParticipantSections:
                     ]
                     for answer in self.answers
                 ],
+                tab="Participants",
             ),
             CollapsedTableSection(
                 f"Historique des e-mails ({len(self.messages)})",
                 *self.messages_table(self.messages),
+                tab="E-mails",
             ),
         ]
 
@@ -180,7 +190,9 @@ class ParticipantSections:
             ]
             for proxy in self.proxies
         ]
-        return TableSection("Pouvoirs", ["Donné par", "Donné à", "Date", "Origine", "Statut"], rows)
+        return TableSection(
+            "Pouvoirs", ["Donné par", "Donné à", "Date", "Origine", "Statut"], rows, tab="Participants"
+        )
 
 
 def _format_voting_right(participant: Participant) -> str:

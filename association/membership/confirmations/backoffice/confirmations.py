@@ -24,7 +24,7 @@ from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
-from cms.core.french import format_count
+from cms.core.french import format_count, french_date
 
 
 class OpenForm(forms.Form):
@@ -291,6 +291,22 @@ class ConfirmationInspectView(RecordInspectView):
 
 def format_progress(confirmation: Confirmation) -> str:
     return ConfirmationProgress(confirmation.progress).label
+
+
+def build_confirmations_section(organisation: Organisation) -> TableSection:
+    """Build the section of a member's detail page that lists its yearly confirmations, latest first."""
+    confirmations = organisation.confirmations.with_progress().select_related("campaign")
+    rows = [
+        [
+            link_to_record(confirmation, str(confirmation.campaign.year)),
+            french_date(confirmation.asked_on),
+            french_date(confirmation.answered_at),
+            format_progress(confirmation),
+        ]
+        for confirmation in confirmations.order_by("-campaign__year")
+    ]
+    headings = ["Année", "Demandée le", "Date de réponse", "Réponse"]
+    return TableSection("Confirmations annuelles", headings, rows, "Aucune confirmation demandée.")
 
 
 def format_proposal_link(confirmation: Confirmation) -> str:

@@ -23,6 +23,7 @@ from association.membership.models import College, Due, DuesRate
 from association.membership.representatives.services import get_organisation_recipients
 from association.organisations.models import Department
 from cms.backoffice.transitions import ActionView
+from cms.backoffice.views.inspection import ActionButton, arrange_actions
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO, euros, format_count
@@ -163,8 +164,8 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
             "late_url": self.list_url(state=DueState.LATE),
             "departments": self.departments,
             "department": self.department,
-            "rates": DuesRate.objects.filter(year=self.year).count(),
-            "acts": self.get_action_links() if self.user_has_permission("manage") else [],
+            "rates": self.has_rates,
+            **arrange_actions(self.get_action_buttons() if self.user_has_permission("manage") else []),
         }
 
     def list_url(self, **query: object) -> str:
@@ -172,12 +173,25 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
             query["department"] = self.department.pk
         return reverse("due:index", query={"year": self.year} | query)
 
-    def get_action_links(self) -> list[dict[str, str]]:
-        """Return the URL, label and icon of each bulk action, in the order they are used during a year."""
-        views = [CopyRatesView, PrepareView, CallAllView, RemindAllView]
+    @cached_property
+    def has_rates(self) -> bool:
+        return DuesRate.objects.filter(year=self.year).exists()
+
+    def get_action_buttons(self) -> list[ActionButton]:
+        """Return the bulk actions in the order they are used during a year. The next one is primary."""
+        if not self.rows:
+            next_view = PrepareView if self.has_rates else CopyRatesView
+        else:
+            next_view = RemindAllView if self.total.late_number else CallAllView
         return [
-            {"url": reverse(f"due:{view.name}", args=[self.year]), "label": view.label, "icon": view.icon}
-            for view in views
+            {
+                "url": reverse(f"due:{view.name}", args=[self.year]),
+                "label": view.label,
+                "icon": view.icon,
+                "is_destructive": False,
+                "is_primary": view is next_view,
+            }
+            for view in (CopyRatesView, PrepareView, CallAllView, RemindAllView)
         ]
 
 

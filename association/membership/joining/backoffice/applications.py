@@ -22,7 +22,7 @@ from association.membership.rules.lifecycle import Status
 from association.organisations.rules.duplicates import REASONS
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record, mailto
 from cms.backoffice.filters import CHECKBOXES
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 
@@ -147,7 +147,11 @@ class ApplicationInspectView(RecordInspectView):
         ]
         headings = ["Organisation", "Adresse", "Numéro", "Adhésion", "Ressemblance"]
         return TableSection(
-            "Organisations similaires déjà enregistrées", headings, rows, "Aucune : une fiche sera créée."
+            "Organisations similaires déjà enregistrées",
+            headings,
+            rows,
+            "Aucune : une fiche sera créée.",
+            tab=SUMMARY_TAB,
         )
 
     def format_match_reasons(self, organisation: Organisation, reasons: Iterable[str]) -> str:
@@ -171,7 +175,11 @@ class ApplicationInspectView(RecordInspectView):
             ]
         visible_rows = rows if self.request.user.has_perm("people.view_person") else []
         return TableSection(
-            "Personnes déjà connues", ["Rôle", "Personne", "Référence", "Identité"], visible_rows, "Aucune."
+            "Personnes déjà connues",
+            ["Rôle", "Personne", "Référence", "Identité"],
+            visible_rows,
+            "Aucune.",
+            tab=SUMMARY_TAB,
         )
 
 

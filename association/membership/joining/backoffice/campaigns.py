@@ -17,7 +17,7 @@ from association.membership.models import SignatureCampaign
 from cms.backoffice.changes import hash_editable_state
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.transitions import TransitionView
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import french_date
@@ -175,6 +175,7 @@ class CampaignInspectView(RecordInspectView):
             ["Collège", "Ont signé", "Membres", "Taux"],
             [[row.college, row.signed, row.total, f"{row.percent} %"] for row in (*rows, total)],
             "Aucun membre.",
+            tab=SUMMARY_TAB,
         )
 
     def missing_section(self) -> TableSection:

@@ -16,7 +16,7 @@ from association.membership.leaving.rules import State as ExclusionState
 from association.membership.models import Application, Membership, SignatureCampaign
 from cms.backoffice import dashboard
 from cms.backoffice.display import display_value, link_to_record
-from cms.backoffice.views.inspection import FieldsSection, Notice, TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, FieldsSection, Notice, TableSection
 from cms.core.dated import today as this_day
 from cms.core.french import french_date
 
@@ -76,7 +76,14 @@ def _signing_links_section(membership: Membership) -> list[TableSection]:
         ]
         for link in links
     ]
-    return [TableSection("Liens de signature", ["Objet", "À", "Adresse", "Dernier envoi", "Validité"], rows)]
+    return [
+        TableSection(
+            "Liens de signature",
+            ["Objet", "À", "Adresse", "Dernier envoi", "Validité"],
+            rows,
+            tab="Signatures",
+        )
+    ]
 
 
 def _resignation_section(membership: Membership) -> list[FieldsSection]:
@@ -110,7 +117,11 @@ def _exclusions_section(membership: Membership) -> list[TableSection]:
         ]
         for procedure in procedures
     ]
-    return [TableSection("Procédures de radiation", ["Ouverte le", "Motif", "Audition", "Statut"], rows)]
+    return [
+        TableSection(
+            "Procédures de radiation", ["Ouverte le", "Motif", "Audition", "Statut"], rows, tab=SUMMARY_TAB
+        )
+    ]
 
 
 # Dashboard panels.

@@ -57,7 +57,9 @@ def build_representations_section(person: Person, user: User) -> TableSection | 
         for row in rows
     ]
     headings = ["Organisation", "Qualité", "À partir du", "Jusqu’au", "Désigné par"]
-    return TableSection("Organisations représentées", headings, cells, "Aucune organisation.")
+    return TableSection(
+        "Organisations représentées", headings, cells, "Aucune organisation.", tab="Instances et groupes"
+    )
 
 
 def _format_dates(row: Representative) -> list[str]:

@@ -1,0 +1,119 @@
+"""The sections of a facility's detail page: 3C attachments, associated sites, activity, DCC deployment."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from django.db.models import Q
+from django.urls import reverse
+
+from association.organisations.backoffice import sections
+from association.organisations.models import Organisation
+from care.entries.status import get_entry_status
+from care.models import AssociatedSite, CentreAttachment, DccDeployment, DeclaredActivity
+from cms.backoffice.display import link_to_record
+from cms.backoffice.views.editing import RecordCreateView
+from cms.backoffice.views.inspection import TableSection
+from cms.core.french import french_date
+from cms.core.primary_keys import parse_pk
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+
+class FacilityRecordCreateView(RecordCreateView):
+    """The create view of a record about a facility. `?etablissement=<pk>` preselects the facility."""
+
+    def get_initial(self):
+        facility = Organisation.objects.filter(pk=parse_pk(self.request.GET.get("etablissement"))).first()
+        field_name = "facility" if self.model is CentreAttachment else "organisation"
+        return super().get_initial() | ({field_name: facility} if facility else {})
+
+
+def _add_creation_link(
+    section: TableSection, model_name: str, label: str, organisation: Organisation, user: User
+) -> TableSection | None:
+    """Offer to add a row if the organisation is a health facility. Otherwise hide an empty section."""
+    if organisation.finess and user.has_perm(f"care.add_{model_name}"):
+        section.add_link = (label, reverse(f"{model_name}:add", query={"etablissement": organisation.pk}))
+    return section if section.rows or section.add_link else None
+
+
+@sections.register
+def build_attachments_section(organisation: Organisation, user: User) -> TableSection | None:
+    """List the 3Cs of a facility, or the facilities of a 3C."""
+    if not user.has_perm("care.view_centreattachment"):
+        return None
+    attachments = CentreAttachment.objects.filter(Q(facility=organisation) | Q(centre=organisation))
+    rows = [
+        [
+            link_to_record(attachment, str(attachment.facility)),
+            link_to_record(attachment.centre),
+            french_date(attachment.start_on),
+            french_date(attachment.end_on - timedelta(days=1)) if attachment.end_on else "",
+        ]
+        for attachment in attachments.select_related("facility", "centre")
+    ]
+    headings = ["Établissement", "3C", "À partir du", "Jusqu’au"]
+    section = TableSection("Rattachements aux 3C", headings, rows, "Aucun.", tab="Offre de soins")
+    return _add_creation_link(section, "centreattachment", "Rattacher à un 3C", organisation, user)
+
+
+@sections.register
+def build_associated_sites_section(organisation: Organisation, user: User) -> TableSection | None:
+    """List the agreements in which the organisation is the associated site or the licensed facility."""
+    if not user.has_perm("care.view_associatedsite"):
+        return None
+    sites = AssociatedSite.objects.filter(Q(organisation=organisation) | Q(partner=organisation))
+    sites = sites.select_related("organisation", "partner")
+    rows = [
+        [
+            link_to_record(site, str(site.organisation)),
+            link_to_record(site.partner),
+            french_date(site.agreed_on),
+            get_entry_status(site),
+        ]
+        for site in sites.prefetch_related("changes", "partner__licences__activity")
+    ]
+    headings = ["Site associé", "Établissement autorisé", "Convention du", "Statut"]
+    return TableSection("Sites associés", headings, rows, tab="Offre de soins") if rows else None
+
+
+@sections.register
+def build_declared_activity_section(organisation: Organisation, user: User) -> TableSection | None:
+    if not user.has_perm("care.view_declaredactivity"):
+        return None
+    activities = DeclaredActivity.objects.filter(organisation=organisation).select_related("activity")
+    rows = [
+        [
+            link_to_record(declared, str(declared.activity)),
+            str(declared.year),
+            declared.count,
+            declared.threshold_status,
+        ]
+        for declared in activities.order_by("-year", "pk")
+    ]
+    headings = ["Activité", "Année", "Déclaré", "Seuil"]
+    section = TableSection("Activité déclarée", headings, rows, "Aucune.", tab="Activité")
+    return _add_creation_link(section, "declaredactivity", "Ajouter une activité", organisation, user)
+
+
+@sections.register
+def build_dcc_section(organisation: Organisation, user: User) -> TableSection | None:
+    if not user.has_perm("care.view_dccdeployment"):
+        return None
+    rows = [
+        [
+            link_to_record(deployment, deployment.get_stage_display()),
+            french_date(deployment.in_use_on),
+            deployment.trained_count,
+            deployment.accounts,
+        ]
+        for deployment in DccDeployment.objects.filter(organisation=organisation)
+    ]
+    headings = ["Avancement", "En service le", "Personnes formées", "Comptes"]
+    section = TableSection("Déploiement du DCC", headings, rows, "Non suivi.", tab="Activité")
+    if rows:
+        return section
+    return _add_creation_link(section, "dccdeployment", "Suivre le déploiement", organisation, user)
