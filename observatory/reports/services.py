@@ -110,7 +110,9 @@ def freeze_edition(
         kind=kind, year=year, number=number, reason=reason, content=content, frozen_by=user,
         file=ContentFile(pdf, f"{uuid.uuid4().hex}.pdf"), sha256=compute_edition_checksum(content, pdf),
     )  # fmt: skip
-    audit.record(edition, "observatory.freeze", user=user)
+    audit.record(
+        edition, "observatory.freeze", user=user, changes={"reason": ["", reason]} if reason else None
+    )
     return edition
 
 

@@ -274,7 +274,8 @@ def cancel_session(*, session: CourseSession, reason: str, user: User | None = N
         raise BusinessRuleError("Indiquez le motif : il sera affiché sur la page de la formation.")
     session.cancelled_on, session.cancellation_reason = today(), reason.strip()[:200]
     session.save()
-    audit.record(session, "catalogue.cancel_session", user=user, changes={"cancelled_on": [None, today()]})
+    changes = {"cancelled_on": [None, today()], "cancellation_reason": ["", session.cancellation_reason]}
+    audit.record(session, "catalogue.cancel_session", user=user, changes=changes)
     cancelling.cancel_all(session, user)
     return session
 

@@ -32,4 +32,4 @@ ACTIONS = {
     "charter.adopt_text": "Texte de la charte adopté",
 }
 
-audit.register(ACTIONS)
+audit.register(ACTIONS, fields={"amount": "montant"})

@@ -171,7 +171,9 @@ def _change_status(
             group=group, status=change.begins, start_on=on, decision=decision, reason=reason
         )
         data["period"] = new_period.pk
-    changes: dict[str, list] = {"status": [get_last_status(history), change.begins], "on": [None, on]}
+    statuses = (get_last_status(history), change.begins)
+    labels = [StatusPeriod.Status(status).label if status else None for status in statuses]
+    changes: dict[str, list] = {"status": labels, "on": [None, on]}
     changes |= {name: ["", text] for name, text in (("decision", decision), ("reason", reason)) if text}
     audit.record(group, AUDIT_ACTIONS[action], user=user, data=data, changes=changes)
     return group

@@ -160,13 +160,15 @@ def _convert_button(button: BaseButton) -> ActionButton:
     }
 
 
-def arrange_actions(actions: Sequence[ActionButton]) -> dict[str, Any]:
+def arrange_actions(
+    actions: Sequence[ActionButton], minor_actions: Sequence[ActionButton] = ()
+) -> dict[str, Any]:
     """Return the context of `backoffice/actions.html`: one primary action, and the others for the menu.
 
     The primary action is the first one marked `is_primary` or, if there is none, the first that is not
-    destructive. Destructive actions come last in the menu.
+    destructive. It is never one of the `minor_actions`. Destructive actions come last in the menu.
     """
-    ordered = sorted(actions, key=lambda action: action["is_destructive"])
+    ordered = sorted([*actions, *minor_actions], key=lambda action: action["is_destructive"])
     candidates = [action for action in actions if action["is_primary"]]
     candidates += [action for action in actions if not action["is_destructive"]]
     primary = candidates[0] if candidates else None
@@ -309,13 +311,10 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc
             if not isinstance(section, FieldsSection) or section.rows
         ]
         actions = self.get_action_buttons()
-        all_actions = [
-            *map(_convert_button, sorted(self.header_buttons)),
-            *actions,
-            *map(_convert_button, self.get_header_more_buttons()),
-        ]
+        main_actions = [*map(_convert_button, self.header_buttons), *actions]
+        minor_actions = [_convert_button(button) for button in self.get_header_more_buttons()]
         return context | {
-            **arrange_actions(all_actions),
+            **arrange_actions(main_actions, minor_actions),
             "notices": self.get_notices(),
             "sections": sections,
             "tabs": build_tabs(sections),

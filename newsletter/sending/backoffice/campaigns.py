@@ -152,7 +152,7 @@ class CampaignInspectView(RecordInspectView):
                 ["Destinataire"],
                 [
                     [join_with_line_breaks(delivery.values.get("nom"), delivery.address)]
-                    for delivery in excluded.filter(why=reason)[:MAX_LISTED_DELIVERIES]
+                    for delivery in excluded.filter(reason=reason)[:MAX_LISTED_DELIVERIES]
                 ],
                 tab="Non délivrés",
             )

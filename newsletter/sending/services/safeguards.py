@@ -59,7 +59,7 @@ def pause_automatically(campaign: Campaign, reason: str) -> None:
         return
     campaign.state, campaign.pause_reason = Campaign.State.PAUSED, reason
     campaign.save(update_fields=["state", "pause_reason"])
-    audit.record(campaign, "sending.hold")
+    audit.record(campaign, "sending.hold", changes={"pause_reason": ["", reason]})
     for address in get_staff_emails(pk=campaign.approved_by_id, reading=campaign):
         queue_email(
             kind="sending.held",

@@ -14,7 +14,7 @@ from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.views.editing import RecordCreateView
-from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import french_date
@@ -135,7 +135,7 @@ class BaseCourseInspectView(RecordInspectView):
             for session in self.object.sessions.order_by("-starts_at")[:20]
         ]  # fmt: skip
         headings = ["Date", "Lieu", "Statut", "Places réservées"]
-        return TableSection("Sessions", headings, rows, "Aucune session pour l’instant.", tab=SUMMARY_TAB)
+        return TableSection("Sessions", headings, rows, "Aucune session pour l’instant.", tab="Sessions")
 
     def needs(self) -> TableSection:
         rows = [

@@ -11,7 +11,7 @@ from cms.backoffice.display import AbsoluteDateColumn, display_value
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.transitions import TransitionView
-from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date, french_time
 from cms.site.pages.templatetags.figures import figure
@@ -175,9 +175,7 @@ class BaseSessionInspectView(RecordInspectView):
             for slot in self.object.slots.prefetch_related("trainers__person")
         ]
         headings = ["Jour", "Heures", "Lieu", "Intervenants"]
-        return TableSection(
-            "Demi-journées", headings, rows, "Aucune : la date reste à fixer.", tab=SUMMARY_TAB
-        )
+        return TableSection("Demi-journées", headings, rows, "Aucune : la date reste à fixer.")
 
     def get_restricted_fields(self) -> list[str]:
         """Return the video-conference link field, only for users who may change the session."""

@@ -164,8 +164,13 @@ def send_back(*, charter: FundingCharter, note: str, user: User) -> FundingChart
     if not note.strip():
         raise BusinessRuleError("Indiquez les corrections à apporter.")
     charter.review_note = note.strip()[:1000]
+    previous_state = State(charter.state)
     reset_checks(charter, ChangedPart.FUNDING)
-    audit.record(charter, "charter.send_back", user=user)
+    changes = {
+        "state": [previous_state.label, State(charter.state).label],
+        "review_note": ["", charter.review_note],
+    }
+    audit.record(charter, "charter.send_back", user=user, changes=changes)
     return charter
 
 

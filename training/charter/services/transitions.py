@@ -63,6 +63,8 @@ def apply_charter_action(
         setattr(charter, name, value)
     charter.save()
     changes = {"state": [State(before).label, after.label]}
+    if values.get("closing_note"):
+        changes["closing_note"] = ["", charter.closing_note]
     audit.record(charter, f"charter.{action}", user=user, changes=changes)
     return charter
 

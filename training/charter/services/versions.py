@@ -87,7 +87,8 @@ def open_version(
     if previous:
         _copy_lines_and_interests(previous, charter)
     sync_interests_with_team(charter)
-    audit.record(charter, "charter.open", user=user, data={"version": charter.version})
+    changes = {"reason": ["", charter.reason]} if charter.reason else None
+    audit.record(charter, "charter.open", user=user, data={"version": charter.version}, changes=changes)
     return charter
 
 

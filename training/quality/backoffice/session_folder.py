@@ -53,7 +53,7 @@ class ProofsPart(DetailPart):
                 if attachment.kind == proof
             ]
             rows.append([capfirst(proof.label), self.state(proof), display_value([*files, links])])
-        return [TableSection("Preuves pour l’audit", ["Pièce", "Statut", "Documents"], rows)]
+        return [TableSection("Preuves pour l’audit", ["Pièce", "Statut", "Documents"], rows, tab="Preuves")]
 
     def state(self, proof: Proof) -> str:
         if proof not in self.proofs.gaps:

@@ -125,7 +125,6 @@ class UpdateParticipantsView(ParticipantListView):
 class RemindView(BaseRemindView, ParticipantListView):
     meeting_action = MeetingAction.REMIND
     service = staticmethod(convocation.send_meeting_reminders)
-    is_primary = True
 
     @cached_property
     def recipients(self):

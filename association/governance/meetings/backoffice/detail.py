@@ -50,9 +50,8 @@ class MeetingInspectView(RecordInspectView):
                     label,
                     url=reverse(f"meeting:{name}", args=[meeting.pk]),
                     icon_name="download",
-                    priority=position,
                 )
-                for position, (label, name) in enumerate(downloads)
+                for label, name in downloads
             ]
         buttons = []
         if meeting.state in (State.CONVENED, State.OPEN) and self.request.user.has_perm(

@@ -1,0 +1,40 @@
+"""The lists that the directories add to the detail page of a facility."""
+
+import pytest
+
+from association.organisations.models import CancerActivity
+from care.models import AssociatedSite, DccDeployment, DeclaredActivity
+from cms.backoffice.roles import Role
+from tests.care import making
+
+pytestmark = pytest.mark.django_db
+HEADINGS = {"Rattachements aux 3C", "Sites associés", "Activité déclarée", "Déploiement du DCC"}
+
+
+def get_sections(client, organisation):
+    sections = client.get(organisation.get_backoffice_url()).context["sections"]
+    return {section.heading: section for section in sections if section.heading in HEADINGS}
+
+
+def test_facility_lists_are_shown_to_directory_managers_only(staff_client):
+    hospital = making.facility()
+    making.centre(hospital)
+    AssociatedSite.objects.create(
+        directory="associatedsite", slug="chimio", organisation=making.facility(), partner=hospital
+    )
+    DeclaredActivity.objects.create(
+        organisation=hospital, activity=CancerActivity.objects.first(), year=2025, count=80
+    )
+    DccDeployment.objects.create(organisation=hospital, stage=DccDeployment.Stage.values[0])
+    sections = get_sections(staff_client(Role.DIRECTORY_MANAGER), hospital)
+    assert {heading: len(section.rows) for heading, section in sections.items()} == dict.fromkeys(HEADINGS, 1)
+    assert get_sections(staff_client(Role.MEMBERSHIP_ADMINISTRATOR), hospital) == {}
+
+
+def test_add_links_preselect_the_facility(staff_client):
+    hospital, manager = (
+        making.facility("Hôpital du Lac", finess="310781406"),
+        staff_client(Role.DIRECTORY_MANAGER),
+    )
+    urls = [section.add_link[1] for section in get_sections(manager, hospital).values()]
+    assert ["Hôpital du Lac" in manager.get(url).text for url in urls] == [True] * 3

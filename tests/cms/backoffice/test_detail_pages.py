@@ -1,0 +1,56 @@
+"""How a detail page groups its sections into tabs and chooses its primary action."""
+
+import pytest
+
+from cms.backoffice.views.inspection import (
+    SUMMARY_TAB,
+    CollapsedTableSection,
+    FieldsSection,
+    TableSection,
+    arrange_actions,
+    build_tabs,
+)
+
+
+def table(heading, **options):
+    return TableSection(heading, [], [], **options)
+
+
+def action(label):
+    """Return an action that is primary if its label ends with "*", and destructive if with "!"."""
+    return {"label": label, "is_primary": label.endswith("*"), "is_destructive": label.endswith("!")}
+
+
+def test_sections_are_grouped_into_tabs():
+    sections = [
+        table("À faire"),
+        table("Rôles"),
+        CollapsedTableSection("Rôles terminés", [], []),
+        FieldsSection("Suivi"),
+        table("Convoqués", tab="Participants"),
+        table("Alertes", tab=SUMMARY_TAB),
+        table("Pouvoirs", tab="Participants"),
+    ]
+    assert [(tab.id, [section.heading for section in tab.sections]) for tab in build_tabs(sections)] == [
+        ("onglet-resume", ["À faire", "Suivi", "Alertes"]),
+        ("onglet-roles", ["Rôles", "Rôles terminés"]),
+        ("onglet-participants", ["Convoqués", "Pouvoirs"]),
+    ]
+
+
+def test_short_page_has_no_tabs():
+    assert build_tabs([FieldsSection("Cotisation"), FieldsSection("Appel"), table("Paiements")]) == []
+
+
+@pytest.mark.parametrize(
+    ("labels", "primary", "others"),
+    [
+        (["edit", "admit*", "sign*"], "admit*", ["edit", "sign*", "history"]),
+        (["close!", "edit"], "edit", ["history", "close!"]),
+        (["close!"], None, ["history", "close!"]),
+    ],
+)
+def test_one_action_is_primary_and_destructive_ones_come_last(labels, primary, others):
+    context = arrange_actions([action(label) for label in labels], [action("history")])
+    assert context["primary_action"] == (primary and action(primary))
+    assert context["other_actions"] == [action(label) for label in others]
