@@ -76,7 +76,7 @@ def build_public_bodies(bodies: Iterable[Body]) -> list[PublicBody]:
     mandates = mandates.annotate(profile=Subquery(profile[:1]))
     seats = Seat.objects.active().filter(body__in=bodies).select_related("college").order_by("order", "pk")
     seats_by_body = {body.pk: [] for body in bodies}
-    for seat in seats.prefetch_related(Prefetch("mandates", mandates, to_attr="sitting")):
+    for seat in seats.prefetch_related(Prefetch("mandates", mandates, to_attr="active_mandates")):
         holders = {row.kind: _build_seat_holder(row, seat) for row in seat.active_mandates}
         public_seat = PublicSeat(seat, holders.get(Mandate.Kind.HOLDER), holders.get(Mandate.Kind.DEPUTY))
         seats_by_body[seat.body_id].append(public_seat)

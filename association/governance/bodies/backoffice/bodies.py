@@ -190,7 +190,7 @@ class BodyInspectView(RecordInspectView):
     def get_summary(self):
         body = self.object
         kind = [] if body.name == body.get_kind_display() else [body.get_kind_display()]
-        return " · ".join([*kind, body.get_part_display(), format_seat_count(body)])
+        return " · ".join([*kind, body.get_role_display(), format_seat_count(body)])
 
     def get_notices(self):
         body, notices = self.object, []
@@ -298,7 +298,7 @@ class BodyViewSet(RecordViewSet):
     list_display = [
         "name",
         Column("get_kind_display", label="Nature", sort_key="kind", classname="bo-wide"),
-        Column("get_part_display", label="Rôle", sort_key="role", classname="bo-wide"),
+        Column("get_role_display", label="Rôle", sort_key="role", classname="bo-wide"),
         Column("seats", label="Sièges", accessor=format_seat_count),
         BooleanColumn("published", label="Sur le site", classname="bo-wide"),
     ]
@@ -306,7 +306,7 @@ class BodyViewSet(RecordViewSet):
         ("Instance", "name"),
         ("Nom court", "short_name"),
         ("Nature", "get_kind_display"),
-        ("Rôle", "get_part_display"),
+        ("Rôle", "get_role_display"),
         ("Sièges", "seat_count"),
         ("Pourvus", "filled_count"),
         ("Durée d’un mandat, en années", "term_years"),
