@@ -46,7 +46,7 @@ def count_seats_by_status(kind):
     belonging = dict(holders.values_list("seat", "is_affiliated"))
     for seat in Seat.objects.filter(body__kind=kind).prefetch_related("mandates"):
         terms = [mandate.term for mandate in seat.mandates.all()]
-        assert not any(find_term_conflict(terms, term, mandates.clashes) for term in terms), seat
+        assert not any(find_term_conflict(terms, term, mandates.conflict_rules) for term in terms), seat
         counts[
             get_seat_status(terms, timezone.localdate(), is_affiliated=belonging.get(seat.pk, True)).value
         ] += 1

@@ -47,7 +47,7 @@ def test_seat_reserved_for_general_practitioner_rejects_others(director):
 def test_staff_record_network_through_which_member_joined(director):
     member = factories.member()
     director.post(f"/admin/membership/reseau/{member.pk}/", {"through": "Réseau du Gers"})
-    assert Membership.objects.get().through == "Réseau du Gers"
+    assert Membership.objects.get().territorial_network == "Réseau du Gers"
 
 
 def test_self_assessment_preselects_its_own_six_indicators(director):

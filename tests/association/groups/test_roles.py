@@ -67,7 +67,7 @@ def test_role_can_be_added_to_suspended_group(thorax, anne):
 
 
 def test_role_must_end_after_it_starts(thorax, anne):
-    with pytest.raises(BusinessRuleError, match="La fin ne peut pas précéder le début"):
+    with pytest.raises(BusinessRuleError, match="postérieure à la date de début"):
         enter(thorax, anne, end_on=JANUARY)
     row = enter(thorax, anne)
     with pytest.raises(BusinessRuleError, match="il ne peut pas se terminer avant"):

@@ -133,7 +133,7 @@ def test_representation_is_corrected_under_same_rules(hospital):
         representatives.correct(row=row, **values)
     with pytest.raises(BusinessRuleError, match="déjà un titulaire"):
         representatives.correct(row=deputy, **values)
-    with pytest.raises(BusinessRuleError, match="La fin ne peut pas précéder"):
+    with pytest.raises(BusinessRuleError, match="doit être postérieure"):
         representatives.correct(row=row, **values | {"end_on": JANUARY})
 
 

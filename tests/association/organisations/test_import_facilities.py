@@ -133,8 +133,8 @@ def test_non_profit_sector_is_not_overwritten_by_private():
         ({"email": "pas une adresse"}, "email", "pas une adresse", "adresse e-mail"),
         ({"url": "javascript:alert(1)"}, "url", "javascript:alert(1)", "site internet"),
         ({"ref_date": "31/02/2020"}, "ref_date", "31/02/2020", "n’existe pas"),
-        ({"ref_date": "01/01/1900"}, "ref_date", "01/01/1900", "vraisemblable"),
-        ({"ref_date": "01/01/2999"}, "ref_date", "01/01/2999", "vraisemblable"),
+        ({"ref_date": "01/01/1900"}, "ref_date", "01/01/1900", "doit être comprise entre"),
+        ({"ref_date": "01/01/2999"}, "ref_date", "01/01/2999", "doit être comprise entre"),
     ],
 )
 def test_invalid_cell_rejects_row_and_is_named(cells, column, value, text):
