@@ -106,7 +106,7 @@ def open_acknowledgement_round(
     """Open a round and e-mail its audience.
 
     Args:
-        audience: The audience, a AcknowledgementRound.Bound value.
+        audience: The audience, an AcknowledgementRound.Audience value.
 
     Raises:
         BusinessRuleError: The audience is empty, or already has an open round for this text.

@@ -234,11 +234,11 @@ def test_synthesis_is_anonymous_and_closes_cycle(manager):
 def test_crisis_starts_survey_immediately_then_every_15_days(site):
     (part,) = (candidate for candidate in crisis_kit.get_parts() if isinstance(candidate, SentinelsPart))
     making.sentinel()
-    assert "1 structure" in part.prepare(Crisis(), None)[0]
+    assert "1 structure" in part.describe_announcement(Crisis(), None)[0]
     crisis = Crisis.objects.create(title="Crise", state="on", begun_at=factories.now())
     for _ in range(2):
         part.announce(crisis, None, None)
-    assert (len(written("ask")), part.prepare(crisis, None), services.get_next_opening_date()) == (
+    assert (len(written("ask")), part.describe_announcement(crisis, None), services.get_next_opening_date()) == (
         1,
         [],
         on(16),

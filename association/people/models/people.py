@@ -121,10 +121,6 @@ class Person(ClusterableModel):
     created_at = models.DateTimeField("créée le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
-    #: The dates of the latest declaration of interests, on querysets that annotate them.
-    declared_on: date | None
-    declared_until: date | None
-
     objects = PersonQuerySet.as_manager()
 
     class Meta:

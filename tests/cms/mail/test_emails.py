@@ -22,7 +22,7 @@ PARTS = {
     "groups/meeting_details",
     "care/includes/otherwise",
     "groups/answers",
-    "governance/facts",
+    "governance/meeting_details",
     "registration/facts",
     "registration/other_dates",
     "registration/price",

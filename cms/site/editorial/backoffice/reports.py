@@ -173,7 +173,7 @@ class LinkFilterSet(WagtailFilterSet):
 
 
 def format_link_target(link: PageLink) -> str:
-    if link.outside_id is None:
+    if link.external_url_id is None:
         return link.target
     return format_html('<a href="{}" rel="noreferrer">{}</a>', link.target, link.target)
 

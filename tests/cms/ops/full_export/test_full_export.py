@@ -107,6 +107,9 @@ def test_export_excludes_secret_columns():
     harmless = {
         "file_hash",
         "address_hash",
+        "holder_name_hash",
+        "key_fingerprint",
+        "source_key",
     }  # These hash data that is also exported, or cannot be traced without the data key.
     field_labels = {
         f"{model._meta.label_lower}.{field.name}"
