@@ -2,7 +2,7 @@
 
 from django.apps import apps
 from django.templatetags.static import static
-from django.urls import path, reverse_lazy
+from django.urls import include, path, reverse_lazy
 from django.utils.html import format_html_join
 from wagtail import hooks
 from wagtail.admin.menu import MenuItem
@@ -77,6 +77,7 @@ def back_office_css():
         "backoffice-acts",
         "backoffice-reading",
         "backoffice-home",
+        "backoffice-help",
     )
     links = ((static(f"css/{name}.css"),) for name in names)
     return format_html_join("\n", '<link rel="stylesheet" href="{}">', links)
@@ -91,9 +92,15 @@ def back_office_js():
 @hooks.register("register_admin_urls")
 def register_help_pages():
     return [
+        path("aide/", include("cms.backoffice.help")),
         path("nouveautes/", WhatsNewView.as_view(), name="whats_new"),
         path("mise-en-ligne/", LaunchChecklistView.as_view(), name="going_online"),
     ]
+
+
+@hooks.register("register_help_menu_item")
+def register_manual_item():
+    return MenuItem("Manuel", reverse_lazy("help:index"), name="manual", icon_name="help", order=1)
 
 
 @hooks.register("register_help_menu_item")
@@ -112,7 +119,7 @@ def register_going_online_item():
 @hooks.register("construct_help_menu")
 def hide_wagtail_help_items(request, menu_items):
     """Hide Wagtail's own help links, such as "What's new in Wagtail", which do not concern the staff."""
-    visible_names = ("keyboard-shortcuts-trigger", "whats-new", "going-online")
+    visible_names = ("manual", "keyboard-shortcuts-trigger", "whats-new", "going-online")
     menu_items[:] = [item for item in menu_items if item.name in visible_names]
 
 

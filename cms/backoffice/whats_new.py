@@ -5,26 +5,27 @@ Wagtail stores what each user has dismissed in `UserProfile.dismissibles`.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cache
-from itertools import takewhile
+from itertools import pairwise, takewhile
 
 from django.conf import settings
 from django.contrib.auth import get_user_model
 from django.db.models import Min
+from django.utils.safestring import mark_safe
 from django.views.generic import TemplateView
+from markdown_it.tree import SyntaxTreeNode
 from wagtail.admin.ui.components import Component
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 
-VERSION_HEADING = re.compile(r"^## (\S+) · (\d{4}-\d\d-\d\d)$", re.MULTILINE)
+from cms.backoffice.help import markdown
 
 
 @dataclass(frozen=True)
 class Version:
-    """One release: its number, its date, and a sentence or two for each change."""
+    """One release: its number, its date, and a sentence or two of HTML for each change."""
 
     number: str
     day: date
@@ -42,10 +43,12 @@ def parse_changelog(text: str) -> list[Version]:
     Each version is a heading such as "## 0.2.0 · 2026-12-21", followed by a bulleted list.
     """
     parsed = []
-    _, *parts = VERSION_HEADING.split(text)
-    for number, day, items in zip(parts[::3], parts[1::3], parts[2::3], strict=True):
-        changes = tuple(" ".join(item.split()) for item in items.split("\n- ")[1:])
-        parsed.append(Version(number, date.fromisoformat(day), changes))
+    for heading, items in pairwise(SyntaxTreeNode(markdown.parse(text)).children):
+        if heading.tag == "h2":
+            number, day = heading.children[0].content.split(" · ")
+            sources = (node.content for node in items.walk() if node.type == "inline")
+            changes = tuple(mark_safe(markdown.renderInline(source)) for source in sources)  # noqa: S308
+            parsed.append(Version(number, date.fromisoformat(day), changes))
     return parsed
 
 

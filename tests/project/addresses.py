@@ -157,6 +157,7 @@ VALUES = (
         ("/admin/settings/", "pk"): lambda: settings_pk(),
         ("/admin/documents/", "uploaded_file_id"): lambda: uploaded(Document),
         ("/admin/images/", "uploaded_file_id"): lambda: uploaded(Image),
+        ("/admin/aide/", "slug"): lambda: "premiers-pas",
         ("/admin/imports/", "pk"): lambda: pk(ImportBatch),
         ("/admin/imports/", "line"): lambda: get_first_row(ImportRow).line,
         ("/admin/imports/<int:pk>/lignes/<int:line>/retenir/", "line"): lambda: 3,

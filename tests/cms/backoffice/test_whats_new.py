@@ -26,10 +26,10 @@ def test_the_changelog_begins_with_the_present_version():
 
 def test_changelog_is_parsed_into_versions_and_changes():
     changelog_text = (
-        "# Titre\n\n## 1.3 · 2027-04-01\n\n- Une\n  suite\n- Deux\n\n## 1.2 · 2027-03-01\n\n- Trois\n"
+        "# Titre\n\n## 1.3 · 2027-04-01\n\n- Une\n  suite\n- **Deux**\n\n## 1.2 · 2027-03-01\n\n- Trois\n"
     )
     assert [(entry.number, entry.changes) for entry in parse_changelog(changelog_text)] == [
-        ("1.3", ("Une suite", "Deux")),
+        ("1.3", ("Une\nsuite", "<strong>Deux</strong>")),
         ("1.2", ("Trois",)),
     ]
 
