@@ -185,7 +185,7 @@ CRITERIA = {
         ),
         Criterion(
             "letter",
-            "Abonnement à une lettre",
+            "Abonnement à une newsletter",
             lambda: [(_get_current_subscriptions(), "person", "newsletter")],
             _model_choices(lambda: Newsletter.objects.filter(in_use=True)),
         ),

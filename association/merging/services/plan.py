@@ -35,7 +35,7 @@ class FieldComparison:
         """Return the (code, label) options that resolve a conflict."""
         options = [(SURVIVOR, self.survivor_display), (ABSORBED, self.absorbed_display)]
         return (
-            [*options, (BOTH, "Les deux, l’un après l’autre")] if self.merge_field.can_keep_both else options
+            [*options, (BOTH, "Les deux valeurs, à la suite")] if self.merge_field.can_keep_both else options
         )
 
     def values(self) -> tuple:
@@ -64,7 +64,7 @@ class MergePlan:
         return [comparison for comparison in self.compared if comparison.is_conflict]
 
     def get_moved_row_counts(self) -> list[tuple[int, str]]:
-        """Return (count, French name) for the rows that move to the surviving record: (3, "affiliations")."""
+        """Return (count, French name) for the rows that move to the surviving record: (3, "postes")."""
         counts: dict[Relation, int] = {}
         for relation, step in self.steps:
             if isinstance(step, Move) and relation.plural:

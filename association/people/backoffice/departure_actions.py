@@ -11,25 +11,31 @@ from cms.core.dated import today
 
 class DepartureForm(forms.Form):
     reason = forms.ChoiceField(
-        label="Ce qui est arrivé", choices=Person.DepartureReason, widget=forms.RadioSelect
+        label="Motif", choices=Person.DepartureReason, widget=forms.RadioSelect
     )
     on = DatePickerField(
-        "Depuis le", initial=today, help_text="Ce jour-là, la personne ne participe plus au réseau."
+        "Depuis le",
+        initial=today,
+        help_text="À partir de cette date, la personne ne participe plus au réseau.",
     )
 
 
 class RecordDepartureView(TransitionView):
-    slug, label, icon = "deces-ou-depart", "Noter un décès ou un départ", "cross"
+    slug, label, icon = "deces-ou-depart", "Enregistrer un décès ou un départ", "cross"
     form_class = DepartureForm
     is_destructive = True
     service, service_argument = staticmethod(departures.record_departure), "person"
     success_message = "tout a pris fin."
     template_name = "backoffice/people/departure.html"
     consequences = [
-        "Tout ce qui suit prend fin ce jour-là, et plus aucun message ne part à cette personne.",
-        "Sauf si elle représente un adhérent ou occupe un siège : son adresse reçoit un avis de fin de "
-        "fonctions, sans le motif, puis un autre si quelqu’un use de sa voix là où elle était convoquée.",
-        "Son compte est fermé si elle est décédée ; sinon, elle y garde ses certificats.",
+        "Les éléments ci-dessous prennent fin à cette date. La personne ne reçoit plus aucun e-mail.",
+        (
+            "Exception : si elle représente un adhérent ou occupe un siège, "
+            "un avis de fin de fonctions, sans "
+            "le motif, est envoyé à son adresse. Un autre avis est envoyé si quelqu’un vote à sa place à une "
+            "séance où elle était convoquée."
+        ),
+        "En cas de décès, son compte est fermé. Sinon, elle y garde l’accès à ses certificats.",
     ]
 
     @classmethod
@@ -44,10 +50,16 @@ class RecordDepartureView(TransitionView):
 class UndoDepartureView(TransitionView):
     slug, label, icon = "annuler-le-depart", "Annuler le décès ou le départ", "rotate"
     consequences = [
-        "Ses affiliations, représentations, sièges et rôles reprennent comme avant, sauf ceux que quelqu’un "
-        "d’autre a pris depuis.",
-        "Ses inscriptions aux formations et ses invitations ne reviennent pas : refaites-les.",
-        "Un e-mail lui dit que sa fiche avait été fermée par erreur.",
+        (
+            "Ses postes, représentations, sièges et rôles sont rétablis, "
+            "sauf ceux attribués depuis à quelqu’un "
+            "d’autre."
+        ),
+        (
+            "Ses inscriptions aux formations et ses invitations ne sont pas rétablies : saisissez-les de "
+            "nouveau."
+        ),
+        "Un e-mail l’informe que sa fiche avait été fermée par erreur.",
     ]
 
     @classmethod
@@ -56,5 +68,5 @@ class UndoDepartureView(TransitionView):
 
     def perform(self, data):
         person, not_restored = departures.cancel_departure(person=self.object, user=self.request.user)
-        self.success_message = " ".join(["c’était une erreur, tout reprend.", *not_restored])
+        self.success_message = " ".join(["le décès ou le départ est annulé.", *not_restored])
         return person

@@ -42,7 +42,7 @@ def record_departure(*, person: Person, reason: str, on: date, user: User | None
     if person.has_departed():
         raise BusinessRuleError(person.departure_message)
     if on > today():
-        raise BusinessRuleError("Ce jour n’est pas encore venu : notez-le alors.")
+        raise BusinessRuleError("La date ne peut pas être dans le futur.")
     check_not_staff(person.user)
     email = person.preferred_email
     offices = [
@@ -85,7 +85,7 @@ def cancel_departure(*, person: Person, user: User | None = None) -> tuple[Perso
     """
     person = Person.objects.locked(person)
     if not person.has_departed():
-        raise BusinessRuleError("Aucun départ n’est noté pour cette personne.")
+        raise BusinessRuleError("Aucun départ n’est enregistré pour cette personne.")
     undo_data, departed_on = person.departure_undo_data or {}, person.departed_on
     person.departed_on, person.departure_reason, person.departure_undo_data = None, "", None
     person.save(update_fields=DEPARTURE_FIELDS)

@@ -69,7 +69,7 @@ def test_name_is_absent_after_page_and_note_are_corrected(site, staff_client, as
 
 
 def test_history_cleanup_is_refused_before_erasure(asked):
-    with pytest.raises(BusinessRuleError, match="pas fait"):
+    with pytest.raises(BusinessRuleError, match="pas encore été effectué"):
         clear_histories(request=asked, **NAME)
 
 
@@ -89,7 +89,7 @@ def test_directory_history_is_cleared_and_leftovers_are_reported(site, staff_cli
     data = NAME | {"last_name": "Le Gall", "phone": "0611223344"}
     page = client.post(reverse("erasurerequest:historiques", args=[asked.pk]), data, follow=True)
     assert not Change.objects.filter(before__regex="Gall|06 11").exists()
-    assert "se trouve encore dans : Personnes" in page.text
+    assert "figurent encore dans : Personnes" in page.text
     asked.refresh_from_db()
     assert asked.remaining_mentions["people.Person"]["keys"] == [colleague.pk]
 

@@ -14,7 +14,7 @@ from tests.cms.imports.files import states, upload
 from tests.factories import UserFactory
 from tests.racing import run_concurrently
 
-HEADINGS = ["N° FINESS", "Nom reçu", "Nature", "Téléphone"]
+HEADINGS = ["N° FINESS", "Raison sociale", "Nature", "Téléphone"]
 
 
 def rows(*names):
@@ -51,7 +51,7 @@ def test_record_changed_since_preview_aborts_and_reanalyses(user):
     site = Organisation.objects.create(name="A", finess="310781406", phone="05 62 00 00 00")
     batch = upload("organisations", rows("A", "B"))
     Organisation.objects.filter(pk=site.pk).update(phone="05 63 00 00 00")
-    with pytest.raises(StaleRowsError, match="la ligne 2 a été relue"):
+    with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=user)
     assert Organisation.objects.count() == 1
     assert batch.rows.get(line=2).changes["phone"] == ["05 63 00 00 00", "05 61 00 00 00"]
@@ -101,8 +101,8 @@ def test_similar_names_get_distinct_slugs(user):
     batch = upload(
         "organisations",
         [
-            ["Nom reçu", "Nature", "Commune"],
-            *(["LIGUE", "Autre (de fait)", town] for town in ("Albi", "Auch", "Foix")),
+            ["Raison sociale", "Nature", "Commune"],
+            *(["LIGUE", "Sans personnalité morale", town] for town in ("Albi", "Auch", "Foix")),
         ],
     )
     confirm(batch=batch, user=user)
@@ -114,8 +114,8 @@ def test_confirmation_runs_no_query_per_row(user, django_assert_max_num_queries)
     query_counts = []
     for row_count in (20, 200):
         lines = [
-            ["Nom reçu", "Nature"],
-            *([f"LIGUE {row_count} {i}", "Autre (de fait)"] for i in range(row_count)),
+            ["Raison sociale", "Nature"],
+            *([f"LIGUE {row_count} {i}", "Sans personnalité morale"] for i in range(row_count)),
         ]
         batch = upload("organisations", lines)
         with django_assert_max_num_queries(60) as queries:

@@ -65,7 +65,7 @@ def test_hard_bounce_suppresses_address_and_deletes_report(sent, box, newsletter
     assert box.messages == {}
     assert Suppression.objects.get().reason == "gone"
     assert [recipient.exclusion_reason for recipient in get_recipients(newsletter, press)] == [
-        "est écarté : l’adresse n’existe plus"
+        "adresse bloquée (l’adresse n’existe plus)"
     ]
 
 
