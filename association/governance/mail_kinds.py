@@ -12,7 +12,7 @@ KINDS = {
     "proxy_received": "Pouvoir reçu pour une séance",
     "deputy_released": "Suppléant libéré d’une séance",
     "deputy_away": "Suppléant empêché pour une séance",
-    "proxy_taken_back": "Pouvoir repris pour une séance",
+    "proxy_taken_back": "Pouvoir retiré pour une séance",
     "proxy_refused": "Pouvoir refusé pour une séance",
 }
 #: One of these e-mails may be a member's only warning that nobody will cast its vote.
@@ -24,9 +24,9 @@ for name, label in KINDS.items():
         f"governance.{name}", label, resend_advice=RESEND_HINT, is_security_warning=name in WARNING_KINDS
     )
 kinds.register(
-    "governance.acted_for_you", "Pouvoir ou présence notés par quelqu’un d’autre", is_security_warning=True
+    "governance.acted_for_you", "Pouvoir ou présence enregistrés par un tiers", is_security_warning=True
 )
 kinds.register("governance.seat_changed", "Changement des mandats d’un siège", is_security_warning=True)
 kinds.register("governance.candidate_withdrawn", "Candidature retirée", is_security_warning=True)
-kinds.register("governance.convocation_copy", "Exemplaire d’une convocation, pour qui la prépare")
-kinds.register("governance.seats_digest", "Sièges à suivre, chaque semaine")
+kinds.register("governance.convocation_copy", "Convocation envoyée en test")
+kinds.register("governance.seats_digest", "Récapitulatif hebdomadaire des sièges à suivre")

@@ -75,7 +75,7 @@ def describe_email_count(number: int) -> str:
     If sending is disabled, the phrase says that the e-mails are not sent.
     """
     if number == 0:
-        return "Aucun envoi d’e-mail"
+        return "Aucun e-mail à envoyer"
     if is_sending_disabled():
         return (
             "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)"

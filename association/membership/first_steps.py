@@ -22,7 +22,8 @@ def has_colleges() -> bool:
     "foundingtext:index",
     rank=30,
     permission="membership.add_foundingtext",
-    description="Les textes à signer pour devenir membre (convention, charte). Si vos statuts n’en prévoient pas, "
+    description="Les textes à signer pour devenir membre (convention, charte). Si vos statuts n’en "
+    "prévoient pas, "
     "indiquez-le dans Paramètres, « Règles d’adhésion ».",
 )
 def has_required_founding_texts() -> bool:
@@ -46,7 +47,8 @@ def has_active_memberships() -> bool:
     "representative:index",
     rank=70,
     permission="membership.add_representative",
-    description="Ils reçoivent les e-mails et les convocations de leur organisation. Vous pouvez tous les inviter "
+    description="Ils reçoivent les e-mails et les convocations de leur organisation. Vous pouvez "
+    "tous les inviter "
     "en une fois à créer leur compte.",
 )
 def has_onboarded_representatives() -> bool:

@@ -63,7 +63,8 @@ def run_preflight_checks(
     ]
     if not [part for part in parts if not part.is_empty]:
         return sorted(
-            [*problems, PreflightProblem("La newsletter est vide.")], key=lambda problem: not problem.is_blocking
+            [*problems, PreflightProblem("La newsletter est vide.")],
+            key=lambda problem: not problem.is_blocking,
         )
     content = content or render_issue_email(issue, now)
     for name in find_unknown_tags(f"{content.subject} {content.preheader} {content.text}"):

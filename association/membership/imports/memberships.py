@@ -235,7 +235,9 @@ class MembershipReader(LineReader):
             if kind and cells.get(day):
                 events.append(EventData(kind, cells[day], cells.get(decision) or "", cells.get(reason) or ""))
         if bool(cells.get("ending")) != bool(cells.get("ended_on")):
-            line_result.add_error("Indiquez à la fois la nature et la date de la fin d’adhésion.", "Fin : nature")
+            line_result.add_error(
+                "Indiquez à la fois la nature et la date de la fin d’adhésion.", "Fin : nature"
+            )
         signatures = [
             signature
             for name in SIGNATURE_COLUMN_TEXTS

@@ -27,7 +27,10 @@ kinds.register(
 )
 # This is secret like the password reset e-mail, or its text would show staff who has an account.
 kinds.register(
-    "people.no_new_account", "Demande de mot de passe ou de compte sans suite", is_secret=True, has_unverified_recipient=True
+    "people.no_new_account",
+    "Demande de mot de passe ou de compte sans suite",
+    is_secret=True,
+    has_unverified_recipient=True,
 )
 kinds.register(
     "people.prove_presence",

@@ -65,7 +65,8 @@ class ApproveView(CampaignActionView):
         by_kind = queued.values_list("contact__kind").annotate(Count("pk"))
         sentences = [OUTDATED_WARNING] if campaign.is_outdated else []
         sentences += [
-            f"{format_large_count(number, 'personne recevra', 'personnes recevront')} « {campaign.subject} ».",
+            f"{format_large_count(number, 'personne recevra', 'personnes recevront')} "
+            f"« {campaign.subject} ».",
             describe_kinds({kind or PEOPLE: count for kind, count in by_kind}),
             format_large_count(
                 counts.get(Delivery.State.EXCLUDED, 0), "personne est exclue", "personnes sont exclues"

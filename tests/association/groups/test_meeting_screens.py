@@ -49,7 +49,7 @@ def test_meeting_is_drafted_from_group_page_without_notification(staffer):
     factories.group_role(group, factories.person(email="durand@chu.invalid"))
     page = staffer.get(reverse("group:inspect", args=[group.pk]))
     url = next(item["url"] for item in page.context["actions"] if item["label"] == "Préparer une réunion")
-    assert "Personne n’est prévenu" in shown(staffer.get(url))
+    assert "Aucun e-mail n’est envoyé" in shown(staffer.get(url))
     day = timezone.localdate() + timedelta(days=20)
     response = staffer.post(url, form_data(day, group=group.pk), follow=True)
     assert "la réunion est préparée" in shown(response)
@@ -98,7 +98,7 @@ def test_detail_page_shows_answers_and_available_actions(staffer):
     assert labels(staffer, meeting) == [
         "Décisions et compte rendu",
         "Modifier la réunion",
-        "Inviter quelqu’un",
+        "Inviter une personne",
         "Relancer",
         "Annuler la réunion",
     ]
@@ -144,7 +144,9 @@ def test_staff_invite_guest_send_reminder_and_cancel_meeting(staffer):
     staffer.post(action_url(meeting, "relancer"))
     assert Message.objects.filter(kind="groups.meeting_reminder").count() == 2
     page = shown(staffer.get(action_url(meeting, "relancer")))
-    assert "Une autre relance peut partir demain" in page and 'type="submit"' not in page.split("<main")[1]
+    assert (
+        "Vous pourrez en envoyer une autre demain" in page and 'type="submit"' not in page.split("<main")[1]
+    )
     assert "Champ requis" in shown(staffer.post(action_url(meeting, "annuler"), {"reason": ""}))
     staffer.post(action_url(meeting, "annuler"), {"reason": "Grève des trains"})
     assert "Annulée : Grève des trains" in detail_page(staffer, meeting)
@@ -234,7 +236,7 @@ def test_concurrent_edits_are_not_silently_overwritten(staffer):
     decisions.record_decisions(meeting=meeting, decisions=[("La leur", "majority")])
     page = staffer.post(action_url(meeting, "noter"), data)
     text = shown(page)
-    assert "pendant que vous écriviez" in text
+    assert "entre-temps. Votre texte n’a pas été" in text
     for expected in ("Mon texte", "Trois", "Cinq", "La leur (à la majorité)"):
         assert expected in text, expected
     assert [row.text for row in meeting.decisions.all()] == ["La leur"]
@@ -334,4 +336,4 @@ def test_convening_a_meeting_without_a_place_opens_its_form(staffer):
     meeting = factories.group_meeting(place="")
     response = staffer.get(action_url(meeting, "convoquer"), follow=True)
     assert response.redirect_chain == [(action_url(meeting, "modifier"), 302)]
-    assert "Dites où la réunion a lieu." in shown(response)
+    assert "Indiquez le lieu de la réunion." in shown(response)
