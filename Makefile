@@ -122,6 +122,10 @@ test-next: ## Run the quick tests on the newest Django and Wagtail, in var/next 
 template-digests: $(VENV)/.dev ## Record that our overrides of Wagtail's and allauth's templates were compared with theirs
 	$(TEST_ENV) WRITE_TEMPLATE_DIGESTS=1 $(BIN)/pytest -q tests/project/test_patches.py -k overridden_templates
 
+.PHONY: screenshots
+screenshots: $(VENV)/.dev ## Retake the screenshots of the manual and the README, while `make run` serves the demonstration; needs Chromium
+	$(MANAGE) take_screenshots
+
 .PHONY: schema
 schema: $(VENV)/.dev ## Rewrite the SQL snapshots that fill an empty database; needs PostgreSQL
 	rm -rf var/schema && mkdir -p var/schema

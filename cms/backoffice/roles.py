@@ -60,6 +60,21 @@ COLLECTION_PREFIXES = (
     "wagtailcore.change_collection",
 )
 
+#: What each role does, shown after its name wherever it is granted.
+ROLE_DESCRIPTIONS = {
+    Role.COMMUNICATION_OFFICER: "rédige les pages, les actualités et les événements, et annonce une crise.",
+    Role.EDITOR_IN_CHIEF: "rédige, relit et publie les pages du site et les référentiels.",
+    Role.MEMBERSHIP_ADMINISTRATOR: "gère les adhérents, les personnes, les cotisations et les groupes de travail.",
+    Role.GOVERNANCE_SECRETARY: "organise les assemblées et les conseils, suit les mandats et les conventions.",
+    Role.TRAINING_MANAGER: "gère le catalogue, les inscriptions, les factures et les preuves Qualiopi.",
+    Role.NEWSLETTER_MANAGER: "rédige et envoie les newsletters, et gère leurs destinataires.",
+    Role.DIRECTORY_MANAGER: "tient à jour les RCP et les offres de soins, et les fait valider.",
+    Role.OBSERVATORY_MANAGER: "suit l’activité des RCP et les indicateurs, et produit le rapport d’activité.",
+    Role.NETWORK_ADMINISTRATOR: (
+        "a les droits de tous les autres rôles, et gère l’équipe, les paramètres et les demandes RGPD."
+    ),
+}
+
 _granted = {role: {"wagtailadmin.access_admin"} for role in Role}
 #: For each role, the permissions limited to a page subtree: {(page type, permission)}.
 _subtree_grants = {role: set() for role in Role}

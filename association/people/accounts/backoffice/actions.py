@@ -5,6 +5,7 @@ from django.db.models import Model
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
+from django.utils.html import format_html
 from wagtail.admin.widgets.button import Button
 
 from association.people.accounts.backoffice.pages import get_staff_accounts
@@ -15,7 +16,7 @@ from association.people.services import account_recovery, email_verification, in
 from association.people.services.role_notices import end_role_and_notify, grant_role_and_notify
 from cms.backoffice import detail_buttons
 from cms.backoffice.fields import DatePickerField
-from cms.backoffice.roles import Role
+from cms.backoffice.roles import ROLE_DESCRIPTIONS, Role
 from cms.backoffice.transitions import ActionView
 
 
@@ -30,16 +31,32 @@ def build_end_date_field() -> DatePickerField:
     return DatePickerField("Jusqu’au", required=False, help_text=help_text)
 
 
+class RoleDescriptionMixin:
+    """Mixin for a widget that lists roles, which explains each role after its name."""
+
+    def create_option(self, name, value, label, *args, **kwargs):
+        label = format_html("<span><strong>{}</strong> : {}</span>", label, ROLE_DESCRIPTIONS[value])
+        return super().create_option(name, value, label, *args, **kwargs)
+
+
+class RoleCheckboxes(RoleDescriptionMixin, forms.CheckboxSelectMultiple):
+    pass
+
+
+class RoleRadioSelect(RoleDescriptionMixin, forms.RadioSelect):
+    pass
+
+
 class InvitationForm(forms.Form):
     first_name = forms.CharField(label="Prénom", max_length=80, required=False)
     last_name = forms.CharField(label="Nom", max_length=80)
     email = forms.EmailField(label="Adresse e-mail")
-    roles = forms.MultipleChoiceField(label="Rôles", widget=forms.CheckboxSelectMultiple)
+    roles = forms.MultipleChoiceField(label="Rôles", widget=RoleCheckboxes)
     roles_end_on = build_end_date_field()
 
 
 class GrantRoleForm(forms.Form):
-    role = forms.ChoiceField(label="Rôle")
+    role = forms.ChoiceField(label="Rôle", widget=RoleRadioSelect)
     end_on = build_end_date_field()
 
 

@@ -1,0 +1,76 @@
+"""The command that takes the screenshots of the user manual and of the README (`make screenshots`)."""
+
+import shutil
+from io import BytesIO
+from pathlib import Path
+
+from django.conf import settings
+from django.core.management.base import BaseCommand, CommandError
+from django.urls import reverse
+from PIL import Image
+from playwright.sync_api import Page, sync_playwright
+
+from association.governance.models import Body, Meeting
+from association.membership.models import Due, Membership
+from cms.site.pages.models import NewsPage
+from demo.staff import DEMO_PASSWORD
+from newsletter.issues.models import Newsletter
+from training.catalogue.models import Course
+
+ACCOUNT = "reseau@demo.invalid"
+MANUAL_DIR = settings.BASE_DIR / "static" / "help"
+SITE_SCREENSHOT = settings.BASE_DIR / "docs" / "site.webp"
+VIEWPORT = {"width": 1280, "height": 800}
+WEBP_QUALITY = 60
+
+
+def get_back_office_urls() -> dict[str, str]:
+    """Return the URL of each screenshot of the back office, by file name."""
+    assembly = Meeting.objects.filter(body__kind=Body.Kind.ASSEMBLY, state="convened").earliest("starts_at")
+    news = NewsPage.objects.live().latest("first_published_at")
+    return {
+        # This screen asks for the password again unless the sign-in is recent, so it comes first.
+        "roles": reverse("staff_invite"),
+        "home": reverse("wagtailadmin_home"),
+        "list": reverse("membership:index"),
+        "news": reverse("wagtailadmin_pages:edit", args=[news.pk]),
+        "newsletter": reverse("newsletter:inspect", args=[Newsletter.objects.earliest("pk").pk]),
+        "membership": reverse("membership:inspect", args=[Membership.objects.earliest("pk").pk]),
+        "dues": reverse("due:year", args=[Due.objects.latest("year").year]),
+        "import": reverse("imports:upload", args=["organisations"]),
+        "meeting": reverse("meeting:inspect", args=[assembly.pk]),
+        "console": reverse("sitting:console", args=[assembly.pk]),
+        "course": reverse("course:inspect", args=[Course.objects.earliest("pk").pk]),
+        "qualiopi": reverse("training_quality"),
+        "activity": reverse("observatory_activity"),
+    }
+
+
+def save_screenshot(page: Page, url: str, file: Path) -> None:
+    response = page.goto(url)
+    if not response.ok or response.request.redirected_from:
+        raise CommandError(f"{url} led to {page.url}, with status {response.status}.")
+    Image.open(BytesIO(page.screenshot(animations="disabled"))).save(file, quality=WEBP_QUALITY)
+
+
+def sign_in(page: Page) -> None:
+    page.goto(reverse("account_login"))
+    page.fill("[name=login]", ACCOUNT)
+    page.fill("[name=password]", DEMO_PASSWORD)
+    with page.expect_navigation():
+        page.keyboard.press("Enter")
+
+
+class Command(BaseCommand):
+    help = "Take the screenshots of the manual and the README from the demonstration that runs at SITE_URL."
+
+    def handle(self, *args, **options):
+        # Django refuses queries while Playwright's event loop runs.
+        urls = get_back_office_urls()
+        with sync_playwright() as playwright:
+            browser = playwright.chromium.launch(executable_path=shutil.which("chromium"))
+            page = browser.new_page(base_url=settings.SITE_URL, viewport=VIEWPORT, locale="fr-FR")
+            save_screenshot(page, "/", SITE_SCREENSHOT)
+            sign_in(page)
+            for name, url in urls.items():
+                save_screenshot(page, url, MANUAL_DIR / f"{name}.webp")
