@@ -64,8 +64,8 @@ COLLECTION_PREFIXES = (
 ROLE_DESCRIPTIONS = {
     Role.COMMUNICATION_OFFICER: "rédige les pages, les actualités et les événements, et annonce une crise.",
     Role.EDITOR_IN_CHIEF: "rédige, relit et publie les pages du site et les référentiels.",
-    Role.MEMBERSHIP_ADMINISTRATOR: "gère les adhérents, les personnes, les cotisations et les groupes de travail.",
-    Role.GOVERNANCE_SECRETARY: "organise les assemblées et les conseils, suit les mandats et les conventions.",
+    Role.MEMBERSHIP_ADMINISTRATOR: "gère les adhérents, les personnes, les cotisations et les groupes.",
+    Role.GOVERNANCE_SECRETARY: "organise assemblées et conseils, suit les mandats et les conventions.",
     Role.TRAINING_MANAGER: "gère le catalogue, les inscriptions, les factures et les preuves Qualiopi.",
     Role.NEWSLETTER_MANAGER: "rédige et envoie les newsletters, et gère leurs destinataires.",
     Role.DIRECTORY_MANAGER: "tient à jour les RCP et les offres de soins, et les fait valider.",

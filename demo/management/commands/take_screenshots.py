@@ -29,15 +29,12 @@ def get_back_office_urls() -> dict[str, str]:
     assembly = Meeting.objects.filter(body__kind=Body.Kind.ASSEMBLY, state="convened").earliest("starts_at")
     news = NewsPage.objects.live().latest("first_published_at")
     return {
-        # This screen asks for the password again unless the sign-in is recent, so it comes first.
-        "roles": reverse("staff_invite"),
         "home": reverse("wagtailadmin_home"),
         "list": reverse("membership:index"),
         "news": reverse("wagtailadmin_pages:edit", args=[news.pk]),
         "newsletter": reverse("newsletter:inspect", args=[Newsletter.objects.earliest("pk").pk]),
         "membership": reverse("membership:inspect", args=[Membership.objects.earliest("pk").pk]),
         "dues": reverse("due:year", args=[Due.objects.latest("year").year]),
-        "import": reverse("imports:upload", args=["organisations"]),
         "meeting": reverse("meeting:inspect", args=[assembly.pk]),
         "console": reverse("sitting:console", args=[assembly.pk]),
         "course": reverse("course:inspect", args=[Course.objects.earliest("pk").pk]),
