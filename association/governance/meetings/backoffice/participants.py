@@ -174,7 +174,7 @@ class ParticipantSections:
                 self.named.get(proxy.holder_id, "En blanc"),
                 _format_datetime(proxy.given_at),
                 _format_source(proxy, proxy.recorded_by),
-                f"{proxy.get_end_display()}, {_format_datetime(proxy.ended_at)}"
+                f"{proxy.get_end_reason_display()}, {_format_datetime(proxy.ended_at)}"
                 if proxy.ended_at
                 else "Valable",
             ]
