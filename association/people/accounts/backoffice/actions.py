@@ -35,7 +35,8 @@ class RoleDescriptionMixin:
     """Mixin for a widget that lists roles, which explains each role after its name."""
 
     def create_option(self, name, value, label, *args, **kwargs):
-        label = format_html("<span><strong>{}</strong> : {}</span>", label, ROLE_DESCRIPTIONS[value])
+        description = ROLE_DESCRIPTIONS[value]
+        label = format_html('<span class="bo-role"><strong>{}</strong> : {}</span>', label, description)
         return super().create_option(name, value, label, *args, **kwargs)
 
 
