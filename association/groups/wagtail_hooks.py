@@ -1,10 +1,8 @@
 """Wagtail hooks that add working groups to the back office."""
 
 from django.templatetags.static import static
-from django.urls import reverse
 from django.utils.html import format_html
 from wagtail import hooks
-from wagtail.admin.search import SearchArea
 from wagtail.admin.viewsets.model import ModelViewSetGroup
 
 from association.groups.backoffice import meetings as backoffice_meetings  # noqa: F401
@@ -31,16 +29,6 @@ class WorkingGroupsViewSetGroup(ModelViewSetGroup):
 @hooks.register("register_admin_viewset")
 def register_viewsets():
     return [WorkingGroupsViewSetGroup()]
-
-
-class GroupSearchArea(SearchArea):
-    def is_shown(self, request):
-        return request.user.has_perm("groups.view_workinggroup")
-
-
-@hooks.register("register_admin_search_area")
-def search_groups():
-    return GroupSearchArea("Groupes", reverse("group:index"), name="groups", icon_name="group", order=160)
 
 
 @hooks.register("insert_global_admin_css")

@@ -1,11 +1,10 @@
-"""Back-office menu groups, reports and search area of the membership app."""
+"""Back-office menu groups and reports of the membership app."""
 
 from django.templatetags.static import static
 from django.urls import path, reverse
 from django.utils.html import format_html
 from wagtail import hooks
 from wagtail.admin.menu import MenuItem
-from wagtail.admin.search import SearchArea
 from wagtail.admin.viewsets.model import ModelViewSetGroup
 
 from association.membership.backoffice import dashboard as dashboard
@@ -106,14 +105,3 @@ def register_uncovered_report():
 @hooks.register("insert_global_admin_css")
 def report_styles():
     return format_html('<link rel="stylesheet" href="{}">', static("css/backoffice-reports.css"))
-
-
-class OrganisationSearchArea(SearchArea):
-    def is_shown(self, request):
-        return request.user.has_perm("organisations.view_organisation")
-
-
-@hooks.register("register_admin_search_area")
-def search_organisations():
-    url = reverse("organisation:index")
-    return OrganisationSearchArea("Organisations", url, name="organisations", icon_name="home", order=150)

@@ -1,10 +1,9 @@
-"""The back office viewsets, URLs, menu items and search area for people."""
+"""The back office viewsets, URLs and menu items for people."""
 
 from django.templatetags.static import static
-from django.urls import include, path, reverse
+from django.urls import include, path
 from django.utils.html import format_html
 from wagtail import hooks
-from wagtail.admin.search import SearchArea
 from wagtail.admin.viewsets.model import ModelViewSetGroup
 
 from association.people.accounts import wagtail_hooks as staff_hooks  # noqa: F401 (joins by being imported)
@@ -64,13 +63,3 @@ def register_rpps_file_menu_item():
 @hooks.register("insert_global_admin_css")
 def insert_people_css():
     return format_html('<link rel="stylesheet" href="{}">', static("css/backoffice-people.css"))
-
-
-class PersonSearchArea(SearchArea):
-    def is_shown(self, request):
-        return request.user.has_perm("people.view_person")
-
-
-@hooks.register("register_admin_search_area")
-def register_people_search_area():
-    return PersonSearchArea("Personnes", reverse("person:index"), name="people", icon_name="user", order=140)

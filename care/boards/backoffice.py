@@ -21,6 +21,7 @@ from care.models import BoardCode, BoardSession, CentreAttachment, TumorBoard, Y
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import RelatedRecordsFilter
+from cms.backoffice.search import Number
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -123,6 +124,8 @@ class BoardFilterSet(EntryFilterSet):
 
 class BoardViewSet(EntryViewSet):
     model = TumorBoard
+    search_numbers = (Number.reference("R"),)
+    search_order = 65
     icon = "group"
     menu_label = "RCP"
     add_label = "Ajouter une RCP"

@@ -26,6 +26,7 @@ from cms.backoffice import dashboard, detail_buttons
 from cms.backoffice.display import AbsoluteDateColumn, display_value
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import RelatedRecordsField
+from cms.backoffice.search import Number
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import FieldsSection
 from cms.core.french import format_count
@@ -251,6 +252,8 @@ class ServiceViewSet(EntryViewSet):
     add_view_class, inspect_view_class = AddServiceView, ServiceDetailView
     filterset_class = ServiceFilterSet
     search_fields = (*EntryViewSet.search_fields, "city", "trial_number")
+    search_numbers = (Number.reference("S"), Number.stored_in("rpps"))
+    search_order = 65
     select_related = ("organisation",)
     list_display = [
         "title",

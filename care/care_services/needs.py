@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from functools import cache
 
 from care.care_services.kinds import HOME_CARE, TRIAL
+from cms.core.words import find_closest_word, tokenize_text
 from cms.site.search.french_words import is_french_word
-from cms.site.search.words import find_closest_word, tokenize_text
 
 
 @dataclass(frozen=True)

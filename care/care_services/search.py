@@ -16,7 +16,7 @@ from care.care_services.models import CareService
 from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS, Need, detect_needs
 from care.facilities.rules import distance_km
 from cms.core.dated import today
-from cms.site.search.words import get_search_terms, tokenize_text
+from cms.core.words import get_search_terms, tokenize_text
 
 #: Within this distance, being free and open to all ranks a service higher than being close.
 NEARBY_RADIUS_KM = 30

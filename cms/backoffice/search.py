@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+import re
+from collections.abc import Collection, Iterable
+from functools import reduce
+from operator import or_
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
-from cms.core.cleaners import fold_text
+from cms.core.cleaners import compact_number, fold_text, normalize_line
+from cms.core.words import WORD
 
 #: Add this to the search fields to match words containing "@" against e-mail addresses. Do so only for users
 #: who can view the addresses, because repeated searches reveal an address one character at a time.
@@ -18,9 +22,10 @@ MAX_SEARCH_WORDS = 12
 def search_words(queryset: QuerySet, fields: Collection[str], text: str) -> QuerySet:
     """Filter a queryset to the rows where every word appears in one of the fields, ignoring case and accents.
 
-    The queryset of a large table should define `matching(text)`, which searches a normalised column and is
-    used instead of `fields`. Other tables (vocabularies, colleges…) have a few hundred rows and are compared
-    in Python, because SQLite and PostgreSQL have no accent-insensitive comparison in common.
+    A large table has a normalised column named `search_text`. The database does the search if all the fields
+    are such columns, or if the queryset defines `matching(text)`, which is then used instead of `fields`.
+    Other tables (vocabularies, colleges…) have a few hundred rows and are compared in Python, because SQLite
+    and PostgreSQL have no accent-insensitive comparison in common.
     """
     text = " ".join(text.split()[:MAX_SEARCH_WORDS])
     if EMAIL_SEARCH_FIELD in fields:
@@ -31,9 +36,53 @@ def search_words(queryset: QuerySet, fields: Collection[str], text: str) -> Quer
     if hasattr(queryset, "matching"):
         return queryset.matching(text)
     words = fold_text(text).split()
-    matching_pks = [
-        key
-        for key, *values in queryset.order_by().values_list("pk", *fields)
-        if all(any(word in fold_text(str(value or "")) for value in values) for word in words)
-    ]
+    if fields and all(field.endswith("search_text") for field in fields):
+        # These columns have no punctuation, except in e-mail addresses.
+        parts = [part for word in words for part in ([word] if "@" in word else WORD.findall(word))]
+        for part in parts[:MAX_SEARCH_WORDS]:
+            queryset = queryset.filter(
+                Q(*((f"{field}__contains", part) for field in fields), _connector=Q.OR)
+            )
+        return queryset
+    matching_pks = []
+    for key, *values in queryset.order_by().values_list("pk", *fields):
+        content = fold_text(" ".join(str(value) for value in values if value))
+        if all(word in content for word in words):
+            matching_pks.append(key)
     return queryset.filter(pk__in=matching_pks)
+
+
+class Number:
+    """The format of a number that identifies a record, such as an invoice number or a SIRET.
+
+    Args:
+        pattern: A regular expression whose named groups are field lookups, such as `P(?P<pk>[0-9]{5})`. It is
+            tried on the text as typed, then in upper case without spaces, dots and dashes.
+        lookups: Further conditions on the record.
+    """
+
+    def __init__(self, pattern: str, **lookups: object) -> None:
+        self.pattern = re.compile(pattern, re.ASCII)
+        self.lookups = lookups
+
+    @classmethod
+    def reference(cls, prefix: str, field: str = "pk") -> Number:
+        """Return the format of a prefix followed by a key of five digits or more, such as P00042."""
+        return cls(rf"{prefix}(?P<{field}>\d{{5,9}})")
+
+    @classmethod
+    def stored_in(cls, field: str) -> Number:
+        """Return the format of a number that a text field holds in full."""
+        return cls(rf"(?=.*\d)(?P<{field}__iexact>.{{4,}})")
+
+
+def search_numbers(queryset: QuerySet, numbers: Iterable[Number], text: str) -> QuerySet:
+    """Filter a queryset to the rows that a number identifies. Words may precede it: « Reçu n° 2026-0001 »."""
+    text = normalize_line(text)
+    spellings = {text, compact_number(text), compact_number(text.rpartition(" ")[2])}
+    keys = set()
+    for number in numbers:
+        for match in filter(None, map(number.pattern.fullmatch, spellings)):
+            lookups = {name: value for name, value in match.groupdict().items() if value} | number.lookups
+            keys.update(queryset.model._default_manager.filter(**lookups).values_list("pk", flat=True))
+    return queryset.filter(pk__in=keys) if keys else queryset.none()

@@ -126,6 +126,7 @@ class SecurityEventViewSet(RecordViewSet):
     inspect_view_class = SecurityEventInspectView
     filterset_class = SecurityEventFilterSet
     search_fields = ("last_name", "first_name", "email")
+    search_order = None
     select_related = ("user", "actor")
     list_display = [
         "__str__",

@@ -16,7 +16,7 @@ from wagtail.admin.viewsets.base import ViewSet
 from wagtail.admin.viewsets.model import ModelViewSet
 
 from cms.backoffice.display import detail_url_names
-from cms.backoffice.search import search_words
+from cms.backoffice.search import Number, search_numbers, search_words
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.trash.deletions import enable_trash
 from cms.backoffice.views.editing import RecordCreateView, RecordDeleteView, RecordEditView
@@ -75,6 +75,12 @@ class RecordViewSet(ModelViewSet):
     export: Sequence[tuple[str, Accessor] | tuple[str, Accessor, str]] = ()
     #: The sections of the detail page: (heading, [field name or (label, function of the record)]).
     sections: Sequence[tuple[str, Sequence[str | tuple[str, Accessor]]]] = ()
+    #: The fields in which the list and the global search look for words.
+    search_fields: Sequence[str] = ()
+    #: The formats of the numbers that find a record, in the list and in the global search.
+    search_numbers: Sequence[Number] = ()
+    #: The rank of these records in the global search, lowest first. None leaves them out.
+    search_order: int | None = 100
     #: TransitionView classes, in the order of their buttons.
     transitions: Sequence[type[TransitionView]] = ()
     #: Additional views: (URL route, view class, URL name).
@@ -92,7 +98,9 @@ class RecordViewSet(ModelViewSet):
         return [(heading, cell) for heading, cell, *permissions in self.export if user.has_perms(permissions)]
 
     def search(self, queryset: QuerySet, text: str) -> QuerySet:
-        """Filter the list to the records that match every word of the search text."""
+        """Filter the list to the records that have the searched number, or else match every word."""
+        if self.search_numbers and (found := search_numbers(queryset, self.search_numbers, text)).exists():
+            return found
         return search_words(queryset, self.search_fields, text)
 
     def after_save(self, record: Model, user: AbstractUser) -> Model:

@@ -2,10 +2,11 @@
 
 from django.apps import apps
 from django.templatetags.static import static
-from django.urls import path, reverse_lazy
+from django.urls import path, reverse, reverse_lazy
 from django.utils.html import format_html_join
 from wagtail import hooks
 from wagtail.admin.menu import MenuItem
+from wagtail.admin.search import SearchArea
 
 from cms.backoffice import backup_panel as backup_panel
 from cms.backoffice import bulk_actions as bulk_actions
@@ -13,6 +14,7 @@ from cms.backoffice import collection_logging as collection_logging
 from cms.backoffice import filters as filters
 from cms.backoffice.changes import LoggedEditAction
 from cms.backoffice.collection_logging import log_file_move
+from cms.backoffice.global_search import GlobalSearchView
 from cms.backoffice.home import TodayPanel
 from cms.backoffice.imports import hooks as import_hooks  # noqa: F401 (joins Wagtail by being imported)
 from cms.backoffice.launch_checklist import LaunchChecklistView
@@ -61,6 +63,21 @@ def register_messages():
 @hooks.register("register_admin_viewset")
 def register_security_log():
     return security_events
+
+
+@hooks.register("register_admin_urls")
+def register_search_urls():
+    results_view = GlobalSearchView.as_view(template_name="backoffice/search/results.html")
+    return [
+        path("recherche/", GlobalSearchView.as_view(), name="global_search"),
+        path("recherche/results/", results_view, name="global_search_results"),
+    ]
+
+
+@hooks.register("register_admin_search_area")
+def register_global_search():
+    """Register the first search area, to which Wagtail sends the search box of the sidebar."""
+    return SearchArea("Partout", reverse("global_search"), name="global", icon_name="search", order=0)
 
 
 @hooks.register("construct_homepage_panels")

@@ -20,6 +20,7 @@ from cms.backoffice import detail_buttons
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.filters import RelatedRecordsFilter
 from cms.backoffice.private_files import generated_file_response
+from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 
@@ -96,6 +97,7 @@ class RegisterViewSet(RecordViewSet):
     inspect_view_class = EntryInspectView
     filterset_class = RegisterFilterSet
     search_fields = ("meeting__title", "body__name")
+    search_numbers = (Number(r"((?P<body__short_name__iexact>.+) )?(?P<year>\d{4})-(?P<number>\d{1,3})"),)
     ordering = ("body__order", "-year", "-number")
     select_related = ("body", "meeting")
     list_display = [

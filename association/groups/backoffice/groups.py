@@ -254,6 +254,7 @@ class GroupViewSet(RecordViewSet):
     inspect_view_class = GroupInspectView
     filterset_class = GroupFilterSet
     search_fields = ("name", "mission")
+    search_order = 50
     ordering = ("kind", "order", "name")
     transitions = group_actions.TRANSITIONS
     panels = PANELS

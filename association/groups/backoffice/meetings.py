@@ -259,6 +259,7 @@ class MeetingViewSet(RecordViewSet):
     inspect_view_class = MeetingInspectView
     filterset_class = MeetingFilterSet
     search_fields = ("title", "group__name")
+    search_order = 55
     ordering = ("-starts_at", "-pk")
     transitions = TRANSITIONS
     form_fields = []

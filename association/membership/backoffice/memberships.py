@@ -35,10 +35,10 @@ from association.membership.leaving.models import Resignation
 from association.membership.models import CollegePeriod, Membership, OnlineSignature, Signature
 from association.membership.rules.lifecycle import Status
 from association.membership.services import deletion
-from association.organisations.models import Organisation
 from cms.backoffice import detail_buttons
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.filters import get_as_of_date
+from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
 from cms.backoffice.uploaded_documents import document_response
@@ -279,6 +279,8 @@ class MembershipViewSet(RecordViewSet):
     inspect_view_class = MembershipInspectView
     filterset_class = MembershipFilterSet
     search_fields = ("organisation__search_text",)
+    search_numbers = (Number.reference("S", "signatures"),)
+    search_order = 25
     ordering = ("organisation__display_name", "pk")
     transitions = TRANSITIONS
     extra_views = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
@@ -321,9 +323,6 @@ class MembershipViewSet(RecordViewSet):
         day = get_as_of_date(request)
         rows = Membership.objects.select_related("organisation").with_college(day).with_status(day)
         return annotate_missing_signatures(rows.exclude(status_on=None), day)
-
-    def search(self, queryset, text):
-        return queryset.filter(organisation__in=Organisation.objects.matching(text))
 
     def get_urlpatterns(self):
         scan = path("scan/<int:pk>/", self.construct_view(SignatureScanView), name="scan")

@@ -13,7 +13,6 @@ from association.membership.leaving import services
 from association.membership.leaving.models import ExclusionProcedure
 from association.membership.leaving.rules import SOURCE_STATES, State, get_earliest_hearing_date
 from association.membership.models import MembershipRules
-from association.organisations.models import Organisation
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.fields import DatePickerField, DateTimeField
 from cms.backoffice.filters import CHECKBOXES
@@ -224,9 +223,6 @@ class ExclusionViewSet(RecordViewSet):
         ("Décidée le", "decided_on"),
         ("Décision", "decision"),
     ]
-
-    def search(self, queryset, text):
-        return queryset.filter(membership__organisation__in=Organisation.objects.matching(text))
 
 
 exclusions = ExclusionViewSet()

@@ -24,6 +24,7 @@ from association.organisations.towns import find_department_for_town
 from cms.backoffice import detail_buttons
 from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import link_to_record, mailto
+from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
@@ -300,6 +301,14 @@ class OrganisationViewSet(RecordViewSet):
     filterset_class = OrganisationFilterSet
     extra_views = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
     search_fields = ("search_text",)
+    search_numbers = (
+        Number.reference("O"),
+        Number.stored_in("finess"),
+        Number(r"(?P<siret__startswith>\d{9}|\d{14})"),
+        Number.stored_in("rna"),
+        Number.stored_in("licences__number"),
+    )
+    search_order = 10
     ordering = ("display_name", "pk")
     edit_handler = ObjectList(PANELS, base_form_class=OrganisationForm)
     list_display = [

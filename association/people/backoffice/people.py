@@ -26,7 +26,7 @@ from association.people.services.emails import (
 from cms.backoffice.display import link_to_record, mailto
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import get_as_of_date
-from cms.backoffice.search import EMAIL_SEARCH_FIELD
+from cms.backoffice.search import EMAIL_SEARCH_FIELD, Number
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
 from cms.backoffice.views.history import RecordHistoryView
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
@@ -339,6 +339,8 @@ class PersonViewSet(RecordViewSet):
     history_view_class = PersonHistoryView
     filterset_class = PersonFilterSet
     search_fields = ("search_text", EMAIL_SEARCH_FIELD)
+    search_numbers = (Number.reference("P"), Number.stored_in("rpps"))
+    search_order = 20
     ordering = ("search_text", "pk")
     transitions = TRANSITIONS
     panels = PANELS

@@ -171,6 +171,7 @@ class MessageViewSet(RecordViewSet):
     inspect_view_class = MessageInspectView
     filterset_class = MessageFilterSet
     search_fields = ("address", "subject")
+    search_order = None
     transitions = (ResendView, MarkDeliveredView, CancelView)
     list_display = [
         "__str__",

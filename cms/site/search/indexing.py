@@ -15,10 +15,10 @@ from django.db import connection, transaction
 from wagtail.search.backends import get_search_backend
 
 from cms.core.cleaners import normalize_text
+from cms.core.words import tokenize_text
 from cms.site.pages.models import Theme
 from cms.site.search import vocabulary
 from cms.site.search.models import SearchEntry
-from cms.site.search.words import tokenize_text
 
 if TYPE_CHECKING:
     from cms.site.search.registry import Entry, Source

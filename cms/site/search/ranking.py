@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING
 
 from wagtail.search.query import Or, SearchQuery
 
+from cms.core.words import STOP_WORDS, WORD, normalize_word, tokenize_text
 from cms.site.pages.audiences import Audience
 from cms.site.search import registry, spelling
 from cms.site.search.full_text import search_entries
 from cms.site.search.models import SearchEntry
 from cms.site.search.persons import exclude_persons
-from cms.site.search.words import STOP_WORDS, WORD, normalize_word, tokenize_text
 
 if TYPE_CHECKING:
     from cms.site.search.views import SearchParameters

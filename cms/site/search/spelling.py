@@ -9,15 +9,15 @@ from typing import TYPE_CHECKING
 
 from wagtail.search.query import And, Or, PlainText, SearchQuery
 
-from cms.site.search import vocabulary
-from cms.site.search.french_words import is_french_word
-from cms.site.search.synonyms import get_synonyms
-from cms.site.search.words import (
+from cms.core.words import (
     find_closest_word,
     get_inflected_forms,
     get_max_edit_distance,
     normalize_word,
 )
+from cms.site.search import vocabulary
+from cms.site.search.french_words import is_french_word
+from cms.site.search.synonyms import get_synonyms
 
 if TYPE_CHECKING:
     from cms.site.search.models import SearchWord

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from cms.site.search.words import get_inflected_forms, tokenize_text
+from cms.core.words import get_inflected_forms, tokenize_text
 
 #: Each line lists words that visitors type, a colon, then words that the relevant pages may use instead.
 SYNONYM_TABLE = """

@@ -15,6 +15,7 @@ from django.utils.safestring import mark_safe
 from django.views.decorators.http import require_safe
 
 from cms.core.cleaners import normalize_text
+from cms.core.words import WORD, get_search_terms, normalize_word
 from cms.site.pages.audiences import Audience
 from cms.site.pages.cacheable import cacheable
 from cms.site.pages.pagination import paginate
@@ -23,7 +24,6 @@ from cms.site.search.full_text import autocomplete_entries
 from cms.site.search.models import SearchEntry
 from cms.site.search.persons import exclude_persons, is_person_search_limited
 from cms.site.search.ranking import SearchResults, run_search
-from cms.site.search.words import WORD, get_search_terms, normalize_word
 
 if TYPE_CHECKING:
     from cms.site.pages.search_kinds import SearchKind

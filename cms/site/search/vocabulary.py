@@ -7,8 +7,8 @@ from django.db import connection
 from django.db.models import F, Q
 from django.db.models.functions import Length
 
+from cms.core.words import WORD, get_max_edit_distance, is_vocabulary_word, normalize_word
 from cms.site.search.models import SearchEntry, SearchWord
-from cms.site.search.words import WORD, get_max_edit_distance, is_vocabulary_word, normalize_word
 
 BATCH_SIZE = 1000
 #: The number of completions of an incomplete word that are searched for, most frequent first.

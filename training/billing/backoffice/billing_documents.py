@@ -17,6 +17,7 @@ from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
+from cms.backoffice.search import Number
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.uploaded_documents import DocumentField, FileView
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
@@ -27,7 +28,7 @@ from training.billing.backoffice.fee_form import FeeView
 from training.billing.backoffice.session_sales import SessionSalesView
 from training.billing.documents import render_billing_pdf
 from training.billing.models import BillingDocument, BillingDocumentLine, InvoicePayment
-from training.billing.rules import BillingDocumentKind, InvoiceState
+from training.billing.rules import NUMBER_PREFIXES, BillingDocumentKind, InvoiceState
 from training.billing.services import issuing, payments, sending
 
 # Actions on one billing document: record a payment or an acceptance, resend it, issue a credit note.
@@ -350,6 +351,15 @@ class BillingDocumentViewSet(RecordViewSet):
     inspect_view_class = BillingDocumentInspectView
     filterset_class = BillingDocumentFilterSet
     search_fields = ("payer", "session__course__search_text")
+    search_numbers = (
+        *(
+            Number(rf"{prefix}(?P<issued_on__year>20\d\d)(?P<number>\d{{4,5}})", kind=kind)
+            for kind, prefix in NUMBER_PREFIXES.items()
+        ),
+        Number(r"(?P<siret__startswith>\d{9}|\d{14})"),
+        Number.stored_in("payments__reference"),
+    )
+    search_order = 60
     ordering = ("-issued_on", "-pk")
     transitions = TRANSITIONS
     extra_views = (

@@ -13,6 +13,7 @@ from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
+from cms.backoffice.search import Number
 from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -191,6 +192,8 @@ class CourseViewSet(RecordViewSet):
     inspect_view_class = CourseInspectView
     filterset_class = CourseFilterSet
     search_fields = ("search_text",)
+    search_numbers = (Number.reference("F"),)
+    search_order = 40
     select_related = ("provider",)
     ordering = ("search_text", "pk")
     panels = PANELS

@@ -10,6 +10,7 @@ from wagtail.admin.ui.tables import Column, StatusTagColumn
 from cms.backoffice.display import AbsoluteDateColumn, display_value
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
+from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -255,6 +256,8 @@ class SessionViewSet(RecordViewSet):
     inspect_view_class = SessionInspectView
     filterset_class = SessionFilterSet
     search_fields = ("course__search_text", "city")
+    search_numbers = (Number.stored_in("code"), Number.stored_in("dpc__number"))
+    search_order = 45
     select_related = ("course", "department")
     ordering = ("rank", "starts_at", "pk")
     transitions = TRANSITIONS

@@ -12,6 +12,7 @@ from association.people.backoffice.fields import validate_not_impostor
 from association.people.backoffice.new_person import NewPersonForm
 from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core import audit
@@ -131,6 +132,7 @@ class ProviderViewSet(RecordViewSet):
     menu_order = 400
     add_label = "Ajouter un organisme de formation"
     search_fields = ("name", "nda_number")
+    search_numbers = (Number.stored_in("nda_number"), Number.stored_in("dpc_number"))
     ordering = ("-is_network", "name")
     panels = [
         "name",

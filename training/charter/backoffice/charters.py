@@ -17,6 +17,7 @@ from wagtail.admin.ui.tables import Column, StatusTagColumn
 from cms.backoffice import dashboard
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.filters import CHECKBOXES
+from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
@@ -248,6 +249,7 @@ class CharterViewSet(RecordViewSet):
     inspect_view_class = CharterInspectView
     filterset_class = CharterFilterSet
     search_fields = ("course__search_text",)
+    search_numbers = (Number.reference("FI", "lines"), Number.reference("FI", "lines__origin"))
     select_related = ("course__provider", "text")
     ordering = ("-year", "course__search_text", "-version")
     transitions = TRANSITIONS

@@ -10,6 +10,7 @@ from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import link_to_record
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES
+from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.uploaded_documents import clean_uploaded_document
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
@@ -127,6 +128,7 @@ class FunderViewSet(RecordViewSet):
     inspect_view_class = FunderInspectView
     filterset_class = FunderFilterSet
     search_fields = ("search_text",)
+    search_numbers = (Number.stored_in("siren"),)
     ordering = ("search_text", "pk")
     transitions = (SignTextView, ReviewKindChangeView, RequestKindChangeView)
     extra_views = (("exemplaire/<int:pk>/", SignatureScanView, "scan"),)

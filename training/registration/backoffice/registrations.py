@@ -10,6 +10,7 @@ from wagtail.admin.ui.tables import Column, StatusTagColumn
 from association.people.models import Profession
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter, checkbox_filter
+from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
 from training.billing.backoffice.detail_sections import get_fee_section
@@ -154,6 +155,7 @@ class RegistrationViewSet(RecordViewSet):
     inspect_view_class = RegistrationInspectView
     filterset_class = RegistrationFilterSet
     search_fields = ("person__search_text", "session__course__search_text")
+    search_numbers = (Number(r"(?P<certificates__code>[0-9A-Z]{12})"), Number.stored_in("fee__order_number"))
     select_related = ("session__course", "person", "organisation", "profession")
     ordering = ("-asked_at", "-pk")
     transitions = TRANSITIONS

@@ -119,6 +119,7 @@ class MeetingViewSet(RecordViewSet):
     inspect_template_name = "backoffice/governance/meetings/detail.html"
     filterset_class = MeetingFilterSet
     search_fields = ("title", "body__name", "body__short_name")
+    search_order = 55
     ordering = ("-starts_at", "-pk")
     form_fields = []
     transitions = (

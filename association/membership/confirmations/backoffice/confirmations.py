@@ -356,9 +356,6 @@ class ConfirmationViewSet(RecordViewSet):
         related = ("organisation", "campaign", "proposal", "recipient")
         return Confirmation.objects.with_progress().with_college().select_related(*related)
 
-    def search(self, queryset, text):
-        return queryset.filter(organisation__in=Organisation.objects.matching(text))
-
 
 confirmation_campaign_viewset = CampaignViewSet()
 confirmation_viewset = ConfirmationViewSet()

@@ -18,7 +18,6 @@ from association.membership.confirmations.proposal_fields import (
 from association.membership.confirmations.rules import hash_proposed_changes
 from association.membership.confirmations.services import proposals as services
 from association.membership.models import ChangeProposal
-from association.organisations.models import Organisation
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.transitions import TransitionView
@@ -243,9 +242,6 @@ class ProposalViewSet(RecordViewSet):
         return ChangeProposal.objects.select_related("organisation", "proposed_by", "decided_by").annotate(
             rank=Case(first, default=Value(1), output_field=IntegerField())
         )
-
-    def search(self, queryset, text):
-        return queryset.filter(organisation__in=Organisation.objects.matching(text))
 
 
 proposal_viewset = ProposalViewSet()

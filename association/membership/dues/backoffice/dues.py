@@ -16,6 +16,7 @@ from association.organisations.models import Organisation
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
+from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
@@ -184,6 +185,12 @@ class DueViewSet(RecordViewSet):
     inspect_view_class = DueInspectView
     filterset_class = DueFilterSet
     search_fields = ("membership__organisation__search_text",)
+    search_numbers = (
+        Number(r"C(?P<year>\d{4})(?P<pk>\d{5,9})"),
+        Number(r"(?P<payments__receipt__book>\d{4})(?P<payments__receipt__number>\d{4,5})"),
+        Number.stored_in("payments__reference"),
+    )
+    search_order = 90
     ordering = ("-year", "membership__organisation__search_text", "pk")
     transitions = dues_actions.TRANSITIONS
     form_fields = []
@@ -224,9 +231,6 @@ class DueViewSet(RecordViewSet):
         return with_email_state(
             Due.objects.with_account().select_related("membership__organisation", "college")
         )
-
-    def search(self, queryset, text):
-        return queryset.filter(membership__organisation__in=Organisation.objects.matching(text))
 
     def get_urlpatterns(self):
         view = self.construct_view

@@ -22,6 +22,7 @@ from association.membership.rules.lifecycle import Status
 from association.organisations.rules.duplicates import REASONS
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record, mailto
 from cms.backoffice.filters import CHECKBOXES
+from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
@@ -188,6 +189,7 @@ class ApplicationViewSet(RecordViewSet):
     inspect_view_class = ApplicationInspectView
     filterset_class = ApplicationFilterSet
     search_fields = ("name", "city", "contact_last_name")
+    search_numbers = (Number.stored_in("finess"), Number(r"(?P<siret__startswith>\d{9}|\d{14})"))
     ordering = ("rank", "created_at", "pk")
     transitions = (AcceptView, AskCorrectionView, RefuseApplicationView)
     form_fields = []

@@ -1,7 +1,7 @@
 """Back-office list and detail page of representatives, and their bulk invitation."""
 
 import django_filters
-from django.db.models import DateField, Q, Value
+from django.db.models import DateField, Value
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
@@ -14,7 +14,6 @@ from association.membership.representatives.backoffice.representative_actions im
     DesignateView,
 )
 from association.membership.representatives.models import Representative
-from association.records.names import normalize_for_search
 from association.records.terms import TermFilterSet
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record, mailto
 from cms.backoffice.filters import CHECKBOXES, get_as_of_date
@@ -202,14 +201,6 @@ class RepresentativeViewSet(RecordViewSet):
         rows = Representative.objects.select_related("organisation", "person")
         rows = rows.prefetch_related("person__emails").with_college(day).with_contact(day)
         return rows.annotate(day=Value(day, DateField()))
-
-    def search(self, queryset, text):
-        """Filter on the rows where every word occurs in the name of the person or of the organisation."""
-        for word in normalize_for_search(text).split():
-            queryset = queryset.filter(
-                Q(person__search_text__contains=word) | Q(organisation__search_text__contains=word)
-            )
-        return queryset
 
 
 representatives = RepresentativeViewSet()

@@ -4,8 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from cms.site.search.views import highlight_words, make_excerpt
-from cms.site.search.words import (
+from cms.core.words import (
     find_closest_word,
     get_edit_distance,
     get_inflected_forms,
@@ -13,6 +12,7 @@ from cms.site.search.words import (
     get_search_terms,
     tokenize_text,
 )
+from cms.site.search.views import highlight_words, make_excerpt
 
 LETTERS = st.text("abcdé", max_size=9)
 

@@ -85,7 +85,8 @@ def get_edit_distance(word: str, other: str, max_distance: int) -> int:
     """
     if abs(len(word) - len(other)) > max_distance:
         return max_distance + 1
-    two_rows_up, previous_row = [], list(range(len(other) + 1))
+    two_rows_up: list[int] = []
+    previous_row = list(range(len(other) + 1))
     for row, letter in enumerate(word, 1):
         current_row = [row]
         for column, other_letter in enumerate(other, 1):
