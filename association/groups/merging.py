@@ -26,8 +26,8 @@ def merge_roles(sides: MergeSides) -> list[Drop | Change | Move | ConflictNotice
     )
     notices = [
         ConflictNotice(
-            f"« {period.row.get_role_display()} », {period.row.group} : le rôle est sur les deux "
-            "fiches, il n’en fait plus qu’un."
+            f"« {period.row.get_role_display()} », {period.row.group} : le rôle figure sur les deux fiches, "
+            "un seul est conservé."
         )
         for period in periods
         if period.dropped
@@ -45,7 +45,11 @@ def merge_invitations(sides: MergeSides) -> list[Drop | Change | Move | Conflict
             moved.append(row)
             continue
         drops.append(Drop(row, into=survivor_row))
-        notices.append(ConflictNotice(f"« {row.meeting} » : les deux fiches y sont, une seule reste."))
+        notices.append(
+            ConflictNotice(
+                f"« {row.meeting} » : les deux fiches y sont invitées, une seule invitation est conservée."
+            )
+        )
         if values := _get_inherited_values(survivor_row, row):
             changes.append(Change(survivor_row, values))
     return [*drops, *changes, *([Move(moved)] if moved else []), *notices]

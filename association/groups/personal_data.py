@@ -74,7 +74,7 @@ declare_table(
     person=("person",),
     export_columns={
         "Réunion": "meeting",
-        "Le": "meeting__starts_at",
+        "Date": "meeting__starts_at",
         "Rôle": "role",
         "Réponse": "answer",
         "Présence": "presence",
@@ -97,7 +97,12 @@ declare_table(
     account=("created_by",),
     is_staff_work=True,
     rows=get_subject_meetings,
-    export_columns={"Réunion": str, "Le": "starts_at", "Ordre du jour": "agenda", "Compte rendu": "summary"},
+    export_columns={
+        "Réunion": str,
+        "Date": "starts_at",
+        "Ordre du jour": "agenda",
+        "Compte rendu": "summary",
+    },
     related=("group",),
 )
 declare_table(

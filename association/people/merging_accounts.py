@@ -50,7 +50,7 @@ def plan_account_merge(survivor: Person, absorbed: Person, compared: dict) -> li
         ]
     owner, other = (absorbed, survivor) if closed == survivor.user else (survivor, absorbed)
     steps = [
-        ConflictNotice(f"Le compte {closed.email} est fermé : une personne n’en a qu’un."),
+        ConflictNotice(f"Le compte {closed.email} est fermé : une personne ne peut avoir qu’un compte."),
         *check_account_takeover(owner, other),
     ]
     if closed.is_active:
@@ -68,9 +68,10 @@ def warn_of_revoked_links(survivor: Person, absorbed: Person) -> Iterator[Confli
     for side, other in ((survivor, absorbed), (absorbed, survivor)):
         if cutoff := _get_link_cutoff(side, other):
             yield ConflictNotice(
-                f"La fiche {other.reference} a été reprise à quelqu’un d’autre le {french_date(cutoff)}. Les "
-                f"liens envoyés avant à la fiche {side.reference} (convocations, inscriptions) ne serviront "
-                "plus non plus : la personne en est prévenue, renvoyez ceux dont elle a besoin."
+                f"La fiche {other.reference} a été détachée du compte ou de l’adresse d’un tiers le "
+                f"{french_date(cutoff)}. Les liens envoyés avant à la fiche {side.reference} (convocations, "
+                "inscriptions) seront aussi désactivés : la personne en est prévenue, renvoyez ceux dont "
+                "elle a besoin."
             )
 
 
@@ -250,15 +251,14 @@ def check_account_takeover(owner: Person, other: Person) -> list[ConflictNotice 
     if owner.has_unverified_identity:
         return [
             Obstacle(
-                f"Personne n’a reconnu qui a ouvert le compte {owner.user.email}, et aucune adresse commune "
-                "ne prouve que c’est la même personne. Demandez-le-lui à une adresse que le réseau connaît, "
-                "confirmez son identité sur sa fiche, puis fusionnez."
+                f"Personne n’a vérifié l’identité du titulaire du compte {owner.user.email}, et aucune "
+                "adresse commune ne prouve que c’est la même personne. Demandez-le-lui à une adresse que le "
+                "réseau connaît, confirmez son identité sur sa fiche, puis fusionnez."
             )
         ]
     return [
         ConflictNotice(
-            f"Le compte {owner.user.email} pourra tout lire et tout faire au nom des deux fiches. Aucune "
-            "adresse commune ne prouve que c’est la même personne : demandez-le-lui à une adresse que "
-            "le réseau connaît."
+            f"Le compte {owner.user.email} aura tous les accès des deux fiches. Aucune adresse commune ne "
+            "prouve que c’est la même personne : demandez-le-lui à une adresse que le réseau connaît."
         )
     ]

@@ -9,7 +9,7 @@ class NewslettersDepartureHandler(DepartureHandler):
     code = "letters"
 
     def describe(self, person):
-        return ["Lettres du réseau"]
+        return ["Newsletters du réseau"]
 
     def end(self, person, on, user):
         existing_ids = set(SubscriptionPreference.objects.filter(person=person).values_list("pk", flat=True))

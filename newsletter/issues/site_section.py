@@ -6,9 +6,9 @@ from newsletter.issues.models import NewsletterIndexPage
 site_sections.register(
     site_sections.SiteSection(
         NewsletterIndexPage,
-        title="Lettres d’information",
+        title="Newsletters",
         slug="lettres",
-        description="Les lettres auxquelles on peut s’abonner, et leurs numéros passés.",
+        description="Les newsletters ouvertes à l’abonnement et leurs archives.",
         order=30,
     )
 )

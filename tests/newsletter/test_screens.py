@@ -38,10 +38,10 @@ def test_view_explains_why_person_is_included_or_excluded(manager, newsletter, r
     factories.person(first_name="Paul", last_name="Noël", email="paul@exemple.invalid")
     page = manager.get(reverse("segment:reasons"), {"lettre": newsletter.pk, "qui": "noel"}).text
     assert "2 personnes" in page.replace("\u00a0", " ")
-    assert "Vous y êtes abonné" in page
-    assert "N’est nommé ni par le segment, ni par un abonnement" in page
+    assert "Vous avez demandé à la recevoir" in page
+    assert "Hors segment et sans abonnement" in page
     assert (
-        "Personne de ce nom"
+        "Aucun résultat dans le réseau"
         in manager.get(reverse("segment:reasons"), {"lettre": newsletter.pk, "qui": "inconnu"}).text
     )
 
@@ -56,14 +56,14 @@ def test_staff_record_preference_given_by_phone(staff_client, newsletter, reader
     url = reverse("newsletter_record_request", args=["personne", reader.pk])
     assert url in secretary.get(reader.get_backoffice_url()).text
     data = {"newsletter": newsletter.pk, "is_subscribed": "non", "evidence": "Appel du 12 mars"}
-    assert "la demande est notée" in secretary.post(url, data, follow=True).text
+    assert "la demande est enregistrée" in secretary.post(url, data, follow=True).text
     assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [
-        "ne veut pas de cette lettre"
+        "désinscription de cette newsletter"
     ]
     preference = SubscriptionPreference.objects.first()
     assert (preference.source, preference.proof) == ("staff", {"evidence": "Appel du 12 mars"})
     refused = secretary.post(url, data | {"newsletter": "toutes", "is_subscribed": "oui"})
-    assert "On s’abonne à une lettre à la fois" in refused.text
+    assert "choisissez une seule newsletter" in refused.text
     assert secretary.get(reverse("newsletter_record_request", args=["organisation", 1])).status_code == 404
 
 
@@ -71,7 +71,7 @@ def test_withdrawn_consent_excludes_until_resubscription(newsletter, reader):
     user = UserFactory()
     record_consent(person=reader, purpose="newsletters", given=False, source="paper", user=user)
     assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [
-        "ne veut pas de cette lettre"
+        "désinscription de cette newsletter"
     ]
     record_preference(
         subscriber=reader,
@@ -99,7 +99,7 @@ def test_opt_out_after_preparation_prevents_delivery(issue, reader, sink):
     approved(campaign)
     drain(newsletter_queue)
     assert sink.taken == []
-    assert Delivery.objects.get().reason == "N’en veut plus depuis la préparation."
+    assert Delivery.objects.get().reason == "Désinscription depuis la préparation de l’envoi."
 
 
 def test_global_opt_in_suffices_for_consent_based_newsletter(newsletter, reader):
@@ -115,7 +115,7 @@ def test_global_opt_in_suffices_for_consent_based_newsletter(newsletter, reader)
         for recipient in get_recipients(newsletter, Segment(lines=lines))
     }
     assert exclusions["paul@exemple.invalid"] == ""
-    assert "n’est pas abonné" in exclusions["lou@exemple.invalid"]
+    assert "pas d’abonnement" in exclusions["lou@exemple.invalid"]
 
 
 def test_mailing_results_are_displayed_and_exported(manager, sent, reader, newsletter):
@@ -163,7 +163,10 @@ def test_rate_limit_form_rejects_duplicate_domain_and_zero_rate(manager):
     add = reverse("ratelimit:add")
     manager.post(add, {"domains": "Orange.fr, wanadoo.fr", "per_minute": 60})
     assert RateLimit.objects.get().domain_list == ["orange.fr", "wanadoo.fr"]
-    assert "Déjà dans une autre cadence" in manager.post(add, {"domains": "wanadoo.fr", "per_minute": 5}).text
+    assert (
+        "Domaines déjà soumis à une autre limite"
+        in manager.post(add, {"domains": "wanadoo.fr", "per_minute": 5}).text
+    )
     assert manager.post(add, {"domains": "free.fr", "per_minute": 0}).status_code == 200
     assert RateLimit.objects.count() == 1
 

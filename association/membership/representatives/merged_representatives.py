@@ -142,7 +142,7 @@ def _describe_collisions(
     terms: list[MergedTerm], pieces: dict[int, list[MergedTerm]], rows: dict[int, Representative]
 ) -> Iterator[ConflictNotice]:
     for _, survivor in _find_duplicates(terms, pieces, rows):
-        yield ConflictNotice(f"« {survivor} » est noté deux fois : le mandat n’en fait plus qu’un.")
+        yield ConflictNotice(f"« {survivor} » est en double : les deux mandats sont fusionnés.")
     for term in terms:
         demoted = [piece for piece in pieces[term.key] if term.role == HOLDER != piece.role]
         if demoted:

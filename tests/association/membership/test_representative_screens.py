@@ -47,7 +47,7 @@ def test_representative_is_designated_from_organisation_page(staffer, hospital):
     )
     form = staffer.get(action["url"])
     assert form.context["form"].initial["organisation"] == str(hospital.pk)
-    assert "Ce qui va se passer" in shown(form)
+    assert "Conséquences" in shown(form)
     data = {"organisation": hospital.pk, "person": person.pk, "kind": "holder", "start_on": "01/04/2024",
             "decision": "Lettre du 20 mars 2024"}  # fmt: skip
     response = staffer.post(action["url"], data, follow=True)
@@ -56,7 +56,7 @@ def test_representative_is_designated_from_organisation_page(staffer, hospital):
     for expected in ("Anne Martin", "Titulaire", "1er avril 2024", "Lettre du 20 mars 2024"):
         assert expected in text, expected
     assert "Clinique des Essais" in detail_page(staffer, person)
-    assert "Représente" in detail_page(staffer, person)
+    assert "Organisations représentées" in detail_page(staffer, person)
 
 
 def test_unusual_designation_shows_warning_and_needs_confirmation(staffer, hospital):
@@ -64,7 +64,7 @@ def test_unusual_designation_shows_warning_and_needs_confirmation(staffer, hospi
     url = reverse("representative:add")
     data = {"organisation": hospital.pk, "person": person.pk, "kind": "deputy", "start_on": "01/01/2024"}
     page = shown(staffer.post(url, data))
-    for expected in ("pas d’affiliation en cours", "pas d’adresse e-mail", "membre depuis le 15/03/2024"):
+    for expected in ("pas de poste en cours", "pas d’adresse e-mail", "membre depuis le 15/03/2024"):
         assert expected in page, expected
     assert "Désigner quand même" in page
     assert not Representative.objects.exists()
@@ -125,7 +125,7 @@ def test_a_representation_is_ended_once(staffer, hospital):
     assert "n’est pas possible" in shown(second_response)
     row.refresh_from_db()
     assert row.end_on == date(2025, 5, 1)
-    assert "Ne représente plus depuis le 1er mai 2025" in detail_page(staffer, row)
+    assert "Mandat terminé depuis le 1er mai 2025" in detail_page(staffer, row)
 
 
 def test_correction_logs_previous_values(staffer, hospital):
@@ -193,7 +193,7 @@ def panel_titles(client):
         title
         for title in (
             "Membres sans représentant",
-            "Représentants qui n’exercent plus à leur organisation",
+            "Représentants qui n’exercent plus dans leur organisation",
             "Représentants sans adresse e-mail",
         )
         if title in page
@@ -206,7 +206,7 @@ def test_dashboard_lists_representations_to_verify(staffer, hospital):
     assert list(page.context["object_list"]) == [hospital]
     factories.representative(factories.PersonFactory(), hospital)
     assert panel_titles(staffer) == [
-        "Représentants qui n’exercent plus à leur organisation",
+        "Représentants qui n’exercent plus dans leur organisation",
         "Représentants sans adresse e-mail",
     ]
 
@@ -214,7 +214,7 @@ def test_dashboard_lists_representations_to_verify(staffer, hospital):
 def test_future_representative_is_labelled(staffer, hospital):
     tomorrow = timezone.localdate() + timedelta(days=1)
     row = factories.representative(known(hospital=hospital), hospital, start_on=tomorrow)
-    assert "Représente à partir du" in detail_page(staffer, row)
+    assert "Mandat à partir du" in detail_page(staffer, row)
 
 
 def test_read_only_user_sees_no_actions(staff_client, hospital):

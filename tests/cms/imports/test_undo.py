@@ -20,7 +20,7 @@ from tests.factories import candidate
 NUMBERS = ["310781406", "310000484", "340000199", "300782117", "090000019"]
 HEADINGS = [
     "N° FINESS",
-    "Nom reçu",
+    "Raison sociale",
     "Nom affiché",
     "Nature",
     "Commune",
@@ -35,9 +35,9 @@ words = st.text(st.characters(categories=["L", "N", "Zs"]), min_size=1, max_size
 )
 cells = st.fixed_dictionaries(
     {
-        "Nom reçu": words,
+        "Raison sociale": words,
         "Nom affiché": st.one_of(st.just(""), words),
-        "Nature": st.sampled_from(["Entité juridique", "Site géographique", "Autre (de fait)"]),
+        "Nature": st.sampled_from(["Entité juridique", "Site géographique", "Sans personnalité morale"]),
         "Commune": st.one_of(st.just(""), st.just("(vide)"), words),
         "Téléphone": st.sampled_from(["", "0561000000", "561000001", "(vide)"]),
         "place": st.sampled_from([("", ""), ("43,6", "1,44"), ("(vide)", "(vide)")]),
@@ -107,7 +107,7 @@ def imported(db):
 
 def test_import_can_be_undone_only_once(imported):
     undo(batch=imported, user=None)
-    with pytest.raises(BusinessRuleError, match="n’est pas à annuler"):
+    with pytest.raises(BusinessRuleError, match="ne peut pas être annulé"):
         undo(batch=imported, user=None)
 
 
@@ -136,9 +136,9 @@ def given_a_contact(site):
     [
         (changed, "a été modifiée depuis"),
         (deleted, "a été supprimée depuis"),
-        (joined_the_network, "a reçu depuis : adhésion"),
-        (given_a_site, "a reçu depuis : organisation"),
-        (given_a_contact, "a reçu depuis : contact"),
+        (joined_the_network, "a de nouveaux éléments liés : adhésion"),
+        (given_a_site, "a de nouveaux éléments liés : organisation"),
+        (given_a_contact, "a de nouveaux éléments liés : contact"),
     ],
 )
 def test_undo_is_refused_after_record_changes(imported, touch, expected_message):

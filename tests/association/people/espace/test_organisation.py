@@ -113,7 +113,7 @@ def test_a_holder_or_a_deputy_proposes_a_new_address(client, person, hospital, k
     page = client.post(organisation_url(hospital, "proposer/"), data, follow=True)
     text = shown(page)
     assert "Votre proposition est transmise" in text
-    assert "attendent la réponse du réseau" in text
+    assert "Modifications en attente de validation" in text
     proposal = ChangeProposal.objects.get()
     assert proposal.values == {
         "street": ["1 rue Vieille", "2 rue Neuve"],
@@ -150,10 +150,10 @@ def test_site_representative_cannot_access_legal_entity(client, person, hospital
     [
         ({"phone": "123456"}, "10 chiffres"),
         ({"postcode": "ABC"}, "5 chiffres"),
-        ({"email": "nulle part"}, "pas une adresse e-mail"),
-        ({"website": "pas un site"}, "pas une adresse de site"),
+        ({"email": "nulle part"}, "adresse e-mail n’est pas valide"),
+        ({"website": "pas un site"}, "adresse de site internet n’est pas valide"),
         ({"display_name": ""}, "Champ requis"),
-        ({}, "Rien ne change"),
+        ({}, "Aucune modification"),
     ],
 )
 def test_invalid_value_shows_field_error(client, person, mine, hospital, changes, message):
@@ -228,7 +228,7 @@ def test_employees_are_listed_with_name_and_position_only(client, person, mine, 
     )  # fmt: skip
     factories.affiliation(colleague, hospital, function="Oncologue")
     factories.affiliation(organisation=hospital, function="Partie", end_on=date(2023, 1, 1))
-    assert "1 professionnel affilié" in shown(client.get(organisation_url(hospital)))
+    assert "1 professionnel rattaché" in shown(client.get(organisation_url(hospital)))
     text = shown(client.get(organisation_url(hospital, "professionnels/")))
     assert "Éva Durand" in text
     assert "Oncologue" in text
