@@ -29,6 +29,7 @@ from wagtail.images import get_image_model
 from wagtail.models import Page
 from wagtail.permissions import policy_registry
 
+from cms.backoffice.help import get_help_pages
 from cms.backoffice.link_permissions import READ_PERMISSIONS
 from cms.backoffice.search import search_words
 from cms.backoffice.viewsets import RecordViewSet
@@ -44,8 +45,6 @@ MAX_OPEN_GROUPS = 6
 RESULTS_PER_GROUP = 5
 #: The limit when a single group is displayed.
 MAX_RESULTS = 200
-#: The number of list columns that describe a record.
-MAX_DETAILS = 5
 
 
 @dataclass(frozen=True)
@@ -150,8 +149,8 @@ class RecordSource(Source):
         return self.viewset.search(self.queryset, text)
 
     def get_results(self, matches, text, limit):
-        ordering = self.viewset.ordering or self.viewset.model._meta.ordering
-        ordering = [ordering] if isinstance(ordering, str) else list(ordering)
+        ordering = self.viewset.ordering
+        ordering = list(ordering if isinstance(ordering, (list, tuple)) else matches.model._meta.ordering)
         if "search_text" in self.viewset.search_fields:
             # « Martin » gives Paul Martin before Martine Aubry.
             first_word = get_search_terms(text)[0]
@@ -163,14 +162,14 @@ class RecordSource(Source):
         ]
 
     def describe(self, record: Model) -> list[str]:
-        """Return the first texts and dates of the record's row in the list."""
-        details = []
-        for column in self.viewset.list_display[1:]:
+        """Return the texts and dates of the record's row in the list that its title does not already give."""
+        title, details = str(record), []
+        for column in self.viewset.list_display[1 : 1 + self.viewset.search_detail_count]:
             value = column.get_value(record) if isinstance(column, Column) else None
-            if value and isinstance(value, (str, Model, date)):
+            if value and isinstance(value, (str, Model, date)) and str(value) not in title:
                 text = french_date(value) if isinstance(value, date) else value
                 details.append(format_html("{} : {}", column.label, text))
-        return details[:MAX_DETAILS]
+        return details
 
     def get_texts(self):
         # The words of related records come from their own source. E-mail addresses are never suggested.
@@ -184,7 +183,11 @@ class RecordSource(Source):
 
 def get_sources(request: HttpRequest) -> list[Source]:
     """Return everything that the user may search, in the order of display."""
+    help_pages = [
+        Result(page.title, page.url, [page.section], page.text) for page in get_help_pages(request.user)
+    ]
     sources = [
+        LinkSource("aide", "Aide", "help", 28, help_pages),
         LinkSource("parametres", "Paramètres", "cog", 2, list(get_setting_links(request))),
         *get_content_sources(request),
         *get_record_sources(request),

@@ -81,6 +81,8 @@ class RecordViewSet(ModelViewSet):
     search_numbers: Sequence[Number] = ()
     #: The rank of these records in the global search, lowest first. None leaves them out.
     search_order: int | None = 100
+    #: The number of list columns, after the first, that describe a record in the global search.
+    search_detail_count = 5
     #: TransitionView classes, in the order of their buttons.
     transitions: Sequence[type[TransitionView]] = ()
     #: Additional views: (URL route, view class, URL name).

@@ -80,3 +80,20 @@ def test_sections_of_new_site_are_created_in_one_step(enter, sound):
     sound(page)
     expect(page.get_by_label("Liens utiles")).to_be_visible()
     assert EventIndexPage.objects.get().live is False
+
+
+def test_global_search_opens_from_the_keyboard_and_updates_while_typing(
+    enter, records, defects_at_both_widths
+):
+    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+    page.goto(reverse("college:index"))
+    page.get_by_role("textbox", name="Rechercher", exact=True).wait_for()
+    page.keyboard.press("/")
+    page.keyboard.type("tilleuls\n")
+    expect(page.get_by_role("heading", name="Organisations (1)")).to_be_visible()
+    page.keyboard.press("ControlOrMeta+k")
+    field = page.get_by_label("Texte à rechercher")
+    expect(field).to_be_focused()
+    field.fill("hopital eloi")
+    expect(page.get_by_role("link", name="Hôpital Saint-Éloi")).to_be_visible()
+    assert defects_at_both_widths(page) == []

@@ -144,6 +144,8 @@ class GuidelineViewSet(RecordViewSet):
     inspect_view_class = GuidelineInspectView
     filterset_class = GuidelineFilterSet
     search_fields = ("page__title",)
+    search_order = 35
+    search_detail_count = 3  # The next columns need attach_blockers().
     ordering = ("page__localisation__order", "page__title", "pk")
     select_related = ("page__localisation", "current_version")
     transitions = TRANSITIONS
