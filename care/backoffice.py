@@ -71,7 +71,7 @@ class GapsReport(reports.ReportView):
         }
 
 
-reports.register(GapsReport, "annuaires", order=260)
+reports.register(GapsReport, "annuaires")
 dashboard.register_quick_link("RCP", "tumorboard:index", icon="group", permission=CHANGE_BOARD_PERMISSION)
 
 

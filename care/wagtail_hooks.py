@@ -1,7 +1,6 @@
-"""The « Annuaires » group of the back-office menu."""
+"""Registration of the back-office viewsets of the care directories."""
 
 from wagtail import hooks
-from wagtail.admin.viewsets.model import ModelViewSetGroup
 
 from care import backoffice as backoffice
 from care.boards.backoffice import boards, codes, yearly_reviews
@@ -12,15 +11,11 @@ from care.entries.backoffice.contacts import attachments, directory_contacts
 from care.entries.backoffice.error_reports import error_reports
 from care.facilities.backoffice import associated_sites, dcc_deployments, declared_activities
 from care.sharing.backoffice import leaflet_prints
-from cms.backoffice.menu import PermissionMenuItem
 
 
-class CareGroup(ModelViewSetGroup):
-    menu_label = "Annuaires"
-    menu_name = "care"
-    menu_icon = "site"
-    menu_order = 265
-    items = (
+@hooks.register("register_admin_viewset")
+def register_viewsets():
+    return [
         boards,
         care_services,
         validation_batches,
@@ -34,17 +29,4 @@ class CareGroup(ModelViewSetGroup):
         dcc_deployments,
         yearly_reviews,
         codes,
-    )
-
-    def get_submenu_items(self):
-        options = {"permission": "care.view_tumorboard", "icon_name": "warning", "order": 3}
-        return [
-            *super().get_submenu_items(),
-            PermissionMenuItem("Ce qui manque aux annuaires", "care_gaps", name="care-lacks", **options),
-            PermissionMenuItem("Ce qui manque à la région", "care_coverage", name="region-lacks", **options),
-        ]
-
-
-@hooks.register("register_admin_viewset")
-def register_viewsets():
-    return CareGroup()
+    ]

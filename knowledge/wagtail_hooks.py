@@ -1,7 +1,6 @@
 """Adds the guidelines, drugs and library to the back office."""
 
 from wagtail import hooks
-from wagtail.admin.viewsets.model import ModelViewSetGroup
 
 from knowledge.drugs.backoffice import report_hooks as report_hooks
 from knowledge.drugs.backoffice.drugs import drugs
@@ -16,14 +15,9 @@ from knowledge.other_networks.backoffice.networks import other_network_viewset
 from knowledge.other_networks.backoffice.shared_items import shared_item_viewset
 
 
-class KnowledgeGroup(ModelViewSetGroup):
-    """The « Ressources » menu: the network's publications for professionals and patients."""
-
-    menu_label = "Ressources"
-    menu_name = "knowledge"
-    menu_icon = "clipboard-list"
-    menu_order = 160
-    items = (
+@hooks.register("register_admin_viewset")
+def register_knowledge_viewsets():
+    return [
         guideline_viewset,
         feedback_viewset,
         drugs,
@@ -31,12 +25,8 @@ class KnowledgeGroup(ModelViewSetGroup):
         document_version_viewset,
         shared_item_viewset,
         other_network_viewset,
-    )
-
-
-@hooks.register("register_admin_viewset")
-def register_knowledge_viewsets():
-    return [KnowledgeGroup(), author_chooser]
+        author_chooser,
+    ]
 
 
 @hooks.register("register_page_header_buttons")

@@ -1,7 +1,6 @@
-"""Registration of the « Pilotage » menu group in the back office."""
+"""Registration of the back-office viewsets of the steering app."""
 
 from wagtail import hooks
-from wagtail.admin.viewsets.model import ModelViewSetGroup
 
 from steering import dashboard as dashboard
 from steering.acknowledgements.backoffice import acknowledgement_round_viewset
@@ -12,12 +11,9 @@ from steering.editorial_calendar.backoffice import schedules, watch
 from steering.projects.backoffice import calls, projects
 
 
-class SteeringGroup(ModelViewSetGroup):
-    menu_label = "Pilotage"
-    menu_name = "steering"
-    menu_icon = "tasks"
-    menu_order = 269
-    items = (
+@hooks.register("register_admin_viewset")
+def register_viewsets():
+    return [
         agreement_viewset,
         projects,
         calls,
@@ -25,9 +21,4 @@ class SteeringGroup(ModelViewSetGroup):
         disclosure_viewset,
         schedules,
         watch,
-    )
-
-
-@hooks.register("register_admin_viewset")
-def register_viewsets():
-    return SteeringGroup()
+    ]

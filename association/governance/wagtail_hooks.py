@@ -1,9 +1,8 @@
-"""The Wagtail hooks that add the governance menu, viewsets and stylesheet to the back office."""
+"""The Wagtail hooks that add the governance viewsets and stylesheet to the back office."""
 
 from django.templatetags.static import static
 from django.utils.html import format_html
 from wagtail import hooks
-from wagtail.admin.viewsets.model import ModelViewSetGroup
 
 from association.governance.bodies.backoffice import seats as backoffice_seats  # noqa: F401
 from association.governance.bodies.backoffice.bodies import bodies
@@ -19,26 +18,9 @@ from association.governance.register.backoffice import register_viewset
 from association.governance.votes.backoffice.viewset import resolution_viewset
 
 
-class GovernanceGroup(ModelViewSetGroup):
-    menu_label = "Gouvernance"
-    menu_name = "governance"
-    menu_icon = "clipboard-list"
-    menu_order = 270
-    submenu_hook = "register_governance_menu_item"
-    items = (
-        meetings,
-        resolution_viewset,
-        register_viewset,
-        bodies,
-        seats,
-        mandates,
-        rule_sets,
-    )
-
-
 @hooks.register("register_admin_viewset")
 def register_viewsets():
-    return [GovernanceGroup()]
+    return [meetings, resolution_viewset, register_viewset, bodies, seats, mandates, rule_sets]
 
 
 @hooks.register("insert_global_admin_css")

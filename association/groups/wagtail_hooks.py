@@ -5,7 +5,6 @@ from django.urls import reverse
 from django.utils.html import format_html
 from wagtail import hooks
 from wagtail.admin.search import SearchArea
-from wagtail.admin.viewsets.model import ModelViewSetGroup
 
 from association.groups.backoffice import meetings as backoffice_meetings  # noqa: F401
 from association.groups.backoffice import person_sections as person_sections
@@ -15,22 +14,9 @@ from association.groups.backoffice.meetings import meetings
 from association.groups.backoffice.roles import roles
 
 
-class WorkingGroupsViewSetGroup(ModelViewSetGroup):
-    menu_label = "Groupes"
-    menu_name = "working-groups"
-    menu_icon = "group"
-    menu_order = 260
-    submenu_hook = "register_working_groups_menu_item"
-    items = (
-        groups,
-        roles,
-        meetings,
-    )
-
-
 @hooks.register("register_admin_viewset")
 def register_viewsets():
-    return [WorkingGroupsViewSetGroup()]
+    return [groups, roles, meetings]
 
 
 class GroupSearchArea(SearchArea):

@@ -1,12 +1,10 @@
-"""Back-office menu groups, reports and search area of the membership app."""
+"""Back-office viewsets, reports and search area of the membership app."""
 
 from django.templatetags.static import static
 from django.urls import path, reverse
 from django.utils.html import format_html
 from wagtail import hooks
-from wagtail.admin.menu import MenuItem
 from wagtail.admin.search import SearchArea
-from wagtail.admin.viewsets.model import ModelViewSetGroup
 
 from association.membership.backoffice import dashboard as dashboard
 from association.membership.backoffice import membership_rules as membership_rules
@@ -35,12 +33,10 @@ from association.organisations.backoffice.partnerships import partnership_viewse
 from association.people.backoffice.vocabularies import VIEWSETS as PEOPLE_VOCABULARIES
 
 
-class MembersGroup(ModelViewSetGroup):
-    menu_label = "Adhérents"
-    menu_name = "members"
-    menu_icon = "group"
-    menu_order = 200
-    items = (
+@hooks.register("register_admin_viewset")
+def register_viewsets():
+    return [
+        organisation_chooser,
         organisations,
         application_viewset,
         memberships,
@@ -55,25 +51,9 @@ class MembersGroup(ModelViewSetGroup):
         founding_text_viewset,
         signature_campaigns,
         partnership_viewset,
-    )
-
-
-class VocabulariesGroup(ModelViewSetGroup):
-    menu_label = "Vocabulaires"
-    menu_name = "vocabularies"
-    menu_icon = "list-ul"
-    menu_order = 800
-    items = (*vocabularies.VIEWSETS, *PEOPLE_VOCABULARIES)
-
-
-@hooks.register("register_admin_viewset")
-def register_viewsets():
-    return [organisation_chooser, MembersGroup(), VocabulariesGroup()]
-
-
-class ReportMenuItem(MenuItem):
-    def is_shown(self, request):
-        return request.user.has_perms(["membership.view_membership", "organisations.view_organisation"])
+        *vocabularies.VIEWSETS,
+        *PEOPLE_VOCABULARIES,
+    ]
 
 
 @hooks.register("register_admin_urls")
@@ -86,21 +66,6 @@ def register_report_urls():
             name=NonMemberFacilitiesReport.url_name,
         ),
     ]
-
-
-def build_report_menu_item(view, order):
-    url = reverse(view.url_name)
-    return ReportMenuItem(view.page_title, url, name=view.url_name, icon_name=view.header_icon, order=order)
-
-
-@hooks.register("register_reports_menu_item")
-def register_territory_report():
-    return build_report_menu_item(TerritoryReport, 100)
-
-
-@hooks.register("register_reports_menu_item")
-def register_uncovered_report():
-    return build_report_menu_item(NonMemberFacilitiesReport, 110)
 
 
 @hooks.register("insert_global_admin_css")

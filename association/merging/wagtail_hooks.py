@@ -1,12 +1,11 @@
 """Wagtail hooks that add the « Doublons » screens to the back office."""
 
 from django.templatetags.static import static
-from django.urls import include, path, reverse
+from django.urls import include, path
 from django.utils.html import format_html
 from wagtail import hooks
-from wagtail.admin.menu import MenuItem
 
-from association.merging import backoffice, registry
+from association.merging import backoffice
 
 backoffice.register_dashboard_panels()
 
@@ -27,16 +26,6 @@ urlpatterns = [
 @hooks.register("register_admin_urls")
 def merging_urls():
     return [path("doublons/", include(urlpatterns))]
-
-
-class MergingMenuItem(MenuItem):
-    def is_shown(self, request):
-        return bool(registry.get_allowed_mergeables(request.user))
-
-
-@hooks.register("register_admin_menu_item")
-def merging_menu_item():
-    return MergingMenuItem("Doublons", reverse("merging"), name="merging", icon_name="copy", order=260)
 
 
 @hooks.register("insert_global_admin_css")

@@ -124,7 +124,6 @@ class BoardFilterSet(EntryFilterSet):
 class BoardViewSet(EntryViewSet):
     model = TumorBoard
     icon = "group"
-    menu_label = "RCP"
     add_label = "Ajouter une RCP"
     entry_form = StaffBoardForm
     inspect_view_class = BoardDetailView
@@ -204,7 +203,6 @@ class BoardViewSet(EntryViewSet):
 
 class BoardCodeViewSet(VocabularyViewSet):
     model = BoardCode
-    menu_label = "Codes et quorums"
     own_fields = ("required", "ended_on", "successor")
     select_related = ("successor",)
 
@@ -234,7 +232,6 @@ class RequestReviewsView(ActionView):
 class YearlyReviewViewSet(RecordViewSet):
     model = YearlyReview
     icon = "clipboard-list"
-    menu_label = "Bilans annuels"
     add_label = RequestReviewsView.label
     add_view_class = RequestReviewsView
     edit_enabled = False

@@ -88,7 +88,7 @@ class CoverageReport(reports.ReportView):
         }
 
 
-reports.register(CoverageReport, "region", order=261)
+reports.register(CoverageReport, "region")
 
 
 class CreateNeedView(RecordCreateView):
@@ -210,7 +210,6 @@ class NeedIndexView(RecordIndexView):
 class NeedViewSet(RecordViewSet):
     model = RegionalNeed
     icon = "clipboard-list"
-    menu_label = "Demandes et besoins"
     add_label = "Ajouter un besoin"
     index_view_class, add_view_class = NeedIndexView, CreateNeedView
     edit_handler = ObjectList(

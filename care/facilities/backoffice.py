@@ -58,7 +58,6 @@ class DeclaredActivityViewSet(RecordViewSet):
 
     model = DeclaredActivity
     icon = "table"
-    menu_label = "Activité déclarée"
     add_label = "Ajouter une activité"
     list_filter = ("year",)
     search_fields = ("organisation__search_text", "activity__label")

@@ -4,6 +4,7 @@
 is a `TransitionView` (transitions.py): a confirmation page lists the consequences, then one service applies
 the change or raises `BusinessRuleError` with the message to display.
 
-The app also holds the staff roles (roles.py), the dashboard panels (dashboard.py), the trash (trash/, with
-the model `DeletedRecord`), and the screens for imports (imports/) and outgoing e-mail (mail/).
+The app also holds the menu (menu_tree.py), the staff roles (roles.py), the dashboard panels (dashboard.py),
+the trash (trash/, with the model `DeletedRecord`), and the screens for imports (imports/) and outgoing e-mail
+(mail/).
 """

@@ -1,20 +1,78 @@
-"""Menu items of the back office."""
+"""What a user sees of the menu (menu_tree.py): the sidebar, the tabs of a screen, and all their screens."""
 
-from typing import Any
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, NamedTuple
 
 from django.http import HttpRequest
-from django.urls import reverse_lazy
-from wagtail.admin.menu import MenuItem
+from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem
+from wagtail.admin.wagtail_hooks import register_keyboard_shortcuts_menu_item
+
+from cms.backoffice.menu_tree import HELP, SECTIONS
+from cms.backoffice.screens import Screen, Section
+
+if TYPE_CHECKING:
+    from django.contrib.auth.models import _User as User
 
 
-class PermissionMenuItem(MenuItem):
-    """Menu item that links to a named URL and is shown only to users who have a permission."""
+class ScreenLink(NamedTuple):
+    """A screen and its place in the menu.
 
-    def __init__(
-        self, label: str, url_name: str, *, permission: str, name: str | None = None, **kwargs: Any
-    ) -> None:
-        super().__init__(label, reverse_lazy(url_name), name=name or url_name.replace("_", "-"), **kwargs)
-        self.permission = permission
+    Attributes:
+        path: The labels that lead to the screen, without its own: ("Adhérents", "Cotisations").
+        keywords: Other words that people may search for, separated by spaces.
+    """
 
-    def is_shown(self, request: HttpRequest) -> bool:
-        return request.user.has_perm(self.permission)
+    label: str
+    url: str
+    path: tuple[str, ...]
+    keywords: str
+
+
+def get_screens(request: HttpRequest) -> list[ScreenLink]:
+    """Return every screen that the user may open, in the order of the menu."""
+    return [
+        ScreenLink(
+            screen.label,
+            screen.url,
+            (section.label,) if screen.label == subject.label else (section.label, subject.label),
+            screen.keywords,
+        )
+        for section in SECTIONS
+        for subject in section.subjects
+        for screen in subject.iter_allowed_screens(request.user)
+    ]
+
+
+def get_tabs(request: HttpRequest) -> list[Screen]:
+    """Return the screens of the subject that the request displays, if the user may open several of them."""
+    for section in SECTIONS:
+        for subject in section.subjects:
+            if any(screen.is_current(request) for screen in subject.screens):
+                screens = list(subject.iter_allowed_screens(request.user))
+                return screens if len(screens) > 1 else []
+    return []
+
+
+def build_sidebar(request: HttpRequest) -> list[MenuItem]:
+    """Return the top-level items of Wagtail's sidebar, without the sections that would be empty."""
+    items: list[MenuItem] = []
+    for rank, section in enumerate(SECTIONS):
+        links = list(_iter_links(section, request.user))
+        if section is HELP:
+            links.append(register_keyboard_shortcuts_menu_item())
+        if links:
+            menu = Menu(items=links)
+            items.append(SubmenuMenuItem(section.label, menu, name=f"section-{rank}", icon_name=section.icon))
+    return items
+
+
+def _iter_links(section: Section, user: User) -> Iterator[MenuItem]:
+    """Yield a link for each subject. If the user may not open its first screen, the link names another."""
+    for rank, subject in enumerate(section.subjects):
+        if subject.listed_for and not user.has_perm(subject.listed_for):
+            continue
+        if screen := next(subject.iter_allowed_screens(user), None):
+            label = subject.label if screen is subject.screens[0] else screen.label
+            yield MenuItem(label, screen.url, name=f"subject-{rank}")

@@ -1,4 +1,4 @@
-"""Base view and registration for reports: pages of figures with an export, in the « Rapports » menu."""
+"""Base view and registration for reports: pages of figures with an export."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ from django.views.generic import TemplateView
 from wagtail import hooks
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
-from cms.backoffice.menu import PermissionMenuItem
 from cms.documents import exports
 
 
@@ -41,13 +40,7 @@ class ReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView
         raise NotImplementedError
 
 
-def register(report: type[ReportView], slug: str, *, order: int) -> None:
-    """Serve a report at /admin/reports/<slug>/ and add it to the reports menu."""
+def register(report: type[ReportView], slug: str) -> None:
+    """Serve a report at /admin/reports/<slug>/."""
     route = path(f"reports/{slug}/", report.as_view(), name=report.url_name)
     hooks.register("register_admin_urls", lambda: [route])
-    name, options = report.url_name, report.model._meta
-    permission = f"{options.app_label}.{report.permission_required}_{options.model_name}"
-    item = PermissionMenuItem(
-        report.page_title, name, permission=permission, name=name, icon_name=report.header_icon, order=order
-    )
-    hooks.register("register_reports_menu_item", lambda: item)

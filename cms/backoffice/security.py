@@ -118,9 +118,6 @@ class SecurityEventInspectView(RecordInspectView):
 class SecurityEventViewSet(RecordViewSet):
     model = SecurityEvent
     icon = "lock"
-    menu_label = "Journal de sécurité"
-    menu_hook = "register_reports_menu_item"
-    menu_order = 910
     add_enabled = edit_enabled = False
     exclude_form_fields = ["id"]
     inspect_view_class = SecurityEventInspectView

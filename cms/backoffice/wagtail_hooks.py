@@ -1,11 +1,10 @@
-"""Wagtail hooks of the back office: audit log, edit action, viewsets, dashboard, help menu, CSS and JS."""
+"""Wagtail hooks of the back office: audit log, edit action, viewsets, dashboard, menu, CSS and JS."""
 
 from django.apps import apps
 from django.templatetags.static import static
-from django.urls import path, reverse_lazy
+from django.urls import path
 from django.utils.html import format_html_join
 from wagtail import hooks
-from wagtail.admin.menu import MenuItem
 
 from cms.backoffice import backup_panel as backup_panel
 from cms.backoffice import bulk_actions as bulk_actions
@@ -18,9 +17,8 @@ from cms.backoffice.imports import hooks as import_hooks  # noqa: F401 (joins Wa
 from cms.backoffice.launch_checklist import LaunchChecklistView
 from cms.backoffice.log_formatting import make_log_formatter
 from cms.backoffice.mail import dashboard_panels as mail_cards  # noqa: F401 (joins the home page by being imported)
-from cms.backoffice.mail import local_mailbox as local_mailbox
 from cms.backoffice.mail.viewsets import messages
-from cms.backoffice.menu import PermissionMenuItem
+from cms.backoffice.menu import build_sidebar
 from cms.backoffice.security import security_event_viewset as security_events
 from cms.backoffice.trash import deletions
 from cms.backoffice.trash.views import trash_viewset
@@ -96,24 +94,10 @@ def register_help_pages():
     ]
 
 
-@hooks.register("register_help_menu_item")
-def register_whats_new_item():
-    return MenuItem("Nouveautés", reverse_lazy("whats_new"), name="whats-new", icon_name="help")
-
-
-@hooks.register("register_help_menu_item")
-def register_going_online_item():
-    permission = "jobs.view_periodicjob"
-    return PermissionMenuItem(
-        "Mettre le site en ligne", "going_online", permission=permission, icon_name="site"
-    )
-
-
-@hooks.register("construct_help_menu")
-def hide_wagtail_help_items(request, menu_items):
-    """Hide Wagtail's own help links, such as "What's new in Wagtail", which do not concern the staff."""
-    visible_names = ("keyboard-shortcuts-trigger", "whats-new", "going-online")
-    menu_items[:] = [item for item in menu_items if item.name in visible_names]
+@hooks.register("construct_main_menu")
+def replace_main_menu(request, menu_items):
+    """Show the menu of menu_tree.py instead of the items that Wagtail registers."""
+    menu_items[:] = build_sidebar(request)
 
 
 @hooks.register("after_bulk_action")

@@ -80,9 +80,7 @@ class VersionViewSet(RecordViewSet):
     model = DocumentVersion
     name = "document_versions"
     icon = "history"
-    menu_label = "Versions de documents"
 
-    menu_order = 320
     add_enabled = edit_enabled = False
     form_fields = []
     filterset_class = VersionFilterSet
@@ -187,9 +185,7 @@ class ResourceViewSet(RecordViewSet):
     model = Resource
     name = "resources"
     icon = "doc-full"
-    menu_label = "Bibliothèque"
 
-    menu_order = 310
     add_label = "Ajouter une ressource"
     inspect_view_class = ResourceInspectView
     select_related = ("document",)

@@ -166,8 +166,6 @@ def get_new_issue_url() -> str | None:
 class NewsletterViewSet(RecordViewSet):
     model = Newsletter
     icon = "mail"
-    menu_label = "Lettres"
-    menu_order = 100
     add_label = "Créer une lettre"
     panels = PANELS
     inspect_view_class = NewsletterInspectView

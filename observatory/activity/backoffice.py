@@ -126,7 +126,6 @@ def render_chart_link(alert: Alert) -> str:
 class AlertViewSet(RecordViewSet):
     model = Alert
     icon = "warning"
-    menu_label = "Alertes"
     add_enabled = edit_enabled = False
     inspect_view_class = AlertDetailView
     form_fields = ()
@@ -156,7 +155,6 @@ class AlertViewSet(RecordViewSet):
 class ExcludedPeriodViewSet(RecordViewSet):
     model = ExcludedPeriod
     icon = "calendar"
-    menu_label = "Périodes écartées"
     add_label = "Exclure une période"
     delete_enabled = True
     form_fields = ("reason", "first_on", "last_on")
@@ -359,7 +357,7 @@ class ActivityDashboardView(reports.ReportView):
         }
 
 
-reports.register(ActivityDashboardView, "activite-des-rcp", order=262)
+reports.register(ActivityDashboardView, "activite-des-rcp")
 
 
 class PublishBulletinView(ActionView):

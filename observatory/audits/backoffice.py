@@ -57,7 +57,6 @@ class AuditDetailView(RecordInspectView):
 class AuditViewSet(RecordViewSet):
     model = PracticeAudit
     icon = "tasks"
-    menu_label = "Audits de pratiques"
     add_label = StartAuditView.label
     add_view_class, inspect_view_class = StartAuditView, AuditDetailView
     select_related = ("guideline",)

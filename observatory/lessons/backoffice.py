@@ -39,7 +39,6 @@ class LessonCreateView(RecordCreateView):
 class LessonViewSet(RecordViewSet):
     model = Lesson
     icon = "clipboard-list"
-    menu_label = "Retours d’expérience"
     add_label = "Ajouter un constat"
     add_view_class = LessonCreateView
     delete_enabled = True

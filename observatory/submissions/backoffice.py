@@ -305,7 +305,6 @@ class CollectionIndexView(RecordIndexView):
 class CollectionViewSet(RecordViewSet):
     model = Collection
     icon = "form"
-    menu_label = "Collectes"
     add_label = OpenCollectionView.label
     add_view_class, inspect_view_class = OpenCollectionView, CollectionDetailView
     index_view_class = CollectionIndexView

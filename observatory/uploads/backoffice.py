@@ -104,7 +104,6 @@ class ExtractIndexView(RecordIndexView):
 class ExtractViewSet(RecordViewSet):
     model = Extract
     icon = "upload"
-    menu_label = "Dépôts de comptes"
     add_enabled = edit_enabled = False
     index_view_class, inspect_view_class = ExtractIndexView, ExtractDetailView
     form_fields = ()
@@ -174,5 +173,5 @@ class QualityReport(reports.ReportView):
         return super().get_context_data(**kwargs) | {"sections": sections}
 
 
-reports.register(QualityReport, "qualite-des-depots", order=263)
+reports.register(QualityReport, "qualite-des-depots")
 extracts = ExtractViewSet()

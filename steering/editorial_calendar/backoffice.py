@@ -168,7 +168,6 @@ def describe_reuse(item: WatchItem) -> str:
 class WatchViewSet(RecordViewSet):
     model = WatchItem
     icon = "view"
-    menu_label = "Veille"
     add_label = "Ajouter à la veille"
     inspect_view_class = WatchItemDetailView
     delete_enabled = True

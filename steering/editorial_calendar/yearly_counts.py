@@ -61,4 +61,4 @@ class YearlyCountsReport(reports.ReportView):
         }
 
 
-reports.register(YearlyCountsReport, "ce-qui-a-paru", order=150)
+reports.register(YearlyCountsReport, "ce-qui-a-paru")

@@ -1,9 +1,7 @@
-"""Registration of the « Qualité » group in the back-office menu."""
+"""Registration of the back-office viewsets, reports and panels of the quality app."""
 
 from wagtail import hooks
-from wagtail.admin.viewsets.model import ModelViewSetGroup
 
-from cms.backoffice.menu import PermissionMenuItem
 from training.quality.backoffice import board as board
 from training.quality.backoffice import dashboard as dashboard
 from training.quality.backoffice import dpc as dpc
@@ -17,28 +15,6 @@ from training.quality.backoffice.improvements import improvements
 from training.quality.backoffice.trainer_documents import trainer_document_viewset
 
 
-class QualityGroup(ModelViewSetGroup):
-    menu_label = "Qualité"
-    menu_name = "quality"
-    menu_icon = "clipboard-list"
-    menu_order = 281
-    items = (complaints, improvements, welcome_document_viewset, proofs, trainer_document_viewset)
-
-    def get_submenu_items(self):
-        """Add the Qualiopi overview, which comes first, and the accessibility requests to the menu."""
-        overview_options = {
-            "permission": "quality.view_addedproof",
-            "icon_name": "clipboard-list",
-            "order": 10,
-        }
-        needs_options = {"permission": "registration.view_registration", "icon_name": "user", "order": 35}
-        return [
-            PermissionMenuItem("Qualiopi", "training_quality", name="qualiopi", **overview_options),
-            PermissionMenuItem("Aménagements", "training_needs", name="adaptations", **needs_options),
-            *super().get_submenu_items(),
-        ]
-
-
 @hooks.register("register_admin_viewset")
 def register_viewsets():
-    return QualityGroup()
+    return [complaints, improvements, welcome_document_viewset, proofs, trainer_document_viewset]

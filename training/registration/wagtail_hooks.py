@@ -1,7 +1,6 @@
-"""The « Formation » back-office menu, with the viewsets, reports and panels of the training apps."""
+"""Registration of the back-office viewsets, reports and panels of the training apps."""
 
 from wagtail import hooks
-from wagtail.admin.viewsets.model import ModelViewSetGroup
 
 from training.billing.backoffice import dashboard as billing_cards  # noqa: F401
 from training.billing.backoffice import sales as sales
@@ -23,12 +22,9 @@ from training.registration.backoffice.registrations import registrations
 from training.registration.backoffice.terms import terms
 
 
-class TrainingGroup(ModelViewSetGroup):
-    menu_label = "Formation"
-    menu_name = "training"
-    menu_icon = "openquote"
-    menu_order = 280
-    items = (
+@hooks.register("register_admin_viewset")
+def register_viewsets():
+    return [
         courses,
         sessions,
         registrations,
@@ -42,9 +38,7 @@ class TrainingGroup(ModelViewSetGroup):
         charter_texts,
         thresholds,
         legal_figures,
-    )
-
-
-@hooks.register("register_admin_viewset")
-def register_viewsets():
-    return [TrainingGroup(), course_chooser, trainer_chooser, funder_chooser]
+        course_chooser,
+        trainer_chooser,
+        funder_chooser,
+    ]

@@ -88,8 +88,6 @@ class RegisterViewSet(RecordViewSet):
     model = RegisterEntry
     name = "register"
     icon = "folder-open-inverse"
-    menu_label = "Registre"
-    menu_order = 160
     add_enabled = False
     edit_enabled = False
     form_fields = []

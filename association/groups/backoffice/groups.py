@@ -246,8 +246,6 @@ class GroupViewSet(RecordViewSet):
 
     model = WorkingGroup
     icon = "group"
-    menu_label = "Groupes de travail"
-    menu_order = 100
     add_label = "Créer un groupe"
     add_view_class = group_actions.CreateView
     index_view_class = GroupIndexView

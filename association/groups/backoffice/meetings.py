@@ -251,8 +251,6 @@ class MeetingViewSet(RecordViewSet):
 
     model = GroupMeeting
     icon = "date"
-    menu_label = "Réunions"
-    menu_order = 300
     edit_enabled = False
     add_label = "Préparer une réunion"
     add_view_class = PlanView

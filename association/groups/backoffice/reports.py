@@ -1,15 +1,13 @@
-"""Reports on working groups, and their entries in the menu."""
+"""Reports on working groups."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from django import forms
 from django.db.models import QuerySet
-from django.urls import path, reverse, reverse_lazy
+from django.urls import path, reverse
 from wagtail import hooks
-from wagtail.admin.menu import MenuItem
 
 from association.groups.backoffice.participation_report import ParticipationReport
 from association.groups.backoffice.report_pages import GroupField, GroupReportView, KindField, ReportForm
@@ -153,29 +151,12 @@ def get_group_health_panel(user: User) -> dashboard.DashboardPanel:
 
 #: (view, URL segment, URL name, menu order) for each report.
 REPORTS = (
-    (CompositionReport, "composition", "groups_composition", 800),
-    (ParticipationReport, "participation", "groups_participation", 810),
-    (HealthReport, "sante", "groups_health", 820),
+    (CompositionReport, "composition", "groups_composition"),
+    (ParticipationReport, "participation", "groups_participation"),
+    (HealthReport, "sante", "groups_health"),
 )
-
-
-class ReportMenuItem(MenuItem):
-    def __init__(self, view, *args, **options):
-        super().__init__(view.page_title, *args, icon_name=view.header_icon, **options)
-        self.permission = f"groups.{view.permission_required}_workinggroup"
-
-    def is_shown(self, request):
-        return request.user.has_perm(self.permission)
 
 
 @hooks.register("register_admin_urls")
 def register_report_urls():
-    return [path(f"groupes/{segment}/", view.as_view(), name=name) for view, segment, name, _ in REPORTS]
-
-
-def _make_menu_item_hook(view: type[GroupReportView], name: str, order: int) -> Callable[[], ReportMenuItem]:
-    return lambda: ReportMenuItem(view, reverse_lazy(name), name=name, order=order)
-
-
-for _view, _, _name, _order in REPORTS:
-    hooks.register("register_working_groups_menu_item", _make_menu_item_hook(_view, _name, _order))
+    return [path(f"groupes/{segment}/", view.as_view(), name=name) for view, segment, name in REPORTS]

@@ -60,8 +60,6 @@ class RoleViewSet(RecordViewSet):
 
     model = GroupRole
     icon = "user"
-    menu_order = 200
-    menu_label = "Rôles"
     edit_enabled = False
     add_label = "Ajouter une personne à un groupe"
     add_view_class = AddView

@@ -29,7 +29,6 @@ class CollegeInspectView(RecordInspectView):
 class CollegeViewSet(RecordViewSet):
     model = College
     icon = "list-ol"
-    menu_order = 300
     add_label = "Ajouter un collège"
     inspect_view_class = CollegeInspectView
     search_fields = ("name", "short_name")

@@ -272,7 +272,6 @@ class MembershipViewSet(RecordViewSet):
 
     model = Membership
     icon = "group"
-    menu_order = 200
     edit_enabled = False
     add_label = "Enregistrer une candidature"
     add_view_class = ApplyView

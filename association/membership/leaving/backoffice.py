@@ -198,8 +198,6 @@ class ExclusionViewSet(RecordViewSet):
 
     model = ExclusionProcedure
     icon = "circle-xmark"
-    menu_order = 240
-    menu_label = "Radiations"
     add_enabled = edit_enabled = False
     inspect_view_class = ExclusionInspectView
     filterset_class = ExclusionFilterSet

@@ -5,7 +5,6 @@ edit_handler that Wagtail uses for that page.
 """
 
 from django.forms import fields_for_model
-from wagtail import hooks
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, MultiFieldPanel, ObjectList
 
@@ -41,10 +40,3 @@ TERRITORY_PANEL = MultiFieldPanel([FieldPanel(name) for name in TERRITORY_FIELDS
 NetworkSettings.edit_handler = ObjectList(
     [IDENTITY_PANEL, TERRITORY_PANEL, *OTHER_PANELS], base_form_class=IdentityForm
 )
-
-
-@hooks.register("construct_settings_menu")
-def hide_territory_menu_item(request, items):
-    """Hide the « Territoire » menu item from users who can edit those fields on the identity page."""
-    if request.user.has_perm("pages.change_networksettings"):
-        items[:] = [item for item in items if item.name != TerritorySettings._meta.verbose_name]

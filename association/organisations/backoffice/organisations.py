@@ -294,7 +294,6 @@ CONTACT_FACTS = [
 class OrganisationViewSet(RecordViewSet):
     model = Organisation
     icon = "home"
-    menu_order = 100
     add_label = "Ajouter une organisation"
     inspect_view_class = OrganisationInspectView
     filterset_class = OrganisationFilterSet

@@ -29,7 +29,6 @@ class PartnershipFilterSet(WagtailFilterSet):
 class PartnershipViewSet(RecordViewSet):
     model = Partnership
     icon = "link"
-    menu_order = 500
     add_label = "Ajouter un partenariat"
     filterset_class = PartnershipFilterSet
     search_fields = ("organisation__search_text", "subject")

@@ -22,19 +22,16 @@ class OrganisationTypeViewSet(VocabularyViewSet):
     model = OrganisationType
     own_fields = ("family",)
     list_filter = ["family", "in_use"]
-    menu_order = 110
 
 
 class FinessCategoryViewSet(VocabularyViewSet):
     model = FinessCategory
     own_fields = ("default_type",)
     select_related = ("default_type",)
-    menu_order = 120
 
 
 class TumourSiteViewSet(VocabularyViewSet):
     model = TumourSite
-    menu_order = 130
 
 
 class CancerActivityViewSet(VocabularyViewSet):
@@ -42,20 +39,17 @@ class CancerActivityViewSet(VocabularyViewSet):
     own_fields = ("regime", "level", "parent")
     select_related = ("parent",)
     list_filter = ["regime", "level", "in_use"]
-    menu_order = 140
 
 
 class SupportiveCareViewSet(VocabularyViewSet):
     model = SupportiveCare
     own_fields = ("basket",)
     list_filter = ["basket", "in_use"]
-    menu_order = 150
 
 
 class RegionViewSet(RecordViewSet):
     model = Region
     icon = "globe"
-    menu_order = 210
     add_label = "Ajouter une région"
     search_fields = ("name", "code")
     panels = [FieldRowPanel([FieldPanel("code"), FieldPanel("name")])]
@@ -67,7 +61,6 @@ class RegionViewSet(RecordViewSet):
 class DepartmentViewSet(RecordViewSet):
     model = Department
     icon = "globe"
-    menu_order = 220
     add_label = "Ajouter un département"
     search_fields = ("name", "code", "prefecture")
     list_filter = ["region"]
@@ -90,7 +83,6 @@ class DepartmentViewSet(RecordViewSet):
 class AuthorityViewSet(RecordViewSet):
     model = Authority
     icon = "globe"
-    menu_order = 230
     add_label = "Ajouter une autorité"
     search_fields = ("name", "short_name")
     list_filter = ["region"]

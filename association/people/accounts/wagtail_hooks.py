@@ -1,4 +1,4 @@
-"""The URLs and menu item of the staff pages, and safeguards for Wagtail's own user management views."""
+"""The URLs of the staff pages, and safeguards for Wagtail's own user management views."""
 
 from allauth.mfa.models import Authenticator
 from django.http import HttpRequest
@@ -11,14 +11,12 @@ from association.people.accounts.backoffice import actions, pages
 from association.people.accounts.second_factors import get_second_factors
 from association.people.models import User
 from association.people.services import staff
-from cms.backoffice.menu import PermissionMenuItem
 from cms.backoffice.roles import Role
 from cms.mail.services import queue_email
 from cms.security import security_log
 from cms.security.models import SecurityEvent
 
 Kind = SecurityEvent.Kind
-MANAGE_STAFF_PERMISSION = "people.manage_roleassignment"
 
 
 @hooks.register("register_admin_urls")
@@ -148,10 +146,3 @@ def prevent_bulk_account_deletion(request, action_type, objects, action):
     if action_type != "delete" or action.model is not User or not objects:
         return None
     return prevent_account_deletion(request, objects[0])
-
-
-@hooks.register("register_admin_menu_item")
-def register_staff_menu_item():
-    return PermissionMenuItem(
-        "Équipe", "staff", permission=MANAGE_STAFF_PERMISSION, icon_name="group", order=900
-    )

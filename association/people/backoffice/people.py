@@ -330,8 +330,6 @@ class PersonEditView(PrefillFromRppsMixin, RecordEditView):
 class PersonViewSet(RecordViewSet):
     model = Person
     icon = "user"
-    menu_label = "Personnes"
-    menu_order = 100
     add_label = "Ajouter une personne"
     add_view_class = PersonCreateView
     edit_view_class = PersonEditView

@@ -6,7 +6,6 @@ from association.reference.backoffice import VocabularyViewSet
 
 class ProfessionViewSet(VocabularyViewSet):
     model = Profession
-    menu_order = 160
 
 
 class SpecialtyViewSet(VocabularyViewSet):
@@ -14,7 +13,6 @@ class SpecialtyViewSet(VocabularyViewSet):
     own_fields = ("profession", "family")
     select_related = ("profession",)
     list_filter = ["profession", "family", "in_use"]
-    menu_order = 170
 
 
 VIEWSETS = (ProfessionViewSet(), SpecialtyViewSet())

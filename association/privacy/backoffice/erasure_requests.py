@@ -339,7 +339,6 @@ class RequestIndexView(RecordIndexView):
 class RequestViewSet(RecordViewSet):
     model = ErasureRequest
     icon = "bin"
-    menu_label = "Demandes d’effacement"
     add_enabled = edit_enabled = False
     exclude_form_fields = ["id"]
     index_view_class = RequestIndexView

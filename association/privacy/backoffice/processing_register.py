@@ -60,7 +60,6 @@ class RegisterIndexView(RecordIndexView):
 class ProcessingViewSet(RecordViewSet):
     model = ProcessingActivity
     icon = "clipboard-list"
-    menu_label = "Registre des traitements"
     add_label = "Ajouter un traitement"
     index_view_class = RegisterIndexView
     panels = PANELS

@@ -142,7 +142,6 @@ def count_purged_rows(purge: Purge) -> int:
 class PurgeViewSet(RecordViewSet):
     model = Purge
     icon = "history"
-    menu_label = "Purges passées"
     add_enabled = edit_enabled = False
     exclude_form_fields = ["id"]
     inspect_view_class = PurgeInspectView

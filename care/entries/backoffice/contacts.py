@@ -19,7 +19,6 @@ PERIOD_COLUMNS = [
 class AttachmentViewSet(RecordViewSet):
     model = CentreAttachment
     icon = "link"
-    menu_label = "Rattachements aux 3C"
     add_label = "Rattacher un établissement"
     search_fields = ("facility__search_text", "centre__search_text")
     select_related = ("facility", "centre")
@@ -42,7 +41,6 @@ class AttachmentViewSet(RecordViewSet):
 class DirectoryContactViewSet(RecordViewSet):
     model = DirectoryContact
     icon = "user"
-    menu_label = "Secrétaires de RCP"
     add_label = "Donner un accès"
     search_fields = ("person__search_text", "organisation__search_text")
     select_related = ("person", "organisation")

@@ -161,10 +161,6 @@ class MessageInspectView(RecordInspectView):
 class MessageViewSet(RecordViewSet):
     model = Message
     icon = "mail"
-    menu_label = "Messages envoyés"
-    menu_name = "messages"
-    menu_order = 850
-    add_to_admin_menu = True
     add_enabled = edit_enabled = False
     exclude_form_fields = ["id"]
     index_view_class = MessageIndexView

@@ -116,9 +116,6 @@ class TrashViewSet(RecordViewSet):
     model = DeletedRecord
     name = "corbeille"
     icon = "bin"
-    menu_label = "Corbeille"
-    menu_order = 860
-    add_to_admin_menu = True
     add_enabled = edit_enabled = False
     exclude_form_fields = ["id"]
     search_fields = ("title",)

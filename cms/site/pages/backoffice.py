@@ -11,13 +11,11 @@ from django.http import HttpResponseRedirect
 from django.urls import path, reverse
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
-from wagtail.admin.menu import MenuItem
 from wagtail.admin.panels import FieldRowPanel
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 from wagtail.admin.viewsets.base import ViewSet
 from wagtail.models import Page, TaskState
-from wagtail.permissions import page_permission_policy
 
 from cms.backoffice import dashboard
 from cms.backoffice.fields import NamePanel, SlugPanel
@@ -39,8 +37,6 @@ class ThemeViewSet(RecordViewSet):
     model = Theme
     name = "themes"
     icon = "tag"
-    menu_label = "Thèmes"
-    menu_order = 100
     add_label = "Ajouter un thème"
     ordering = ("kind", "order", "name")
     search_fields = ("name",)
@@ -59,8 +55,6 @@ class NewsCategoryViewSet(RecordViewSet):
     model = NewsCategory
     name = "news_categories"
     icon = "tag"
-    menu_label = "Catégories d’actualités"
-    menu_order = 110
     add_label = "Ajouter une catégorie"
     ordering = ("order", "name")
     search_fields = ("name",)
@@ -200,18 +194,10 @@ class SiteSectionsView(WagtailAdminTemplateMixin, TemplateView):
         return f"{titles} : en brouillon. Relisez, complétez, puis publiez."
 
 
-class SiteSectionsMenuItem(MenuItem):
-    def is_shown(self, request):
-        return page_permission_policy.user_has_permission(request.user, "add")
-
-
 class SiteSectionsViewSet(ViewSet):
     name = "rubrics"
     url_prefix = "rubriques"
     icon = "site"
-    menu_label = "Rubriques du site"
-    menu_order = 50
-    menu_item_class = SiteSectionsMenuItem
 
     def get_urlpatterns(self):
         return [path("", SiteSectionsView.as_view(), name="index")]

@@ -29,9 +29,6 @@ class HistoricalFigureViewSet(RecordViewSet):
     model = HistoricalFigure
     name = "chiffres-anterieurs"
     icon = "history"
-    menu_label = "Chiffres antérieurs"
-    menu_order = 210
-    menu_hook = "register_reports_menu_item"
     add_label = "Saisir un chiffre antérieur"
     delete_enabled = True
     ordering = ("measure", "-year", "-month")

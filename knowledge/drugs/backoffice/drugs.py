@@ -36,9 +36,7 @@ class DrugViewSet(RecordViewSet):
     model = Drug
     name = "drugs"
     icon = "clipboard-list"
-    menu_label = "Médicaments"
 
-    menu_order = 300
     add_label = "Ajouter un médicament"
     inspect_view_class = DrugInspectView
     search_fields = ("search_text",)

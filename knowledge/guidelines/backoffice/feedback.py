@@ -52,8 +52,6 @@ class FeedbackViewSet(RecordViewSet):
     model = GuidelineFeedback
     url_prefix = "avis-referentiels"
     icon = "comment"
-    menu_label = "Avis des lecteurs"
-    menu_order = 110
     add_enabled = False
     edit_enabled = False
     filterset_class = FeedbackFilterSet

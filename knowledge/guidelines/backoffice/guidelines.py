@@ -136,8 +136,6 @@ class GuidelineViewSet(RecordViewSet):
     name = "guideline"
     url_prefix = "referentiels"
     icon = "clipboard-list"
-    menu_label = "Référentiels"
-    menu_order = 100
     add_enabled = False
     edit_enabled = False
     index_view_class = GuidelineIndexView

@@ -39,8 +39,6 @@ class NetworkInspectView(RecordInspectView):
 class OtherNetworkViewSet(RecordViewSet):
     model = OtherNetwork
     icon = "site"
-    menu_label = "Réseaux suivis"
-    menu_order = 510
     add_label = "Suivre un réseau"
     inspect_view_class = NetworkInspectView
     delete_enabled = True

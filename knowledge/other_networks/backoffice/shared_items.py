@@ -135,8 +135,6 @@ class SharedItemInspectView(RecordInspectView):
 class SharedItemViewSet(RecordViewSet):
     model = SharedItem
     icon = "download"
-    menu_label = "Des autres réseaux"
-    menu_order = 500
     add_enabled = False
     edit_enabled = False
     form_fields = ["is_seen"]

@@ -47,8 +47,6 @@ class ContactInspectView(RecordInspectView):
 class ContactViewSet(RecordViewSet):
     model = Contact
     icon = "user"
-    menu_label = "Contacts"
-    menu_order = 300
     add_label = "Ajouter un contact"
     panels = [FieldPanel(name) for name in CONTACT_FIELDS]
     search_fields = ("search_text",)
@@ -104,8 +102,6 @@ class SuppressionViewSet(RecordViewSet):
     model = Suppression
     index_view_class = SuppressionIndexView
     icon = "cross"
-    menu_label = "Adresses écartées"
-    menu_order = 400
     add_enabled = edit_enabled = False
     form_fields = []
     ordering = ("-at",)

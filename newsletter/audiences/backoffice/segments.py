@@ -164,8 +164,6 @@ class SegmentViewSet(RecordViewSet):
 
     model = Segment
     icon = "group"
-    menu_label = "Segments"
-    menu_order = 200
     add_label = "Créer un segment"
     index_view_class = SegmentIndexView
     inspect_view_class = SegmentInspectView

@@ -238,8 +238,6 @@ class CampaignViewSet(RecordViewSet):
 
     model = Campaign
     icon = "mail"
-    menu_label = "Envois"
-    menu_order = 150
     add_enabled = edit_enabled = False
     inspect_view_class = CampaignInspectView
     inspect_template_name = "backoffice/sending/campaign.html"

@@ -19,8 +19,6 @@ def format_pause(rate_limit: RateLimit) -> str:
 class RateLimitViewSet(RecordViewSet):
     model = RateLimit
     icon = "time"
-    menu_label = "Cadences"
-    menu_order = 500
     add_label = "Ajouter une cadence"
     delete_enabled = True
     panels = [FieldPanel("domains"), FieldPanel("per_minute"), FieldPanel("paused_until")]

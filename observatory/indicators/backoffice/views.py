@@ -107,7 +107,7 @@ class IndicatorDashboardView(reports.ReportView):
         }
 
 
-reports.register(IndicatorDashboardView, "tableau-de-bord", order=265)
+reports.register(IndicatorDashboardView, "tableau-de-bord")
 
 
 @dataclass
@@ -300,7 +300,6 @@ class EditView(RecordEditView):
 class IndicatorViewSet(RecordViewSet):
     model = Indicator
     icon = "decimal"
-    menu_label = "Indicateurs"
     add_label = "Ajouter un indicateur"
     index_view_class, inspect_view_class = IndicatorIndexView, IndicatorDetailView
     add_view_class, edit_view_class = AddView, EditView

@@ -353,7 +353,6 @@ class EditionDetailView(RecordInspectView):
 class EditionViewSet(RecordViewSet):
     model = Edition
     icon = "lock"
-    menu_label = "Éditions"
     add_enabled = edit_enabled = False
     inspect_view_class = EditionDetailView
     form_fields = ()

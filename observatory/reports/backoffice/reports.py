@@ -296,7 +296,6 @@ class ReportDetailView(RecordInspectView):
 class ReportViewSet(RecordViewSet):
     model = Report
     icon = "doc-full"
-    menu_label = "Rapports d’activité"
     add_label = CreateReportView.label
     add_view_class, inspect_view_class = CreateReportView, ReportDetailView
     panels = [

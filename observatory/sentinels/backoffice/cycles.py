@@ -308,7 +308,6 @@ def describe_severity(difficulty: Difficulty) -> str:
 class CycleViewSet(RecordViewSet):
     model = Cycle
     icon = "calendar-check"
-    menu_label = "Points des sentinelles"
     add_label = OpenCycleView.label
     add_view_class, inspect_view_class = OpenCycleView, CycleDetailView
     edit_enabled = False
@@ -350,7 +349,6 @@ def format_difficulty_contacts(difficulty: Difficulty) -> str:
 class DifficultyViewSet(RecordViewSet):
     model = Difficulty
     icon = "warning"
-    menu_label = "Difficultés signalées"
     add_enabled = edit_enabled = False
     inspect_view_class = DifficultyDetailView
     form_fields = ()

@@ -142,7 +142,6 @@ class SentinelIndexView(RecordIndexView):
 class SentinelViewSet(RecordViewSet):
     model = Sentinel
     icon = "user"
-    menu_label = "Sentinelles"
     add_label = AppointSentinelView.label
     index_view_class, add_view_class, inspect_view_class = (
         SentinelIndexView,
@@ -229,5 +228,5 @@ class CoverageReport(reports.ReportView):
         return super().get_context_data(**kwargs) | {"section": listing}
 
 
-reports.register(CoverageReport, "sentinelles", order=264)
+reports.register(CoverageReport, "sentinelles")
 sentinel_viewset = SentinelViewSet()

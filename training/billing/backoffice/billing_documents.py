@@ -344,8 +344,6 @@ class BillingDocumentViewSet(RecordViewSet):
 
     model = BillingDocument
     icon = "tag"
-    menu_label = "Devis et factures"
-    menu_order = 255
     add_enabled = edit_enabled = False
     inspect_view_class = BillingDocumentInspectView
     filterset_class = BillingDocumentFilterSet

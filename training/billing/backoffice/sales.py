@@ -79,4 +79,4 @@ class SalesReport(reports.ReportView):
         }
 
 
-reports.register(SalesReport, "ventes-de-formations", order=321)
+reports.register(SalesReport, "ventes-de-formations")

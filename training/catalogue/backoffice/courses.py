@@ -186,7 +186,6 @@ def get_online_label(course: Course) -> str:
 class CourseViewSet(RecordViewSet):
     model = Course
     icon = "openquote"
-    menu_order = 100
     add_label = "Ajouter une formation"
     inspect_view_class = CourseInspectView
     filterset_class = CourseFilterSet

@@ -76,8 +76,6 @@ class NeedFilterSet(WagtailFilterSet):
 class NeedViewSet(RecordViewSet):
     model = TrainingNeed
     icon = "comment"
-    menu_label = "Besoins"
-    menu_order = 500
     add_label = "Ajouter un besoin"
     inspect_view_class = NeedInspectView
     filterset_class = NeedFilterSet

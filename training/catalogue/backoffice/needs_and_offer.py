@@ -68,4 +68,4 @@ class NeedsAndOfferReport(reports.ReportView):
         }
 
 
-reports.register(NeedsAndOfferReport, "besoins-formation", order=300)
+reports.register(NeedsAndOfferReport, "besoins-formation")

@@ -249,7 +249,6 @@ class SessionFilterSet(WagtailFilterSet):
 class SessionViewSet(RecordViewSet):
     model = CourseSession
     icon = "date"
-    menu_order = 200
     add_label = "Ajouter une session"
     add_view_class = CreateForCourseView
     inspect_view_class = SessionInspectView

@@ -81,7 +81,6 @@ class TrainerViewSet(RecordViewSet):
 
     model = Trainer
     icon = "user"
-    menu_order = 300
     add_label = "Ajouter un intervenant"
     inspect_view_class = TrainerInspectView
     search_fields = ("person__search_text", "qualifications")
@@ -128,7 +127,6 @@ class TrainerChooserViewSet(RecordChooserViewSet):
 class ProviderViewSet(RecordViewSet):
     model = TrainingProvider
     icon = "home"
-    menu_order = 400
     add_label = "Ajouter un organisme de formation"
     search_fields = ("name", "nda_number")
     ordering = ("-is_network", "name")

@@ -242,8 +242,6 @@ class CharterViewSet(RecordViewSet):
 
     model = FundingCharter
     icon = "clipboard-list"
-    menu_label = "Chartes"
-    menu_order = 600
     add_enabled = edit_enabled = False
     inspect_view_class = CharterInspectView
     filterset_class = CharterFilterSet

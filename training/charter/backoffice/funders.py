@@ -122,7 +122,6 @@ class FunderFilterSet(WagtailFilterSet):
 class FunderViewSet(RecordViewSet):
     model = Funder
     icon = "group"
-    menu_order = 700
     add_label = "Ajouter un financeur"
     inspect_view_class = FunderInspectView
     filterset_class = FunderFilterSet

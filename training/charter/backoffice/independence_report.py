@@ -75,4 +75,4 @@ class IndependenceReport(reports.ReportView):
         }
 
 
-reports.register(IndependenceReport, "independance-formation", order=310)
+reports.register(IndependenceReport, "independance-formation")

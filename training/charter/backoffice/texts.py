@@ -108,8 +108,6 @@ def adoption_label(text: CharterText) -> str:
 class CharterTextViewSet(RecordViewSet):
     model = CharterText
     icon = "doc-full"
-    menu_label = "Texte de la charte"
-    menu_order = 800
     add_label = "Créer une version"
     add_view_class = PrepareView
     edit_view_class = TextEditView
@@ -136,7 +134,6 @@ class CharterTextViewSet(RecordViewSet):
 class ThresholdsViewSet(RecordViewSet):
     model = IndependenceThresholds
     icon = "sliders"
-    menu_order = 900
     add_label = "Enregistrer une décision du conseil"
     ordering = "-start_on"
     panels = [
@@ -180,7 +177,6 @@ class ThresholdsViewSet(RecordViewSet):
 
 class LegalFigureViewSet(VocabularyViewSet):
     model = LegalFigure
-    menu_order = 950
     own_fields = ("use", "value", "unit", "start_on", "end_on")
 
 

@@ -64,4 +64,4 @@ class BoardView(reports.ReportView):
         }
 
 
-reports.register(BoardView, "qualiopi", order=310)
+reports.register(BoardView, "qualiopi")

@@ -103,8 +103,6 @@ class ComplaintFilterSet(WagtailFilterSet):
 class ComplaintViewSet(RecordViewSet):
     model = Complaint
     icon = "comment"
-    menu_label = "Réclamations"
-    menu_order = 20
     add_label = "Ajouter une réclamation"
     inspect_view_class = ComplaintInspectView
     filterset_class = ComplaintFilterSet

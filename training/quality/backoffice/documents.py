@@ -28,8 +28,6 @@ class WelcomeDocumentAddView(RecordCreateView):
 class WelcomeDocumentViewSet(RecordViewSet):
     model = WelcomeDocument
     icon = "doc-full"
-    menu_label = "Documents d’accueil"
-    menu_order = 40
     add_label = "Ajouter un document d’accueil"
     add_view_class = WelcomeDocumentAddView
     search_fields = ("title",)
@@ -66,8 +64,6 @@ class ProofAddView(RecordCreateView):
 class ProofViewSet(RecordViewSet):
     model = AddedProof
     icon = "thumbtack"
-    menu_label = "Preuves ajoutées"
-    menu_order = 50
     add_label = "Ajouter une preuve"
     add_view_class = ProofAddView
     delete_enabled = True

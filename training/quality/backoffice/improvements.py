@@ -100,8 +100,6 @@ class ImprovementFilterSet(WagtailFilterSet):
 class ImprovementViewSet(RecordViewSet):
     model = Improvement
     icon = "tasks"
-    menu_label = "Améliorations"
-    menu_order = 30
     add_label = "Ajouter une amélioration"
     add_view_class = ImprovementAddView
     inspect_view_class = ImprovementInspectView

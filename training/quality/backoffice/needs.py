@@ -106,7 +106,7 @@ class AnswerView(ActionView):
         return self.registration
 
 
-reports.register(NeedsReport, "amenagements-formation", order=315)
+reports.register(NeedsReport, "amenagements-formation")
 
 
 @hooks.register("register_admin_urls")

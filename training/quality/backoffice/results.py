@@ -81,5 +81,5 @@ class PartnersReport(TableReport):
         return self.page_title, OPINIONS_HEADINGS, rows
 
 
-reports.register(ResultsReport, "resultats-formations", order=316)
-reports.register(PartnersReport, "avis-partenaires", order=317)
+reports.register(ResultsReport, "resultats-formations")
+reports.register(PartnersReport, "avis-partenaires")

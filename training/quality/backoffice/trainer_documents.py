@@ -37,8 +37,6 @@ class TrainerDocumentFilterSet(WagtailFilterSet):
 class TrainerDocumentViewSet(RecordViewSet):
     model = TrainerDocument
     icon = "doc-full"
-    menu_label = "CV et diplômes"
-    menu_order = 60
     add_label = "Ajouter un CV ou un diplôme"
     add_view_class = TrainerDocumentAddView
     delete_enabled = True

@@ -212,7 +212,7 @@ class StatusesView(ActionView):
         )
 
 
-reports.register(YearlyReport, "bilan-pedagogique", order=320)
+reports.register(YearlyReport, "bilan-pedagogique")
 
 
 @hooks.register("register_admin_urls")

@@ -148,8 +148,6 @@ class RegistrationViewSet(RecordViewSet):
 
     model = Registration
     icon = "tick-inverse"
-    menu_label = "Inscriptions"
-    menu_order = 250
     add_enabled = edit_enabled = False
     inspect_view_class = RegistrationInspectView
     filterset_class = RegistrationFilterSet

@@ -26,8 +26,6 @@ PANELS = [
 class TermsViewSet(RecordViewSet):
     model = SignUpTerms
     icon = "cog"
-    menu_label = "Conditions d’inscription"
-    menu_order = 260
     add_label = "Modifier les conditions d’une formation"
     add_view_class = CreateForCourseView
     panels = PANELS

@@ -74,4 +74,4 @@ class UntrainedReport(reports.ReportView):
         return super().get_context_data(**kwargs) | {"sections": sections, "years": YEARS}
 
 
-reports.register(UntrainedReport, "membres-sans-formation", order=301)
+reports.register(UntrainedReport, "membres-sans-formation")

@@ -282,8 +282,6 @@ class BodyViewSet(RecordViewSet):
 
     model = Body
     icon = "clipboard-list"
-    menu_label = "Instances"
-    menu_order = 100
     add_label = "Créer une instance"
     index_view_class = BodyIndexView
     inspect_view_class = BodyInspectView

@@ -66,8 +66,6 @@ class MandateViewSet(RecordViewSet):
 
     model = Mandate
     icon = "group"
-    menu_label = "Mandats"
-    menu_order = 300
     add_enabled = False
     edit_enabled = False
     inspect_view_class = MandateInspectView

@@ -136,8 +136,6 @@ class RuleSetViewSet(RecordViewSet):
 
     model = RuleSet
     icon = "doc-full"
-    menu_label = "Règles"
-    menu_order = 500
     edit_enabled = False
     add_label = "Préparer une version"
     add_view_class = CreateDraftView

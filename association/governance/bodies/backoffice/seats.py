@@ -318,8 +318,6 @@ class SeatViewSet(RecordViewSet):
 
     model = Seat
     icon = "user"
-    menu_label = "Sièges"
-    menu_order = 200
     add_label = "Ajouter un siège"
     add_view_class = SeatCreateView
     edit_view_class = SeatEditView

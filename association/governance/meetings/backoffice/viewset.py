@@ -110,8 +110,6 @@ class MeetingViewSet(RecordViewSet):
 
     model = Meeting
     icon = "date"
-    menu_label = "Séances"
-    menu_order = 100
     edit_enabled = False
     add_label = "Préparer une séance"
     add_view_class = actions.PlanView

@@ -218,8 +218,6 @@ class ResolutionViewSet(RecordViewSet):
 
     model = Resolution
     icon = "list-ol"
-    menu_label = "Décisions"
-    menu_order = 150
     add_enabled = False
     edit_enabled = False
     form_fields = []

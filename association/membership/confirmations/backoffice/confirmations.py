@@ -199,8 +199,6 @@ def format_answers_link(campaign: ConfirmationCampaign, college: int | None, lab
 class CampaignViewSet(RecordViewSet):
     model = ConfirmationCampaign
     icon = "circle-check"
-    menu_label = "Confirmations annuelles"
-    menu_order = 265
     edit_enabled = False
     add_label = "Ouvrir la confirmation annuelle"
     add_view_class = OpenView
@@ -316,8 +314,6 @@ class ConfirmationViewSet(RecordViewSet):
 
     model = Confirmation
     icon = "form"
-    menu_label = "Réponses des adhérents"
-    menu_order = 266
     add_enabled = edit_enabled = False
     inspect_view_class = ConfirmationInspectView
     filterset_class = ConfirmationFilterSet

@@ -204,8 +204,6 @@ class ProposalViewSet(RecordViewSet):
 
     model = ChangeProposal
     icon = "clipboard-list"
-    menu_order = 260
-    menu_label = "Propositions"
     add_enabled = edit_enabled = False
     inspect_view_class = ProposalInspectView
     filterset_class = ProposalFilterSet

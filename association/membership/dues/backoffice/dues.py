@@ -177,8 +177,6 @@ class DueViewSet(RecordViewSet):
 
     model = Due
     icon = "tag"
-    menu_label = "Cotisations"
-    menu_order = 220
     add_enabled = edit_enabled = False
     index_view_class = DueIndexView
     inspect_view_class = DueInspectView
@@ -247,8 +245,6 @@ class DueViewSet(RecordViewSet):
 class DuesRateViewSet(RecordViewSet):
     model = DuesRate
     icon = "list-ol"
-    menu_label = "Montants des cotisations"
-    menu_order = 225
     add_label = "Fixer un montant"
     select_related = ("college",)
     ordering = ("-year", "college__order", "pk")

@@ -182,8 +182,6 @@ class ApplicationViewSet(RecordViewSet):
 
     model = Application
     icon = "mail"
-    menu_order = 190
-    menu_label = "Candidatures"
     add_enabled = edit_enabled = False
     inspect_view_class = ApplicationInspectView
     filterset_class = ApplicationFilterSet

@@ -236,8 +236,6 @@ class SignatureStatusExportView(PermissionCheckedMixin, View):
 class CampaignViewSet(RecordViewSet):
     model = SignatureCampaign
     icon = "edit"
-    menu_order = 410
-    menu_label = "Campagnes de signature"
     add_label = "Préparer une campagne"
     inspect_view_class = CampaignInspectView
     select_related = ("text__document",)

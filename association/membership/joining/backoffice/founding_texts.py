@@ -37,7 +37,6 @@ class FoundingTextInspectView(RecordInspectView):
 class FoundingTextViewSet(RecordViewSet):
     model = FoundingText
     icon = "doc-full"
-    menu_order = 400
     add_label = "Ajouter une version d’un texte"
     inspect_view_class = FoundingTextInspectView
     list_filter = ["kind"]

@@ -157,8 +157,6 @@ class RepresentativeViewSet(RecordViewSet):
 
     model = Representative
     icon = "user"
-    menu_order = 250
-    menu_label = "Représentants"
     edit_enabled = False
     add_label = "Désigner un représentant"
     add_view_class = DesignateView

@@ -95,9 +95,6 @@ class CrisisInspectView(RecordInspectView):
 class CrisisViewSet(RecordViewSet):
     model = Crisis
     icon = "warning"
-    add_to_admin_menu = True
-    menu_label = "Kit de crise"
-    menu_order = 160
     add_label = "Préparer une crise à l’avance"
     index_view_class = CrisisIndexView
     inspect_view_class = CrisisInspectView

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from datetime import date, datetime
 
 import django_filters
@@ -15,7 +14,6 @@ from django.utils.html import format_html
 from django.utils.timezone import localdate
 from wagtail import hooks
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.menu import MenuItem
 from wagtail.admin.ui.tables import Column, TitleColumn
 from wagtail.admin.views.reports import PageReportView, ReportView
 from wagtail.images.models import Image
@@ -333,24 +331,19 @@ def describe_page_status(page: Page) -> str:
 
 # URLs and menu items.
 
-#: Each entry is (view, URL slug, menu order).
+#: Each entry is (view, URL slug).
 REPORTS = (
-    (ReviewReport, "pages-a-relire", 200),
-    (FollowUpReport, "suivi-des-pages", 210),
-    (DeadLinksReport, "liens-morts", 220),
-    (ImagesReport, "images-sans-description", 230),
+    (ReviewReport, "pages-a-relire"),
+    (FollowUpReport, "suivi-des-pages"),
+    (DeadLinksReport, "liens-morts"),
+    (ImagesReport, "images-sans-description"),
 )
-
-
-class ReportMenuItem(MenuItem):
-    def is_shown(self, request):
-        return policy_registry.get_by_type(Page).user_has_permission(request.user, "add")
 
 
 @hooks.register("register_admin_urls")
 def register_report_urls():
     patterns = []
-    for view, slug, _ in REPORTS:
+    for view, slug in REPORTS:
         patterns += [
             path(f"reports/{slug}/", view.as_view(), name=view.index_url_name),
             path(
@@ -360,17 +353,3 @@ def register_report_urls():
             ),
         ]
     return patterns
-
-
-def _make_menu_item_hook(view: type[EditorsReport], order: int) -> Callable[[], ReportMenuItem]:
-    return lambda: ReportMenuItem(
-        view.page_title,
-        reverse(view.index_url_name),
-        name=view.index_url_name,
-        icon_name=view.header_icon,
-        order=order,
-    )
-
-
-for _view, _, _order in REPORTS:
-    hooks.register("register_reports_menu_item", _make_menu_item_hook(_view, _order))

@@ -1,0 +1,428 @@
+"""The whole menu of the back office.
+
+Sections and their subjects are the sidebar. The screens of a subject are the tabs above each of them. Screens
+are named by their URL and their permission, so this module imports none of the apps above it.
+"""
+
+from django.contrib.auth.models import AbstractUser
+
+from cms.backoffice.screens import Screen, Section, Subject, make_import_screen, make_settings_screen
+from cms.imports.formats import get_allowed_formats
+from cms.mail.transports import is_sending_disabled
+
+EDIT_PAGES = "wagtailcore.add_page"
+#: The roles that edit the whole site have this permission. Those that edit only the newsletters do not.
+EDIT_SITE = "pages.view_theme"
+
+
+def is_superuser(user: AbstractUser) -> bool:
+    return user.is_superuser
+
+
+def can_import(user: AbstractUser) -> bool:
+    return bool(get_allowed_formats(user))
+
+
+def can_read_local_mailbox(user: AbstractUser) -> bool:
+    return is_sending_disabled() and user.has_perm("outbox.view_message")
+
+
+SITE = Section(
+    "Site",
+    "site",
+    Subject(
+        Screen(
+            "Pages",
+            "site_pages",
+            EDIT_PAGES,
+            "arborescence accueil contenu",
+            redirects_to="wagtailadmin_explore",
+        ),
+        Screen("Rubriques", "rubrics:index", EDIT_SITE, "créer sections"),
+        Screen("À approuver", "wagtailadmin_reports:workflow_tasks", EDIT_PAGES, "relecture validation"),
+        Screen("À relire", "editorial_review", EDIT_PAGES, "pages anciennes révision"),
+        Screen("Suivi des pages", "editorial_follow_up", EDIT_PAGES, "brouillons responsable"),
+        Screen("Liens morts", "editorial_links", EDIT_PAGES, "cassés 404"),
+        Screen("Redirections", "wagtailredirects:index", "wagtailredirects.change_redirect", "anciennes URL"),
+        Screen("Historique", "wagtailadmin_reports:site_history", EDIT_PAGES, "journal modifications"),
+        make_settings_screen("Droits de publication", "editorial.publishingrules", "qui publie relecture"),
+    ),
+    Subject(
+        Screen("Actualités", "news:index", EDIT_SITE, "article news publier communiqué"),
+        Screen("Catégories", "news_categories:index", "pages.view_newscategory"),
+        Screen("Thèmes", "themes:index", "pages.view_theme", "mots-clés étiquettes"),
+    ),
+    Screen("Agenda", "events:index", EDIT_SITE, "événement congrès journée"),
+    Subject(
+        Screen("Images", "wagtailimages:index", "wagtailimages.add_image", "photo médiathèque"),
+        Screen("Images sans description", "editorial_images", "wagtailimages.add_image", "accessibilité"),
+    ),
+    Screen("Documents", "wagtaildocs:index", "wagtaildocs.add_document", "PDF fichier médiathèque"),
+    Screen("Formulaires", "wagtailforms:index", EDIT_SITE, "contact réponses"),
+    make_settings_screen("Menu et pied de page", "pages.menuandfootersettings", "navigation réseaux sociaux"),
+    Subject(
+        make_settings_screen("Bandeau d’alerte", "pages.alertbanner", "annonce urgence"),
+        Screen("Kit de crise", "crisis:index", "editorial.view_crisis", "cyberattaque épidémie"),
+        label="Alerte et crise",
+    ),
+    Subject(
+        Screen("Calendrier éditorial", "publicationschedule:index", "steering.view_publicationschedule"),
+        Screen("Bilan des publications", "steering_counts", "steering.view_publicationschedule"),
+        Screen("Veille", "watchitem:index", "steering.view_watchitem"),
+    ),
+    Subject(
+        Screen("Fréquentation", "traffic_report", "traffic.view_pagevisits", "statistiques visites audience"),
+        Screen("Chiffres antérieurs", "chiffres-anterieurs:index", "traffic.view_historicalfigure"),
+        make_import_screen("traffic"),
+    ),
+)
+
+NEWSLETTERS = Section(
+    "Newsletters",
+    "mail",
+    Screen(
+        "Newsletters", "newsletter:index", "issues.view_newsletter", "lettre d’information numéro e-mailing"
+    ),
+    Subject(
+        Screen("Envois", "campaign:index", "sending.view_campaign", "campagne programmer"),
+        Screen("Résultats", "newsletter_results", "sending.view_campaign", "statistiques clics rebonds"),
+    ),
+    Subject(
+        Screen("Contacts", "contact:index", "audiences.view_contact", "abonnés inscrits"),
+        Screen("Adresses bloquées", "suppression:index", "audiences.view_suppression", "désinscrits rebonds"),
+        make_import_screen("contacts"),
+    ),
+    Screen("Segments", "segment:index", "audiences.view_segment", "destinataires liste de diffusion"),
+    Subject(
+        Screen("Vitesse d’envoi", "ratelimit:index", "sending.view_ratelimit"),
+        Screen("Domaine d’envoi", "newsletter_domain", "sending.view_ratelimit", "SPF DKIM DMARC spam"),
+        label="Réglages d’envoi",
+    ),
+)
+
+MEMBERS = Section(
+    "Adhérents",
+    "group",
+    Subject(
+        Screen("Adhésions", "membership:index", "membership.view_membership", "adhérents membres démission"),
+        Screen("Par collège et territoire", "members_by_territory", "membership.view_membership", "nombre"),
+        Screen("Non-adhérents autorisés", "members_uncovered", "membership.view_membership"),
+        Screen("Collèges", "college:index", "membership.view_college"),
+        Screen("Radiations", "exclusionprocedure:index", "membership.view_exclusionprocedure", "exclusion"),
+        make_import_screen("memberships"),
+        make_settings_screen("Règles d’adhésion", "membership.membershiprules"),
+    ),
+    Subject(
+        Screen(
+            "Organisations", "organisation:index", "organisations.view_organisation", "hôpital clinique 3C"
+        ),
+        Screen("Partenariats", "partnership:index", "organisations.view_partnership", "partenaires"),
+        make_import_screen("organisations"),
+        make_import_screen("facilities", "Importer depuis FINESS"),
+    ),
+    Subject(
+        Screen("Personnes", "person:index", "people.view_person", "professionnels médecins contacts"),
+        Screen("Chercher dans le RPPS", "rpps_search", "people.view_rppsentry", "annuaire santé"),
+        Screen("Fichier RPPS", "rpps_file", "people.load_rppsentry"),
+        make_import_screen("people"),
+    ),
+    Subject(
+        Screen(
+            "Représentants", "representative:index", "membership.view_representative", "titulaire suppléant"
+        ),
+        make_import_screen("representatives"),
+    ),
+    Subject(
+        Screen("Cotisations", "due:index", "membership.view_due", "appel paiement impayés relance reçu"),
+        Screen("Tarifs", "duesrate:index", "membership.view_duesrate", "montants des cotisations barème"),
+        make_import_screen("dues"),
+        make_settings_screen("Réglages", "membership.duessettings", "IBAN RIB banque comment payer"),
+    ),
+    Subject(
+        Screen("Candidatures", "application:index", "membership.view_application", "demande d’adhésion"),
+        Screen("Textes fondateurs", "foundingtext:index", "membership.view_foundingtext", "statuts charte"),
+        Screen("Campagnes de signature", "signaturecampaign:index", "membership.view_signaturecampaign"),
+    ),
+    Subject(
+        Screen("Modifications proposées", "changeproposal:index", "membership.view_changeproposal"),
+        Screen(
+            "Confirmations annuelles", "confirmationcampaign:index", "membership.view_confirmationcampaign"
+        ),
+        Screen("Réponses des adhérents", "confirmation:index", "membership.view_confirmation"),
+        label="Mises à jour des fiches",
+    ),
+    Screen("Doublons", "merging", "people.merge_person", "fusionner"),
+)
+
+ASSOCIATION = Section(
+    "Vie associative",
+    "clipboard-list",
+    Subject(
+        Screen("Groupes de travail", "group:index", "groups.view_workinggroup", "commission"),
+        Screen("Membres des groupes", "grouprole:index", "groups.view_grouprole", "rôles animateur"),
+        Screen("Composition", "groups_composition", "groups.view_workinggroup"),
+        Screen("Suivi des groupes", "groups_health", "groups.report_workinggroup"),
+        make_import_screen("group-roles"),
+    ),
+    Subject(
+        Screen("Réunions des groupes", "groupmeeting:index", "groups.view_groupmeeting", "compte rendu"),
+        Screen("Participation", "groups_participation", "groups.report_workinggroup", "présences"),
+    ),
+    Screen(
+        "Assemblées et séances",
+        "meeting:index",
+        "governance.view_meeting",
+        "assemblée générale AG conseil d’administration CA bureau convocation procès-verbal PV",
+    ),
+    Subject(
+        Screen("Décisions", "resolution:index", "governance.view_resolution", "votes résolutions"),
+        Screen("Registre des délibérations", "register:index", "governance.view_registerentry"),
+        Screen("Prises de connaissance", "acknowledgementround:index", "steering.view_acknowledgementround"),
+    ),
+    Subject(
+        Screen("Instances", "body:index", "governance.view_body", "gouvernance conseil bureau"),
+        Screen("Sièges", "seat:index", "governance.view_seat"),
+        Screen("Mandats", "mandate:index", "governance.view_mandate", "élus administrateurs président"),
+        Screen("Règles", "ruleset:index", "governance.view_ruleset", "statuts quorum majorité pouvoirs"),
+        label="Instances et mandats",
+    ),
+    Screen(
+        "Déclarations d’intérêts", "declarations", "people.view_interestdeclaration", "DPI liens conflits"
+    ),
+)
+
+TRAINING = Section(
+    "Formations",
+    "openquote",
+    Subject(
+        Screen("Formations", "course:index", "catalogue.view_course", "webinaire programme DPC"),
+        Screen("Besoins", "trainingneed:index", "catalogue.view_trainingneed"),
+        Screen("Besoins et offre", "training_adequacy", "catalogue.view_trainingneed"),
+        Screen("Organismes de formation", "trainingprovider:index", "catalogue.view_trainingprovider"),
+        make_import_screen("courses"),
+        label="Catalogue",
+        listed_for="catalogue.change_course",
+    ),
+    Subject(
+        Screen("Sessions", "coursesession:index", "catalogue.view_coursesession", "dates émargement"),
+        make_import_screen("course-sessions"),
+        listed_for="catalogue.change_coursesession",
+    ),
+    Subject(
+        Screen(
+            "Inscriptions", "registration:index", "registration.view_registration", "participants attestation"
+        ),
+        Screen("Aménagements", "training_needs", "registration.view_registration", "handicap"),
+        Screen("Membres sans personne formée", "training_untrained", "registration.view_registration"),
+        Screen(
+            "Conditions d’inscription", "signupterms:index", "registration.view_signupterms", "CGV annulation"
+        ),
+        make_import_screen("registrations"),
+    ),
+    Subject(
+        Screen("Intervenants", "trainer:index", "catalogue.view_trainer", "formateurs"),
+        Screen("CV et diplômes", "trainerdocument:index", "quality.view_trainerdocument", "justificatifs"),
+    ),
+    Subject(
+        Screen(
+            "Devis et factures", "billingdocument:index", "billing.view_billingdocument", "avoir convention"
+        ),
+        Screen("Ventes", "training_sales", "billing.view_billingdocument", "comptabilité"),
+        make_settings_screen("Réglages", "billing.billingsettings", "facturation IBAN RIB TVA"),
+    ),
+    Subject(
+        Screen("Dossiers de financement", "fundingcharter:index", "charter.view_fundingcharter"),
+        Screen("Financeurs", "funder:index", "charter.view_funder", "laboratoires industriels sponsors"),
+        Screen("Indépendance", "training_independence", "charter.view_fundingcharter"),
+        Screen("Texte de la charte", "chartertext:index", "charter.view_chartertext"),
+        Screen(
+            "Seuils d’indépendance", "independencethresholds:index", "charter.view_independencethresholds"
+        ),
+        Screen("Seuils légaux", "legalfigure:index", "charter.view_legalfigure"),
+        label="Financements",
+    ),
+    Subject(
+        Screen("Qualiopi", "training_quality", "quality.view_addedproof", "qualité audit certification"),
+        Screen("Preuves ajoutées", "addedproof:index", "quality.view_addedproof"),
+        Screen("Réclamations", "complaint:index", "quality.view_complaint"),
+        Screen("Améliorations", "improvement:index", "quality.view_improvement"),
+        Screen("Documents d’accueil", "welcomedocument:index", "quality.view_welcomedocument", "livret"),
+    ),
+    Subject(
+        Screen("Bilan pédagogique et financier", "training_yearly", "registration.view_registration", "BPF"),
+        Screen("Résultats", "training_results", "quality.view_addedproof", "satisfaction évaluations"),
+        Screen(
+            "Avis des intervenants et employeurs", "training_partner_opinions", "quality.view_partneropinion"
+        ),
+        label="Bilans et avis",
+    ),
+)
+
+CARE = Section(
+    "Annuaires et référentiels",
+    "doc-full",
+    Subject(
+        Screen(
+            "RCP", "tumorboard:index", "care.view_tumorboard", "réunion de concertation pluridisciplinaire"
+        ),
+        Screen("Secrétaires de RCP", "directorycontact:index", "care.view_directorycontact"),
+        Screen("Bilans annuels", "yearlyreview:index", "care.view_yearlyreview"),
+        Screen("Codes et quorums", "boardcode:index", "care.view_boardcode"),
+        make_import_screen("boards"),
+    ),
+    Subject(
+        Screen("Offres de soins", "careservice:index", "care.view_careservice", "soins de support annuaire"),
+        Screen("Dépliants imprimés", "leafletprint:index", "care.view_leafletprint"),
+        make_import_screen("services"),
+    ),
+    Subject(
+        Screen("Rattachements aux 3C", "centreattachment:index", "care.view_centreattachment"),
+        Screen("Sites associés", "associatedsite:index", "care.view_associatedsite"),
+        Screen("Activité déclarée", "declaredactivity:index", "care.view_declaredactivity"),
+        Screen("Déploiement du DCC", "dccdeployment:index", "care.view_dccdeployment", "dossier communicant"),
+        label="Établissements et 3C",
+    ),
+    Subject(
+        Screen("Annuaires à compléter", "care_gaps", "care.view_tumorboard"),
+        Screen("Erreurs signalées", "errorreport:index", "care.view_errorreport"),
+        Screen("Lots de validation", "validationbatch:index", "care.view_validationbatch", "ARS"),
+        make_settings_screen("Réglages", "care.directorysettings"),
+        label="Suivi des annuaires",
+    ),
+    Subject(
+        Screen("Demandes et besoins", "regionalneed:index", "care.view_regionalneed"),
+        Screen("Besoins de la région", "care_coverage", "care.view_regionalneed", "couverture"),
+    ),
+    Subject(
+        Screen("Référentiels", "guideline:index", "knowledge.view_guidelinelifecycle", "recommandations"),
+        Screen("Avis des lecteurs", "guidelinefeedback:index", "knowledge.view_guidelinefeedback"),
+        listed_for="knowledge.submit_guidelinelifecycle",
+    ),
+    Subject(
+        Screen("Médicaments", "drugs:index", "knowledge.view_drug", "fiches anticancéreux oraux"),
+        Screen("Fiches par année", "knowledge_drug_sheets_by_year", "knowledge.view_drug"),
+    ),
+    Subject(
+        Screen("Bibliothèque", "resources:index", "knowledge.view_resource", "ressources outils brochures"),
+        Screen("Versions de documents", "document_versions:index", "knowledge.view_documentversion"),
+    ),
+    Subject(
+        Screen("Nouveautés des autres réseaux", "shareditem:index", "knowledge.view_shareditem"),
+        Screen("Réseaux suivis", "othernetwork:index", "knowledge.view_othernetwork"),
+        label="Autres réseaux",
+    ),
+)
+
+OBSERVATORY = Section(
+    "Observatoire",
+    "crosshairs",
+    Subject(
+        Screen(
+            "Tableau de bord", "observatory_dashboard", "observatory.view_indicator", "chiffres évaluation"
+        ),
+        Screen("Indicateurs", "indicator:index", "observatory.view_indicator", "INCa"),
+        make_settings_screen("Réglages", "observatory.observatorysettings", "seuils"),
+    ),
+    Subject(
+        Screen("Activité des RCP", "observatory_activity", "observatory.view_extract"),
+        Screen("Alertes", "alert:index", "observatory.view_alert"),
+        Screen("Imports d’activité", "extract:index", "observatory.view_extract", "transmettre"),
+        Screen("Qualité des données", "observatory_quality", "observatory.view_extract"),
+        Screen("Périodes exclues", "excludedperiod:index", "observatory.view_excludedperiod"),
+    ),
+    Subject(
+        Screen("Enquêtes sentinelles", "cycle:index", "observatory.view_cycle"),
+        Screen("Difficultés signalées", "difficulty:index", "observatory.view_difficulty"),
+        Screen("Sentinelles", "sentinel:index", "observatory.view_sentinel"),
+        Screen("Structures sans sentinelle", "observatory_coverage", "observatory.view_sentinel"),
+    ),
+    Screen("Collectes", "collection:index", "observatory.view_collection", "données des 3C"),
+    Screen("Audits de pratiques", "practiceaudit:index", "observatory.view_practiceaudit"),
+    Screen("Retours d’expérience", "lesson:index", "observatory.view_lesson", "RETEX"),
+    Subject(
+        Screen("Rapports d’activité", "report:index", "observatory.view_report", "rapport annuel ARS INCa"),
+        Screen("Versions", "edition:index", "observatory.view_edition"),
+    ),
+)
+
+PROJECTS = Section(
+    "Projets",
+    "tasks",
+    Subject(
+        Screen("Projets, plans et études", "project:index", "steering.view_project", "pilotage"),
+        Screen("Appels à projets", "call:index", "steering.view_call"),
+    ),
+    Screen("Conventions", "agreement:index", "steering.view_agreement", "contrat CPOM label subvention"),
+    Screen("Transmissions de données", "disclosure:index", "steering.view_disclosure"),
+)
+
+SETTINGS = Section(
+    "Paramètres",
+    "cogs",
+    make_settings_screen(
+        "Identité du réseau", "pages.networksettings", "nom logo couleur adresse SIRET région"
+    ),
+    Screen("Équipe", "staff", "people.manage_roleassignment", "utilisateurs comptes rôles droits inviter"),
+    Subject(
+        Screen("Types d’organisation", "organisationtype:index", "organisations.view_organisationtype"),
+        Screen("Catégories FINESS", "finesscategory:index", "organisations.view_finesscategory"),
+        Screen("Localisations", "tumoursite:index", "organisations.view_tumoursite", "organes"),
+        Screen("Activités autorisées", "canceractivity:index", "organisations.view_canceractivity"),
+        Screen("Soins de support", "supportivecare:index", "organisations.view_supportivecare"),
+        Screen("Professions", "profession:index", "people.view_profession", "métiers"),
+        Screen("Spécialités", "specialty:index", "people.view_specialty"),
+        Screen("Régions", "region:index", "organisations.view_region"),
+        Screen("Départements", "department:index", "organisations.view_department"),
+        Screen("Autorités", "authority:index", "organisations.view_authority", "ARS"),
+        make_settings_screen("Territoire", "organisations.territorysettings"),
+        label="Listes de valeurs",
+    ),
+    Subject(
+        Screen("Imports", "imports:index", can_import, "tableur Excel CSV FINESS"),
+        Screen("Tout exporter", "full_export", "full_export.add_fullexport", "archive réversibilité"),
+        label="Imports et export",
+    ),
+    Subject(
+        Screen("E-mails envoyés", "message:index", "outbox.view_message", "messages courriels"),
+        Screen("Boîte locale", "local_mailbox", can_read_local_mailbox, "e-mails"),
+    ),
+    Subject(
+        Screen(
+            "Demandes d’effacement", "erasurerequest:index", "privacy.view_erasurerequest", "RGPD vie privée"
+        ),
+        Screen(
+            "Registre des traitements", "processingactivity:index", "privacy.view_processingactivity", "RGPD"
+        ),
+        Screen("Durées de conservation", "retention_periods", "privacy.view_retentionperiod", "RGPD"),
+        Screen("Historique des purges", "purge:index", "privacy.view_purge"),
+        label="Données personnelles",
+    ),
+    Subject(
+        Screen("Tâches de fond", "jobs_report", "jobs.view_periodicjob", "sauvegardes"),
+        Screen("Journal de sécurité", "securityevent:index", "security.view_securityevent", "connexions"),
+        Screen("Mettre le site en ligne", "going_online", "jobs.view_periodicjob", "hébergement"),
+        label="Maintenance",
+    ),
+    Subject(
+        Screen("Utilisateurs", "wagtailusers_users:index", is_superuser),
+        Screen("Groupes d’utilisateurs", "wagtailusers_groups:index", is_superuser),
+        Screen("Sites", "wagtailsites:index", is_superuser),
+        Screen("Collections", "wagtailadmin_collections:index", is_superuser),
+        Screen("Workflows", "wagtailadmin_workflows:index", is_superuser),
+        Screen("Tâches de workflow", "wagtailadmin_workflows:task_index", is_superuser),
+        Screen("Suivi des workflows", "wagtailadmin_reports:workflow", is_superuser),
+        Screen("Pages verrouillées", "wagtailadmin_reports:locked_pages", is_superuser),
+        Screen("Pages vieillissantes", "wagtailadmin_reports:aging_pages", is_superuser),
+        Screen("Types de page", "wagtailadmin_reports:page_types_usage", is_superuser),
+        label="Administration technique",
+    ),
+    Screen("Corbeille", "corbeille:index", "backoffice.view_deletedrecord", "restaurer supprimé"),
+)
+
+HELP = Section(
+    "Aide",
+    "help",
+    Screen("Nouveautés", "whats_new", "wagtailadmin.access_admin", "version changements"),
+)
+
+SECTIONS = (SITE, NEWSLETTERS, MEMBERS, ASSOCIATION, TRAINING, CARE, OBSERVATORY, PROJECTS, SETTINGS, HELP)

@@ -1,0 +1,91 @@
+"""The back-office lists of news and events, and the way into the page tree."""
+
+from django.db.models import QuerySet
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.functional import cached_property
+from wagtail.admin.filters import WagtailFilterSet
+from wagtail.admin.ui.tables import Column, DateColumn
+from wagtail.admin.ui.tables.pages import BulkActionsColumn, PageStatusColumn, PageTitleColumn
+from wagtail.admin.views.pages.listing import IndexView
+from wagtail.admin.viewsets.pages import PageListingViewSet
+
+from cms.backoffice.search import search_words
+from cms.site.pages.models import EventPage, NewsPage
+from cms.site.pages.site_sections import get_home_page
+
+
+def explore_home_page(request: HttpRequest) -> HttpResponse:
+    """Redirect to the pages under the home page. The root of Wagtail's tree lists only the home page."""
+    home = get_home_page()
+    return redirect("wagtailadmin_explore", home.pk) if home else redirect("wagtailadmin_explore_root")
+
+
+class SectionIndexView(IndexView):
+    """The list of a page type whose pages all have the same parent, such as the news."""
+
+    base_filterset_class = WagtailFilterSet
+
+    @cached_property
+    def parent_model(self):
+        return self.model.allowed_parent_page_models()[0]
+
+    @property
+    def add_item_label(self) -> str:
+        return self.parent_model.add_label
+
+    def get_add_url(self) -> str | None:
+        """Return the URL of the form for a new page, or of the screen that creates the missing parent."""
+        parent = self.parent_model.objects.first()
+        if parent is None:
+            return reverse("rubrics:index")
+        if not parent.permissions_for_user(self.request.user).can_add_subpage():
+            return None
+        options = self.model._meta
+        return reverse("wagtailadmin_pages:add", args=[options.app_label, options.model_name, parent.pk])
+
+    def search_queryset(self, queryset: QuerySet) -> QuerySet:
+        """Search the titles without Wagtail's index, which cannot sort or filter by the page's own fields."""
+        if not self.is_searching:
+            return queryset
+        matches = search_words(self.model.objects.all(), ["title"], self.search_query)
+        return queryset.filter(pk__in=matches.values("pk"))
+
+
+class SectionListingViewSet(PageListingViewSet):
+    index_view_class = SectionIndexView
+
+    def get_urlpatterns(self):
+        return [pattern for pattern in super().get_urlpatterns() if pattern.name != "choose_parent"]
+
+
+def make_columns(*own_columns: Column) -> list[Column]:
+    return [
+        BulkActionsColumn("bulk_actions"),
+        PageTitleColumn("title", label="Titre", sort_key="title", classname="title"),
+        *own_columns,
+        DateColumn("latest_revision_created_at", label="Modification", sort_key="latest_revision_created_at"),
+        PageStatusColumn("status", label="Statut", sort_key="live"),
+    ]
+
+
+news_listing = SectionListingViewSet(
+    "news",
+    url_prefix="actualites",
+    model=NewsPage,
+    icon="doc-full",
+    columns=make_columns(Column("published_on", label="Date", sort_key="published_on")),
+    list_filter=["live", "category"],
+)
+event_listing = SectionListingViewSet(
+    "events",
+    url_prefix="agenda",
+    model=EventPage,
+    icon="date",
+    columns=make_columns(
+        Column("starts_at", label="Début", sort_key="starts_at"), Column("place", label="Lieu")
+    ),
+    list_filter=["live"],
+    ordering="-starts_at",
+)
