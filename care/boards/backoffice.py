@@ -127,7 +127,6 @@ class BoardViewSet(EntryViewSet):
     search_numbers = (Number.reference("R"),)
     search_order = 65
     icon = "group"
-    menu_label = "RCP"
     add_label = "Ajouter une RCP"
     entry_form = StaffBoardForm
     inspect_view_class = BoardDetailView
@@ -207,7 +206,6 @@ class BoardViewSet(EntryViewSet):
 
 class BoardCodeViewSet(VocabularyViewSet):
     model = BoardCode
-    menu_label = "Codes et quorums"
     own_fields = ("required", "ended_on", "successor")
     select_related = ("successor",)
 
@@ -237,7 +235,6 @@ class RequestReviewsView(ActionView):
 class YearlyReviewViewSet(RecordViewSet):
     model = YearlyReview
     icon = "clipboard-list"
-    menu_label = "Bilans annuels"
     add_label = RequestReviewsView.label
     add_view_class = RequestReviewsView
     edit_enabled = False

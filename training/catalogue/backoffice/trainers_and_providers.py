@@ -82,7 +82,6 @@ class TrainerViewSet(RecordViewSet):
 
     model = Trainer
     icon = "user"
-    menu_order = 300
     add_label = "Ajouter un intervenant"
     inspect_view_class = TrainerInspectView
     search_fields = ("person__search_text", "qualifications")
@@ -129,7 +128,6 @@ class TrainerChooserViewSet(RecordChooserViewSet):
 class ProviderViewSet(RecordViewSet):
     model = TrainingProvider
     icon = "home"
-    menu_order = 400
     add_label = "Ajouter un organisme de formation"
     search_fields = ("name", "nda_number")
     search_numbers = (Number.stored_in("nda_number"), Number.stored_in("dpc_number"))
