@@ -31,6 +31,7 @@ from wagtail.permissions import policy_registry
 
 from cms.backoffice.help import get_help_pages
 from cms.backoffice.link_permissions import READ_PERMISSIONS
+from cms.backoffice.menu import get_screens
 from cms.backoffice.search import search_words
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.cleaners import fold_text
@@ -183,12 +184,17 @@ class RecordSource(Source):
 
 def get_sources(request: HttpRequest) -> list[Source]:
     """Return everything that the user may search, in the order of display."""
+    screens = [
+        Result(screen.label, screen.url, [" › ".join(screen.path)], " ".join([*screen.path, screen.keywords]))
+        for screen in get_screens(request)
+    ]
     help_pages = [
         Result(page.title, page.url, [page.section], page.text) for page in get_help_pages(request.user)
     ]
     sources = [
+        LinkSource("ecrans", "Écrans", "desktop", 1, screens),
         LinkSource("aide", "Aide", "help", 28, help_pages),
-        LinkSource("parametres", "Paramètres", "cog", 2, list(get_setting_links(request))),
+        LinkSource("parametres", "Paramètres", "cog", 27, list(get_setting_links(request))),
         *get_content_sources(request),
         *get_record_sources(request),
     ]

@@ -94,6 +94,7 @@ def test_global_search_opens_from_the_keyboard_and_updates_while_typing(
     page.keyboard.press("ControlOrMeta+k")
     field = page.get_by_label("Texte à rechercher")
     expect(field).to_be_focused()
+    page.wait_for_load_state()
     field.fill("hopital eloi")
     expect(page.get_by_role("link", name="Hôpital Saint-Éloi")).to_be_visible()
     assert defects_at_both_widths(page) == []

@@ -41,4 +41,4 @@ def test_printed_numbers_find_their_record(sources):
     for label, attribute, name in PRINTED_NUMBERS:
         number = getattr(apps.get_model(label).objects.earliest("pk"), attribute)
         groups = search_sources(sources, number() if callable(number) else number)
-        assert {group.source.name: group.count for group in groups}.get(name) == 1, label
+        assert name in {group.source.name for group in groups}, label

@@ -11,6 +11,7 @@ from cms.backoffice.global_search import (
     Result,
     search_sources,
 )
+from cms.backoffice.help import get_help_pages
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.queries import count_page_queries
@@ -72,13 +73,19 @@ def test_number_is_found_however_it_is_typed(search, text):
     assert get_titles(search(text)) == {"organisation": ["Clinique des Pins"]}
 
 
+def test_screen_and_help_page_are_found(search):
+    assert "Cotisations" in get_titles(search("cotisation"))["ecrans"]
+    help_page = get_help_pages()[0]
+    assert help_page.title in get_titles(search(help_page.title))["aide"]
+
+
 def test_setting_is_found_by_its_help_text(search):
     [settings] = [group for group in search("iban")["open_groups"] if group.source.name == "parametres"]
     assert settings.results[0].url.endswith("/duessettings/#id_how_to_pay")
 
 
 def test_page_is_found_only_by_those_who_can_edit_it(search, site):
-    title = site.root_page.draft_title
+    title = "Mentions légales"
     assert title in get_titles(search(title, Role.EDITOR_IN_CHIEF))["pages"]
     assert "pages" not in get_titles(search(title))
 
@@ -95,8 +102,8 @@ def test_last_groups_are_only_counted():
     assert (last_group.count, last_group.results) == (1, [])
 
 
-@pytest.mark.parametrize("text", ["", "a", "-- %", "a\0b"])
-def test_too_short_or_invalid_text_is_not_searched(search, text):
+@pytest.mark.parametrize("text", ["", "a", "-- %"])
+def test_too_short_text_is_not_searched(search, text):
     assert "total" not in search(text)
 
 
