@@ -5,7 +5,6 @@ is a `TransitionView` (transitions.py): a confirmation page lists the consequenc
 the change or raises `BusinessRuleError` with the message to display.
 
 The app also holds the menu (menu_tree.py), the staff roles (roles.py), the dashboard panels (dashboard.py),
-the trash (trash/, with the model `DeletedRecord`), the global search (global_search.py), and the screens for imports (imports/) and
-outgoing e-mail
-(mail/).
+the trash (trash/, with the model `DeletedRecord`), the global search (global_search.py), and the screens for
+imports (imports/) and outgoing e-mail (mail/).
 """

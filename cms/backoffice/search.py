@@ -40,9 +40,7 @@ def search_words(queryset: QuerySet, fields: Collection[str], text: str) -> Quer
         # These columns have no punctuation, except in e-mail addresses.
         parts = [part for word in words for part in ([word] if "@" in word else WORD.findall(word))]
         for part in parts[:MAX_SEARCH_WORDS]:
-            queryset = queryset.filter(
-                Q(*((f"{field}__contains", part) for field in fields), _connector=Q.OR)
-            )
+            queryset = queryset.filter(reduce(or_, (Q((f"{field}__contains", part)) for field in fields)))
         return queryset
     matching_pks = []
     for key, *values in queryset.order_by().values_list("pk", *fields):
