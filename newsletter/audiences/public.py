@@ -63,7 +63,7 @@ class UnsubscribeView(PersonalLinkMixin, TemplateView):
             subscriber=self.subscriber, newsletter=self.newsletter, is_subscribed=False, source=source
         )
         if is_mail_client:
-            return HttpResponse("C’est noté.", content_type="text/plain; charset=utf-8")
+            return HttpResponse("Désinscription enregistrée.", content_type="text/plain; charset=utf-8")
         self.stopped = True
         return self.render_to_response(self.get_context_data())
 

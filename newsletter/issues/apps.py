@@ -3,4 +3,4 @@ from django.apps import AppConfig
 
 class IssuesConfig(AppConfig):
     name = "newsletter.issues"
-    verbose_name = "Lettres d’information"
+    verbose_name = "Newsletters"

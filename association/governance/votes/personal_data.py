@@ -87,12 +87,12 @@ declare_table(
 )
 declare_table(
     "governance.Interest",
-    "Intérêts déclarés dans un point de l’ordre du jour",
+    "Liens d’intérêts déclarés pour un point de l’ordre du jour",
     **ARCHIVE_OPTIONS,
     person=("participant__person", "participant__presences__person"),
     account=("declared_by",),
     rows=get_subject_interests,
-    export_columns={"Point": "item", "Intérêt": "reason", "S’est retiré": "withdraws"},
+    export_columns={"Point": "item", "Lien d’intérêts": "reason", "S’est retiré": "withdraws"},
     erase=erase_interests,
     erase_first=True,  # This runs while the roll still links the rows to the person.
 )
@@ -105,7 +105,7 @@ declare_table(
     export_columns={
         "Séance": "item__meeting",
         "Texte": lambda row: "Confidentiel" if row.item.is_confidential else row.text,
-        "Pour le": "due_on",
+        "Échéance": "due_on",
     },
 )
 declare_table(
@@ -149,6 +149,6 @@ declare_retention(
     "governance.voting_codes",
     "Codes de vote",
     months=1,
-    basis="Ils n’ouvrent plus rien une fois la séance levée",
+    basis="Ils ne sont plus valables une fois la séance levée",
     find_expired=lambda cutoff: VotingCode.objects.filter(participant__meeting__ends_at__lt=cutoff),
 )

@@ -57,7 +57,10 @@ class CampaignInspectView(RecordInspectView):
     def get_notices(self):
         campaign = self.object
         if campaign.pause_reason:
-            message = f"{campaign.pause_reason} L’envoi s’est arrêté de lui-même : regardez, puis reprenez."
+            message = (
+                f"{campaign.pause_reason} L’envoi a été suspendu automatiquement : vérifiez les erreurs "
+                "avant de le reprendre."
+            )
             return [Notice(message)]
         if campaign.is_outdated:
             return [Notice(OUTDATED_WARNING)]
@@ -68,9 +71,13 @@ class CampaignInspectView(RecordInspectView):
                 if remaining_start_at
                 else "les autres dix minutes après"
             )
-            return [Notice(f"Quelques personnes la reçoivent d’abord, {when}.", "info")]
+            return [Notice(f"Quelques destinataires reçoivent la newsletter en premier, {when}.", "info")]
         if campaign.state == Campaign.State.SCHEDULED:
-            return [Notice(f"Elle part le {french_date(campaign.scheduled_at, 'j F Y à H:i')}.", "info")]
+            return [
+                Notice(
+                    f"L’envoi est programmé le {french_date(campaign.scheduled_at, 'j F Y à H:i')}.", "info"
+                )
+            ]
         now = timezone.localtime()
         follows_office_hours = (
             campaign.state == Campaign.State.SENDING
@@ -78,7 +85,7 @@ class CampaignInspectView(RecordInspectView):
         )
         if follows_office_hours and not is_office_time(now):
             opens = get_next_office_time(now)
-            return [Notice(f"La suite part {format_long_date(opens)}, à {french_time(opens)}.", "info")]
+            return [Notice(f"L’envoi reprendra {format_long_date(opens)}, à {french_time(opens)}.", "info")]
         return []
 
     @property
@@ -99,13 +106,13 @@ class CampaignInspectView(RecordInspectView):
         return [
             *([ProgressSection(campaign, current_progress)] if campaign.approved_at else []),
             self.build_fields_section(
-                "L’envoi",
-                ["issue", ("À qui", "audience"), "subject", "preheader", "approved_by", "approved_at"],
+                "Envoi",
+                ["issue", ("Cible", "audience"), "subject", "preheader", "approved_by", "approved_at"],
             ),
             FieldsSection("Destinataires", rows),
             *self.get_results_sections(),
             EmailPreviewSection(reverse("campaign:preview", args=[campaign.pk])),
-            *self.get_delivery_sections(Delivery.State.UNCERTAIN, "Incertains", "reply"),
+            *self.get_delivery_sections(Delivery.State.UNCERTAIN, "À vérifier", "reply"),
             *self.get_delivery_sections(Delivery.State.REJECTED, "Refusés par les serveurs", "reply"),
             *self.get_bounce_sections(),
             *self.get_exclusion_sections(),
@@ -117,9 +124,9 @@ class CampaignInspectView(RecordInspectView):
         results = get_campaign_results([self.object])[self.object.pk]
         return [
             FieldsSection("Résultats", [
-                ("Lettres revenues", format_thousands(results.bounced)),
-                ("Signalées comme indésirables", format_thousands(results.complaints)),
-                ("Désabonnements depuis", format_thousands(results.opt_outs)),
+                ("Rebonds", format_thousands(results.bounced)),
+                ("Plaintes", format_thousands(results.complaints)),
+                ("Désabonnements depuis l’envoi", format_thousands(results.opt_outs)),
                 ("Lectures en ligne", format_thousands(results.page_views)),
                 ("Téléchargements", format_thousands(results.downloads)),
             ])
@@ -133,7 +140,7 @@ class CampaignInspectView(RecordInspectView):
             [join_with_line_breaks(row.values.get("nom"), row.address), getattr(row, reason_field)]
             for row in deliveries
         ]
-        return [TableSection(heading, ["Qui", "Pourquoi"], rows)] if rows else []
+        return [TableSection(heading, ["Destinataire", "Motif"], rows)] if rows else []
 
     def get_exclusion_sections(self) -> list[CollapsedTableSection]:
         """Return a collapsed section for each reason for exclusion, with its count and first recipients."""
@@ -141,8 +148,8 @@ class CampaignInspectView(RecordInspectView):
         counts = excluded.order_by("reason").values_list("reason").annotate(number=Count("pk"))
         return [
             CollapsedTableSection(
-                f"{format_count(number, 'écarté')} : {reason}",
-                ["Qui"],
+                f"{format_count(number, 'exclu')} : {reason}",
+                ["Destinataire"],
                 [
                     [join_with_line_breaks(delivery.values.get("nom"), delivery.address)]
                     for delivery in excluded.filter(why=reason)[:MAX_LISTED_DELIVERIES]
@@ -161,14 +168,14 @@ class CampaignInspectView(RecordInspectView):
             ]
             for bounce in bounces
         ]
-        return [TableSection("Revenues", ["Qui", "Pourquoi"], rows)] if rows else []
+        return [TableSection("Rebonds", ["Destinataire", "Motif"], rows)] if rows else []
 
     @property
     def header_more_buttons(self):
         url = reverse("campaign:recipients", args=[self.object.pk])
         return [
             *super().header_more_buttons,
-            Button("Destinataires en XLSX", url=url, icon_name="download", priority=20),
+            Button("Exporter les destinataires (XLSX)", url=url, icon_name="download", priority=20),
         ]
 
 
@@ -203,7 +210,7 @@ class RecipientsExportView(PermissionCheckedMixin, View):
     def get(self, request, pk):
         campaign = get_object_or_404(Campaign.objects.defer("html", "text"), pk=pk)
         headings = [
-            "Nom", "Adresse", "Organisation", "État", "Raison", "Réponse du serveur", "Le", "Revenue",
+            "Nom", "Adresse", "Organisation", "Statut", "Motif", "Réponse du serveur", "Date", "Rebond",
         ]  # fmt: skip
         bounce_labels = {
             bounce.delivery_id: bounce.get_kind_display() for bounce in get_campaign_bounces(campaign)
@@ -248,11 +255,11 @@ class CampaignViewSet(RecordViewSet):
     form_fields = []
     list_display = [
         "subject",
-        Column("newsletter", label="Lettre", accessor="issue.newsletter", classname="bo-wide"),
-        Column("audience", label="À qui", classname="bo-wide"),
+        Column("newsletter", label="Newsletter", accessor="issue.newsletter", classname="bo-wide"),
+        Column("audience", label="Cible", classname="bo-wide"),
         StatusTagColumn(
             "state",
-            label="État",
+            label="Statut",
             accessor="get_state_display",
             sort_key="state",
             primary=lambda campaign: campaign.state == Campaign.State.SENDING,
@@ -260,12 +267,12 @@ class CampaignViewSet(RecordViewSet):
         AbsoluteDateColumn("created_at", label="Préparé le", sort_key="created_at"),
     ]
     export = [
-        ("Lettre", "issue.newsletter"),
+        ("Newsletter", "issue.newsletter"),
         ("Numéro", "issue.number"),
         ("Objet", "subject"),
-        ("À qui", "audience"),
-        ("État", "get_state_display"),
-        ("Personnes considérées", "candidate_count"),
+        ("Cible", "audience"),
+        ("Statut", "get_state_display"),
+        ("Personnes ciblées", "candidate_count"),
         ("Approuvé le", "approved_at"),
         ("Terminé le", "ended_at"),
     ]

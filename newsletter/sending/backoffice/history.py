@@ -31,10 +31,12 @@ def delivery_history_section(person: Person, user: User) -> CollapsedTableSectio
         [french_date(row.settled_at), row.campaign.subject, describe_outcome(row), row.reason]
         for row in deliveries
     ]
-    return CollapsedTableSection("Lettres", ["Le", "Objet", "État", "Pourquoi"], lines) if lines else None
+    return (
+        CollapsedTableSection("Newsletters", ["Date", "Objet", "Statut", "Motif"], lines) if lines else None
+    )
 
 
 def describe_outcome(delivery: Delivery) -> str:
     """Return the label of a delivery's latest bounce, or else of its state."""
     bounce = next(iter(delivery.bounces.all()), None)
-    return f"Revenue : {bounce.get_kind_display().lower()}" if bounce else delivery.get_state_display()
+    return f"Rebond : {bounce.get_kind_display().lower()}" if bounce else delivery.get_state_display()

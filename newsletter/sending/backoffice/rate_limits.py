@@ -19,7 +19,7 @@ def format_pause(rate_limit: RateLimit) -> str:
 class RateLimitViewSet(RecordViewSet):
     model = RateLimit
     icon = "time"
-    add_label = "Ajouter une cadence"
+    add_label = "Ajouter une limite"
     delete_enabled = True
     panels = [FieldPanel("domains"), FieldPanel("per_minute"), FieldPanel("paused_until")]
     search_fields = ("domains",)
@@ -31,11 +31,11 @@ class RateLimitViewSet(RecordViewSet):
     ]
     sections = (
         (
-            "La cadence",
+            "Vitesse d’envoi",
             [("Fournisseur", str), ("Vitesse", format_rate_limit), ("En pause", format_pause), "last_reply"],
         ),
     )
-    export = [("Fournisseur", str), ("Lettres par minute", "per_minute"), ("En pause", format_pause)]
+    export = [("Fournisseur", str), ("E-mails par minute", "per_minute"), ("En pause", format_pause)]
 
 
 rate_limit_viewset = RateLimitViewSet()

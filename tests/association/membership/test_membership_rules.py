@@ -48,7 +48,7 @@ def test_unsigned_import_warns_then_activates_if_no_text_required(staffer, rules
     for fragment in (
         "2 organisations en plus parmi les membres",
         "Clinique A",
-        "Rien n’est encore enregistré",
+        "Les modifications ne sont pas encore enregistrées",
     ):
         assert fragment in impact_preview, fragment
     assert names() == []
@@ -103,7 +103,7 @@ def test_legacy_signature_can_have_unknown_signatory(staffer):
     membership = Membership.objects.get()
     sign_url = reverse("membership:sign", args=[membership.pk])
     data = {"text": charter.pk, "signed_on": "2020-02-01"}
-    assert "cochez la case" in shown(staffer.post(sign_url, data))
+    assert "Signataire inconnu" in shown(staffer.post(sign_url, data))
     page = shown(staffer.post(sign_url, data | {"nobody_knows": "on"}, follow=True))
     assert page.count("signataire inconnu") >= 2
     assert names() == ["Clinique A"]

@@ -55,7 +55,7 @@ def test_staff_upload_preview_confirm_and_undo_an_import(staffer):
     assert Organisation.objects.filter(finess=finess(1)).exists()
 
     html = staffer.post(reverse("imports:undo", args=[batch.pk]), follow=True).content.decode()
-    assert "tout est revenu comme avant" in html
+    assert "les données précédentes sont restaurées" in html
     existing.refresh_from_db()
     assert existing.phone == "05 61 99 99 99"
     assert not Organisation.objects.filter(finess=finess(1)).exists()
@@ -75,7 +75,7 @@ def test_original_file_can_be_downloaded(staffer):
 def test_wrong_file_type_is_refused_on_upload(staffer):
     for name, content, error in [
         ("e.csv", b"a;b", "Seuls les fichiers .json et .json.gz sont acceptés ici."),
-        ("e.json.gz", json_file(pmej(1)), "se nomme .json.gz mais n’en est pas un"),
+        ("e.json.gz", json_file(pmej(1)), "a l’extension .json.gz, mais n’est pas dans ce format"),
     ]:
         assert error in send(staffer, "finess-plus", name, content, departments=["31"])
     assert not ImportBatch.objects.exists()
@@ -142,10 +142,10 @@ def test_manually_set_fields_are_kept_and_reported(staffer):
     confirm(batch=batch, user=UserFactory())
     existing.refresh_from_db()
     assert (existing.phone, existing.street, existing.siret) == ("05 61 11 11 11", "1 rue tenue", siret(1))
-    assert "Tenu à la main sur la fiche, laissé : " in str(texts(batch.rows.get()))
+    assert "Champ protégé sur la fiche, non modifié : " in str(texts(batch.rows.get()))
     detail_page = staffer.get(reverse("organisation:inspect", args=[existing.pk])).content.decode()
     assert "Adresse, Téléphone, adresse e-mail et site" in detail_page
-    assert "Tenu à la main" in staffer.get(reverse("organisation:edit", args=[existing.pk])).content.decode()
+    assert "Champs protégés" in staffer.get(reverse("organisation:edit", args=[existing.pk])).content.decode()
 
 
 def test_invalid_site_rejects_only_that_site():
@@ -153,9 +153,7 @@ def test_invalid_site_rejects_only_that_site():
     assert states(batch) == {"refused": 1, "new": 1}
     batch = read(with_phone_number("12", ege(3, siret="123")))
     assert states(batch) == {"new": 1}
-    assert "clé de contrôle doit tomber juste. Cette valeur n’est pas reprise." in str(
-        texts(batch.rows.get())
-    )
+    assert "vérifiez ses 14 chiffres. Cette valeur n’est pas reprise." in str(texts(batch.rows.get()))
     batch = read(ege(1), ege(1))
     assert states(batch) == {"refused": 1, "new": 1}
     assert "Même identifiant que la ligne 2" in str(texts(batch.rows.get(line=3)))

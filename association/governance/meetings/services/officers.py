@@ -156,7 +156,7 @@ def appoint_officers(
     present = {row.pk: row for row in presences}
     if departed := [attendee for _, attendee in requested if attendee.pk not in present]:
         raise BusinessRuleError(
-            f"{departed[0].person} n’est plus dans la salle : choisissez quelqu’un qui y est."
+            f"{departed[0].person} n’est plus dans la salle : choisissez une personne présente."
         )
     wanted: set[tuple[str, int | None, str]] = {
         (role, attendee.pk, _get_attendee(present[attendee.pk]).formal_name) for role, attendee in requested

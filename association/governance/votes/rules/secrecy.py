@@ -54,11 +54,11 @@ def get_secrecy_warning(boxes: Sequence[BallotBox]) -> str:
     if not rare_weights:
         return ""
     if 2 * max(rare_weights) > sum(box.vote_weight * box.elector_count for box in boxes):
-        return "Un membre a plus de voix que tous les autres ensemble : le résultat dira ce qu’il a voté."
+        return "Un membre a plus de voix que tous les autres ensemble : le résultat révélera son vote."
     numbers = format_list([str(weight) for weight in rare_weights])
     return (
-        "Seul le résultat sera publié, sans les voix : trop peu de membres en ont "
-        f"{numbers}, et leur total dirait ce qu’ils ont voté."
+        f"Seul le résultat sera publié, sans les voix : trop peu de membres en ont {numbers}, et leur total "
+        "révélerait leur vote."
     )
 
 
