@@ -24,7 +24,7 @@ def has_colleges() -> bool:
     permission="membership.add_foundingtext",
     description="Les textes à signer pour devenir membre (convention, charte). Si vos statuts n’en "
     "prévoient pas, "
-    "indiquez-le dans Paramètres, « Règles d’adhésion ».",
+    "indiquez-le dans Adhérents › Adhésions › Règles d’adhésion.",
 )
 def has_required_founding_texts() -> bool:
     required = set(MembershipRules.current().required_texts)

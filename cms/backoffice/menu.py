@@ -6,14 +6,16 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from django.http import HttpRequest
-from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem
-from wagtail.admin.wagtail_hooks import register_keyboard_shortcuts_menu_item
+from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem, help_menu
 
 from cms.backoffice.menu_tree import HELP, SECTIONS
 from cms.backoffice.screens import Screen, Section
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
+
+#: The name of Wagtail's menu item that opens the list of keyboard shortcuts.
+SHORTCUTS_ITEM_NAME = "keyboard-shortcuts-trigger"
 
 
 class ScreenLink(NamedTuple):
@@ -61,7 +63,7 @@ def build_sidebar(request: HttpRequest) -> list[MenuItem]:
     for rank, section in enumerate(SECTIONS):
         links = list(_iter_links(section, request.user))
         if section is HELP:
-            links.append(register_keyboard_shortcuts_menu_item())
+            links += [item for item in help_menu.registered_menu_items if item.name == SHORTCUTS_ITEM_NAME]
         if links:
             menu = Menu(items=links)
             items.append(SubmenuMenuItem(section.label, menu, name=f"section-{rank}", icon_name=section.icon))

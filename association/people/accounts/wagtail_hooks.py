@@ -136,7 +136,7 @@ def prevent_account_deletion(request, user):
     messages.error(
         request,
         f"Le compte de « {user} » ne peut pas être supprimé ici : fermez-le. Si la personne demande "
-        "l’effacement de ses données, passez par « Vie privée ».",
+        "l’effacement de ses données, passez par « Données personnelles ».",
     )
     return redirect("staff_account", user.pk)
 

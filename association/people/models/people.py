@@ -30,7 +30,8 @@ class Person(ClusterableModel):
     #: The name and `source` of an anonymised person, whose row remains because other rows refer to it.
     ERASED = "Personne effacée"
     RESERVED_SOURCE_MESSAGE = (
-        "Ce nom est réservé aux fiches effacées. Pour effacer une personne, passez par « Vie privée »."
+        "Ce nom est réservé aux fiches effacées. Pour effacer une personne, passez par "
+        "« Données personnelles »."
     )
     #: The `source` of a person who signed up on the website.
     SIGNED_UP = "Inscription sur le site"

@@ -5,21 +5,29 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
+from django.views import View
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column, DateColumn
 from wagtail.admin.ui.tables.pages import BulkActionsColumn, PageStatusColumn, PageTitleColumn
+from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.views.pages.listing import IndexView
 from wagtail.admin.viewsets.pages import PageListingViewSet
+from wagtail.models import Page
 
 from cms.backoffice.search import search_words
 from cms.site.pages.models import EventPage, NewsPage
 from cms.site.pages.site_sections import get_home_page
 
 
-def explore_home_page(request: HttpRequest) -> HttpResponse:
-    """Redirect to the pages under the home page. The root of Wagtail's tree lists only the home page."""
-    home = get_home_page()
-    return redirect("wagtailadmin_explore", home.pk) if home else redirect("wagtailadmin_explore_root")
+class PageTreeView(PermissionCheckedMixin, View):
+    """A redirect to the pages under the home page. The root of Wagtail's tree lists only the home page."""
+
+    model = Page
+    any_permission_required = IndexView.any_permission_required
+
+    def get(self, request: HttpRequest) -> HttpResponse:
+        home = get_home_page()
+        return redirect("wagtailadmin_explore", home.pk) if home else redirect("wagtailadmin_explore_root")
 
 
 class SectionIndexView(IndexView):

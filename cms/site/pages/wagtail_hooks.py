@@ -9,12 +9,12 @@ from cms.site.pages import copying as copying
 from cms.site.pages import inherited_restrictions as inherited_restrictions
 from cms.site.pages import page_editor as page_editor
 from cms.site.pages.backoffice import news_categories, site_sections_viewset, themes
-from cms.site.pages.listings import event_listing, explore_home_page, news_listing
+from cms.site.pages.listings import PageTreeView, event_listing, news_listing
 
 
 @hooks.register("register_admin_urls")
 def register_urls():
-    return [path("pages-du-site/", explore_home_page, name="site_pages")]
+    return [path("pages-du-site/", PageTreeView.as_view(), name="site_pages")]
 
 
 @hooks.register("register_admin_viewset")

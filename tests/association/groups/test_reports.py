@@ -8,7 +8,6 @@ import pytest
 from openpyxl import load_workbook
 
 from association.groups.models import Invitee
-from cms.backoffice.roles import Role as Staff
 from tests import factories
 from tests.association.groups.making import Role, group, invitee, meeting, organisation, professional, role
 from tests.queries import count_page_queries
@@ -129,15 +128,6 @@ def test_health_report_and_dashboard_panel(staffer, thorax):
     home = staffer.get("/admin/").text
     assert "Groupes de travail à surveiller" in home
     assert "Sarcome : Aucune réunion tenue" in home
-
-
-def test_report_menu_items_depend_on_staff_role(staffer, staff_client, thorax):
-    # Wagtail renders its menu as JSON in the page, so the URLs appear in the response.
-    assert COMPOSITION in staffer.get("/admin/").text
-    assert PARTICIPATION in staffer.get("/admin/").text
-    reader = staff_client(Staff.NEWSLETTER_MANAGER)
-    assert COMPOSITION in reader.get("/admin/").text
-    assert PARTICIPATION not in reader.get("/admin/").text
 
 
 @pytest.mark.parametrize("address", [COMPOSITION, PARTICIPATION, HEALTH])

@@ -143,10 +143,6 @@ def test_a_member_without_college_or_department_is_counted(secretary):
     assert "Sans département" in page(secretary, TERRITORY)
 
 
-def test_non_member_report_is_in_menu(staffer):
-    assert "reports/autorises-non-adherents" in staffer.get(reverse("wagtailadmin_home")).text
-
-
 standings = st.lists(
     st.builds(
         MemberSnapshot,

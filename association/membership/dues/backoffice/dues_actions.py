@@ -65,7 +65,7 @@ class PaymentInstructionsMixin:
                 label="Comment payer",
                 widget=forms.Textarea(attrs={"rows": 3}),
                 help_text="IBAN, ordre et adresse pour les chèques. Ce texte est imprimé sur tous les "
-                "appels. Vous pourrez le modifier dans Paramètres › Cotisations.",
+                "appels. Vous pourrez le modifier dans Adhérents › Cotisations › Réglages.",
                 error_messages={"required": "Indiquez aux adhérents comment payer leur cotisation."},
             )
         return form

@@ -389,7 +389,7 @@ class RemindAllView(DuesMailingView):
         return [
             f"{format_count(number, 'rappel')} par e-mail, avec l’appel en PDF.",
             *self.get_missing_email_warnings(),
-            "Les adhérents relancés récemment sont exclus (délai à régler dans Paramètres › Cotisations).",
+            "Les adhérents relancés récemment sont exclus (délai à régler dans Cotisations › Réglages).",
         ]
 
     def perform(self, data):

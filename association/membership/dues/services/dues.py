@@ -34,7 +34,8 @@ if TYPE_CHECKING:
 #: The number of distinct error messages that a bulk action reports in full.
 MAX_REPORTED_ERRORS = 5
 NO_PAYMENT_INSTRUCTIONS = (
-    "Le réseau n’a pas indiqué comment payer. Remplissez « Comment payer » dans Paramètres › Cotisations."
+    "Le réseau n’a pas indiqué comment payer. Remplissez « Comment payer » dans "
+    "Adhérents › Cotisations › Réglages."
 )
 
 

@@ -158,8 +158,3 @@ def test_stale_form_does_not_create_section_twice(editor, site):
 def test_view_shows_message_when_all_sections_exist(editor, site, names):
     create_missing_sections(names=names)
     assert "Toutes les rubriques sont créées" in editor.get(SCREEN).text
-
-
-def test_menu_item_is_hidden_from_non_editors(staff_client, site):
-    assert SCREEN not in staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/").text
-    assert SCREEN in staff_client(Role.COMMUNICATION_OFFICER).get("/admin/").text

@@ -1,0 +1,40 @@
+"""Tests of the back-office lists of news and events."""
+
+import pytest
+from django.urls import reverse
+
+from cms.site.pages.models import EventIndexPage
+from tests.public_site import add, add_event, add_news, make_site
+
+
+@pytest.fixture
+def site(db):
+    return make_site()
+
+
+def get_titles(response):
+    return [page.title for page in response.context["object_list"]]
+
+
+def test_news_list_links_to_the_form_of_a_new_item(officer, site):
+    add_news(site, 1)
+    response = officer.get(reverse("news:index"))
+    assert get_titles(response) == ["Nouvelle 0"]
+    assert reverse("wagtailadmin_pages:add", args=["pages", "newspage", site.news.pk]) in response.text
+    assert "Écrire une actualité" in response.text
+
+
+def test_add_button_leads_to_site_sections_while_there_is_no_agenda(officer, site):
+    assert reverse("rubrics:index") in officer.get(reverse("events:index")).text
+
+
+def test_event_search_ignores_accents_and_can_be_sorted_by_date(officer, site):
+    agenda = add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
+    for title, days in (("Journée B", 20), ("Journée A", 10), ("Congrès", 5)):
+        add_event(agenda, title, days)
+    response = officer.get(reverse("events:index"), {"q": "journee", "ordering": "starts_at"})
+    assert get_titles(response) == ["Journée A", "Journée B"]
+
+
+def test_pages_link_opens_the_children_of_the_home_page(officer, site):
+    assert officer.get(reverse("site_pages")).url == reverse("wagtailadmin_explore", args=[site.home.pk])
