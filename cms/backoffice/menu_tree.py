@@ -422,6 +422,7 @@ SETTINGS = Section(
 HELP = Section(
     "Aide",
     "help",
+    Screen("Mode d’emploi", "help:index", "wagtailadmin.access_admin", "manuel guide documentation"),
     Screen("Nouveautés", "whats_new", "wagtailadmin.access_admin", "version changements"),
 )
 

@@ -2,7 +2,7 @@
 
 from django.apps import apps
 from django.templatetags.static import static
-from django.urls import path
+from django.urls import include, path
 from django.utils.html import format_html_join
 from wagtail import hooks
 
@@ -75,6 +75,7 @@ def back_office_css():
         "backoffice-acts",
         "backoffice-reading",
         "backoffice-home",
+        "backoffice-help",
     )
     links = ((static(f"css/{name}.css"),) for name in names)
     return format_html_join("\n", '<link rel="stylesheet" href="{}">', links)
@@ -89,6 +90,7 @@ def back_office_js():
 @hooks.register("register_admin_urls")
 def register_help_pages():
     return [
+        path("aide/", include("cms.backoffice.help")),
         path("nouveautes/", WhatsNewView.as_view(), name="whats_new"),
         path("mise-en-ligne/", LaunchChecklistView.as_view(), name="going_online"),
     ]
