@@ -13,6 +13,7 @@ from association.merging.services.detection import scan
 from association.organisations.models import Organisation
 from association.people.models import User
 from cms.core.errors import BusinessRuleError
+from cms.core.modules import Module, ModuleSwitch
 from cms.site.search import registry
 from cms.site.search.index_updates import refresh_on_commit
 from demo import (
@@ -138,6 +139,8 @@ def _analyze_tables():
 def _make(begin):
     begin("Comptes et collèges")
     init_site()
+    for module in Module:
+        ModuleSwitch.objects.update_or_create(module=module, defaults={"is_enabled": True})
     accounts = staff.make()
     secretary, officer = accounts["adhesions@demo.invalid"], accounts["communication@demo.invalid"]
     clerk, teacher = accounts["instances@demo.invalid"], accounts["formations@demo.invalid"]

@@ -1,4 +1,4 @@
-"""The periodic job that sends the steering app's reminders."""
+"""The periodic jobs that send the steering app's reminders."""
 
 from association.people.services.follow_up_tasks import send_overdue_reminders
 from cms.ops.jobs.registry import periodic
@@ -10,13 +10,17 @@ from steering.projects.services import send_call_deadline_reminders
 
 
 @periodic(
-    "steering.reminders",
-    label="Rappeler conventions, projets, lectures et publications",
-    cron="0 8,14 * * *",
+    "steering.reminders", label="Rappeler les échéances des conventions et projets", cron="0 8,14 * * *"
 )
 def remind():
     send_agreement_renewal_reminders()
     send_call_deadline_reminders()
     send_overdue_reminders(Step.objects.prefetch_related("project__lead__emails"))
-    send_acknowledgement_reminders()
-    send_publication_reminders()
+
+
+periodic("steering.acknowledgements", label="Rappeler les textes à lire", cron="0 8,14 * * *")(
+    send_acknowledgement_reminders
+)
+periodic("steering.publications", label="Rappeler les publications prévues", cron="0 8,14 * * *")(
+    send_publication_reminders
+)

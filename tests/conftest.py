@@ -6,6 +6,7 @@ import shutil
 import time
 from contextlib import nullcontext
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 from django.conf import settings
@@ -18,6 +19,7 @@ from django.test import TestCase, TransactionTestCase
 from hypothesis import HealthCheck
 from hypothesis import settings as hypothesis_settings
 
+from cms.core import modules, shared_cache
 from tests.search_index import indexing_disabled
 from tests.shared_data import get_primary_keys, read_rows, write_rows
 
@@ -97,6 +99,22 @@ def _modules_are_no_garbage(django_test_environment):
 def _mail_goes_to_the_outbox(django_test_environment):
     """Restore the project's e-mail backend, which Django's test runner replaces with its own."""
     settings.EMAIL_BACKEND = "cms.mail.backend.EmailBackend"
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _every_module_is_on(django_test_environment):
+    """Switch every module on, without a query. A test that needs the real switches uses `switch_off`."""
+    with patch.object(modules, "cached", lambda key, compute: frozenset()):
+        yield
+
+
+@pytest.fixture
+def switch_off(db, monkeypatch):
+    """Read the switches from the database, and return a function that leaves only the given modules off."""
+    from cms.backoffice.module_settings import set_enabled_modules
+
+    monkeypatch.setattr(modules, "cached", shared_cache.cached)
+    return lambda *disabled: set_enabled_modules(enabled=set(modules.Module) - set(disabled))
 
 
 @pytest.fixture(autouse=True)

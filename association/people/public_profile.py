@@ -10,6 +10,7 @@ from django.utils.cache import add_never_cache_headers
 from django.views.generic import TemplateView
 
 from association.people.services.public_profiles import get_published_profile
+from cms.core.modules import is_available
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
 
 if TYPE_CHECKING:
@@ -39,7 +40,11 @@ def get_profile_lines(profile: PublicProfile) -> list[tuple[str, list[str]]]:
             person.affiliations.active().select_related("organisation").order_by("-main", "-start_on")
         )
         lines.append(("Exerce à", [str(affiliation.organisation) for affiliation in affiliations]))
-    lines += [(label, values(person)) for flag_name, label, values in _lines if getattr(profile, flag_name)]
+    lines += [
+        (label, values(person))
+        for flag_name, label, values in _lines
+        if getattr(profile, flag_name) and is_available(values)
+    ]
     if profile.show_phone:
         lines.append(("Téléphone", [person.phone] if person.phone else []))
     if profile.show_presentation:

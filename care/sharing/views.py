@@ -24,9 +24,9 @@ from care.care_services.search import get_public_services
 from care.models import CareService
 from care.sharing import leaflets, open_data
 from care.sharing.links import get_directory_urls, get_news_with_urls
+from cms.core import shared_cache
 from cms.core.dated import today
 from cms.documents import exports
-from cms.site.pages import shared_cache
 from cms.site.pages.cacheable import cacheable
 from cms.site.pages.feed_items import clean_xml_text
 from cms.site.pages.models import NetworkSettings

@@ -14,8 +14,8 @@ from care.boards.services.sessions import PLANNING_HORIZON
 from care.care_services.needs import detect_needs
 from care.facilities.directory import get_organisations_with_page
 from care.models import BoardsPage, CrisisDirectory, DirectorySettings, FacilitiesPage, HelpPage
+from cms.core import shared_cache
 from cms.core.dated import today
-from cms.site.pages import shared_cache
 from cms.site.pages.site_sections import get_section_page
 
 if TYPE_CHECKING:

@@ -19,6 +19,7 @@ from django.db.models import QuerySet
 from django.urls import reverse
 
 from cms.backoffice import roles
+from cms.core.modules import is_available
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -124,8 +125,8 @@ def get_dashboard_panels(user: AbstractUser, permissions: Collection[str]) -> li
     """
     ranked = sorted(
         (roles.count_roles_granted(permission), index)
-        for index, (permission, _) in enumerate(_panels)
-        if permission in permissions
+        for index, (permission, build) in enumerate(_panels)
+        if permission in permissions and is_available(build)
     )
     panels = [_panels[index][1](user) for _, index in ranked]
     return sorted(
@@ -136,5 +137,5 @@ def get_dashboard_panels(user: AbstractUser, permissions: Collection[str]) -> li
 
 def get_quick_links(permissions: Collection[str]) -> list[tuple[str, str, str]]:
     """Return (label, URL, icon name) for the quick links registered for the given permissions."""
-    links = [link for link in _quick_links if link.permission in permissions]
+    links = [link for link in _quick_links if link.permission in permissions and is_available(link.target)]
     return [(link.label, url, link.icon) for link in links if (url := link.url)]

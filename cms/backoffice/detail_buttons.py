@@ -13,6 +13,8 @@ from typing import TYPE_CHECKING
 
 from django.db.models import Model
 
+from cms.core.modules import is_available
+
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
     from wagtail.admin.widgets.button import Button
@@ -28,4 +30,4 @@ def register(buttons: Callable[[Model, AbstractUser], Iterable[Button]]) -> Call
 
 
 def get_detail_buttons(record: Model, user: AbstractUser) -> list[Button]:
-    return [button for provider in _providers for button in provider(record, user)]
+    return [button for provider in filter(is_available, _providers) for button in provider(record, user)]

@@ -20,6 +20,7 @@ from django.conf import settings
 from django.urls import reverse
 
 from cms.backoffice import launch_checklist
+from cms.core.modules import ModuleSwitch
 from cms.ops.backup.health_checks import is_daily_backup_configured
 
 if TYPE_CHECKING:
@@ -84,6 +85,18 @@ def is_dismissed_by(user: AbstractUser) -> bool:
     """Return whether the user has dismissed the checklist."""
     profile = getattr(user, "wagtail_userprofile", None)
     return bool(profile and profile.dismissibles.get(DISMISSIBLE_ID))
+
+
+@register(
+    "Choisir les modules",
+    "modules",
+    rank=1,
+    permission="core.change_moduleswitch",
+    description="Newsletters, formations, instances… Gardez ce que votre réseau utilise : le reste disparaît "
+    "des menus.",
+)
+def has_chosen_modules() -> bool:
+    return ModuleSwitch.objects.exists()
 
 
 @register(

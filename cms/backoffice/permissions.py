@@ -8,6 +8,7 @@ for role in Role:
 grant(Role.EDITOR_IN_CHIEF, "backoffice.delete_deletedrecord")
 grant(
     Role.NETWORK_ADMINISTRATOR,
+    "core.change_moduleswitch",
     "security.view_securityevent",
     "jobs.view_periodicjob",
     "outbox.view_message",

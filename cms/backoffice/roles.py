@@ -24,6 +24,8 @@ from wagtail.models import (
     Workflow,
 )
 
+from cms.core.modules import Module, is_enabled, is_permission_available
+
 
 class Role(TextChoices):
     """A staff function. Its label is the name of its Django group. Being a superuser is not a role."""
@@ -38,6 +40,15 @@ class Role(TextChoices):
     OBSERVATORY_MANAGER = "observatory_manager", "Gestion de l’observatoire"
     NETWORK_ADMINISTRATOR = "network_administrator", "Administration du réseau"
 
+
+#: The roles that are only offered while at least one of their modules is on.
+ROLE_MODULES = {
+    Role.GOVERNANCE_SECRETARY: {Module.GOVERNANCE, Module.PROJECTS, Module.ACKNOWLEDGEMENTS},
+    Role.TRAINING_MANAGER: {Module.TRAINING},
+    Role.NEWSLETTER_MANAGER: {Module.NEWSLETTERS},
+    Role.DIRECTORY_MANAGER: {Module.DIRECTORIES},
+    Role.OBSERVATORY_MANAGER: {Module.OBSERVATORY, Module.DISCLOSURES},
+}
 
 # Anyone who can edit users or groups can make themselves a superuser, so no role may have these permissions.
 SUPERUSER_ONLY_PREFIXES = (
@@ -92,6 +103,11 @@ def grant_while(condition: Callable[[], bool], role: Role, *permissions: str) ->
     _conditional_grants.append((condition, role, frozenset(permissions)))
 
 
+def get_available_roles() -> list[Role]:
+    """Return the roles that can be granted: all but those whose modules are off."""
+    return [role for role in Role if role not in ROLE_MODULES or any(map(is_enabled, ROLE_MODULES[role]))]
+
+
 def get_role_permissions(role: Role) -> set[str]:
     """Return a role's unconditional permissions. The network administrator has those of every role."""
     if role == Role.NETWORK_ADMINISTRATOR:
@@ -120,7 +136,8 @@ def get_responsibilities(user: AbstractUser) -> tuple[set[str], set[str]]:
         roles |= {Role.NETWORK_ADMINISTRATOR}
         roles |= set(Role) - _get_roles(Group.objects.filter(user__is_active=True))
     own = set().union(*(_granted[role] | _get_conditional_permissions(role) for role in roles))
-    return own, get_role_permissions(Role.NETWORK_ADMINISTRATOR) if is_administrator else own
+    team = get_role_permissions(Role.NETWORK_ADMINISTRATOR) if is_administrator else own
+    return set(filter(is_permission_available, own)), set(filter(is_permission_available, team))
 
 
 def _get_conditional_permissions(role: Role) -> set[str]:

@@ -1,6 +1,7 @@
 """Utilities shared by every app.
 
 The main entry points are `errors.BusinessRuleError`, the audit log (`audit.record` and the `AuditEntry`
-model), the import of each app's plug-in modules (`discovery`), rows with a validity period (`dated`), French
-formatting (`french`) and the cleaning of user input (`cleaners`).
+model), the import of each app's plug-in modules (`discovery`), the optional parts of the product (`modules`),
+rows with a validity period (`dated`), French formatting (`french`) and the cleaning of user input
+(`cleaners`).
 """

@@ -11,6 +11,8 @@ from django.db import models
 from wagtail.models import BaseLogEntry, BaseLogEntryManager
 from wagtail.models.audit_log import LogEntryQuerySet
 
+from cms.core.modules import ModuleSwitch as ModuleSwitch  # Importing it registers the model.
+
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 

@@ -19,6 +19,7 @@ from typing import Self, cast
 from django.conf import settings
 from django.db import Error, close_old_connections, connection, reset_queries
 
+from cms.core.modules import is_available
 from cms.mail.journal import Journal
 from cms.mail.models import QueuedEmail
 from cms.mail.queues import QUEUES, Envelope, MailQueue
@@ -86,7 +87,7 @@ class Sender:
             self._settle()
             self.queue.run_housekeeping()
         self.queue.recover_abandoned()
-        if not self.queue.has_work():
+        if not (self.queue.has_work() and is_available(self.queue)):
             return 0
         self.holds_rows = True
         try:

@@ -18,6 +18,7 @@ from django.db.models import Model, Q
 from django.utils import timezone
 
 from cms.core.cleaners import canonical_email, strip_plus_tag
+from cms.core.modules import is_mail_kind_available
 from cms.mail import identity, rules
 from cms.mail.kinds import get_kind, get_resend_advice, get_warning_codes
 from cms.mail.models import Attachment, Message, MessageEvent, State, get_reference
@@ -97,6 +98,7 @@ def queue_raw_email(
 
     An invalid address, or one that is over its daily limit, raises no error: the message is saved as
     rejected, with the reason. One bad address thus does not stop a caller that writes to several people.
+    Likewise, the message of a module that is off is saved as cancelled.
 
     Args:
         kind: The code of a registered kind (cms.mail.kinds).
@@ -154,6 +156,8 @@ def queue_raw_email(
         reject_message(message, INVALID_ADDRESS_ERROR)
     elif is_rate_limited and _count_recent_messages(kind, address) > rules.MAX_UNVERIFIED_EMAILS_PER_DAY:
         reject_message(message, DAILY_LIMIT_ERROR)
+    elif not (is_mail_kind_available(kind) or message_kind.is_security_warning):
+        return cancel(message=message, user=None)
     return message
 
 

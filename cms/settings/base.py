@@ -113,6 +113,7 @@ MIDDLEWARE = [
     "cms.backoffice.csp.BackOfficeCSPMiddleware",
     "cms.security.middleware.MaintenanceMiddleware",
     "cms.security.middleware.PersonalPagesMiddleware",
+    "cms.core.modules.ModuleMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",

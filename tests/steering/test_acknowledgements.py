@@ -3,9 +3,8 @@
 import pytest
 
 from association.people.models import Person
-from steering.acknowledgements.services import AcknowledgementLink
+from steering.acknowledgements.services import AcknowledgementLink, send_acknowledgement_reminders
 from steering.models import Acknowledgement, AcknowledgementRound
-from steering.tasks import remind
 from tests import factories
 from tests.cms.backoffice.forms import shown
 from tests.knowledge import making as knowing
@@ -40,7 +39,7 @@ def test_opening_link_does_not_confirm_and_only_unconfirmed_are_reminded(asked, 
     client.post(get_reading_link("anne"))
     for days in (0, 5, 6, 12, 19):
         with later(days):
-            remind()
+            send_acknowledgement_reminders()
     assert [(address[:3], subject.split(" :")[0]) for address, subject in making.reminders()] == [
         ("ann", "À lire"), ("luc", "À lire"), ("luc", "Rappel"), ("luc", "Rappel"),
     ]  # fmt: skip
@@ -63,7 +62,7 @@ def test_confirmation_is_refused_for_replaced_version_or_after_leaving(asked, cl
     knowing.next_version(knowing.get_guideline_status(asked.version.page))
     assert "n’attend plus" in client.post(get_reading_link("anne"), follow=True).text
     with later(6):
-        remind()
+        send_acknowledgement_reminders()
     assert (len(making.reminders()), Acknowledgement.objects.exclude(read_on=None).count()) == (2, 0)
     Person.objects.update(departed_on=factories.today(), departure_reason=Person.DepartureReason.values[0])
     assert client.get(get_reading_link("luc")).status_code == client.get("/lecture/abime/").status_code == 410

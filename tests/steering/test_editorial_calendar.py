@@ -9,8 +9,8 @@ from cms.site.pages.models import NewsPage, StandardPage
 from newsletter.issues.models import IssuePage
 from observatory.indicators.services import install_default_indicators
 from observatory.models import Indicator
+from steering.editorial_calendar.services import send_publication_reminders
 from steering.models import PublicationSchedule, WatchItem
-from steering.tasks import remind
 from tests.cms.backoffice.forms import shown
 from tests.newsletter.conftest import add_news
 from tests.observatory import making as observing
@@ -31,7 +31,7 @@ def test_owner_is_reminded_weekly_until_publication(site, claire, newsletter):
     )
     for days in (13, 14, 15, 21):
         with later(days):
-            remind()
+            send_publication_reminders()
     assert making.reminders() == [(claire.email, f"À publier : {site.news}")] * 2
     with later(32):
         assert len(PublicationSchedule.objects.due()) == 3

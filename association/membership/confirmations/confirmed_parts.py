@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 
 from association.membership.representatives.models import Representative
 from association.records.names import normalize_for_search
+from cms.core.modules import is_available
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -51,19 +52,25 @@ def register_confirmed_part(heading: str, **options) -> Callable[[Callable], Cal
     return add
 
 
+def _get_parts() -> list[ConfirmedPart]:
+    return [part for part in _parts if is_available(part.lines)]
+
+
 def get_people_parts(organisation: Organisation) -> list[tuple[str, list[str]]]:
     """Return (heading, lines) for each section about the organisation's people, in registration order."""
-    return [(part.heading, list(part.lines(organisation))) for part in _parts if not part.confirmed]
+    return [(part.heading, list(part.lines(organisation))) for part in _get_parts() if not part.confirmed]
 
 
 def get_other_parts(organisation: Organisation) -> list[tuple[ConfirmedPart, list[str]]]:
     """Return (section, lines) for each non-empty section that is not about people."""
-    return [(part, lines) for part in _parts if part.confirmed and (lines := list(part.lines(organisation)))]
+    return [
+        (part, lines) for part in _get_parts() if part.confirmed and (lines := list(part.lines(organisation)))
+    ]
 
 
 def mark_parts_confirmed(organisation: Organisation) -> None:
     """Call each section's `confirmed` function, after the member answered that everything is correct."""
-    for part in _parts:
+    for part in _get_parts():
         if part.confirmed:
             part.confirmed(organisation)
 

@@ -12,6 +12,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from cms.core.modules import is_available
+
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
@@ -28,6 +30,5 @@ def register(section: Callable) -> Callable:
 
 
 def get_extra_sections(organisation: Organisation, user: AbstractUser) -> list:
-    return [
-        result for build_section in _sections if (result := build_section(organisation, user)) is not None
-    ]
+    sections = filter(is_available, _sections)
+    return [result for build_section in sections if (result := build_section(organisation, user)) is not None]

@@ -11,6 +11,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from cms.core.modules import is_available
+
 if TYPE_CHECKING:
     from association.people.models import Person, User
     from cms.backoffice.views.inspection import FieldsSection, TableSection
@@ -26,4 +28,5 @@ def register(section: Callable) -> Callable:
 
 
 def get_person_sections(person: Person, user: User) -> list[FieldsSection | TableSection]:
-    return [result for section in _sections if (result := section(person, user)) is not None]
+    sections = filter(is_available, _sections)
+    return [result for section in sections if (result := section(person, user)) is not None]

@@ -23,6 +23,8 @@ from typing import Any
 from django.http import HttpRequest
 from django.urls import reverse
 
+from cms.core.modules import is_available, is_url_available
+
 
 @dataclass(frozen=True)
 class EspacePanel:
@@ -85,14 +87,15 @@ def register_espace_panel(*, order: int) -> Callable[[Callable], Callable]:
 
 def get_menu_entries(request: HttpRequest) -> list[EspaceMenuEntry]:
     """Return the menu entries visible to the user, in order."""
-    return [entry for entry in sorted(_entries, key=lambda entry: entry.order) if entry.shown(request)]
+    entries = sorted(_entries, key=lambda entry: entry.order)
+    return [entry for entry in entries if is_url_available(entry.url_name) and entry.shown(request)]
 
 
 def get_espace_panels(request: HttpRequest) -> tuple[list[EspacePanel], list[EspacePanel]]:
     """Return the user's panels as (tasks, information). Tasks are sorted by urgency, then by due date."""
     panels = []
     for _, panel in sorted(_panels, key=lambda pair: pair[0]):
-        result = panel(request)
+        result = panel(request) if is_available(panel) else None
         panels += result if isinstance(result, list) else [result] if result else []
     tasks = sorted(
         (panel for panel in panels if panel.action),

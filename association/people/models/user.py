@@ -10,6 +10,7 @@ from django.db import models
 from django.db.models.functions import Lower
 
 from cms.core.cleaners import canonical_email
+from cms.core.modules import is_permission_available
 
 if TYPE_CHECKING:
     from allauth.account.models import EmailAddress
@@ -80,6 +81,10 @@ class User(AbstractUser):
     def works_in_back_office(self) -> bool:
         """Whether the account can access the back office now. Former staff stay active but cannot."""
         return self.has_perm("wagtailadmin.access_admin")
+
+    def has_perm(self, perm, obj=None):
+        """Deny the permissions of a module that is off, even to superusers."""
+        return super().has_perm(perm, obj) and is_permission_available(perm)
 
     def get_full_name(self):
         name = super().get_full_name()

@@ -14,8 +14,8 @@ from association.groups.models import WorkingGroup
 from association.organisations.models import Department, Organisation, TumourSite
 from association.organisations.territory import network_departments
 from care.boards.models import BoardSession, TumorBoard
+from cms.core import shared_cache
 from cms.core.french import french_date, french_time
-from cms.site.pages import shared_cache
 
 if TYPE_CHECKING:
     from care.boards.querysets import BoardQuerySet

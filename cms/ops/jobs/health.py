@@ -17,6 +17,7 @@ from django.db.migrations.executor import MigrationExecutor
 from django.db.models.functions import Now
 from django.utils import timezone
 
+from cms.core.modules import is_available
 from cms.ops.jobs.late_jobs import get_late_job_names
 from cms.ops.jobs.models import HEARTBEAT_TIMEOUT, Worker
 
@@ -126,7 +127,7 @@ def get_advice() -> list[str]:
 def _run_check(name: str, check: Callable[[], dict]) -> dict:
     """Run one check. An exception counts as a failure, and its details go only to the log."""
     try:
-        return check()
+        return check() if is_available(check) else {"ok": True}
     except Exception:
         logger.exception("Health check %s failed", name)
         return {"ok": False}

@@ -11,6 +11,7 @@ from django.views.generic import TemplateView
 from django_tasks_db.models import DBTaskResult
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
+from cms.core.modules import is_available
 from cms.ops.jobs import health, registry
 from cms.ops.jobs.late_jobs import get_job_states, is_late
 from cms.ops.jobs.models import PeriodicJob, Worker
@@ -45,9 +46,11 @@ class JobsReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Template
 
 
 def get_job_rows(alive_worker_ids: Collection[UUID]) -> list[dict]:
-    """Return one table row for each registered job, sorted by label."""
+    """Return one table row for each job of the modules that are on, sorted by label."""
     job_states, now = get_job_states(), timezone.now()
-    jobs = sorted(registry.get_jobs(), key=lambda job: job.label)
+    jobs = sorted(
+        (job for job in registry.get_jobs() if is_available(job.function)), key=lambda job: job.label
+    )
     return [_build_job_row(job, job_states.get(job.name), now=now, alive=alive_worker_ids) for job in jobs]
 
 

@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from django.db import connection
 from django.utils import timezone
 
+from cms.core.modules import is_available
 from cms.ops.jobs import heartbeat, registry
 from cms.ops.jobs.models import PeriodicJob, Worker
 from cms.ops.logs import describe_error
@@ -31,7 +32,9 @@ def run_due_jobs(worker: Worker, jobs: Iterable[registry.Job] | None = None) -> 
     _create_missing_rows()
     run_names = []
     for job in registry.get_jobs() if jobs is None else jobs:
-        if claim(job, worker):
+        if not is_available(job.function):
+            _skip(job)
+        elif claim(job, worker):
             _run(job, worker)
             run_names.append(job.name)
     return run_names
@@ -75,6 +78,12 @@ def _create_missing_rows() -> None:
     missing = [PeriodicJob(name=job.name, due_at=now) for job in registry.get_jobs() if job.name not in known]
     if missing:
         PeriodicJob.objects.bulk_create(missing, ignore_conflicts=True)
+
+
+def _skip(job: registry.Job) -> None:
+    """Postpone a due job of a module that is off, so that it is never reported as late."""
+    now = timezone.now()
+    PeriodicJob.objects.filter(pk=job.name, due_at__lte=now).update(due_at=job.get_next_run(now))
 
 
 def _run(job: registry.Job, worker: Worker) -> None:

@@ -6,11 +6,11 @@ from django.db.models import Exists, OuterRef
 from django.utils import timezone
 from wagtail.models import Page
 
+from cms.core.shared_cache import cached
 from cms.site.editorial.models import Crisis
 from cms.site.pages.banners import Banner
 from cms.site.pages.models import AlertBanner
 from cms.site.pages.navigation import filter_public_pages
-from cms.site.pages.shared_cache import cached
 
 #: The crisis banner takes priority over every other banner.
 ORDER = 10

@@ -19,6 +19,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from cms.core.modules import is_available
+
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
@@ -97,9 +99,9 @@ def register(part: CrisisPart) -> CrisisPart:
 
 
 def get_parts() -> tuple[CrisisPart, ...]:
-    return tuple(_parts)
+    return tuple(filter(is_available, _parts))
 
 
 def collect_from_parts(method_name: str, *args: object) -> list:
     """Call a method on every part and concatenate the lists that they return."""
-    return [result for part in _parts for result in getattr(part, method_name)(*args)]
+    return [result for part in get_parts() for result in getattr(part, method_name)(*args)]

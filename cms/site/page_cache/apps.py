@@ -10,9 +10,9 @@ class PageCacheConfig(AppConfig):
     verbose_name = "Cache des pages"
 
     def ready(self):
+        from cms.core import shared_cache
         from cms.site.page_cache import database_writes
         from cms.site.page_cache.process_cache import ProcessCache
-        from cms.site.pages import shared_cache
 
         if settings.PAGE_CACHE:
             # This also runs in commands and workers, because their writes must invalidate the cache too.

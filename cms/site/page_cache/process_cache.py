@@ -1,4 +1,4 @@
-"""An in-process cache of values that lasts until the database changes (see cms.site.pages.shared_cache)."""
+"""An in-process cache of values that lasts until the database changes (see cms.core.shared_cache)."""
 
 from collections.abc import Callable, Hashable
 

@@ -4,10 +4,10 @@ from django.conf import settings
 from django.http import HttpRequest
 from django.utils.functional import SimpleLazyObject
 
+from cms.core.shared_cache import cached
 from cms.site.pages.banners import get_banner
 from cms.site.pages.menu_and_footer import get_site_frame
 from cms.site.pages.models import AlertBanner, NetworkSettings
-from cms.site.pages.shared_cache import cached
 
 
 def site_chrome(request: HttpRequest) -> dict[str, object]:

@@ -7,6 +7,8 @@ from dataclasses import dataclass
 
 from django.http import HttpRequest
 
+from cms.core.modules import is_available
+
 
 @dataclass(frozen=True)
 class HomePanel:
@@ -33,5 +35,5 @@ def register(panel: HomePanel) -> None:
 
 def get_home_panels(request: HttpRequest) -> list[dict]:
     """Return {"template", "data"} for each panel that has something to show."""
-    panels = ((panel.template, panel.context(request)) for panel in _panels)
+    panels = ((panel.template, panel.context(request)) for panel in _panels if is_available(panel.context))
     return [{"template": template, "data": data} for template, data in panels if data is not None]

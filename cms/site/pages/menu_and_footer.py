@@ -10,11 +10,11 @@ from django.db.models import Q
 from django.http import HttpRequest
 from wagtail.models import Page, Site
 
+from cms.core.shared_cache import cached
 from cms.site.pages.blocks.menu_and_footer import SOCIAL_NETWORKS
 from cms.site.pages.models import AlertBanner, NetworkSettings
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.navigation import MenuItem, filter_public_pages, get_aria_current
-from cms.site.pages.shared_cache import cached
 
 
 @dataclass(frozen=True)

@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING
 
 from django.db.models import F
 from django.http import HttpRequest
-from wagtail.models import Page
+from wagtail.models import Page, get_page_models
 
+from cms.core.modules import is_available
 from cms.site.pages.page_restrictions import IsUnrestricted
 
 if TYPE_CHECKING:
@@ -31,12 +32,18 @@ class MenuItem:
     children: tuple = ()
 
 
+def filter_available_pages(pages: PageQuerySet) -> PageQuerySet:
+    """Exclude from a queryset the page types of the modules that are off."""
+    hidden_types = [model for model in get_page_models() if not is_available(model)]
+    return pages.not_exact_type(*hidden_types) if hidden_types else pages
+
+
 def filter_public_pages(pages: PageQuerySet) -> PageQuerySet:
-    """Filter a queryset to the live pages that no view restriction covers.
+    """Filter a queryset to the live pages that no view restriction covers, and whose module is on.
 
     Wagtail's public() takes two queries and does not follow aliases.
     """
-    return pages.live().filter(IsUnrestricted(F("pk")))
+    return filter_available_pages(pages).live().filter(IsUnrestricted(F("pk")))
 
 
 def get_public_page_ids(pages: Iterable[Page]) -> set[int]:

@@ -3,7 +3,7 @@
 import json
 
 from django.core.exceptions import PermissionDenied
-from django.http import HttpRequest
+from django.http import Http404, HttpRequest
 from django.templatetags.static import static
 from django.utils.html import format_html
 from wagtail import hooks
@@ -15,8 +15,10 @@ from wagtail.admin.wagtail_hooks import PageListingAddChildPageButton
 from wagtail.models import Page
 
 from cms.core.french import french_date
+from cms.core.modules import is_available
 from cms.core.rich_text import BASELINE_SUPERSCRIPT, SCRIPT_CHARACTERS
 from cms.core.symbol_fonts import SYMBOL, UNKNOWN_FONT, WINGDINGS
+from cms.site.pages.navigation import filter_available_pages
 
 
 class PublishButton(PublishMenuItem):
@@ -61,6 +63,28 @@ def add_visibility_message(request: HttpRequest, page: Page) -> None:
         messages.info(request, "C’est un brouillon : le site ne le montre pas avant sa publication.")
     elif page.has_unpublished_changes:
         messages.info(request, "Le site montre encore la version publiée, sans ces changements.")
+
+
+@hooks.register("before_serve_page")
+def refuse_to_serve_unavailable_page(page, request, args, kwargs):
+    if not is_available(page):
+        raise Http404
+
+
+@hooks.register("before_edit_page")
+def refuse_to_edit_unavailable_page(request, page):
+    if not is_available(page.specific_class):
+        raise Http404
+
+
+@hooks.register("construct_explorer_page_queryset")
+def hide_unavailable_pages_in_explorer(parent_page, pages, request):
+    return filter_available_pages(pages)
+
+
+@hooks.register("construct_page_chooser_queryset")
+def hide_unavailable_pages_in_chooser(pages, request):
+    return filter_available_pages(pages)
 
 
 @hooks.register("insert_global_admin_js")

@@ -10,8 +10,8 @@ import re
 from django.utils.html import escape
 from django.utils.safestring import SafeString, mark_safe
 
+from cms.core.shared_cache import cached
 from cms.mail import identity
-from cms.site.pages.shared_cache import cached
 
 #: Maps each placeholder to the Identity attribute that replaces it.
 IDENTITY_PLACEHOLDERS = {

@@ -15,6 +15,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.http import Http404, HttpRequest
 from wagtail.models import Page, Site
 
+from cms.core.modules import is_available
 from cms.site.pages.models import HomePage
 from cms.site.pages.navigation import filter_public_pages
 from cms.site.pages.page_restrictions import IsUnrestricted, get_page_restrictions
@@ -62,8 +63,9 @@ def register(section: SiteSection) -> None:
 
 
 def get_all_sections() -> list[SiteSection]:
-    """Return all the sections, sorted by rank and then by title."""
-    return sorted(_sections.values(), key=lambda section: (section.order, section.title))
+    """Return the sections of the modules that are on, sorted by rank and then by title."""
+    sections = [section for section in _sections.values() if is_available(section.page)]
+    return sorted(sections, key=lambda section: (section.order, section.title))
 
 
 def get_sections_with_pages() -> list[tuple[SiteSection, Page | None]]:

@@ -15,6 +15,7 @@ from django.db import connection, transaction
 from wagtail.search.backends import get_search_backend
 
 from cms.core.cleaners import normalize_text
+from cms.core.modules import is_available
 from cms.site.pages.models import Theme
 from cms.site.search import vocabulary
 from cms.site.search.models import SearchEntry
@@ -85,7 +86,8 @@ def _refresh_or_remove(source: Source, ids: list[int]) -> Counter[str]:
 def _refresh_batch(source: Source, ids: list[int]) -> Counter[str]:
     with _locked_transaction():
         themes = Theme.objects.in_bulk()
-        fresh = {entry.object_id: _build_search_entry(source, entry, themes) for entry in source.entries(ids)}
+        entries = source.entries(ids) if is_available(source.model) else ()
+        fresh = {entry.object_id: _build_search_entry(source, entry, themes) for entry in entries}
         stored = {
             row.object_id: row for row in SearchEntry.objects.filter(source=source.name, object_id__in=ids)
         }

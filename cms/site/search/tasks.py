@@ -1,7 +1,9 @@
 """Background tasks that repair the search index, every night and on demand."""
 
+from django.dispatch import receiver
 from django_tasks import task
 
+from cms.core.modules import modules_changed
 from cms.ops.jobs.recovery import resumable
 from cms.ops.jobs.registry import periodic
 from cms.site.search import index_rebuild
@@ -17,3 +19,8 @@ def rebuild_search() -> None:
 def rebuild_later() -> None:
     """Repair the index after a change that sends no signal, such as redacting names in texts."""
     index_rebuild.rebuild()
+
+
+@receiver(modules_changed)
+def rebuild_after_modules_change(**kwargs) -> None:
+    rebuild_later.enqueue()

@@ -17,6 +17,7 @@ from tests.factories import CollegeFactory, UserFactory
 pytestmark = pytest.mark.django_db
 
 IN_ORDER = [
+    "Choisir les modules",
     "Mettre le site en ligne",
     "Dire qui nous sommes",
     "Créer les collèges",

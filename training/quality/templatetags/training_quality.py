@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from django import template
 from django.conf import settings
 
+from cms.core.modules import is_available
 from training.quality.models import WelcomeDocument
 from training.quality.results import get_course_results
 from training.registration.rules.feedback import STATEMENTS
@@ -21,7 +22,8 @@ register = template.Library()
 @register.inclusion_tag("quality/welcome_documents.html")
 def welcome_documents() -> dict:
     """Render the links to the documents to read before a session."""
-    return {"documents": WelcomeDocument.objects.filter(in_use=True), "site_url": settings.SITE_URL}
+    documents = WelcomeDocument.objects.filter(in_use=True) if is_available(WelcomeDocument) else ()
+    return {"documents": documents, "site_url": settings.SITE_URL}
 
 
 @register.inclusion_tag("quality/course_results.html")

@@ -14,6 +14,7 @@ from django.views.generic import View
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.meetings.emails import describe_email_count
+from cms.core.modules import is_available
 from training.billing.services.fees import fees_to_invoice
 from training.registration.backoffice.session_views import CourseSessionActionView, CourseSessionMixin
 from training.registration.documents import attendance_pdf
@@ -148,6 +149,6 @@ def get_pending_closing_tasks(session: CourseSession) -> list[tuple[str, str]]:
         tasks.append(("Joindre la feuille de présence signée", "registration:add_document"))
     if not unsigned and session.registrations.filter(state="confirmed").exists():
         tasks.append(("Clôturer les présences et délivrer les certificats", "registration:close"))
-    if fees_to_invoice().filter(registration__session=session).exists():
+    if is_available(fees_to_invoice) and fees_to_invoice().filter(registration__session=session).exists():
         tasks.append(("Facturer les places suivies", "billingdocument:session"))
     return tasks

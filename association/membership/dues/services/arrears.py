@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from association.membership.dues import rules
 from association.membership.models import Due, DuesSettings
 from cms.core.dated import today
+from cms.core.modules import is_available
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -30,7 +31,7 @@ def get_voting_rights(
     on = on or today()
     unpaid: dict[int, list[rules.UnpaidDue]] = {pk: [] for pk in organisations}
     owed = Due.objects.owed(on).filter(membership__organisation__in=unpaid).select_related("membership")
-    for due in owed:
+    for due in owed if is_available(Due) else ():  # Nobody loses a vote over dues that staff cannot see.
         unpaid[due.membership.organisation_id].append(
             rules.UnpaidDue(due.year, due.amount - due.paid, due.due_on)
         )

@@ -15,14 +15,16 @@ from association.people.services import account_recovery, email_verification, in
 from association.people.services.role_notices import end_role_and_notify, grant_role_and_notify
 from cms.backoffice import detail_buttons
 from cms.backoffice.fields import DatePickerField
-from cms.backoffice.roles import Role
+from cms.backoffice.roles import get_available_roles
 from cms.backoffice.transitions import ActionView
 
 
 def get_grantable_role_choices(user: User) -> list[tuple[str, str]]:
     """Return the roles that a user is allowed to grant, as form choices."""
     rank = staff.get_user_rank(user)
-    return [(role.value, role.label) for role in Role if staff_ranks.can_grant_role(rank, role)]
+    return [
+        (role.value, role.label) for role in get_available_roles() if staff_ranks.can_grant_role(rank, role)
+    ]
 
 
 def build_end_date_field() -> DatePickerField:

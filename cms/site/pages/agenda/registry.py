@@ -18,6 +18,8 @@ from django.core.exceptions import ImproperlyConfigured
 from django.http import HttpRequest
 from django.utils import timezone
 
+from cms.core.modules import is_available
+
 #: The default limit on the entries read from a source and listed. A longer agenda would be unusable.
 MAX_AGENDA_ENTRIES = 200
 
@@ -128,7 +130,8 @@ def register(source: AgendaSource) -> None:
 
 def get_entries(search: AgendaQuery, request: HttpRequest | None = None) -> list[AgendaEntry]:
     """Merge the entries of all sources: soonest first, or latest first for past entries."""
-    merged = [entry for source in _sources.values() for entry in source.entries(search, request)]
+    sources = [source for source in _sources.values() if is_available(source.entries)]
+    merged = [entry for source in sources for entry in source.entries(search, request)]
     merged.sort(key=lambda entry: (entry.starts_at, entry.title), reverse=search.past)
     return merged[: search.limit]
 

@@ -13,6 +13,7 @@ from wagtail.actions.publish_page_revision import PublishPagePermissionError
 from wagtail.admin.panels import MultiFieldPanel
 from wagtail.models import Page
 
+from cms.core.modules import is_available
 from cms.site.pages import search_kinds
 from cms.site.pages.audiences import Audience
 from cms.site.pages.fields import optional_foreign_key
@@ -78,6 +79,10 @@ class BasePage(EditableWhenScheduledMixin, Page):
         request.pages_walked = (*getattr(request, "pages_walked", ()), self)
         child = find_child(request, self, path_components)
         return child.route(request, path_components[1:]) if child else super().route(request, path_components)
+
+    @classmethod
+    def creatable_subpage_models(cls):
+        return list(filter(is_available, super().creatable_subpage_models()))
 
     def get_view_restrictions(self):
         """Return the view restrictions of the page, its ancestors and their alias sources, in one query.

@@ -2,7 +2,7 @@
 
 from django import template
 
-from cms.site.pages.shared_cache import cached
+from cms.core.shared_cache import cached
 
 register = template.Library()
 

@@ -1,0 +1,250 @@
+"""Modules: the optional parts of the product, which a network switches on or off.
+
+Code belongs to a module through the package that defines it (`PACKAGES`), so views, models, permissions,
+page types and jobs declare nothing. The data of a module that is off is kept. Exports, erasure, purges and
+merges never look at the switches.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+from contextvars import ContextVar
+from functools import cache
+
+from django.apps import apps
+from django.contrib.auth import get_permission_codename
+from django.db import models
+from django.dispatch import Signal
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.urls import resolve, reverse
+
+from cms.core.shared_cache import cached
+
+
+class Module(models.TextChoices):
+    """An optional part of the product. The website and the members are always on."""
+
+    NEWSLETTERS = "newsletters", "Newsletters"
+    GROUPS = "groups", "Groupes de travail"
+    GOVERNANCE = "governance", "Instances"
+    TRAINING = "training", "Formations"
+    QUALIOPI = "qualiopi", "Qualiopi"
+    BILLING = "billing", "Cotisations et facturation"
+    GUIDELINES = "guidelines", "Référentiels"
+    DIRECTORIES = "directories", "Annuaires de soins"
+    OBSERVATORY = "observatory", "Observatoire"
+    PROJECTS = "projects", "Projets et conventions"
+    WATCH = "watch", "Veille"
+    EDITORIAL_CALENDAR = "editorial_calendar", "Calendrier éditorial"
+    DISCLOSURES = "disclosures", "Données transmises"
+    ACKNOWLEDGEMENTS = "acknowledgements", "Prises de connaissance"
+    LEAFLETS = "leaflets", "Dépliants imprimés"
+
+
+DESCRIPTIONS = {
+    Module.NEWSLETTERS: "Rédiger et envoyer des newsletters, gérer les abonnés.",
+    Module.GROUPS: "Membres, réunions, documents et travaux des groupes.",
+    Module.GOVERNANCE: "Assemblées, conseil et bureau : mandats, convocations, votes et procès-verbaux.",
+    Module.TRAINING: "Catalogue, sessions, inscriptions, présences et certificats.",
+    Module.QUALIOPI: "Preuves de l’audit, réclamations, aménagements et déclarations annuelles.",
+    Module.BILLING: "Appels de cotisation, paiements et reçus ; devis et factures des formations.",
+    Module.GUIDELINES: "Relire et publier les référentiels et les fiches médicament.",
+    Module.DIRECTORIES: "RCP, établissements autorisés et soins de support, avec leurs cartes.",
+    Module.OBSERVATORY: "Activité des RCP, enquêtes, indicateurs et rapport d’activité.",
+    Module.PROJECTS: "Projets, appels à projets, conventions et labels, avec leurs échéances.",
+    Module.WATCH: "Noter les publications repérées, pour les citer dans une actualité ou une newsletter.",
+    Module.EDITORIAL_CALENDAR: "Planifier les publications régulières et recevoir un rappel.",
+    Module.DISCLOSURES: "Tenir la liste des données transmises à des tiers.",
+    Module.ACKNOWLEDGEMENTS: "Demander de confirmer la lecture d’un texte, et suivre les réponses.",
+    Module.LEAFLETS: "Savoir quand un dépliant imprimé n’est plus à jour.",
+}
+
+#: The rarely used registers. They are off until an administrator switches them on.
+REGISTERS = frozenset(
+    {Module.WATCH, Module.EDITORIAL_CALENDAR, Module.DISCLOSURES, Module.ACKNOWLEDGEMENTS, Module.LEAFLETS}
+)
+
+#: {module: the module without which it is off}.
+REQUIREMENTS = {
+    Module.QUALIOPI: Module.TRAINING,
+    Module.OBSERVATORY: Module.DIRECTORIES,
+    Module.LEAFLETS: Module.DIRECTORIES,
+}
+
+#: The dotted paths of each module's packages, or of single classes and functions where a file is shared. Code
+#: under several of these paths, such as `training.billing`, needs all their modules.
+PACKAGES = {
+    Module.NEWSLETTERS: ("newsletter",),
+    Module.GROUPS: ("association.groups",),
+    Module.GOVERNANCE: ("association.governance",),
+    Module.TRAINING: ("training",),
+    Module.QUALIOPI: ("training.quality",),
+    Module.BILLING: ("association.membership.dues", "training.billing"),
+    Module.GUIDELINES: ("knowledge.guidelines", "knowledge.drugs", "knowledge.tasks"),
+    Module.DIRECTORIES: ("care",),
+    Module.OBSERVATORY: ("observatory",),
+    Module.PROJECTS: ("steering.agreements", "steering.projects", "steering.public", "steering.tasks"),
+    Module.WATCH: ("steering.editorial_calendar.models.WatchItem",),
+    Module.EDITORIAL_CALENDAR: (
+        "steering.editorial_calendar.models.PublicationSchedule",
+        "steering.editorial_calendar.services.send_publication_reminders",
+    ),
+    Module.DISCLOSURES: ("steering.disclosures",),
+    Module.ACKNOWLEDGEMENTS: ("steering.acknowledgements",),
+    Module.LEAFLETS: ("care.sharing.models", "care.sharing.services"),
+}
+
+#: What keeps working while its module is off: opting out, the bounces of all e-mails, and purges.
+ALWAYS_ON = (
+    "newsletter.audiences.public.SubscriptionPreferencesView",
+    "newsletter.audiences.public.UnsubscribeView",
+    "newsletter.sending.relay_webhook",
+    "care.care_services.services.service_contacts.purge_old_listing_requests",
+    "care.entries.services.error_reports.delete_old_error_reports",
+)
+
+#: The codes, or the prefixes of the codes, of each module's kinds of e-mail.
+MAIL_KINDS = {
+    Module.NEWSLETTERS: ("letters", "sending"),
+    Module.GROUPS: ("groups",),
+    Module.GOVERNANCE: ("governance",),
+    Module.TRAINING: ("billing", "catalogue", "charter", "registration"),
+    Module.QUALIOPI: ("quality",),
+    Module.BILLING: ("billing", "membership.dues_call", "membership.dues_reminder"),
+    Module.GUIDELINES: ("knowledge",),
+    Module.DIRECTORIES: ("care",),
+    Module.OBSERVATORY: ("observatory",),
+    Module.PROJECTS: ("steering.step",),
+}
+
+#: Sent once a change of the switches is committed.
+modules_changed = Signal()
+
+
+class ModuleSwitch(models.Model):
+    """The network's choice for one module. A module without a row is on, unless it is a register."""
+
+    module = models.CharField("module", max_length=30, choices=Module, unique=True)
+    is_enabled = models.BooleanField("activé")
+
+    class Meta:
+        verbose_name = "module"
+        default_permissions = ("change",)
+
+    def __str__(self) -> str:
+        return self.get_module_display()
+
+
+def add_dependent_modules(disabled: Collection[Module]) -> frozenset[Module]:
+    """Return these modules and those that require one of them."""
+    return frozenset(disabled) | {module for module, required in REQUIREMENTS.items() if required in disabled}
+
+
+def load_disabled_modules() -> frozenset[Module]:
+    """Read the modules that are off from the database, in one query."""
+    choices = dict(ModuleSwitch.objects.values_list("module", "is_enabled"))
+    return add_dependent_modules(
+        [module for module in Module if not choices.get(module, module not in REGISTERS)]
+    )
+
+
+def _get_cached_disabled_modules() -> frozenset[Module]:
+    return cached("modules", load_disabled_modules)
+
+
+_reader: ContextVar[Callable[[], frozenset[Module]]] = ContextVar(
+    "modules_reader", default=_get_cached_disabled_modules
+)
+
+
+def get_disabled_modules() -> frozenset[Module]:
+    """Return the modules that are off.
+
+    Each process keeps the answer until the database changes, as it keeps cached pages. A request reads it at
+    most once, even without a page cache.
+    """
+    return _reader.get()()
+
+
+def is_enabled(*modules: Module) -> bool:
+    """Return whether all these modules are on."""
+    return not modules or get_disabled_modules().isdisjoint(modules)
+
+
+def is_available(obj: object) -> bool:
+    """Return whether the modules of a class, a function, a model or an instance are on."""
+    return is_enabled(*get_modules(obj))
+
+
+def is_permission_available(permission: str) -> bool:
+    """Return whether the modules of a permission, written "app_label.codename", are on."""
+    return is_enabled(*_get_modules_by_permission().get(permission, ()))
+
+
+def is_url_available(url_name: str) -> bool:
+    """Return whether the modules of a named URL that takes no argument are on."""
+    return is_enabled(*_get_url_modules(url_name))
+
+
+def is_mail_kind_available(code: str) -> bool:
+    """Return whether the modules of a kind of e-mail are on."""
+    return is_enabled(*(module for module, prefixes in MAIL_KINDS.items() if _is_under(code, prefixes)))
+
+
+def get_modules(obj: object) -> tuple[Module, ...]:
+    """Return the modules that a class, a function, a model or an instance belongs to."""
+    name = getattr(obj, "__qualname__", type(obj).__qualname__)
+    return _get_path_modules(f"{getattr(obj, '__module__', '')}.{name}")
+
+
+def get_view_modules(view: Callable) -> tuple[Module, ...]:
+    """Return the modules of a view function: those of its class, and of the model that it shows."""
+    view_class = getattr(view, "view_class", view)
+    model = getattr(view, "view_initkwargs", {}).get("model") or getattr(view_class, "model", None)
+    return (*get_modules(view_class), *get_modules(model))
+
+
+def _is_under(path: str, prefixes: Collection[str]) -> bool:
+    return any(f"{path}.".startswith(f"{prefix}.") for prefix in prefixes)
+
+
+@cache
+def _get_path_modules(path: str) -> tuple[Module, ...]:
+    if _is_under(path, ALWAYS_ON):
+        return ()
+    return tuple(module for module, packages in PACKAGES.items() if _is_under(path, packages))
+
+
+@cache
+def _get_url_modules(url_name: str) -> tuple[Module, ...]:
+    return get_view_modules(resolve(reverse(url_name)).func)
+
+
+@cache
+def _get_modules_by_permission() -> dict[str, tuple[Module, ...]]:
+    return {
+        f"{model._meta.app_label}.{codename}": get_modules(model)
+        for model in apps.get_models()
+        for codename in (
+            *(get_permission_codename(action, model._meta) for action in ("add", "change", "delete", "view")),
+            *dict(model._meta.permissions),
+        )
+    }
+
+
+class ModuleMiddleware:
+    """Middleware that answers 404 to the URLs of the modules that are off, and reads the switches once."""
+
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
+        self.get_response = get_response
+
+    def __call__(self, request: HttpRequest) -> HttpResponseBase:
+        token = _reader.set(cache(_get_cached_disabled_modules))
+        try:
+            return self.get_response(request)
+        finally:
+            _reader.reset(token)
+
+    def process_view(self, request: HttpRequest, view: Callable, args: tuple, kwargs: dict) -> None:
+        if not is_enabled(*get_view_modules(view)):
+            raise Http404

@@ -1,0 +1,160 @@
+"""The whole site with each module off, and with all of them off."""
+
+import re
+from datetime import timedelta
+from html import unescape
+from urllib.parse import urlsplit
+
+import pytest
+from django.urls import resolve, reverse
+from wagtail.models import Page
+
+from association.membership.models import Representative
+from association.people.models import Person
+from cms.core import modules
+from cms.core.modules import Module
+from cms.mail.models import State
+from cms.mail.services import queue_raw_email
+from cms.ops.jobs import heartbeat, registry, runner
+from cms.ops.jobs.late_jobs import get_late_job_names
+from cms.ops.jobs.models import PeriodicJob, Worker
+from cms.site.search import index_rebuild
+from cms.site.search.models import SearchEntry
+from tests import factories
+from tests.project.crawl import render_menu_once
+from tests.project.routes import get_route_pattern
+from tests.project.visitors import ALLOWED, METHOD, MISSING, Visitor, classify_response
+
+pytestmark = pytest.mark.slow
+
+#: For each module, written by hand: a screen, a page type, a job and a kind of e-mail.
+SAMPLES = {
+    Module.NEWSLETTERS: ("campaign:index", "newsletterindexpage", "sending.begin", "letters.ask"),
+    Module.GROUPS: ("workinggroup:index", "groupspage", None, "groups.XX"),
+    Module.GOVERNANCE: ("body:index", "governancepage", "governance.XX", "governance.XX"),
+    Module.TRAINING: ("course:index", "cataloguepage", "registration.XX", "registration.confirmed"),
+    Module.QUALIOPI: ("training_quality", None, "quality.XX", "quality.XX"),
+    Module.BILLING: ("due:index", None, None, "membership.dues_call"),
+    Module.GUIDELINES: ("drug:index", "guidelineindexpage", "knowledge.XX", "knowledge.dispatch"),
+    Module.DIRECTORIES: ("tumorboard:index", "boardspage", "care.plan_sessions", "care.XX"),
+    Module.OBSERVATORY: ("indicator:index", "observatorypage", "observatory.XX", "observatory.XX"),
+    Module.PROJECTS: ("project:index", "projectspage", "steering.reminders", "steering.step"),
+    Module.WATCH: ("watchitem:index", None, None, None),
+    Module.EDITORIAL_CALENDAR: ("publicationschedule:index", None, "steering.publications", None),
+    Module.DISCLOSURES: ("disclosure:index", None, None, None),
+    Module.ACKNOWLEDGEMENTS: ("acknowledgementround:index", None, "steering.acknowledgements", None),
+    Module.LEAFLETS: ("leafletprint:index", None, "care.check_printed_leaflets", None),
+}
+#: A link to this site: in HTML, in the JSON of the sidebar or of the API, or in the sitemap.
+LINK = re.compile(
+    r'(?:<a\b[^>]*?\shref="|url": ?"|<loc>)(?:https?://(?:testserver|localhost)[:\d]*)?(/[^"<#]*)'
+)
+PUBLIC_URLS = ("/", "/sitemap.xml", "/api/v2/pages/?limit=50")
+PRIVATE_URLS = ("/admin/", "/admin/?equipe", "/espace/")
+
+
+@pytest.fixture
+def superuser(built_world):
+    """Return a superuser who also represents a member, and so has the most links."""
+    user = factories.UserFactory(is_superuser=True)
+    Person.objects.filter(pk=Representative.objects.active().first().person_id).update(user=user)
+    return Visitor("superuser", user)
+
+
+def fetch(visitor, url):
+    """Return the outcome of a GET, as written in permissions.tsv, and the links of the response."""
+    with visitor.request("get", url) as response:
+        text = "" if response.streaming else response.content.decode(errors="replace")
+        return classify_response(response, url), {unescape(link) for link in LINK.findall(text)}
+
+
+def get_links(visitor, urls):
+    links = set()
+    for url in urls:
+        outcome, page_links = fetch(visitor, url)
+        assert outcome == ALLOWED, url
+        links |= page_links
+    return links
+
+
+def get_screen_and_page_urls(module):
+    url_name, page_type, *_ = SAMPLES[module]
+    pages = Page.objects.filter(content_type__model=page_type).live()
+    assert pages or not page_type
+    return {reverse(url_name), *(page.url for page in pages)}
+
+
+def test_module_that_is_off_has_no_link_and_no_url(superuser, switch_off):
+    for module in Module:
+        switch_off(module)
+        links = get_links(superuser, PUBLIC_URLS + PRIVATE_URLS)
+        views = {link: resolve(urlsplit(link).path).func for link in links}
+        disabled = modules.get_disabled_modules()
+        assert not [link for link, view in views.items() if disabled & set(modules.get_view_modules(view))]
+        for url in get_screen_and_page_urls(module):
+            assert url not in links
+            assert fetch(superuser, url)[0] == MISSING, url
+        for other in set(Module) - disabled:
+            assert get_screen_and_page_urls(other) - {reverse(SAMPLES[other][0])} <= links, (module, other)
+
+
+def test_site_with_all_modules_off_has_no_broken_link(superuser, switch_off):
+    """Follow the links of the entry pages, then one link to each kind of detail page."""
+    switch_off(*Module)
+    links = get_links(superuser, PUBLIC_URLS + PRIVATE_URLS)
+    assert {reverse("modules"), reverse("membership:index"), reverse("espace_organisation")} <= links
+    queue, seen, broken = [(link, "") for link in sorted(links)], set(), []
+    with render_menu_once():
+        for url, source in queue:
+            path = urlsplit(url).path
+            key = get_route_pattern(path) if path.startswith(("/admin/", "/api/")) else path
+            is_followed = not source or "/inspect/" in key or not key.startswith("/admin/")
+            is_disabled = modules.get_view_modules(resolve(path).func)
+            if key in seen or not (is_followed or is_disabled):
+                continue
+            seen.add(key)
+            outcome, page_links = fetch(superuser, url)
+            if outcome not in (ALLOWED, METHOD):
+                broken.append((url, outcome, source))
+            queue += [(link, url) for link in sorted(page_links)]
+    assert not broken
+
+
+def test_pages_of_module_that_is_off_cannot_be_added_edited_or_found(superuser, switch_off):
+    page = Page.objects.get(content_type__model="projectspage")
+    home = page.get_parent()
+    switch_off(Module.PROJECTS)
+    edit_url = reverse("wagtailadmin_pages:edit", args=[page.pk])
+    assert fetch(superuser, edit_url)[0] == MISSING
+    assert edit_url not in get_links(superuser, [reverse("wagtailadmin_explore", args=[home.pk])])
+    assert page.specific_class not in home.specific_class.creatable_subpage_models()
+    entries = SearchEntry.objects.filter(url__startswith=page.url)
+    index_rebuild.rebuild()
+    assert not entries.exists()
+    switch_off()
+    index_rebuild.rebuild()
+    assert entries.exists()
+
+
+def test_module_that_is_off_runs_no_job_and_sends_no_email(switch_off, monkeypatch):
+    monkeypatch.setattr(runner, "claim", lambda job, worker: True)
+    monkeypatch.setattr(runner, "_run", lambda job, worker: None)
+    worker = heartbeat.register_worker(Worker.Kind.WORKER)
+    for off in (*([module] for module in Module), Module):
+        switch_off(*off)
+        run_names = runner.run_due_jobs(worker)
+        assert {"care.forget_reports", "care.forget_requests", "send_messages"} <= set(run_names)
+        for module, (*_, job, kind) in SAMPLES.items():
+            is_on = modules.is_enabled(module)
+            assert not job or (job in run_names) == is_on, job
+            if kind:
+                message = queue_raw_email(kind=kind, to="a@exemple.invalid", subject="Objet", text="Texte")
+                assert message.state == (State.QUEUED if is_on else State.CANCELLED), kind
+
+
+def test_job_of_module_that_is_off_is_never_late(switch_off):
+    switch_off(Module.PROJECTS)
+    job = next(job for job in registry.get_jobs() if job.name == "steering.reminders")
+    PeriodicJob.objects.create(name=job.name, due_at=factories.now() - timedelta(days=1))
+    assert runner.run_due_jobs(heartbeat.register_worker(Worker.Kind.WORKER), [job]) == []
+    assert job.name not in get_late_job_names()
