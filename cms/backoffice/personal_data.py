@@ -189,15 +189,15 @@ def find_task_results(subject: Subject) -> QuerySet[DBTaskResult]:
 
 declare_table(
     "core.AuditEntry",
-    "Journal des actes : anciennes et nouvelles valeurs, nom de la fiche",
+    "Historique des modifications : anciennes et nouvelles valeurs, nom de la fiche",
     purpose="Retrouver qui a changé quoi, et corriger une erreur",
-    retention="Les valeurs, douze mois ; qui, quand et quel champ, aussi longtemps que la fiche",
+    retention="Douze mois pour les valeurs ; aussi longtemps que la fiche pour l’auteur, la date et le champ",
     erasure=Erasure.ANONYMISE,
     rows=find_audit_entries,
     export_columns={
-        "Le": "timestamp",
+        "Date": "timestamp",
         "Fiche": "label",
-        "Acte": "action",
+        "Action": "action",
         "Champs": lambda entry: (entry.data or {}).get("fields", []),
         "Valeurs": lambda entry: entry.values or {},
     },
@@ -219,12 +219,12 @@ declare_table(
 )
 declare_table(
     "imports.ImportEffect",
-    "Ce qu’une ligne importée a remplacé",
+    "Valeurs remplacées par un import",
     purpose="Pouvoir annuler un import",
     retention=IMPORT_RETENTION_LABEL,
     erasure=Erasure.DELETE,
     rows=lambda subject: ImportEffect.objects.filter(row__in=find_import_rows(subject).values("pk")),
-    export_columns={"Écrit le": "written_at", "Avant": "before", "Ajouté": "undo_data"},
+    export_columns={"Enregistré le": "written_at", "Avant": "before", "Ajouté": "undo_data"},
     reviewed_columns=("Avant", "Ajouté"),
 )
 declare_table(
@@ -249,7 +249,7 @@ declare_table(
 declare_table(
     "backoffice.DeletedRecord",
     "Éléments de la corbeille qui citent la personne",
-    purpose="Revenir sur une suppression",
+    purpose="Restaurer un élément supprimé",
     retention="Trente jours",
     erasure=Erasure.DELETE,
     texts=("title", "rows"),
@@ -259,7 +259,7 @@ declare_table(
 declare_no_personal_data("backoffice", DeletedFile="goes with its deleted record, whose rows say its name")
 declare_table(
     "imports.ImportAnswer",
-    "Réponses retenues pour les prochains fichiers, si elles citent la personne",
+    "Réponses mémorisées pour les prochains imports, si elles citent la personne",
     purpose="Ne pas poser deux fois la même question",
     retention="Aussi longtemps que des fichiers sont importés",
     erasure=Erasure.DELETE,
@@ -273,7 +273,7 @@ declare_table(
     erasure=Erasure.DELETE,
     rows=find_task_results,
     export_columns={
-        "Finie le": "finished_at",
+        "Terminée le": "finished_at",
         "Arguments": "args_kwargs",
         "Résultat": "return_value",
         "Erreur": "traceback",
@@ -281,7 +281,7 @@ declare_table(
 )
 declare_retention(
     "backoffice.audit_values",
-    "Valeurs du journal des actes",
+    "Valeurs de l’historique des modifications",
     months=12,
     minimum=6,
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",

@@ -190,7 +190,7 @@ class ImportFormat:
         if not unused:
             return []
         names = ", ".join(f"« {heading} »" for heading in unused)
-        return [f"Ces colonnes sont gardées avec le fichier mais pas importées : {names}."]
+        return [f"Ces colonnes sont conservées avec le fichier, mais ne sont pas importées : {names}."]
 
     def get_reader(self, headings: list[str]) -> LineReader:
         """Return the reader for one file. Its read() method is called once per chunk of lines."""
@@ -309,7 +309,7 @@ class LineReader:
                     line_result.add_error(str(error), column.column_name, cell)
                 if not cell.isascii() and GARBLED_CHARACTERS.search(cell):
                     line_result.add_warning(
-                        "Des lettres de cette cellule sont illisibles : corrigez-la.",
+                        "Des caractères de cette cellule sont illisibles : corrigez-la.",
                         column.column_name,
                         cell,
                     )
@@ -330,7 +330,7 @@ class LineReader:
         """Raise BusinessRuleError once the lines have taken far longer than those of any genuine file."""
         self._overrun_seconds = max(self._overrun_seconds + seconds - MAX_SECONDS_PER_LINE, 0)
         if self._overrun_seconds > MAX_OVERRUN_SECONDS:
-            raise BusinessRuleError("Les cellules de ce fichier sont trop longues à lire : vérifiez-les.")
+            raise BusinessRuleError("Les cellules de ce fichier sont trop longues : vérifiez-les.")
 
     def resolve_ambiguous_cell(
         self, name: str, cell: str, ambiguity: AmbiguousCellError, line_result: LineResult
@@ -345,7 +345,7 @@ class LineReader:
         column = self.columns[name]
         heading, choices = column.column_name, ambiguity.choices
         if self.is_optional_column(column):
-            choices = [*choices, (SKIP_CELL_MARKER, "Rien de cela : ne pas le reprendre")]
+            choices = [*choices, (SKIP_CELL_MARKER, "Aucune de ces valeurs : ne pas importer")]
         prefix = f"cellule:{normalise_label(heading)}/"
         if prefix not in self._answers:
             self._answers[prefix] = get_answers_by_prefix(prefix)

@@ -35,7 +35,7 @@ class LineConflictDetector:
         """Add an error or a question if a line conflicts with an earlier one. Otherwise index the line."""
         if any(len(self._by_key.get(key, ())) >= MAX_LINES_PER_KEY for key in line_result.keys):
             line_result.add_error(
-                f"{MAX_LINES_PER_KEY} lignes du fichier parlent déjà de la même fiche : c’est le maximum."
+                f"{MAX_LINES_PER_KEY} lignes du fichier concernent déjà la même fiche : c’est le maximum."
             )
             line_result.state = ImportRow.State.REFUSED
             return
@@ -45,7 +45,7 @@ class LineConflictDetector:
                     self._compare_namesakes(line_result, values, earlier_line)
                 elif conflict := self._describe_conflict(line_result.values, values, earlier_line):
                     line_result.add_error(
-                        f"{conflict} : une seule des deux peut être importée. Corrigez l’une, ou écartez-la."
+                        f"{conflict} : une seule des deux peut être importée. Corrigez l’une, ou ignorez-la."
                     )
                 if line_result.is_rejected:
                     line_result.state = ImportRow.State.REFUSED

@@ -53,7 +53,7 @@ def test_a_message_is_read_and_its_link_followed(open_page, letter):
     email_frame = page.frame_locator("iframe")
     expect(email_frame.get_by_role("heading", level=1)).to_have_text("Rejoignez l’équipe du réseau")
     with page.expect_popup() as popup:
-        email_frame.get_by_role("link", name="Ouvrir mon compte").click()
+        email_frame.get_by_role("link", name="Créer mon compte").click()
     expect(popup.value.get_by_role("heading", level=1)).to_be_visible()
 
 
@@ -77,6 +77,6 @@ def test_uncertain_messages_are_selected_and_resolved(enter, letter):
     page = enter(Role.NETWORK_ADMINISTRATOR)
     page.goto(reverse("message:uncertain"))
     page.get_by_label("Rejoignez l’équipe du réseau, à eva@chu.invalid").check()
-    page.get_by_role("button", name="Marquer remis les messages cochés").click()
-    expect(page.get_by_text("1 message est noté comme remis.")).to_be_visible()
-    expect(page.get_by_text("Aucun message incertain")).to_be_visible()
+    page.get_by_role("button", name="Marquer comme délivrés").click()
+    expect(page.get_by_text("1 e-mail est marqué comme délivré.")).to_be_visible()
+    expect(page.get_by_text("Aucun e-mail à vérifier")).to_be_visible()

@@ -33,7 +33,8 @@ def plan_trainer_merge(sides: MergeSides) -> list[Move | Change | Drop | Conflic
     ]
     steps += [Change.only(row, trainer_id=survivor_trainer.pk) for row in absorbed_trainer.documents.all()]
     notice = ConflictNotice(
-        f"Les deux personnes ont une fiche d’intervenant : « {survivor_trainer.qualifications} » est conservé."
+        f"Les deux personnes ont une fiche d’intervenant : « {survivor_trainer.qualifications} » "
+        "est conservé."
     )
     return [*steps, Drop(absorbed_trainer), notice]
 

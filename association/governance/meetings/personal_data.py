@@ -50,9 +50,9 @@ declare_table(
     export_columns={
         "Instance": "body",
         "Séance": "title",
-        "Le": "starts_at",
+        "Date": "starts_at",
         "Lieu": "place",
-        "Mot joint à la convocation": "convocation_note",
+        "Message d’accompagnement": "convocation_note",
         "Procès-verbal": "minutes",
         "Motif d’annulation": "cancellation_reason",
     },
@@ -75,7 +75,7 @@ declare_table(
     "Points d’un ordre du jour, ou d’un procès-verbal, qui citent la personne",
     **MINUTES,
     texts=("title", "notes"),
-    export_columns={"Séance": "meeting", "Point": "title", "Dit en séance": "notes"},
+    export_columns={"Séance": "meeting", "Point": "title", "Résumé des débats": "notes"},
 )
 declare_table(
     "governance.AgendaDocument",

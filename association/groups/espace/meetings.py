@@ -40,7 +40,7 @@ class AnswerView(MeetingPage, View):
         perform_and_report(
             request,
             lambda: answer(invitee=invitee, answer=request.POST.get("answer", ""), user=request.user),
-            "Votre réponse est notée. Vous pouvez en changer jusqu’à la réunion.",
+            "Votre réponse est enregistrée. Vous pouvez la modifier jusqu’à la réunion.",
         )
         if self.is_member and request.POST.get("back") == "room":
             return redirect("espace_group", slug=slug)

@@ -45,9 +45,9 @@ class MembershipsFormat(RecordFormat):
     name = "memberships"
     label = "Adhésions (notre tableur)"
     description = (
-        "La vie de chaque adhésion : collège, candidature, admission, signatures, fin. Les organisations "
-        "doivent déjà être enregistrées. Ce qui est enregistré n’est jamais "
-        "réécrit : une ligne ajoute, ou est refusée."
+        "Importe les adhésions : collège, candidature, admission, signatures et fin. Les organisations "
+        "doivent déjà être enregistrées. L’import ajoute des informations, sans modifier celles qui "
+        "existent."
     )
     model = Membership
     resource_class = MembershipResource
@@ -122,7 +122,7 @@ class MembershipsFormat(RecordFormat):
             f"{'membres' if count > 1 else 'membre'}, parce qu’il manque {format_list(missing)}."
             for missing, count in counts.most_common()
         ]
-        hint = 'Les textes à signer se choisissent dans les <a href="{}">règles d’adhésion</a>.'
+        hint = 'Choisissez les textes à signer dans les <a href="{}">règles d’adhésion</a>.'
         return [*warnings, format_html(hint, rules_url)]
 
     def write(self, rows, audit_builder):
@@ -236,7 +236,7 @@ class MembershipReader(LineReader):
                 events.append(EventData(kind, cells[day], cells.get(decision) or "", cells.get(reason) or ""))
         if bool(cells.get("ending")) != bool(cells.get("ended_on")):
             line_result.add_error(
-                "La fin d’une adhésion a une nature et une date : il en manque une.", "Fin : nature"
+                "Indiquez à la fois la nature et la date de la fin d’adhésion.", "Fin : nature"
             )
         signatures = [
             signature
@@ -256,7 +256,7 @@ class MembershipReader(LineReader):
         if not any([version, day, *signatory_parts]):
             return None
         if not day:
-            line_result.add_error("Une signature a une date, au moins.", f"{label} : {signed} le")
+            line_result.add_error("Indiquez la date de la signature.", f"{label} : {signed} le")
             return None
         versions = [text for (text_kind, _), text in self.texts.items() if text_kind == kind]
         text = (

@@ -16,7 +16,7 @@ def skip_manual_fields(values: dict, record: Organisation | None, line_result: L
         for name in skipped:
             del values[name]
         if differing:
-            line_result.add_message(INFO, f"Tenu à la main sur la fiche, laissé : {group.label.lower()}.")
+            line_result.add_message(INFO, f"Champ protégé sur la fiche, non modifié : {group.label.lower()}.")
 
 
 def _differs(value: object, record: Organisation, name: str) -> bool:

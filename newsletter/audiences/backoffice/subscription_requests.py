@@ -19,27 +19,29 @@ MODELS = {"personne": Person, "contact": Contact}
 
 
 class SubscriptionRequestForm(forms.Form):
-    newsletter = forms.ChoiceField(label="Lettre", choices=[])
+    newsletter = forms.ChoiceField(label="Newsletter", choices=[])
     is_subscribed = forms.TypedChoiceField(
         label="Que demande-t-on ?",
-        choices=[("non", "Ne plus la recevoir"), ("oui", "La recevoir")],
+        choices=[("non", "Désabonner"), ("oui", "Abonner")],
         widget=forms.RadioSelect,
         coerce=lambda value: value == "oui",
         initial="non",
     )
-    evidence = forms.CharField(label="D’après", max_length=200, help_text="« Appel du 12 mars 2027 ».")
+    evidence = forms.CharField(
+        label="Justificatif", max_length=200, help_text="Par exemple « Appel du 12 mars 2027 »."
+    )
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         newsletters = [
             (str(newsletter.pk), newsletter.name) for newsletter in Newsletter.objects.filter(in_use=True)
         ]
-        self.fields["newsletter"].choices = [*newsletters, (ALL_NEWSLETTERS, "Toutes les lettres")]
+        self.fields["newsletter"].choices = [*newsletters, (ALL_NEWSLETTERS, "Toutes les newsletters")]
 
     def clean(self):
         data = super().clean()
         if data.get("newsletter") == ALL_NEWSLETTERS and data.get("is_subscribed"):
-            raise forms.ValidationError("On s’abonne à une lettre à la fois : choisissez laquelle.")
+            raise forms.ValidationError("Pour un abonnement, choisissez une seule newsletter.")
         return data
 
 
@@ -50,7 +52,7 @@ class SubscriptionRequestView(ActionView):
     permission_required = "add"
     label, icon = "Abonner ou désabonner", "mail"
     form_class = SubscriptionRequestForm
-    success_message = "la demande est notée."
+    success_message = "la demande est enregistrée."
 
     @cached_property
     def subscriber(self) -> Person | Contact:
@@ -61,7 +63,7 @@ class SubscriptionRequestView(ActionView):
         return subscriber
 
     def get_consequences(self):
-        return ["Ce que la personne dira ensuite elle-même l’emportera."]
+        return ["La personne pourra ensuite modifier ce choix elle-même."]
 
     def get_page_subtitle(self):
         return str(self.subscriber)

@@ -21,8 +21,8 @@ from newsletter.sending.services.progress import get_campaign_progress
 from newsletter.sending.services.uncertain_messages import resolve_uncertain_deliveries
 
 OUTDATED_WARNING = (
-    "La page a été publiée de nouveau depuis la préparation : c’est l’ancien texte qui part. Pour "
-    "envoyer le nouveau, annulez cet envoi et préparez le numéro une autre fois."
+    "La page a été republiée depuis la préparation : l’ancien texte sera envoyé. Pour envoyer le nouveau, "
+    "annulez cet envoi et préparez-le de nouveau."
 )
 
 
@@ -52,7 +52,7 @@ class ApproveView(CampaignActionView):
     permission_required = "approve"
     campaign_action, is_primary, is_destructive = CampaignAction.APPROVE, True, True
     form_class = FingerprintForm
-    success_message = "la lettre part."
+    success_message = "l’envoi est lancé."
 
     def get_initial(self):
         return {"fingerprint": self.object.fingerprint}
@@ -65,37 +65,41 @@ class ApproveView(CampaignActionView):
         by_kind = queued.values_list("contact__kind").annotate(Count("pk"))
         sentences = [OUTDATED_WARNING] if campaign.is_outdated else []
         sentences += [
-            f"{format_large_count(number, 'personne reçoit', 'personnes reçoivent')} « {campaign.subject} ».",
+            f"{format_large_count(number, 'personne recevra', 'personnes recevront')} "
+            f"« {campaign.subject} ».",
             describe_kinds({kind or PEOPLE: count for kind, count in by_kind}),
-            format_large_count(counts.get(Delivery.State.EXCLUDED, 0), "est écartée", "sont écartées")
-            + " : la fiche dit pourquoi.",
+            format_large_count(
+                counts.get(Delivery.State.EXCLUDED, 0), "personne est exclue", "personnes sont exclues"
+            )
+            + " : les motifs figurent sur la fiche de l’envoi.",
         ]
         if previous_count := count_previous_recipients(campaign):
             sentences.append(
-                "Le numéro précédent était parti à "
+                "Le numéro précédent a été envoyé à "
                 f"{format_large_count(previous_count, 'personne', 'personnes')}."
             )
         if first := campaign.deliveries.filter(is_in_first_batch=True).count():
             sentences.append(
-                f"{format_large_count(first, 'personne la reçoit', 'personnes la reçoivent')} "
+                f"{format_large_count(first, 'personne la recevra', 'personnes la recevront')} "
                 "d’abord, les autres dix "
-                "minutes après : le temps de voir une erreur."
+                "minutes après, pour vous laisser le temps de repérer une erreur."
             )
         if campaign.issue.newsletter.sending_hours == Newsletter.SendingHours.OFFICE:
-            sentences.append("Elle ne part que du lundi au vendredi, entre 8 h et 19 h.")
+            sentences.append("L’envoi n’a lieu que du lundi au vendredi, entre 8 h et 19 h.")
         return [
             *sentences,
-            "Une pause ou un arrêt valent avant le message suivant. Ce qui est parti est parti.",
+            "Vous pourrez mettre l’envoi en pause ou l’annuler. Les e-mails déjà envoyés ne peuvent pas "
+            "être rappelés.",
         ]
 
 
 class ScheduleForm(FingerprintForm):
-    scheduled_at = DateTimeField(label="Quand", widget=AdminDateTimeInput)
+    scheduled_at = DateTimeField(label="Date d’envoi", widget=AdminDateTimeInput)
 
     def clean_scheduled_at(self):
         scheduled_at = self.cleaned_data["scheduled_at"]
         if scheduled_at <= timezone.now():
-            raise forms.ValidationError("Ce moment est passé.")
+            raise forms.ValidationError("Choisissez une date et une heure à venir.")
         return scheduled_at
 
 
@@ -103,7 +107,7 @@ class ScheduleView(ApproveView):
     slug, label, icon = "programmer", "Programmer", "calendar-alt"
     campaign_action, is_primary, is_destructive = CampaignAction.SCHEDULE, False, False
     form_class = ScheduleForm
-    success_message = "la lettre partira à l’heure dite."
+    success_message = "l’envoi est programmé."
 
     def get_initial(self):
         return super().get_initial() | {"scheduled_at": self.object.scheduled_at}
@@ -114,7 +118,7 @@ class SendToRemainingView(CampaignActionView):
 
     slug, label, icon = "suite", "Envoyer aux autres maintenant", "mail"
     is_primary = True
-    success_message = "tout le monde la reçoit."
+    success_message = "l’envoi aux autres destinataires est lancé."
 
     @classmethod
     def is_possible(cls, campaign):
@@ -126,10 +130,10 @@ class SendToRemainingView(CampaignActionView):
 
 class CopyForm(forms.Form):
     reader = forms.CharField(
-        label="Celui de qui ?",
+        label="Destinataire",
         max_length=160,
         required=False,
-        help_text="Un nom ou une adresse. Vide : celui de la première personne.",
+        help_text="Nom ou adresse e-mail. Par défaut : le premier destinataire.",
     )
 
 
@@ -138,7 +142,7 @@ class SendCopyView(TransitionView):
 
     slug, label, icon = "exemplaire", "Recevoir un exemplaire", "view"
     form_class = CopyForm
-    success_message = "l’exemplaire est parti à votre adresse."
+    success_message = "l’exemplaire a été envoyé à votre adresse."
 
     @classmethod
     def is_possible(cls, campaign):
@@ -146,8 +150,8 @@ class SendCopyView(TransitionView):
 
     def get_consequences(self):
         return [
-            f"Le message qu’une personne recevra, octet pour octet, part à {self.request.user.email}.",
-            "Ses liens de désinscription ne mènent nulle part : vous ne désabonnez personne.",
+            f"Une copie exacte de l’e-mail de ce destinataire sera envoyée à {self.request.user.email}.",
+            "Les liens de désinscription y sont désactivés.",
         ]
 
     def perform(self, data):
@@ -158,7 +162,7 @@ class SendCopyView(TransitionView):
             if all(word in searchable_text for word in words):
                 send_copy(delivery=delivery, to=self.request.user.email)
                 return self.object
-        raise BusinessRuleError("Personne de ce nom ne reçoit cette lettre.")
+        raise BusinessRuleError("Aucun destinataire de cet envoi ne correspond.")
 
 
 class PauseView(CampaignActionView):
@@ -170,25 +174,26 @@ class PauseView(CampaignActionView):
 class ResumeView(CampaignActionView):
     slug, label, icon = "reprendre", "Reprendre", "resubmit"
     campaign_action, is_primary = CampaignAction.RESUME, True
-    success_message = "l’envoi reprend où il en était."
+    success_message = "l’envoi a repris."
 
 
 class CancelView(CampaignActionView):
     slug, label, icon = "annuler", "Annuler l’envoi", "cross"
     campaign_action, is_destructive = CampaignAction.CANCEL, True
-    success_message = "ce qui n’était pas parti ne partira pas."
+    success_message = "l’envoi est annulé."
 
     def get_consequences(self):
         return [
-            "Ce qui n’est pas parti ne part plus.",
-            "Le numéro peut être préparé de nouveau : qui l’a déjà reçu ne le recevra pas deux fois.",
+            "Les e-mails en attente ne seront pas envoyés.",
+            "Le numéro peut être préparé de nouveau : les personnes qui l’ont déjà reçu ne le recevront "
+            "pas deux fois.",
         ]
 
 
 class ResolveForm(forms.Form):
     resend = forms.TypedChoiceField(
-        label="Que faire de ces messages ?",
-        choices=[("non", "Les tenir pour reçus"), ("oui", "Les envoyer de nouveau")],
+        label="Que faire de ces e-mails ?",
+        choices=[("non", "Les marquer comme délivrés"), ("oui", "Les renvoyer")],
         widget=forms.RadioSelect,
         coerce=lambda value: value == "oui",
         initial="non",
@@ -196,10 +201,10 @@ class ResolveForm(forms.Form):
 
 
 class ResolveView(TransitionView):
-    slug, label, icon = "regler", "Régler les messages incertains", "help"
+    slug, label, icon = "regler", "Traiter les e-mails à vérifier", "help"
     is_primary = True
     form_class = ResolveForm
-    success_message = "c’est réglé."
+    success_message = "les e-mails à vérifier sont traités."
 
     @classmethod
     def is_possible(cls, campaign):
@@ -208,10 +213,10 @@ class ResolveView(TransitionView):
     def get_consequences(self):
         number = get_campaign_progress(self.object).counts.get(Delivery.State.UNCERTAIN, 0)
         return [
-            f"{format_large_count(number, 'message a', 'messages ont')} "
-            "peut-être été reçus, peut-être non : la "
-            "conversation s’est coupée, ou le site a été restauré d’une sauvegarde.",
-            "Envoyés de nouveau, ils gardent leur identifiant : beaucoup de messageries n’en montrent qu’un.",
+            f"{format_large_count(number, 'e-mail est', 'e-mails sont')} "
+            "sans confirmation d’envoi : la connexion a été interrompue, ou le site a été restauré à "
+            "partir d’une sauvegarde.",
+            "Si vous renvoyez un e-mail déjà reçu, beaucoup de messageries ne l’afficheront qu’une fois.",
         ]
 
     def perform(self, data):
