@@ -13,6 +13,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.permissions import policy_registry
 
 from cms.backoffice.csp import current_request
+from cms.core.modules import get_view_modules, is_enabled
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser, AnonymousUser
@@ -36,9 +37,12 @@ def can_view_model(model: type[Model]) -> bool:
 def can_open_url(url: str) -> bool:
     """Return whether the current user has the permissions that the view at a URL declares.
 
-    The result is True outside a request, and for a view that does not use `PermissionCheckedMixin`.
+    The result is True outside a request, and for a view that does not use `PermissionCheckedMixin`. It is
+    always False for a view whose module is off.
     """
     user, view = get_current_user(), resolve(urlsplit(url).path).func
+    if not is_enabled(*get_view_modules(view)):
+        return False
     view_instance = getattr(view, "view_class", None)
     if user is None or view_instance is None or not issubclass(view_instance, PermissionCheckedMixin):
         return True

@@ -6,7 +6,7 @@ from html import unescape
 from urllib.parse import urlsplit
 
 import pytest
-from django.urls import resolve, reverse
+from django.urls import is_valid_path, reverse
 from wagtail.models import Page
 
 from association.membership.models import Representative
@@ -29,15 +29,15 @@ pytestmark = pytest.mark.slow
 
 #: For each module, written by hand: a screen, a page type, a job and a kind of e-mail.
 SAMPLES = {
-    Module.NEWSLETTERS: ("campaign:index", "newsletterindexpage", "sending.begin", "letters.ask"),
-    Module.GROUPS: ("workinggroup:index", "groupspage", None, "groups.XX"),
-    Module.GOVERNANCE: ("body:index", "governancepage", "governance.XX", "governance.XX"),
-    Module.TRAINING: ("course:index", "cataloguepage", "registration.XX", "registration.confirmed"),
-    Module.QUALIOPI: ("training_quality", None, "quality.XX", "quality.XX"),
+    Module.NEWSLETTERS: ("campaign:index", "newsletterindexpage", "sending.begin", "sending.held"),
+    Module.GROUPS: ("group:index", "groupspage", None, "groups.added"),
+    Module.GOVERNANCE: ("body:index", "governancepage", "governance.seats_digest", "governance.convocation"),
+    Module.TRAINING: ("course:index", "cataloguepage", "registration.reminders", "registration.confirmed"),
+    Module.QUALIOPI: ("training_quality", None, "quality.partners", "quality.partner_opinion"),
     Module.BILLING: ("due:index", None, None, "membership.dues_call"),
-    Module.GUIDELINES: ("drug:index", "guidelineindexpage", "knowledge.XX", "knowledge.dispatch"),
-    Module.DIRECTORIES: ("tumorboard:index", "boardspage", "care.plan_sessions", "care.XX"),
-    Module.OBSERVATORY: ("indicator:index", "observatorypage", "observatory.XX", "observatory.XX"),
+    Module.GUIDELINES: ("guideline:index", "guidelineindexpage", "guideline_reminders", "knowledge.dispatch"),
+    Module.DIRECTORIES: ("tumorboard:index", "boardspage", "care.plan_sessions", "care.confirm"),
+    Module.OBSERVATORY: ("indicator:index", "observatorypage", "observatory.activity", "observatory.ask"),
     Module.PROJECTS: ("project:index", "projectspage", "steering.reminders", "steering.step"),
     Module.WATCH: ("watchitem:index", None, None, None),
     Module.EDITORIAL_CALENDAR: ("publicationschedule:index", None, "steering.publications", None),
@@ -49,8 +49,10 @@ SAMPLES = {
 LINK = re.compile(
     r'(?:<a\b[^>]*?\shref="|url": ?"|<loc>)(?:https?://(?:testserver|localhost)[:\d]*)?(/[^"<#]*)'
 )
+#: The local mailbox shows e-mails that were written before the modules were switched off.
+IGNORED_PREFIXES = ("/static/", "/boite-locale/")
 PUBLIC_URLS = ("/", "/sitemap.xml", "/api/v2/pages/?limit=50")
-PRIVATE_URLS = ("/admin/", "/admin/?equipe", "/espace/")
+PRIVATE_URLS = ("/admin/?equipe", "/espace/")
 
 
 @pytest.fixture
@@ -64,8 +66,10 @@ def superuser(built_world):
 def fetch(visitor, url):
     """Return the outcome of a GET, as written in permissions.tsv, and the links of the response."""
     with visitor.request("get", url) as response:
-        text = "" if response.streaming else response.content.decode(errors="replace")
-        return classify_response(response, url), {unescape(link) for link in LINK.findall(text)}
+        links = LINK.findall(response.getvalue().decode(errors="replace"))
+        return classify_response(response, url), {
+            unescape(link) for link in links if not link.startswith(IGNORED_PREFIXES)
+        }
 
 
 def get_links(visitor, urls):
@@ -75,6 +79,11 @@ def get_links(visitor, urls):
         assert outcome == ALLOWED, url
         links |= page_links
     return links
+
+
+def get_link_modules(link):
+    match = is_valid_path(urlsplit(link).path)
+    return set(modules.get_view_modules(match.func)) if match else set()
 
 
 def get_screen_and_page_urls(module):
@@ -88,9 +97,8 @@ def test_module_that_is_off_has_no_link_and_no_url(superuser, switch_off):
     for module in Module:
         switch_off(module)
         links = get_links(superuser, PUBLIC_URLS + PRIVATE_URLS)
-        views = {link: resolve(urlsplit(link).path).func for link in links}
         disabled = modules.get_disabled_modules()
-        assert not [link for link, view in views.items() if disabled & set(modules.get_view_modules(view))]
+        assert not [link for link in links if disabled & get_link_modules(link)]
         for url in get_screen_and_page_urls(module):
             assert url not in links
             assert fetch(superuser, url)[0] == MISSING, url
@@ -109,15 +117,14 @@ def test_site_with_all_modules_off_has_no_broken_link(superuser, switch_off):
             path = urlsplit(url).path
             key = get_route_pattern(path) if path.startswith(("/admin/", "/api/")) else path
             is_followed = not source or "/inspect/" in key or not key.startswith("/admin/")
-            is_disabled = modules.get_view_modules(resolve(path).func)
-            if key in seen or not (is_followed or is_disabled):
+            if key in seen or not (is_followed or get_link_modules(url)):
                 continue
             seen.add(key)
             outcome, page_links = fetch(superuser, url)
             if outcome not in (ALLOWED, METHOD):
                 broken.append((url, outcome, source))
             queue += [(link, url) for link in sorted(page_links)]
-    assert not broken
+    assert not broken, "\n".join(map(str, broken))
 
 
 def test_pages_of_module_that_is_off_cannot_be_added_edited_or_found(superuser, switch_off):

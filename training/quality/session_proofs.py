@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from django.db.models import Count, Exists, F, OuterRef, Q
 from django.urls import reverse
 
+from cms.core.modules import Module, is_enabled
 from training.billing.models import BillingDocumentLine, Fee
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.fees import fees_to_invoice
@@ -20,12 +21,6 @@ from training.registration.models import FeedbackAnswer, Registration, SessionDo
 from training.registration.models.feedback import QuestionnaireStage
 from training.registration.rules.lifecycle import State
 from training.registration.services.attendance import EXPECTED_STATES
-
-URL_NAME_BY_PROOF = {
-    Proof.NAMES: "registration:walk_in",
-    Proof.AGREEMENT: "billingdocument:session",
-    Proof.INVOICES: "billingdocument:session",
-}
 
 
 @dataclass
@@ -54,8 +49,12 @@ class SessionProofs:
             return reverse("trainerdocument:add", query={"intervenant": first.pk})
         if proof == Proof.COMPLAINTS:
             return reverse("complaint:index", query={"session": self.session.pk})
-        url_name = URL_NAME_BY_PROOF.get(proof)
-        if proof == Proof.ATTENDANCE and self.evidence.unsigned_slots:
+        url_name = None
+        if proof == Proof.NAMES:
+            url_name = "registration:walk_in"
+        elif proof in (Proof.AGREEMENT, Proof.INVOICES) and is_enabled(Module.BILLING):
+            url_name = "billingdocument:session"
+        elif proof == Proof.ATTENDANCE and self.evidence.unsigned_slots:
             url_name = "registration:roll"
         elif proof == Proof.ATTENDANCE and self.evidence.open_attendances:
             url_name = "registration:close"

@@ -8,7 +8,9 @@ from django.utils.text import capfirst
 from wagtail import hooks
 
 from cms.backoffice.display import display_value, link
+from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.views.inspection import TableSection
+from cms.core.modules import is_available
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.backoffice.sessions import SESSION_PARTS
 from training.quality.rules import Proof
@@ -26,6 +28,8 @@ class ProofsPart(DetailPart):
 
     @cached_property
     def proofs(self) -> SessionProofs | None:
+        if not is_available(self):
+            return None
         session = self.record
         has_taken_place = session.has_ended() and not session.cancelled_on
         is_visible = session.course.provider.is_network and self.user.has_perm(
@@ -67,7 +71,7 @@ class ProofsPart(DetailPart):
             self.record.billing_documents.exists()
             or self.record.registrations.filter(fee__price__gt=0).exists()
         )
-        sales = link("Conventions et factures", reverse("billingdocument:session", args=url_args))
+        sales = link_if_allowed(reverse("billingdocument:session", args=url_args), "Conventions et factures")
         sales = sales if has_sales else "Aucune place payante."
         registrations_url = reverse("registration:session", args=url_args)
         upload_url = reverse("registration:add_document", args=url_args, query={"nature": Proof.LEVELS.value})

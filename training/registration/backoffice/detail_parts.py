@@ -10,6 +10,7 @@ from django.utils.functional import cached_property
 from cms.backoffice.display import link
 from cms.backoffice.views.inspection import FieldsSection, Notice, TableSection
 from cms.core.french import format_count, french_time
+from cms.core.modules import Module, is_enabled
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.registration.backoffice.attendance_views import get_pending_session_tasks
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
@@ -88,7 +89,7 @@ class RegistrationsPart(DetailPart):
         if self.unnotified_change_count:
             url = reverse("registration:tell", args=url_args)
             actions.append({"url": url, "label": "Prévenir maintenant", "icon": "mail"})
-        if self.states or self.has_started:
+        if (self.states or self.has_started) and is_enabled(Module.QUALIOPI):
             url = reverse("training_session_folder", args=url_args)
             actions.append({"url": url, "label": "Dossier complet (ZIP)", "icon": "download"})
         return actions
