@@ -362,6 +362,7 @@ SETTINGS = Section(
     make_settings_screen(
         "Identité du réseau", "pages.networksettings", "nom logo couleur adresse SIRET région"
     ),
+    Screen("Modules", "modules", "core.change_moduleswitch", "activer désactiver masquer fonctionnalités"),
     Screen("Équipe", "staff", "people.manage_roleassignment", "utilisateurs comptes rôles droits inviter"),
     Subject(
         Screen("Types d’organisation", "organisationtype:index", "organisations.view_organisationtype"),

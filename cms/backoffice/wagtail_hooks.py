@@ -19,6 +19,7 @@ from cms.backoffice.log_formatting import make_log_formatter
 from cms.backoffice.mail import dashboard_panels as mail_cards  # noqa: F401 (joins the home page by being imported)
 from cms.backoffice.mail.viewsets import messages
 from cms.backoffice.menu import build_sidebar
+from cms.backoffice.module_settings import ModulesView
 from cms.backoffice.security import security_event_viewset as security_events
 from cms.backoffice.trash import deletions
 from cms.backoffice.trash.views import trash_viewset
@@ -59,6 +60,11 @@ def register_messages():
 @hooks.register("register_admin_viewset")
 def register_security_log():
     return security_events
+
+
+@hooks.register("register_admin_urls")
+def register_modules_url():
+    return [path("modules/", ModulesView.as_view(), name="modules")]
 
 
 @hooks.register("construct_homepage_panels")
