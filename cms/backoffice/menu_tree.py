@@ -362,6 +362,7 @@ SETTINGS = Section(
     make_settings_screen(
         "Identité du réseau", "pages.networksettings", "nom logo couleur adresse SIRET région"
     ),
+    Screen("Modules", "modules", "core.change_moduleswitch", "activer désactiver masquer fonctionnalités"),
     Screen("Équipe", "staff", "people.manage_roleassignment", "utilisateurs comptes rôles droits inviter"),
     Subject(
         Screen("Types d’organisation", "organisationtype:index", "organisations.view_organisationtype"),
@@ -422,6 +423,7 @@ SETTINGS = Section(
 HELP = Section(
     "Aide",
     "help",
+    Screen("Mode d’emploi", "help:index", "wagtailadmin.access_admin", "manuel guide documentation"),
     Screen("Nouveautés", "whats_new", "wagtailadmin.access_admin", "version changements"),
 )
 

@@ -13,6 +13,7 @@ from django.urls import reverse
 from wagtail.permissions import policy_registry
 
 from cms.backoffice.roles import COLLECTION_PREFIXES, PAGE_PERMISSIONS
+from cms.core.modules import is_url_available
 from cms.imports.formats import get_format
 
 if TYPE_CHECKING:
@@ -52,6 +53,9 @@ class Screen:
         return reverse(self.url_name, args=self.args)
 
     def is_allowed(self, user: User) -> bool:
+        """Return whether the user may open the screen. Its module may differ from that of its permission."""
+        if not self.args and not is_url_available(self.url_name):
+            return False
         return self.permission(user) if callable(self.permission) else has_permission(user, self.permission)
 
     def is_current(self, request: HttpRequest) -> bool:

@@ -21,6 +21,7 @@ from cms.backoffice.log_formatting import make_log_formatter
 from cms.backoffice.mail import dashboard_panels as mail_cards  # noqa: F401 (joins the home page by being imported)
 from cms.backoffice.mail.viewsets import messages
 from cms.backoffice.menu import build_sidebar
+from cms.backoffice.module_settings import ModulesView
 from cms.backoffice.security import security_event_viewset as security_events
 from cms.backoffice.trash import deletions
 from cms.backoffice.trash.views import trash_viewset
@@ -76,6 +77,11 @@ def register_search_urls():
 def register_global_search():
     """Register the first search area, to which Wagtail sends the search box of the sidebar."""
     return SearchArea("Partout", reverse("global_search"), name="global", icon_name="search", order=0)
+
+
+@hooks.register("register_admin_urls")
+def register_modules_url():
+    return [path("modules/", ModulesView.as_view(), name="modules")]
 
 
 @hooks.register("construct_homepage_panels")
