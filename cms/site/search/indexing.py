@@ -15,8 +15,8 @@ from django.db import connection, transaction
 from wagtail.search.backends import get_search_backend
 
 from cms.core.cleaners import normalize_text
-from cms.core.words import tokenize_text
 from cms.core.modules import is_available
+from cms.core.words import tokenize_text
 from cms.site.pages.models import Theme
 from cms.site.search import vocabulary
 from cms.site.search.models import SearchEntry
