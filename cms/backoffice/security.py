@@ -121,14 +121,12 @@ class SecurityEventInspectView(RecordInspectView):
 class SecurityEventViewSet(RecordViewSet):
     model = SecurityEvent
     icon = "lock"
-    menu_label = "Journal de sécurité"
-    menu_hook = "register_reports_menu_item"
-    menu_order = 910
     add_enabled = edit_enabled = False
     exclude_form_fields = ["id"]
     inspect_view_class = SecurityEventInspectView
     filterset_class = SecurityEventFilterSet
     search_fields = ("last_name", "first_name", "email")
+    search_order = None
     select_related = ("user", "actor")
     list_display = [
         "__str__",

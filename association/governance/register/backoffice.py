@@ -20,6 +20,7 @@ from cms.backoffice import detail_buttons
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.filters import RelatedRecordsFilter
 from cms.backoffice.private_files import generated_file_response
+from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 
@@ -88,14 +89,13 @@ class RegisterViewSet(RecordViewSet):
     model = RegisterEntry
     name = "register"
     icon = "folder-open-inverse"
-    menu_label = "Registre"
-    menu_order = 160
     add_enabled = False
     edit_enabled = False
     form_fields = []
     inspect_view_class = EntryInspectView
     filterset_class = RegisterFilterSet
     search_fields = ("meeting__title", "body__name")
+    search_numbers = (Number(r"((?P<body__short_name__iexact>.+) )?(?P<year>\d{4})-(?P<number>\d{1,3})"),)
     ordering = ("body__order", "-year", "-number")
     select_related = ("body", "meeting")
     list_display = [

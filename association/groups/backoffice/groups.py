@@ -245,14 +245,13 @@ class GroupViewSet(RecordViewSet):
 
     model = WorkingGroup
     icon = "group"
-    menu_label = "Groupes de travail"
-    menu_order = 100
     add_label = "Créer un groupe"
     add_view_class = group_actions.CreateView
     index_view_class = GroupIndexView
     inspect_view_class = GroupInspectView
     filterset_class = GroupFilterSet
     search_fields = ("name", "mission")
+    search_order = 50
     ordering = ("kind", "order", "name")
     transitions = group_actions.TRANSITIONS
     panels = PANELS

@@ -136,14 +136,14 @@ class GuidelineViewSet(RecordViewSet):
     name = "guideline"
     url_prefix = "referentiels"
     icon = "clipboard-list"
-    menu_label = "Référentiels"
-    menu_order = 100
     add_enabled = False
     edit_enabled = False
     index_view_class = GuidelineIndexView
     inspect_view_class = GuidelineInspectView
     filterset_class = GuidelineFilterSet
     search_fields = ("page__title",)
+    search_order = 35
+    search_detail_count = 3  # The next columns need attach_blockers().
     ordering = ("page__localisation__order", "page__title", "pk")
     select_related = ("page__localisation", "current_version")
     transitions = TRANSITIONS
