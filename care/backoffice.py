@@ -102,7 +102,7 @@ def _build_changes_panel(model: type[Entry], title: str) -> dashboard.DashboardP
     )
 
 
-@dashboard.register(permission="care.change_leafletprint")
+@dashboard.register(permission="care.change_leafletprint", priority=dashboard.Priority.LOW)
 def outdated_leaflets_panel(user: User) -> dashboard.DashboardPanel:
     leaflet_prints = list(LeafletPrint.objects.exclude(changes=""))
     lines = [
@@ -147,7 +147,7 @@ def error_reports_panel(user: User) -> dashboard.DashboardPanel:
     return dashboard.build_panel("Erreurs signalées dans les annuaires", waiting, url)
 
 
-@dashboard.register(permission=CHANGE_BOARD_PERMISSION)
+@dashboard.register(permission=CHANGE_BOARD_PERMISSION, priority=dashboard.Priority.BACKLOG)
 def directory_gaps_panel(user: User) -> dashboard.DashboardPanel | None:
     if not Entry.objects.exists():
         return None

@@ -8,6 +8,7 @@ from association.membership.espace_menu import is_representative
 from association.membership.models import Representative
 from association.people.espace.registry import (
     EspacePanel,
+    Section,
     cached_per_request,
     register_entry,
     register_espace_panel,
@@ -61,7 +62,8 @@ def board_panels(request: HttpRequest) -> list[EspacePanel] | None:
 register_entry(
     "Demandes au réseau",
     "espace_need",
+    Section.ORGANISATION,
     order=45,
     shown=lambda request: is_representative(request) or can_manage_boards(request),
 )
-register_entry("Mes RCP", "espace_boards", order=44, shown=can_manage_boards)
+register_entry("Mes RCP", "espace_boards", Section.BOARDS, order=44, shown=can_manage_boards)

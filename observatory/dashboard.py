@@ -1,17 +1,29 @@
-"""Dashboard panels for the tasks of the observatory's staff."""
+"""Dashboard panels for the tasks of the observatory's staff, with its key figure and its deadlines."""
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
 
-from cms.backoffice import dashboard
+from cms.backoffice import dashboard, overview
 from cms.backoffice.dashboard import MAX_PANEL_LINES, DashboardPanel, build_panel
 from cms.core.dated import today
 from observatory.activity import rules, services
-from observatory.models import Alert, Cycle, Difficulty, Edition, Lesson, Sentinel, Submission
+from observatory.activity.series import Series, get_latest_submitted_fortnight
+from observatory.configuration import ObservatorySettings
+from observatory.models import (
+    Alert,
+    Collection,
+    Cycle,
+    Difficulty,
+    Edition,
+    FortnightTotal,
+    Lesson,
+    Sentinel,
+    Submission,
+)
 from observatory.sentinels import rules as sentinels_rules
 
 if TYPE_CHECKING:
@@ -23,7 +35,7 @@ dashboard.register_quick_link(
 )
 
 
-@dashboard.register(permission="observatory.change_alert")
+@dashboard.register(permission="observatory.change_alert", priority=dashboard.Priority.HIGH)
 def alerts_to_explain(user: User) -> DashboardPanel:
     return build_panel(
         "Alertes à expliquer", Alert.objects.filter(cause=""), reverse("alert:index"), is_urgent=True
@@ -53,7 +65,7 @@ def cycle_to_finish(user: User) -> DashboardPanel | None:
     return DashboardPanel("Synthèse des sentinelles à publier", 1, url, [(str(cycle), url)])
 
 
-@dashboard.register(permission="observatory.change_difficulty")
+@dashboard.register(permission="observatory.change_difficulty", priority=dashboard.Priority.HIGH)
 def severe_difficulties(user: User) -> DashboardPanel:
     latest = Cycle.objects.values("pk")[:1]
     severe = Difficulty.objects.filter(
@@ -90,9 +102,42 @@ def submissions_to_validate(user: User) -> DashboardPanel:
     )
 
 
-@dashboard.register(permission="observatory.change_edition")
+@dashboard.register(permission="observatory.change_edition", priority=dashboard.Priority.LOW)
 def editions_with_changed_figures(user: User) -> DashboardPanel:
     changed = Edition.objects.filter(
         changed_figure_count__gt=0, frozen_on__gte=today() - timedelta(days=90)
     ).defer("content")
     return build_panel("Rapports validés dont les chiffres ont changé", changed, reverse("edition:index"))
+
+
+@overview.register_figure(permission="observatory.view_extract", order=50)
+def count_cases(day: date) -> overview.Figure | None:
+    """Compare the latest settled fortnight with its reference, over the boards that submitted both."""
+    settled = rules.get_last_ended_fortnight(day, ObservatorySettings.current().settling_days + 1)
+    if (fortnight := get_latest_submitted_fortnight(settled)) is None:
+        return None
+    reference = rules.get_reference_fortnight(fortnight, Series(fortnight).excluded)
+    totals = FortnightTotal.objects.delivered().exclude(cases=None)
+    now, before = (
+        dict(totals.filter(fortnight=number).values_list("board", "cases"))
+        for number in (fortnight, reference)
+    )
+    comparison = rules.compare_fortnights(fortnight, reference, now, before)
+    return overview.Figure(
+        "Dossiers en RCP",
+        rules.format_fortnight(fortnight),
+        comparison.common_total,
+        comparison.common_total_before,
+        reverse("observatory_activity", query={"jour": rules.first_day(fortnight)}),
+        f"en {rules.last_day(reference).year}, mêmes RCP",
+    )
+
+
+@overview.register_deadlines(permission="observatory.view_collection")
+def get_collection_deadlines(day: date) -> list[overview.Deadline]:
+    return [
+        overview.Deadline(
+            collection.due_on, "Fin de collecte", str(collection), collection.get_backoffice_url()
+        )
+        for collection in Collection.objects.filter(closed_on=None, due_on__gte=day)
+    ]

@@ -6,6 +6,7 @@ from django.urls import reverse
 from association.membership.espace_menu import is_representative
 from association.people.espace.registry import (
     EspacePanel,
+    Section,
     cached_per_request,
     register_entry,
     register_espace_panel,
@@ -60,5 +61,11 @@ def submissions_to_fill(request: HttpRequest) -> list[EspacePanel] | None:
     ]
 
 
-register_entry("Données et rapports", "espace_reports", order=46, shown=is_representative_or_board_contact)
-register_entry("Activité de mes RCP", "espace_activity", order=44, shown=has_boards)
+register_entry(
+    "Données et rapports",
+    "espace_reports",
+    Section.ORGANISATION,
+    order=44,
+    shown=is_representative_or_board_contact,
+)
+register_entry("Activité de mes RCP", "espace_activity", Section.BOARDS, order=45, shown=has_boards)

@@ -17,6 +17,7 @@ from association.membership.representatives.models import Representative
 from association.people.espace.pages import get_linked_person
 from association.people.espace.registry import (
     EspacePanel,
+    Section,
     cached_per_request,
     register_entry,
     register_espace_panel,
@@ -78,4 +79,4 @@ def _build_meeting_panel(participant: Participant, person: Person) -> EspacePane
     return None
 
 
-register_entry("Mes instances", "espace_governance", order=44, shown=has_governance_role)
+register_entry("Mes instances", "espace_governance", Section.GROUPS, order=44, shown=has_governance_role)

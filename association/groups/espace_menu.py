@@ -7,7 +7,7 @@ from django.utils import timezone
 from association.groups.espace.my_tasks import get_assigned_actions, get_upcoming_invitations
 from association.groups.espace.pages import get_accessible_groups
 from association.people.espace.pages import get_linked_person
-from association.people.espace.registry import EspacePanel, register_entry, register_espace_panel
+from association.people.espace.registry import EspacePanel, Section, register_entry, register_espace_panel
 from cms.core.dated import today
 
 
@@ -57,4 +57,4 @@ def get_action_tasks(request: HttpRequest) -> list[EspacePanel] | None:
     ]
 
 
-register_entry("Mes groupes", "espace_groups", order=45, shown=has_groups)
+register_entry("Mes groupes", "espace_groups", Section.GROUPS, order=43, shown=has_groups)

@@ -8,6 +8,7 @@ from association.membership.models import ChangeProposal, Confirmation, Confirma
 from association.organisations.models import Organisation
 from association.people.espace.registry import (
     EspacePanel,
+    Section,
     cached_per_request,
     register_entry,
     register_espace_panel,
@@ -53,5 +54,7 @@ def pending_confirmation_panels(request: HttpRequest) -> list[EspacePanel]:
     ]
 
 
-register_entry("Mon organisation", "espace_organisation", order=40, shown=is_representative)
-register_entry("Cotisations", "espace_dues", order=42, shown=is_representative)
+register_entry(
+    "Mon organisation", "espace_organisation", Section.ORGANISATION, order=40, shown=is_representative
+)
+register_entry("Cotisations", "espace_dues", Section.ORGANISATION, order=42, shown=is_representative)

@@ -84,7 +84,9 @@ def make_duplicates_panel(kind: registry.Mergeable) -> Callable[[AbstractUser], 
 def register_dashboard_panels() -> None:
     """Register a dashboard panel for each mergeable model. Call it after they are all registered."""
     for kind in registry.get_mergeables():
-        dashboard.register(permission=kind.permission)(make_duplicates_panel(kind))
+        dashboard.register(permission=kind.permission, priority=dashboard.Priority.LOW)(
+            make_duplicates_panel(kind)
+        )
 
 
 # « Doublons »: the pairs to review, the dismissed pairs, and the actions on a pair.

@@ -3,7 +3,7 @@
 from django.http import HttpRequest
 
 from association.people.espace.pages import get_linked_person
-from association.people.espace.registry import register_entry
+from association.people.espace.registry import Section, register_entry
 
 
 def has_linked_person(request: HttpRequest) -> bool:
@@ -11,9 +11,11 @@ def has_linked_person(request: HttpRequest) -> bool:
     return get_linked_person(request.user) is not None
 
 
-register_entry("Accueil", "espace_home", order=0)
-register_entry("Mon profil", "espace_profile", order=10, shown=has_linked_person)
-register_entry("Liens d’intérêts", "espace_declarations", order=20, shown=has_linked_person)
-register_entry("Mes consentements", "espace_consents", order=30, shown=has_linked_person)
-register_entry("Ma fiche publique", "espace_public_profile", order=60, shown=has_linked_person)
-register_entry("Sécurité", "espace_security", order=80)
+register_entry("Accueil", "espace_home", Section.HOME, order=0)
+register_entry("Mon profil", "espace_profile", Section.ACCOUNT, order=10, shown=has_linked_person)
+register_entry("Liens d’intérêts", "espace_declarations", Section.ACCOUNT, order=20, shown=has_linked_person)
+register_entry("Mes consentements", "espace_consents", Section.ACCOUNT, order=30, shown=has_linked_person)
+register_entry(
+    "Ma fiche publique", "espace_public_profile", Section.ACCOUNT, order=60, shown=has_linked_person
+)
+register_entry("Sécurité", "espace_security", Section.ACCOUNT, order=80)

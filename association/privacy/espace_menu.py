@@ -3,7 +3,7 @@
 from django.http import HttpRequest
 from django.urls import reverse
 
-from association.people.espace.registry import EspacePanel, register_entry, register_espace_panel
+from association.people.espace.registry import EspacePanel, Section, register_entry, register_espace_panel
 from association.privacy.services.requests import get_pending_erasure_request
 
 
@@ -19,4 +19,4 @@ def pending_erasure_panel(request: HttpRequest) -> EspacePanel | None:
     )
 
 
-register_entry("Mes données", "espace_data", order=70)
+register_entry("Mes données", "espace_data", Section.ACCOUNT, order=70)

@@ -141,7 +141,7 @@ def crisis_directory_buttons(record: Model, user: User) -> list[Button]:
     )
 
 
-@dashboard.register(permission=CHANGE_SERVICE_PERMISSION)
+@dashboard.register(permission=CHANGE_SERVICE_PERMISSION, priority=dashboard.Priority.HIGH)
 def ongoing_crisis_panel(user: User) -> dashboard.DashboardPanel | None:
     if crises.get_ongoing_crisis() is None:
         return None

@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
 
-@dashboard.register(permission="jobs.view_periodicjob")
+@dashboard.register(permission="jobs.view_periodicjob", priority=dashboard.Priority.HIGH)
 def daily_backup_panel(user: AbstractUser) -> dashboard.DashboardPanel | None:
     if first_steps.has_daily_backup():
         return None

@@ -6,13 +6,15 @@
 
 The function is called on each display of the dashboard, for the users who are responsible for the permission
 (see `cms.backoffice.roles.get_responsibilities`). When there is nothing to do, it returns None or a panel
-with a count of zero.
+with a count of zero. The home page shows the first `MAX_HOME_PANELS`, and « Toutes les tâches » all of them.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, field
+from enum import IntEnum
+from itertools import islice
 from typing import TYPE_CHECKING, Protocol
 
 from django.db.models import QuerySet
@@ -26,6 +28,21 @@ if TYPE_CHECKING:
 
 #: The number of records that a panel lists by name.
 MAX_PANEL_LINES = 3
+MAX_HOME_PANELS = 7
+MAX_QUICK_LINKS = 5
+
+
+class Priority(IntEnum):
+    """The rank of a kind of task, whatever the number of records waiting."""
+
+    #: A legal or contractual deadline, a fixed date, or an incident.
+    HIGH = 1
+    #: Somebody is waiting for an answer, or routine work is due.
+    NORMAL = 2
+    #: Data to tidy, or news to read.
+    LOW = 3
+    #: Work that is never finished. It is only listed in « Toutes les tâches ».
+    BACKLOG = 4
 
 
 @dataclass
@@ -50,8 +67,12 @@ class DashboardPanel:
     lines: list[tuple[str, str]] = field(default_factory=list)
     #: Whether the task is urgent. The count is then shown in red.
     is_urgent: bool = False
-    #: `PanelEntry` objects to show instead of `lines`, in a full-width panel.
+    #: `PanelEntry` objects to show instead of `lines`.
     entries: list[PanelEntry] = field(default_factory=list)
+    #: Whether one of the records names the user as its owner. The task is then theirs, whatever their role.
+    is_owned: bool = False
+    #: The roles in charge, if the task is a colleague's. It is set by `get_panels()`.
+    assigned_to: str = ""
 
     @property
     def unlisted_count(self) -> int:
@@ -94,16 +115,25 @@ class QuickLink:
 #: A function of the user that builds a panel.
 PanelBuilder = Callable[..., DashboardPanel | None]
 
-#: (permission, panel function) pairs, in registration order.
-_panels: list[tuple[str, PanelBuilder]] = []
+
+@dataclass(frozen=True)
+class PanelSource:
+    permission: str
+    priority: Priority
+    build: PanelBuilder
+
+
+_panels: list[PanelSource] = []
 _quick_links: list[QuickLink] = []
 
 
-def register(*, permission: str) -> Callable[[PanelBuilder], PanelBuilder]:
+def register(
+    *, permission: str, priority: Priority = Priority.NORMAL
+) -> Callable[[PanelBuilder], PanelBuilder]:
     """Register the decorated function as a panel for the users who are responsible for a permission."""
 
     def add(build: PanelBuilder) -> PanelBuilder:
-        _panels.append((permission, build))
+        _panels.append(PanelSource(permission, priority, build))
         return build
 
     return add
@@ -116,25 +146,67 @@ def register_quick_link(
     _quick_links.append(QuickLink(label, target, icon, permission))
 
 
-def get_dashboard_panels(user: AbstractUser, permissions: Collection[str]) -> list[DashboardPanel]:
-    """Return the user's non-empty panels, among those registered for the given permissions.
+def get_home_panels(user: AbstractUser, own: Collection[str], team: Collection[str]) -> list[DashboardPanel]:
+    """Return the user's first tasks. Lower priorities are not computed once there are enough."""
+    return list(islice(get_user_panels(user, own, team, lowest=Priority.LOW), MAX_HOME_PANELS))
 
-    Panels with upcoming entries come first, then urgent panels. Within each group, the panels whose
-    permission is held by the fewest roles come first.
+
+def get_user_panels(
+    user: AbstractUser, own: Collection[str], team: Collection[str], lowest: Priority = Priority.BACKLOG
+) -> Iterator[DashboardPanel]:
+    """Yield the user's tasks, down to the priority `lowest`.
+
+    An administrator also gets the high-priority tasks of colleagues, if they are urgent or if the
+    administrator owns one of their records.
+
+    Args:
+        own: The permissions that the user is responsible for.
+        team: Those of the whole team, for an administrator. See `roles.get_responsibilities()`.
     """
-    ranked = sorted(
-        (roles.count_roles_granted(permission), index)
-        for index, (permission, _) in enumerate(_panels)
-        if permission in permissions
-    )
-    panels = [_panels[index][1](user) for _, index in ranked]
-    return sorted(
-        (panel for panel in panels if panel and panel.count),
-        key=lambda panel: (not panel.entries, not panel.is_urgent),
-    )
+    for panel in get_panels(user, own, team, [Priority.HIGH]):
+        if panel.is_urgent or not panel.assigned_to:
+            yield panel
+    yield from get_panels(user, own, (), [rank for rank in Priority if Priority.HIGH < rank <= lowest])
 
 
-def get_quick_links(permissions: Collection[str]) -> list[tuple[str, str, str]]:
-    """Return (label, URL, icon name) for the quick links registered for the given permissions."""
-    links = [link for link in _quick_links if link.permission in permissions]
-    return [(link.label, url, link.icon) for link in links if (url := link.url)]
+def get_panels(
+    user: AbstractUser,
+    own: Collection[str],
+    wanted: Collection[str],
+    priorities: Iterable[Priority] = Priority,
+) -> Iterator[DashboardPanel]:
+    """Yield the non-empty panels of the permissions `own` and `wanted`, one priority at a time.
+
+    Within a priority, the user's own tasks come first. Then come panels with upcoming entries, urgent panels,
+    and those whose permission is held by the fewest roles.
+    """
+    sources = [
+        source
+        for source in _panels
+        if (source.permission in own or source.permission in wanted) and _has_perm(user, source.permission)
+    ]
+    sources.sort(key=lambda source: len(roles.get_roles_granted(source.permission)))
+    for priority in priorities:
+        panels = []
+        for source in sources:
+            if source.priority == priority and (panel := source.build(user)) and panel.count:
+                if source.permission not in own and not panel.is_owned:
+                    in_charge = roles.get_roles_granted(source.permission)
+                    panel.assigned_to = ", ".join(role.label for role in in_charge)
+                panels.append(panel)
+        yield from sorted(
+            panels, key=lambda panel: (bool(panel.assigned_to), not panel.entries, not panel.is_urgent)
+        )
+
+
+def get_quick_links(user: AbstractUser, permissions: Collection[str]) -> list[tuple[str, str, str]]:
+    """Return (label, URL, icon name) for the first quick links registered for the given permissions."""
+    links = [
+        link for link in _quick_links if link.permission in permissions and _has_perm(user, link.permission)
+    ]
+    return [(link.label, url, link.icon) for link in links if (url := link.url)][:MAX_QUICK_LINKS]
+
+
+def _has_perm(user: AbstractUser, permission: str) -> bool:
+    # Wagtail grants page permissions by subtree, which `has_perm()` does not see.
+    return permission in roles.PAGE_PERMISSIONS or user.has_perm(permission)

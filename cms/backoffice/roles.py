@@ -99,9 +99,9 @@ def get_role_permissions(role: Role) -> set[str]:
     return set(_granted[role])
 
 
-def count_roles_granted(permission: str) -> int:
-    """Count the roles that are directly granted a permission. The fewer, the more specific it is to them."""
-    return sum(permission in granted for granted in _granted.values())
+def get_roles_granted(permission: str) -> list[Role]:
+    """Return the roles that are directly granted a permission. The fewer, the more specific it is to them."""
+    return [role for role, granted in _granted.items() if permission in granted]
 
 
 def get_responsibilities(user: AbstractUser) -> tuple[set[str], set[str]]:

@@ -13,7 +13,7 @@ from cms.backoffice import collection_logging as collection_logging
 from cms.backoffice import filters as filters
 from cms.backoffice.changes import LoggedEditAction
 from cms.backoffice.collection_logging import log_file_move
-from cms.backoffice.home import TodayPanel
+from cms.backoffice.home import AllTasksView, TodayPanel
 from cms.backoffice.imports import hooks as import_hooks  # noqa: F401 (joins Wagtail by being imported)
 from cms.backoffice.launch_checklist import LaunchChecklistView
 from cms.backoffice.log_formatting import make_log_formatter
@@ -65,7 +65,14 @@ def register_security_log():
 
 @hooks.register("construct_homepage_panels")
 def add_dashboard_panels(request, panels):
-    panels += [TodayPanel(request), WhatsNewPanel(request.user)]
+    today = TodayPanel(request)
+    panels[:] = [panel for panel in panels if panel.name in today.wagtail_panel_names]
+    panels += [today, WhatsNewPanel(request.user)]
+
+
+@hooks.register("register_admin_urls")
+def register_all_tasks_page():
+    return [path("taches/", AllTasksView.as_view(), name="all_tasks")]
 
 
 @hooks.register("insert_global_admin_css")

@@ -64,6 +64,7 @@ def test_professional_signs_up_is_linked_to_record_and_declares_interests(page):
     assert person.user.email == ADDRESS
     assert Person.objects.count() == 1
 
+    page.get_by_role("link", name="Mon compte", exact=True).click()
     page.get_by_role("link", name="Liens d’intérêts").first.click()
     page.get_by_role("link", name=re.compile("[Dd]éclarer")).first.click()
     page.get_by_role("checkbox", name=re.compile("aucun", re.IGNORECASE)).check()

@@ -58,6 +58,7 @@ def test_member_pays_dues_in_two_instalments(open_page, staff, clinic, anne, sou
 
     member_page = sign_in(open_page(), anne, "/espace/")
     member_page.goto("/espace/")
+    member_page.get_by_role("link", name="Mon organisation", exact=True).click()
     member_page.get_by_role("link", name="Cotisations").click()
     expect(member_page.locator("main")).to_contain_text("payée")
     expect(member_page.locator("main")).to_contain_text("À jour de ses cotisations")

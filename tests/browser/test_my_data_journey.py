@@ -25,6 +25,7 @@ def eva(db):
 
 def test_user_exports_data_then_requests_erasure(page, eva, sound):
     sign_in(page, eva, "/espace/$")
+    page.get_by_role("link", name="Mon compte", exact=True).click()
     page.get_by_role("link", name="Mes données").click()
     sound(page)
     page.get_by_role("link", name="Voir le détail").click()

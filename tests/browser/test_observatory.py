@@ -37,6 +37,7 @@ def test_counts_made_offline_are_accepted_and_raw_export_is_rejected(signed_in, 
     digestive, breast = making.board("RCP digestive", centre), making.board("RCP sein", centre)
     page = signed_in(care.secretary(centre))
     page.goto("/espace/")
+    page.get_by_role("link", name="Mes RCP", exact=True).click()
     page.get_by_role("link", name="Activité de mes RCP").click()
     page.get_by_role("link", name="Transmettre l’activité des RCP").click()
     with page.expect_download() as download:

@@ -100,6 +100,7 @@ def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in
 
     member = signed_in(account)
     member.goto("/espace/")
+    member.get_by_role("link", name="Mon organisation", exact=True).click()
     member.get_by_role("link", name="Données et rapports").click()
     member.get_by_role("link", name=str(clinic)).click()
     expect(member.get_by_role("row", name="Thorax 1 0")).to_be_visible()

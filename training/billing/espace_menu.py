@@ -5,6 +5,7 @@ from django.urls import reverse
 
 from association.people.espace.registry import (
     EspacePanel,
+    Section,
     cached_per_request,
     register_entry,
     register_espace_panel,
@@ -37,4 +38,10 @@ def overdue_invoice_panels(request: HttpRequest) -> list[EspacePanel] | None:
     ]
 
 
-register_entry("Devis et factures", "espace_billing_documents", order=43, shown=has_billing_documents)
+register_entry(
+    "Devis et factures",
+    "espace_billing_documents",
+    Section.ORGANISATION,
+    order=43,
+    shown=has_billing_documents,
+)

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.text import capfirst
 
-from association.people.espace.registry import EspacePanel, register_entry, register_espace_panel
+from association.people.espace.registry import EspacePanel, Section, register_entry, register_espace_panel
 from cms.core.french import format_list
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
@@ -73,4 +73,4 @@ def upcoming_session_panels(request: HttpRequest) -> list[EspacePanel]:
     ]
 
 
-register_entry("Mes formations", "espace_trainings", order=49)
+register_entry("Mes formations", "espace_trainings", Section.TRAINING, order=49)

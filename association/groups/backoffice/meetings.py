@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 
 import django_filters
@@ -28,7 +28,7 @@ from association.groups.permissions import can_view_meeting_details
 from association.groups.rules.meetings import split_agenda
 from association.meetings.schedule import format_meeting_place, format_meeting_time
 from association.records.names import normalize_for_search
-from cms.backoffice import dashboard
+from cms.backoffice import dashboard, overview
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.filters import DateFilter, RelatedRecordsFilter
 from cms.backoffice.private_files import stored_file_response
@@ -373,3 +373,11 @@ def build_meetings_panel(
 
 def format_meeting_label(meeting: GroupMeeting) -> str:
     return f"{meeting.group}, {timezone.localtime(meeting.starts_at):%d/%m/%Y}"
+
+
+@overview.register_figure(permission="groups.view_groupmeeting", order=30)
+def count_held_meetings(today: date) -> overview.Figure:
+    held = GroupMeeting.objects.filter(state=State.HELD)
+    return overview.count_last_year(
+        "Réunions de groupes", held, "starts_at", today, "groupmeeting:index", state=State.HELD
+    )

@@ -142,7 +142,7 @@ class HealthReport(GroupReportView):
         return {"rows": self.form.rows()}
 
 
-@dashboard.register(permission="groups.report_workinggroup")
+@dashboard.register(permission="groups.report_workinggroup", priority=dashboard.Priority.LOW)
 def get_group_health_panel(user: User) -> dashboard.DashboardPanel:
     flagged = [row for row in get_group_health() if row.reasons]
     url = reverse("groups_health")

@@ -1,8 +1,9 @@
-"""Dashboard panels and quick links for pending membership tasks."""
+"""Dashboard panels and quick links for pending membership tasks, and the key figures of membership."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
+from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db.models import Exists, OuterRef, QuerySet
@@ -18,7 +19,7 @@ from association.membership.models import ChangeProposal, Confirmation, Due, Mem
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
 from association.organisations.models import Organisation
-from cms.backoffice import dashboard
+from cms.backoffice import dashboard, overview
 from cms.core.french import format_list
 
 if TYPE_CHECKING:
@@ -78,7 +79,7 @@ def describe_missing_requirements(membership: Membership) -> str:
     return f"{membership} : il manque {format_list(get_missing_requirements(membership) or ['une date'])}"
 
 
-@dashboard.register(permission="organisations.change_organisation")
+@dashboard.register(permission="organisations.change_organisation", priority=dashboard.Priority.LOW)
 def sites_without_parent_panel(user: User) -> dashboard.DashboardPanel:
     memberships = Membership.objects.active().filter(
         organisation__kind=Organisation.Kind.SITE, organisation__parent__isnull=True
@@ -87,7 +88,7 @@ def sites_without_parent_panel(user: User) -> dashboard.DashboardPanel:
     return dashboard.DashboardPanel("Sites membres sans entité juridique", memberships.count(), url)
 
 
-@dashboard.register(permission="organisations.change_organisation")
+@dashboard.register(permission="organisations.change_organisation", priority=dashboard.Priority.LOW)
 def members_without_coordinates_panel(user: User) -> dashboard.DashboardPanel:
     organisations = Organisation.objects.members().without_map_position()
     url = reverse("organisation:index", query={"membership": "member", "lost": "yes"})
@@ -124,7 +125,7 @@ def requested_people_changes_panel(user: User) -> dashboard.DashboardPanel:
     )
 
 
-@dashboard.register(permission="membership.change_representative")
+@dashboard.register(permission="membership.change_representative", priority=dashboard.Priority.LOW)
 def unrepresented_members_panel(user: User) -> dashboard.DashboardPanel:
     representatives = Representative.objects.active().filter(organisation=OuterRef("pk"))
     unrepresented = Organisation.objects.members().exclude(Exists(representatives)).defer("notes")
@@ -143,14 +144,14 @@ def build_representatives_panel(title: str, watch: str, **filters: bool) -> dash
     return build_list_panel(title, current, "representative:index", when="running", watch=watch)
 
 
-@dashboard.register(permission="membership.change_representative")
+@dashboard.register(permission="membership.change_representative", priority=dashboard.Priority.LOW)
 def departed_representatives_panel(user: User) -> dashboard.DashboardPanel:
     return build_representatives_panel(
         "Représentants qui n’exercent plus dans leur organisation", "left", is_affiliated=False
     )
 
 
-@dashboard.register(permission="membership.change_representative")
+@dashboard.register(permission="membership.change_representative", priority=dashboard.Priority.LOW)
 def representatives_without_email_panel(user: User) -> dashboard.DashboardPanel:
     return build_representatives_panel("Représentants sans adresse e-mail", "email", has_email=False)
 
@@ -165,3 +166,22 @@ dashboard.register_quick_link("Cotisations", "due:board", icon="tag", permission
 dashboard.register_quick_link(
     "Organisations", "organisation:index", icon="home", permission="organisations.change_organisation"
 )
+
+
+@overview.register_figure(permission="membership.view_membership", order=10)
+def count_members(today: date) -> overview.Figure:
+    value, previous = (Membership.objects.active(day).count() for day in (today, today - overview.ONE_YEAR))
+    url = reverse("membership:index", query={"status": Status.ACTIVE})
+    return overview.Figure("Membres", "à ce jour", value, previous, url)
+
+
+@overview.register_figure(permission="membership.view_due", order=20)
+def count_paid_dues(today: date) -> overview.Figure:
+    """Compare this year's paid dues with those of last year that were paid by the same date."""
+    value, previous = (
+        Due.objects.filter(year=day.year).in_state(DueState.PAID, on=day).count()
+        for day in (today, today - overview.ONE_YEAR)
+    )
+    query = {"year": today.year, "state": DueState.PAID}
+    url = reverse("due:index", query=query)
+    return overview.Figure("Cotisations payées", f"pour {today.year}, à ce jour", value, previous, url)

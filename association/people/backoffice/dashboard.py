@@ -10,7 +10,7 @@ from cms.core.dated import active_on_q
 from cms.core.dated import today as this_day
 
 
-@dashboard.register(permission="people.change_person")
+@dashboard.register(permission="people.change_person", priority=dashboard.Priority.LOW)
 def people_without_email_panel(user: User) -> dashboard.DashboardPanel:
     current_affiliations = Affiliation.objects.filter(active_on_q(), person=OuterRef("pk"))
     people = Person.objects.filter(Exists(current_affiliations), emails=None)
@@ -33,7 +33,7 @@ def pending_profiles_panel(user: User) -> dashboard.DashboardPanel:
     )
 
 
-@dashboard.register(permission="people.read_interestdeclaration")
+@dashboard.register(permission="people.read_interestdeclaration", priority=dashboard.Priority.BACKLOG)
 def expired_declarations_panel(user: User) -> dashboard.DashboardPanel:
     declared = InterestDeclaration.objects.filter(person=OuterRef("pk"))
     expired = Person.objects.filter(Exists(declared), ~Exists(declared.filter(valid_until__gt=this_day())))

@@ -46,15 +46,12 @@ class PersonalAreaMixin(LoginRequiredMixin):
         return get_linked_person(self.request.user)
 
     def get_context_data(self, **kwargs):
-        path = self.request.path
-        entries = registry.get_menu_entries(self.request)
-        current = max((entry.url for entry in entries if path.startswith(entry.url)), key=len, default="")
+        menu, tabs = registry.get_navigation(self.request)
         return super().get_context_data(**kwargs) | {
             "page_title": self.title,
             "person": self.person,
-            "space_menu": [
-                {"label": entry.label, "url": entry.url, "current": entry.url == current} for entry in entries
-            ],
+            "space_menu": menu,
+            "space_tabs": tabs,
         }
 
 

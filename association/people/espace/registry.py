@@ -1,7 +1,7 @@
 """The registry through which apps add menu entries and dashboard panels to Mon espace.
 
 Example:
-    register_entry("Mon organisation", "espace_organisation", order=40, shown=is_representative)
+    register_entry("Cotisations", "espace_dues", Section.ORGANISATION, order=40, shown=is_representative)
 
     @register_espace_panel(order=20)
     def convocations(request):
@@ -17,6 +17,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
+from enum import Enum
 from functools import wraps
 from typing import Any
 
@@ -37,10 +38,29 @@ class EspacePanel:
     is_urgent: bool = False
 
 
+class Section(Enum):
+    """The items of the menu, in order. The entries of a section are shown as tabs inside it."""
+
+    HOME = "Accueil"
+    ORGANISATION = "Mon organisation"
+    BOARDS = "Mes RCP"
+    GROUPS = "Mes groupes et instances"
+    TRAINING = "Mes formations"
+    ACCOUNT = "Mon compte"
+
+
+@dataclass(frozen=True)
+class MenuLink:
+    label: str
+    url: str
+    is_current: bool
+
+
 @dataclass(frozen=True)
 class EspaceMenuEntry:
     label: str
     url_name: str
+    section: Section
     order: int
     shown: Callable
 
@@ -67,10 +87,15 @@ def cached_per_request(function: Callable[[HttpRequest], Any]) -> Callable[[Http
 
 
 def register_entry(
-    label: str, url_name: str, *, order: int, shown: Callable[[HttpRequest], bool] = lambda request: True
+    label: str,
+    url_name: str,
+    section: Section,
+    *,
+    order: int,
+    shown: Callable[[HttpRequest], bool] = lambda request: True,
 ) -> None:
-    """Add an entry to the menu of Mon espace. It is displayed when `shown(request)` is true."""
-    _entries.append(EspaceMenuEntry(label, url_name, order, shown))
+    """Add a page to a section of Mon espace. It is displayed when `shown(request)` is true."""
+    _entries.append(EspaceMenuEntry(label, url_name, section, order, shown))
 
 
 def register_espace_panel(*, order: int) -> Callable[[Callable], Callable]:
@@ -83,9 +108,29 @@ def register_espace_panel(*, order: int) -> Callable[[Callable], Callable]:
     return add
 
 
-def get_menu_entries(request: HttpRequest) -> list[EspaceMenuEntry]:
-    """Return the menu entries visible to the user, in order."""
-    return [entry for entry in sorted(_entries, key=lambda entry: entry.order) if entry.shown(request)]
+def get_navigation(request: HttpRequest) -> tuple[list[MenuLink], list[MenuLink]]:
+    """Return the user's menu, and the tabs of the current section.
+
+    A section leads to its first visible entry. If it has only one, it takes that entry's label and has no
+    tabs.
+    """
+    entries = [entry for entry in sorted(_entries, key=lambda entry: entry.order) if entry.shown(request)]
+    current = max((entry.url for entry in entries if request.path.startswith(entry.url)), key=len, default="")
+    menu, tabs = [], []
+    for section in Section:
+        links = [
+            MenuLink(entry.label, entry.url, entry.url == current)
+            for entry in entries
+            if entry.section == section
+        ]
+        if len(links) <= 1:
+            menu += links
+            continue
+        is_current = any(link.is_current for link in links)
+        menu.append(MenuLink(section.value, links[0].url, is_current))
+        if is_current:
+            tabs = links
+    return menu, tabs
 
 
 def get_espace_panels(request: HttpRequest) -> tuple[list[EspacePanel], list[EspacePanel]]:

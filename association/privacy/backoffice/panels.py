@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from association.people.models import Person, User
 
 
-@dashboard.register(permission="privacy.decide_erasurerequest")
+@dashboard.register(permission="privacy.decide_erasurerequest", priority=dashboard.Priority.HIGH)
 def pending_erasures_panel(user: User) -> dashboard.DashboardPanel:
     pending = ErasureRequest.objects.filter(state=ErasureRequest.State.WAITING).order_by("due_on", "pk")
     soonest = list(pending[:5])

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
 
-@dashboard.register(permission="outbox.resolve_message")
+@dashboard.register(permission="outbox.resolve_message", priority=dashboard.Priority.HIGH)
 def uncertain_messages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     messages = Message.objects.filter(state=State.UNCERTAIN)
     return dashboard.DashboardPanel(
@@ -26,7 +26,7 @@ def uncertain_messages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     )
 
 
-@dashboard.register(permission="outbox.resolve_message")
+@dashboard.register(permission="outbox.resolve_message", priority=dashboard.Priority.HIGH)
 def blocked_messages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     messages = Message.objects.blocked()
     return dashboard.DashboardPanel(

@@ -81,10 +81,7 @@ MAX_PANEL_ROWS = 5
 
 @dashboard.register(permission="wagtailadmin.access_admin")
 def pages_to_review_panel(user: AbstractUser) -> dashboard.DashboardPanel:
-    """Build the dashboard panel of pages that await this user's review in a workflow.
-
-    It has no action buttons: Wagtail's own panel, lower on the dashboard, has them.
-    """
+    """Build the dashboard panel of pages that await this user's review in a workflow."""
     task_states = TaskState.objects.reviewable_by(user)
     oldest_states = task_states.order_by("started_at").prefetch_related("revision__content_object")[
         :MAX_PANEL_ROWS

@@ -1,7 +1,9 @@
 """Back-office views for site statistics: the traffic report and the historical figures."""
 
 from collections.abc import Callable
+from datetime import date
 
+from dateutil.relativedelta import relativedelta
 from django import forms
 from django.http import HttpResponseBadRequest
 from django.urls import reverse
@@ -12,7 +14,9 @@ from wagtail.admin.panels import FieldRowPanel
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
+from cms.backoffice import overview
 from cms.backoffice.viewsets import RecordViewSet
+from cms.core.french import french_date
 from cms.documents import exports
 from cms.site.traffic import figures
 from cms.site.traffic.models import HistoricalFigure, PageVisits
@@ -180,3 +184,13 @@ class TrafficReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
             "chosen": self.form.cleaned_data["periode"],
             "may_type": self.request.user.has_perm("traffic.add_historicalfigure"),
         }
+
+
+@overview.register_figure(permission="traffic.view_pagevisits", order=60)
+def count_visits(today: date) -> overview.Figure:
+    """Compare the last full month with the same month a year earlier."""
+    end = today.replace(day=1)
+    month = end - relativedelta(months=1)
+    previous, *_, last = figures.get_monthly_totals(figures.Period("", month - overview.ONE_YEAR, end))
+    period = f"en {french_date(month, 'F Y')}"
+    return overview.Figure("Visites du site", period, last.visits, previous.visits, reverse("traffic_report"))

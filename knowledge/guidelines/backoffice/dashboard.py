@@ -44,7 +44,7 @@ def overdue_guidelines(user: User) -> dashboard.DashboardPanel:
     )
 
 
-@dashboard.register(permission="knowledge.submit_guidelinelifecycle")
+@dashboard.register(permission="knowledge.submit_guidelinelifecycle", priority=dashboard.Priority.LOW)
 def guidelines_due_soon(user: User) -> dashboard.DashboardPanel:
     rows = GuidelineLifecycle.objects.filter(due_within_condition(DUE_SOON_MONTHS)).order_by(
         "current_version__review_due", "pk"

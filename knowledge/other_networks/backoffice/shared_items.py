@@ -183,7 +183,7 @@ class SharedItemViewSet(RecordViewSet):
 shared_item_viewset = SharedItemViewSet()
 
 
-@dashboard.register(permission="knowledge.change_shareditem")
+@dashboard.register(permission="knowledge.change_shareditem", priority=dashboard.Priority.LOW)
 def from_other_networks(user: User) -> dashboard.DashboardPanel:
     """Return the dashboard panel of other networks' publications that are not marked as seen."""
     new = SharedItem.objects.filter(is_seen=False)

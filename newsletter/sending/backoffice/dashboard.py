@@ -34,7 +34,7 @@ def campaigns_to_approve(user: User) -> dashboard.DashboardPanel:
     return _build_panel("Newsletters prêtes à envoyer", Campaign.objects.filter(state=State.PREPARED))
 
 
-@dashboard.register(permission="sending.approve_campaign")
+@dashboard.register(permission="sending.approve_campaign", priority=dashboard.Priority.HIGH)
 def campaigns_needing_attention(user: User) -> dashboard.DashboardPanel:
     stopped = Q(state=State.PAUSED) & ~Q(pause_reason="")
     waiting = Campaign.objects.filter(Q(state=State.SETTLING) | stopped)

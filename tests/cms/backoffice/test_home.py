@@ -1,6 +1,6 @@
 """The back-office dashboard: greeting, tasks and permissions."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
@@ -8,11 +8,14 @@ from django.utils import timezone
 from wagtail.models import Page
 
 from association.membership.services import memberships
-from cms.backoffice import dashboard
+from association.people.models import User
+from cms.backoffice import dashboard, overview
+from cms.backoffice.dashboard import Priority
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NewsIndexPage, NewsPage
 from tests.cms.backoffice.forms import shown
-from tests.factories import OrganisationFactory, candidate, founding_texts, member
+from tests.factories import OrganisationFactory, UserFactory, candidate, founding_texts, member
+from tests.steering import making as steering
 
 pytestmark = pytest.mark.django_db
 
@@ -104,8 +107,91 @@ def test_administrator_sees_tasks_of_unassigned_roles(client, staff):
     assert panel_title in home(client)
     staff(Role.MEMBERSHIP_ADMINISTRATOR)
     assert panel_title not in home(client)
-    assert "?equipe=1" in home(client)
-    assert panel_title in shown(client.get("/admin/?equipe=1"))
+    assert "?equipe=1" in client.get("/admin/taches/").text
+    assert panel_title in shown(client.get("/admin/taches/?equipe=1"))
+
+
+def register_panels(monkeypatch, *sources):
+    """Replace the registered panels by (title, priority, permission, is_urgent) tuples."""
+    monkeypatch.setattr(dashboard, "_panels", [])
+    for title, priority, permission, is_urgent in sources:
+        panel = dashboard.DashboardPanel(title, 1, "/", is_urgent=is_urgent)
+        dashboard.register(permission=permission, priority=priority)(lambda user, panel=panel: panel)
+
+
+def get_titles(client, url="/admin/"):
+    return [panel.title for panel in client.get(url).context["dashboard_panels"]]
+
+
+def test_home_shows_seven_tasks_by_priority_and_links_to_the_rest(staff_client, monkeypatch):
+    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    home(client)  # The first request loads the hooks, which register panels.
+    permission = "membership.decide_membership"
+    register_panels(
+        monkeypatch,
+        ("backlog", Priority.BACKLOG, permission, False),
+        ("low", Priority.LOW, permission, False),
+        *[("normal", Priority.NORMAL, permission, False)] * 5,
+        ("urgent", Priority.NORMAL, permission, True),
+        ("high", Priority.HIGH, permission, False),
+    )
+    first = ["high", "urgent", *["normal"] * 5]
+    assert get_titles(client) == first
+    assert get_titles(client, reverse("all_tasks")) == [*first, "low", "backlog"]
+
+
+def test_administrator_sees_only_urgent_high_priority_tasks_of_colleagues(staff_client, staff, monkeypatch):
+    staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    home(client)
+    permission = "membership.decide_membership"
+    register_panels(
+        monkeypatch,
+        ("high", Priority.HIGH, permission, False),
+        ("high and urgent", Priority.HIGH, permission, True),
+        ("urgent", Priority.NORMAL, permission, True),
+    )
+    [panel] = client.get("/admin/").context["dashboard_panels"]
+    assert (panel.title, panel.assigned_to) == ("high and urgent", Role.MEMBERSHIP_ADMINISTRATOR.label)
+
+
+def test_agreement_to_renew_is_a_task_of_its_owner_and_a_deadline(client, staff):
+    staff(Role.GOVERNANCE_SECRETARY)
+    director = staff(Role.NETWORK_ADMINISTRATOR)
+    client.force_login(director)
+    label = steering.agreement(kind="label", title="Label du réseau", last_on=steering.day(60))
+    [deadline] = client.get("/admin/").context["deadlines"]
+    assert (deadline.day, deadline.url) == (label.last_on, label.get_backoffice_url())
+    assert "Conventions à renouveler" not in get_titles(client)
+    label.owner = director
+    label.save()
+    assert get_titles(client)[0] == "Conventions à renouveler"
+
+
+def test_key_figures_are_for_administrators_and_match_their_list(staff_client):
+    member()
+    assert staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/").context["figures"] == []
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    [figure] = client.get("/admin/").context["figures"]
+    assert client.get(figure.url).context["items_count"] == figure.value == 1
+
+
+def test_yearly_figure_compares_two_periods_of_365_days():
+    for days in (0, 364, 365, 729, 729, 730):
+        UserFactory(date_joined=timezone.localtime().replace(hour=12) - timedelta(days=days))
+    figure = overview.count_last_year(
+        "Comptes", User.objects.all(), "date_joined", timezone.localdate(), "wagtailadmin_home"
+    )
+    assert (figure.value, figure.previous, figure.change_display) == (2, 3, "−1")
+
+
+@pytest.mark.parametrize(
+    ("role", "is_shown"), [(Role.COMMUNICATION_OFFICER, True), (Role.TRAINING_MANAGER, False)]
+)
+def test_wagtail_panels_are_only_for_page_editors(staff_client, role, is_shown):
+    names = [panel.name for panel in staff_client(role).get("/admin/").context["panels"]]
+    assert ("recent_edits" in names) == is_shown
+    assert "workflow_objects_to_moderate" not in names
 
 
 def test_governance_secretary_has_no_membership_quick_link(staff_client):

@@ -206,7 +206,7 @@ def test_only_employer_can_view_and_accept_its_documents(client, session):
     client.force_login(professional(7).user)
     assert client.get(url).status_code == 404
     client.force_login(representative.user)
-    assert "Devis et factures" in client.get(reverse("espace_home")).text
+    assert "Devis et factures" in client.get(reverse("espace_dues")).text
     page = client.get(reverse("espace_billing_documents")).text
     assert agreement.full_number in page
     assert client.get(url).content.startswith(b"%PDF")

@@ -378,7 +378,7 @@ def charters_to_publish_panel(user: User) -> dashboard.DashboardPanel:
     return _build_panel("Formations à mettre en ligne", waiting, "publier", state=State.SIGNED)
 
 
-@dashboard.register(permission="charter.change_fundingcharter")
+@dashboard.register(permission="charter.change_fundingcharter", priority=dashboard.Priority.HIGH)
 def expiring_charters_panel(user: User) -> dashboard.DashboardPanel:
     """List the published charters that expire soon or have expired, which takes their course offline."""
     day = this_day()

@@ -33,7 +33,7 @@ def needs_to_answer(user: User) -> dashboard.DashboardPanel:
     )
 
 
-@dashboard.register(permission="quality.change_complaint")
+@dashboard.register(permission="quality.change_complaint", priority=dashboard.Priority.HIGH)
 def complaints_to_answer(user: User) -> dashboard.DashboardPanel:
     waiting = Complaint.objects.filter(answered_on=None).order_by("received_on")
     oldest = list(waiting[:5])

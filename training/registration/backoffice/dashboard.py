@@ -1,13 +1,14 @@
-"""Dashboard panels for the registrations that need staff attention."""
+"""Dashboard panels for the registrations that need staff attention, and the key figure of training."""
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
 from django.utils import timezone
 
-from cms.backoffice import dashboard
+from cms.backoffice import dashboard, overview
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
@@ -50,3 +51,16 @@ def people_to_call_panel(user: User) -> dashboard.DashboardPanel:
 def _format_call_entry(registration: Registration) -> str:
     person = registration.person
     return ", ".join(filter(None, [str(person), person.phone, str(registration.session)]))
+
+
+@overview.register_figure(permission="registration.view_registration", order=40)
+def count_attendances(today: date) -> overview.Figure:
+    attended = Registration.objects.filter(state=State.ATTENDED)
+    return overview.count_last_year(
+        "Présences en formation",
+        attended,
+        "session__starts_at",
+        today,
+        "registration:index",
+        state=State.ATTENDED,
+    )

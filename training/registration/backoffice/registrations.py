@@ -6,10 +6,11 @@ from django.utils import timezone
 from django.utils.html import format_html
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.widgets import AdminDateInput
 
 from association.people.models import Profession
 from cms.backoffice.display import AbsoluteDateColumn
-from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter, checkbox_filter
+from cms.backoffice.filters import CHECKBOXES, DateFilter, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
 from training.billing.backoffice.detail_sections import get_fee_section
@@ -116,6 +117,12 @@ class RegistrationFilterSet(WagtailFilterSet):
         method="filter_when",
         empty_label="Toutes",
         choices=[("ahead", "À venir"), ("past", "Passées")],
+    )
+    since = DateFilter(
+        label="À partir du", field_name="session__starts_at", lookup_expr="date__gte", widget=AdminDateInput
+    )
+    until = DateFilter(
+        label="Jusqu’au", field_name="session__starts_at", lookup_expr="date__lte", widget=AdminDateInput
     )
 
     course = RelatedRecordsFilter(

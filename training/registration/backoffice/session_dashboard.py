@@ -11,7 +11,7 @@ from training.registration.backoffice.attendance_views import get_pending_sessio
 MAX_WEEK_SESSIONS, MAX_SESSIONS_TO_CLOSE = 4, 5
 
 
-@dashboard.register(permission="registration.change_registration")
+@dashboard.register(permission="registration.change_registration", priority=dashboard.Priority.HIGH)
 def sessions_this_week_panel(user):
     """List this week's sessions, each with its remaining tasks."""
     sessions = CourseSession.objects.this_week()

@@ -1,13 +1,14 @@
-"""The dashboard's quick links to meetings and bodies, and its panel of minutes to write or approve."""
+"""The dashboard's quick links to meetings and bodies, the minutes to write, and the dates of meetings."""
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING
 
 from django.urls import reverse
 
 from association.governance.models import Meeting
-from cms.backoffice import dashboard
+from cms.backoffice import dashboard, overview
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -38,3 +39,12 @@ def get_pending_minutes_panel(user: User) -> dashboard.DashboardPanel:
             for meeting in waiting[:MAX_LISTED_MEETINGS]
         ],
     )
+
+
+@overview.register_deadlines(permission="governance.view_meeting")
+def get_meeting_deadlines(today: date) -> list[overview.Deadline]:
+    meetings = Meeting.objects.filter(state__in=(State.DRAFT, State.CONVENED), starts_at__date__gte=today)
+    return [
+        overview.Deadline(meeting.day, meeting.body.short_name, meeting.title, meeting.get_backoffice_url())
+        for meeting in meetings.select_related("body").order_by("starts_at")[: overview.MAX_DEADLINES]
+    ]

@@ -27,7 +27,7 @@ MAX_UPCOMING_MEETINGS = 3
 URGENT_WITHIN = timedelta(days=3)
 
 
-@dashboard.register(permission="governance.change_meeting")
+@dashboard.register(permission="governance.change_meeting", priority=dashboard.Priority.HIGH)
 def get_next_meetings_panel(user: User) -> dashboard.DashboardPanel:
     """Build the panel: today's and overdue meetings first, then those with the nearest deadline."""
     meetings = Meeting.objects.filter(

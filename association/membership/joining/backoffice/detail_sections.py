@@ -124,7 +124,7 @@ def pending_applications_panel(user):
     )
 
 
-@dashboard.register(permission="membership.decide_exclusionprocedure")
+@dashboard.register(permission="membership.decide_exclusionprocedure", priority=dashboard.Priority.HIGH)
 def unrecorded_hearings_panel(user):
     """List the exclusion hearings that are past but whose outcome has not been recorded."""
     summoned = {"state": ExclusionState.SUMMONED}

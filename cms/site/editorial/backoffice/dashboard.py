@@ -47,7 +47,7 @@ def build_pages_panel(
     return dashboard.DashboardPanel(title, count, url, lines, **options)
 
 
-@dashboard.register(permission="editorial.switch_crisis")
+@dashboard.register(permission="editorial.switch_crisis", priority=dashboard.Priority.HIGH)
 def ongoing_crisis_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     """Show the crisis in progress, because its banner is easy to forget."""
     crises = Crisis.objects.filter(state=Crisis.State.ON)
@@ -97,7 +97,7 @@ def my_drafts_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     return build_pages_panel("Mes brouillons", pages, url, lambda page: page.draft_title)
 
 
-@dashboard.register(permission="wagtailcore.add_page")
+@dashboard.register(permission="wagtailcore.add_page", priority=dashboard.Priority.LOW)
 def scheduled_pages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     return build_pages_panel(
         "Publications programmées",
@@ -116,7 +116,7 @@ def expiring_pages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     )
 
 
-@dashboard.register(permission="wagtailcore.add_page")
+@dashboard.register(permission="wagtailcore.add_page", priority=dashboard.Priority.LOW)
 def dead_links_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     links = filter_dead_links(PageLink.objects.all())
     lines = [
@@ -126,7 +126,7 @@ def dead_links_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     return dashboard.DashboardPanel("Liens morts", links.count(), reverse("editorial_links"), lines)
 
 
-@dashboard.register(permission="wagtailcore.add_page")
+@dashboard.register(permission="wagtailcore.add_page", priority=dashboard.Priority.LOW)
 def images_without_description_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     images = filter_without_description(Image.objects.all())
     lines = [
@@ -138,7 +138,7 @@ def images_without_description_panel(user: AbstractUser) -> dashboard.DashboardP
     )
 
 
-@dashboard.register(permission="wagtailcore.publish_page")
+@dashboard.register(permission="wagtailcore.publish_page", priority=dashboard.Priority.LOW)
 def pages_without_owner_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     return build_pages_panel(
         "Pages sans responsable",

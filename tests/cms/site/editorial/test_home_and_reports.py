@@ -30,7 +30,7 @@ def page(site, title, **fields):
 
 def get_panels(client, user):
     client.force_login(user)
-    return {panel.title: panel for panel in client.get("/admin/").context["dashboard_panels"]}
+    return {panel.title: panel for panel in client.get("/admin/taches/").context["dashboard_panels"]}
 
 
 def create_editorial_tasks(site, editor, number=1):
