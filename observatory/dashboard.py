@@ -33,6 +33,13 @@ if TYPE_CHECKING:
 dashboard.register_quick_link(
     "Activité des RCP", "observatory_activity", icon="crosshairs", permission="observatory.add_extract"
 )
+dashboard.register_quick_link(
+    "Rapports d’activité",
+    "report:index",
+    icon="doc-full",
+    permission="observatory.change_report",
+    for_administrators=True,
+)
 
 
 @dashboard.register(permission="observatory.change_alert", priority=dashboard.Priority.HIGH)

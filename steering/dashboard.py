@@ -10,6 +10,17 @@ from cms.core.dated import today
 from cms.core.french import french_date
 from steering.models import Agreement, Call, PublicationSchedule, Step
 
+dashboard.register_quick_link(
+    "Conventions",
+    "agreement:index",
+    icon="doc-full",
+    permission="steering.change_agreement",
+    for_administrators=True,
+)
+dashboard.register_quick_link(
+    "Projets", "project:index", icon="tasks", permission="steering.change_project", for_administrators=True
+)
+
 
 @dashboard.register(permission="steering.change_agreement", priority=dashboard.Priority.HIGH)
 def agreements_to_renew_panel(user):

@@ -106,6 +106,7 @@ class QuickLink:
     target: str | Callable[[], str | None]
     icon: str
     permission: str
+    for_administrators: bool
 
     @property
     def url(self) -> str | None:
@@ -140,10 +141,18 @@ def register(
 
 
 def register_quick_link(
-    label: str, target: str | Callable[[], str | None], *, icon: str, permission: str
+    label: str,
+    target: str | Callable[[], str | None],
+    *,
+    icon: str,
+    permission: str,
+    for_administrators: bool = False,
 ) -> None:
-    """Add a button to the dashboard of the users who are responsible for a permission."""
-    _quick_links.append(QuickLink(label, target, icon, permission))
+    """Add a button to the dashboard of the users who are responsible for a permission.
+
+    With `for_administrators`, administrators get it even if a colleague is responsible.
+    """
+    _quick_links.append(QuickLink(label, target, icon, permission, for_administrators))
 
 
 def get_home_panels(user: AbstractUser, own: Collection[str], team: Collection[str]) -> list[DashboardPanel]:
@@ -199,10 +208,14 @@ def get_panels(
         )
 
 
-def get_quick_links(user: AbstractUser, permissions: Collection[str]) -> list[tuple[str, str, str]]:
-    """Return (label, URL, icon name) for the first quick links registered for the given permissions."""
+def get_quick_links(
+    user: AbstractUser, own: Collection[str], team: Collection[str]
+) -> list[tuple[str, str, str]]:
+    """Return (label, URL, icon name) for the user's first quick links. See `get_user_panels()`."""
     links = [
-        link for link in _quick_links if link.permission in permissions and _has_perm(user, link.permission)
+        link
+        for link in _quick_links
+        if link.permission in (team if link.for_administrators else own) and _has_perm(user, link.permission)
     ]
     return [(link.label, url, link.icon) for link in links if (url := link.url)][:MAX_QUICK_LINKS]
 

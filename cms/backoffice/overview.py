@@ -38,6 +38,7 @@ class Figure:
     #: The period counted, such as « sur 12 mois ».
     period: str
     value: int
+    #: Zero shows no trend, because it usually means that nothing was recorded yet.
     previous: int
     #: The list or the report that gives `value` again.
     url: str
