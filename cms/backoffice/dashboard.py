@@ -189,11 +189,7 @@ def get_panels(
     Within a priority, the user's own tasks come first. Then come panels with upcoming entries, urgent panels,
     and those whose permission is held by the fewest roles.
     """
-    sources = [
-        source
-        for source in _panels
-        if (source.permission in own or source.permission in wanted) and _has_perm(user, source.permission)
-    ]
+    sources = [source for source in _panels if source.permission in own or source.permission in wanted]
     sources.sort(key=lambda source: len(roles.get_roles_granted(source.permission)))
     for priority in priorities:
         panels = []
@@ -208,18 +204,7 @@ def get_panels(
         )
 
 
-def get_quick_links(
-    user: AbstractUser, own: Collection[str], team: Collection[str]
-) -> list[tuple[str, str, str]]:
-    """Return (label, URL, icon name) for the user's first quick links. See `get_user_panels()`."""
-    links = [
-        link
-        for link in _quick_links
-        if link.permission in (team if link.for_administrators else own) and _has_perm(user, link.permission)
-    ]
+def get_quick_links(own: Collection[str], team: Collection[str]) -> list[tuple[str, str, str]]:
+    """Return (label, URL, icon name) for the first quick links. See `get_user_panels()` for the arguments."""
+    links = [link for link in _quick_links if link.permission in (team if link.for_administrators else own)]
     return [(link.label, url, link.icon) for link in links if (url := link.url)][:MAX_QUICK_LINKS]
-
-
-def _has_perm(user: AbstractUser, permission: str) -> bool:
-    # Wagtail grants page permissions by subtree, which `has_perm()` does not see.
-    return permission in roles.PAGE_PERMISSIONS or user.has_perm(permission)

@@ -49,7 +49,7 @@ class TodayPanel(Component):
             "dashboard_panels": dashboard.get_home_panels(
                 self.user, self.own_permissions, self.team_permissions
             ),
-            "quick_links": dashboard.get_quick_links(self.user, self.own_permissions, self.team_permissions),
+            "quick_links": dashboard.get_quick_links(self.own_permissions, self.team_permissions),
             "figures": overview.get_figures(self.user, today) if is_administrator else [],
             "deadlines": overview.get_deadlines(self.user, today) if is_administrator else [],
         }

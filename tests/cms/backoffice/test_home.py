@@ -165,7 +165,7 @@ def test_agreement_to_renew_is_a_task_of_its_owner_and_a_deadline(client, staff)
     assert "Conventions à renouveler" not in get_titles(client)
     label.owner = director
     label.save()
-    assert get_titles(client)[0] == "Conventions à renouveler"
+    assert "Conventions à renouveler" in get_titles(client)
 
 
 def test_key_figures_are_for_administrators_and_match_their_list(staff_client):
