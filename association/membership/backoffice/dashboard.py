@@ -91,7 +91,7 @@ def sites_without_parent_panel(user: User) -> dashboard.DashboardPanel:
 @dashboard.register(permission="organisations.change_organisation", priority=dashboard.Priority.LOW)
 def members_without_coordinates_panel(user: User) -> dashboard.DashboardPanel:
     organisations = Organisation.objects.members().without_map_position()
-    url = reverse("organisation:index", query={"membership": "member", "lost": "yes"})
+    url = reverse("organisation:index", query={"membership": "member", "without_position": "yes"})
     return dashboard.DashboardPanel("Membres sans position sur la carte", organisations.count(), url)
 
 

@@ -189,8 +189,11 @@ class TrafficReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
 @overview.register_figure(permission="traffic.view_pagevisits", order=60)
 def count_visits(today: date) -> overview.Figure:
     """Compare the last full month with the same month a year earlier."""
-    end = today.replace(day=1)
-    month = end - relativedelta(months=1)
-    previous, *_, last = figures.get_monthly_totals(figures.Period("", month - overview.ONE_YEAR, end))
+    one_month = relativedelta(months=1)
+    month = today.replace(day=1) - one_month
+    value, previous = (
+        figures.get_monthly_totals(figures.Period("", start, start + one_month))[0].visits
+        for start in (month, month - overview.ONE_YEAR)
+    )
     period = f"en {french_date(month, 'F Y')}"
-    return overview.Figure("Visites du site", period, last.visits, previous.visits, reverse("traffic_report"))
+    return overview.Figure("Visites du site", period, value, previous, reverse("traffic_report"))
