@@ -238,7 +238,11 @@ def test_crisis_starts_survey_immediately_then_every_15_days(site):
     crisis = Crisis.objects.create(title="Crise", state="on", begun_at=factories.now())
     for _ in range(2):
         part.announce(crisis, None, None)
-    assert (len(written("ask")), part.describe_announcement(crisis, None), services.get_next_opening_date()) == (
+    assert (
+        len(written("ask")),
+        part.describe_announcement(crisis, None),
+        services.get_next_opening_date(),
+    ) == (
         1,
         [],
         on(16),
