@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
-from typing import Any
+from typing import TYPE_CHECKING, Any, TypedDict
 
 from django.db import transaction
 from django.db.models import OuterRef, Q, QuerySet, Subquery
@@ -18,6 +18,9 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.services import queue_email
 from cms.reminders import get_due_reminder
+
+if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
 
 LINK_FIELDS = ("company", "nature", "subject", "start_on", "end_on", "amount_band")
 REMINDERS = {"before": -EXPIRY_NOTICE_PERIOD, "on": timedelta(0)}
@@ -121,8 +124,16 @@ def get_own_declarations(user: User) -> QuerySet[InterestDeclaration]:
     )
 
 
-def annotate_latest_declaration(people: QuerySet[Person], on: date | None = None) -> QuerySet[Person]:
-    """Annotate `declaration_pk`, `declared_on` and `declared_until` from the latest declaration by a day."""
+class LatestDeclaration(TypedDict):
+    declaration_pk: int | None
+    declared_on: date | None
+    declared_until: date | None
+
+
+def annotate_latest_declaration(
+    people: QuerySet[Person], on: date | None = None
+) -> QuerySet[WithAnnotations[Person, LatestDeclaration]]:
+    """Annotate people with their latest declaration of interests by a day, today by default."""
     declarations = InterestDeclaration.objects.filter(person=OuterRef("pk"), declared_on__lte=on or today())
     latest_first = declarations.order_by("-declared_on", "-pk")
     return people.annotate(
