@@ -92,7 +92,7 @@ def is_dismissed_by(user: AbstractUser) -> bool:
     "modules",
     rank=1,
     permission="core.change_moduleswitch",
-    description="Newsletters, formations, instances… Gardez ce que votre réseau utilise : le reste disparaît "
+    description="Newsletters, formations, instances… Gardez ce que votre réseau utilise : le reste disparaît "
     "des menus.",
 )
 def has_chosen_modules() -> bool:

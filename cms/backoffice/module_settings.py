@@ -42,7 +42,7 @@ class ModulesForm(forms.Form):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         for module in Module:
-            requirement = f" Nécessite « {REQUIREMENTS[module].label} »." if module in REQUIREMENTS else ""
+            requirement = f" Nécessite « {REQUIREMENTS[module].label} »." if module in REQUIREMENTS else ""
             self.fields[module.value] = forms.BooleanField(
                 label=module.label,
                 help_text=modules.DESCRIPTIONS[module] + requirement,
@@ -77,5 +77,5 @@ class ModulesView(ActionView):
         for module, required in REQUIREMENTS.items():
             if data[module] and not data[required]:
                 messages.warning(
-                    self.request, f"Sans « {required.label} », le module « {module.label} » est désactivé."
+                    self.request, f"Sans « {required.label} », le module « {module.label} » est désactivé."
                 )

@@ -44,10 +44,10 @@ class Module(models.TextChoices):
 DESCRIPTIONS = {
     Module.NEWSLETTERS: "Rédiger et envoyer des newsletters, gérer les abonnés.",
     Module.GROUPS: "Membres, réunions, documents et travaux des groupes.",
-    Module.GOVERNANCE: "Assemblées, conseil et bureau : mandats, convocations, votes et procès-verbaux.",
+    Module.GOVERNANCE: "Assemblées, conseil et bureau : mandats, convocations, votes et procès-verbaux.",
     Module.TRAINING: "Catalogue, sessions, inscriptions, présences et certificats.",
     Module.QUALIOPI: "Preuves de l’audit, réclamations, aménagements et déclarations annuelles.",
-    Module.BILLING: "Appels de cotisation, paiements et reçus ; devis et factures des formations.",
+    Module.BILLING: "Appels de cotisation, paiements et reçus ; devis et factures des formations.",
     Module.GUIDELINES: "Relire et publier les référentiels et les fiches médicament.",
     Module.DIRECTORIES: "RCP, établissements autorisés et soins de support, avec leurs cartes.",
     Module.OBSERVATORY: "Activité des RCP, enquêtes, indicateurs et rapport d’activité.",

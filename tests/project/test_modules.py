@@ -18,6 +18,7 @@ from cms.mail.services import queue_raw_email
 from cms.ops.jobs import heartbeat, registry, runner
 from cms.ops.jobs.late_jobs import get_late_job_names
 from cms.ops.jobs.models import PeriodicJob, Worker
+from cms.site.editorial.models import PublishingRules
 from cms.site.search import index_rebuild
 from cms.site.search.models import SearchEntry
 from tests import factories
@@ -49,8 +50,8 @@ SAMPLES = {
 LINK = re.compile(
     r'(?:<a\b[^>]*?\shref="|url": ?"|<loc>)(?:https?://(?:testserver|localhost)[:\d]*)?(/[^"<#]*)'
 )
-#: The local mailbox shows e-mails that were written before the modules were switched off.
-IGNORED_PREFIXES = ("/static/", "/boite-locale/")
+#: The local mailbox shows earlier e-mails, and Wagtail's report lists the pages of every module.
+IGNORED_PREFIXES = ("/static/", "/media/", "/boite-locale/", "/admin/reports/aging-pages/")
 PUBLIC_URLS = ("/", "/sitemap.xml", "/api/v2/pages/?limit=50")
 PRIVATE_URLS = ("/admin/?equipe", "/espace/")
 
@@ -58,6 +59,7 @@ PRIVATE_URLS = ("/admin/?equipe", "/espace/")
 @pytest.fixture
 def superuser(built_world):
     """Return a superuser who also represents a member, and so has the most links."""
+    PublishingRules.load()
     user = factories.UserFactory(is_superuser=True)
     Person.objects.filter(pk=Representative.objects.active().first().person_id).update(user=user)
     return Visitor("superuser", user)
