@@ -64,6 +64,7 @@ PASSED_THROUGH = (
     "/accounts/adapter",
     "/cms/backoffice/csp",
     "/cms/backoffice/site_history",
+    "/cms/core/modules",
     "/cms/site/page_cache/database_writes",
     "/cms/site/pages/scheduled_publishing",
     "/cms/patches/",

@@ -1,13 +1,13 @@
 """The back-office lists of news and events, and the way into the page tree."""
 
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views import View
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, DateColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.ui.tables.pages import BulkActionsColumn, PageStatusColumn, PageTitleColumn
 from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.views.pages.listing import IndexView
@@ -53,6 +53,12 @@ class SectionIndexView(IndexView):
         options = self.model._meta
         return reverse("wagtailadmin_pages:add", args=[options.app_label, options.model_name, parent.pk])
 
+    def order_queryset(self, queryset: QuerySet) -> QuerySet:
+        """List the drafts, which have no date yet, above the latest news."""
+        if self.ordering == "-published_on":
+            return queryset.order_by(F("published_on").desc(nulls_first=True), "-pk")
+        return super().order_queryset(queryset)
+
     def search_queryset(self, queryset: QuerySet) -> QuerySet:
         """Search the titles without Wagtail's index, which cannot sort or filter by the page's own fields."""
         if not self.is_searching:
@@ -73,7 +79,6 @@ def make_columns(*own_columns: Column) -> list[Column]:
         BulkActionsColumn("bulk_actions"),
         PageTitleColumn("title", label="Titre", sort_key="title", classname="title"),
         *own_columns,
-        DateColumn("latest_revision_created_at", label="Modification", sort_key="latest_revision_created_at"),
         PageStatusColumn("status", label="Statut", sort_key="live"),
     ]
 
@@ -85,6 +90,7 @@ news_listing = SectionListingViewSet(
     icon="doc-full",
     columns=make_columns(Column("published_on", label="Date", sort_key="published_on")),
     list_filter=["live", "category"],
+    ordering="-published_on",
 )
 event_listing = SectionListingViewSet(
     "events",

@@ -16,10 +16,10 @@ from cms.mail import identity
 #: Maps each placeholder to the Identity attribute that replaces it.
 IDENTITY_PLACEHOLDERS = {
     "nom du réseau": "name",
-    "forme juridique du réseau": "legal",
-    "adresse postale du réseau": "postal",
-    "téléphone du réseau": "contact",
-    "adresse e-mail du réseau": "address",
+    "forme juridique du réseau": "legal_details",
+    "adresse postale du réseau": "postal_address",
+    "téléphone du réseau": "phone",
+    "adresse e-mail du réseau": "email",
 }
 IDENTITY_PLACEHOLDER_PATTERN = re.compile(rf"\[({'|'.join(IDENTITY_PLACEHOLDERS)})\]")
 UNFILLED_PLACEHOLDER_PATTERN = re.compile(r"\[à (?:compléter|vérifier)[^\[\]]*\]", re.IGNORECASE)

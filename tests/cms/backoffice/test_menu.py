@@ -8,7 +8,6 @@ from wagtail.contrib.settings.registry import registry as settings_registry
 
 from cms.backoffice.menu import get_screens
 from cms.backoffice.menu_tree import SECTIONS
-from cms.backoffice.module_settings import set_enabled_modules
 from cms.backoffice.roles import Role
 from cms.core.modules import Module
 from tests.factories import UserFactory
@@ -125,8 +124,8 @@ def test_subject_that_a_role_only_consults_is_searchable_but_not_in_its_sidebar(
     assert paths[reverse("course:index")] == ("Formations", "Catalogue")
 
 
-def test_screens_of_a_module_that_is_off_are_not_offered(staff):
-    set_enabled_modules(enabled=[Module.TRAINING])
+def test_screens_of_a_module_that_is_off_are_not_offered(staff, switch_off):
+    switch_off(Module.OBSERVATORY, Module.BILLING, Module.QUALIOPI)
     sidebar = get_sidebar(staff(Role.NETWORK_ADMINISTRATOR))
     assert "Observatoire" not in sidebar
     assert "Cotisations" not in sidebar["Adhérents"]

@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from cms.site.pages.models import EventIndexPage
+from cms.site.pages.models import EventIndexPage, NewsPage
 from tests.public_site import add, add_event, add_news, make_site
 
 
@@ -22,6 +22,12 @@ def test_news_list_links_to_the_form_of_a_new_item(officer, site):
     assert get_titles(response) == ["Nouvelle 0"]
     assert reverse("wagtailadmin_pages:add", args=["pages", "newspage", site.news.pk]) in response.text
     assert "Écrire une actualité" in response.text
+
+
+def test_news_list_shows_drafts_then_the_latest_news(officer, site):
+    site.news.add_child(instance=NewsPage(title="Brouillon", slug="brouillon", live=False))
+    add_news(site, 2)
+    assert get_titles(officer.get(reverse("news:index"))) == ["Brouillon", "Nouvelle 2", "Nouvelle 1"]
 
 
 def test_add_button_leads_to_site_sections_while_there_is_no_agenda(officer, site):
