@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
-from django.http import HttpRequest
 from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem, help_menu
 
 from cms.backoffice.menu_tree import HELP, SECTIONS
 from cms.backoffice.screens import Screen, Section
+from cms.backoffice.views.base import AuthenticatedRequest
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -32,7 +32,7 @@ class ScreenLink(NamedTuple):
     keywords: str
 
 
-def get_screens(request: HttpRequest) -> list[ScreenLink]:
+def get_screens(request: AuthenticatedRequest) -> list[ScreenLink]:
     """Return every screen that the user may open, in the order of the menu."""
     return [
         ScreenLink(
@@ -47,7 +47,7 @@ def get_screens(request: HttpRequest) -> list[ScreenLink]:
     ]
 
 
-def get_tabs(request: HttpRequest) -> list[Screen]:
+def get_tabs(request: AuthenticatedRequest) -> list[Screen]:
     """Return the screens of the subject that the request displays, if the user may open several of them."""
     for section in SECTIONS:
         for subject in section.subjects:
@@ -57,7 +57,7 @@ def get_tabs(request: HttpRequest) -> list[Screen]:
     return []
 
 
-def build_sidebar(request: HttpRequest) -> list[MenuItem]:
+def build_sidebar(request: AuthenticatedRequest) -> list[MenuItem]:
     """Return the top-level items of Wagtail's sidebar, without the sections that would be empty."""
     items: list[MenuItem] = []
     for rank, section in enumerate(SECTIONS):
