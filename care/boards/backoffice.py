@@ -21,6 +21,7 @@ from care.models import BoardCode, BoardSession, CentreAttachment, TumorBoard, Y
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import RelatedRecordsFilter
+from cms.backoffice.search import Number
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -123,8 +124,9 @@ class BoardFilterSet(EntryFilterSet):
 
 class BoardViewSet(EntryViewSet):
     model = TumorBoard
+    search_numbers = (Number.reference("R"),)
+    search_order = 65
     icon = "group"
-    menu_label = "RCP"
     add_label = "Ajouter une RCP"
     entry_form = StaffBoardForm
     inspect_view_class = BoardDetailView
@@ -204,7 +206,6 @@ class BoardViewSet(EntryViewSet):
 
 class BoardCodeViewSet(VocabularyViewSet):
     model = BoardCode
-    menu_label = "Codes et quorums"
     own_fields = ("required", "ended_on", "successor")
     select_related = ("successor",)
 
@@ -234,7 +235,6 @@ class RequestReviewsView(ActionView):
 class YearlyReviewViewSet(RecordViewSet):
     model = YearlyReview
     icon = "clipboard-list"
-    menu_label = "Bilans annuels"
     add_label = RequestReviewsView.label
     add_view_class = RequestReviewsView
     edit_enabled = False

@@ -261,14 +261,13 @@ class MeetingViewSet(RecordViewSet):
 
     model = GroupMeeting
     icon = "date"
-    menu_label = "Réunions"
-    menu_order = 300
     edit_enabled = False
     add_label = "Préparer une réunion"
     add_view_class = PlanView
     inspect_view_class = MeetingInspectView
     filterset_class = MeetingFilterSet
     search_fields = ("title", "group__name")
+    search_order = 55
     ordering = ("-starts_at", "-pk")
     transitions = TRANSITIONS
     form_fields = []

@@ -12,6 +12,7 @@ from association.people.backoffice.fields import validate_not_impostor
 from association.people.backoffice.new_person import NewPersonForm
 from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core import audit
@@ -81,7 +82,6 @@ class TrainerViewSet(RecordViewSet):
 
     model = Trainer
     icon = "user"
-    menu_order = 300
     add_label = "Ajouter un intervenant"
     inspect_view_class = TrainerInspectView
     search_fields = ("person__search_text", "qualifications")
@@ -128,9 +128,9 @@ class TrainerChooserViewSet(RecordChooserViewSet):
 class ProviderViewSet(RecordViewSet):
     model = TrainingProvider
     icon = "home"
-    menu_order = 400
     add_label = "Ajouter un organisme de formation"
     search_fields = ("name", "nda_number")
+    search_numbers = (Number.stored_in("nda_number"), Number.stored_in("dpc_number"))
     ordering = ("-is_network", "name")
     panels = [
         "name",

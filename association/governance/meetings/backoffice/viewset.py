@@ -112,8 +112,6 @@ class MeetingViewSet(RecordViewSet):
 
     model = Meeting
     icon = "date"
-    menu_label = "Séances"
-    menu_order = 100
     edit_enabled = False
     add_label = "Préparer une séance"
     add_view_class = actions.PlanView
@@ -121,6 +119,7 @@ class MeetingViewSet(RecordViewSet):
     inspect_template_name = "backoffice/governance/meetings/detail.html"
     filterset_class = MeetingFilterSet
     search_fields = ("title", "body__name", "body__short_name")
+    search_order = 55
     ordering = ("-starts_at", "-pk")
     form_fields = []
     transitions = (

@@ -200,8 +200,6 @@ def format_answers_link(campaign: ConfirmationCampaign, college: int | None, lab
 class CampaignViewSet(RecordViewSet):
     model = ConfirmationCampaign
     icon = "circle-check"
-    menu_label = "Confirmations annuelles"
-    menu_order = 265
     edit_enabled = False
     add_label = "Ouvrir la confirmation annuelle"
     add_view_class = OpenView
@@ -321,8 +319,6 @@ class ConfirmationViewSet(RecordViewSet):
 
     model = Confirmation
     icon = "form"
-    menu_label = "Réponses des adhérents"
-    menu_order = 266
     add_enabled = edit_enabled = False
     inspect_view_class = ConfirmationInspectView
     filterset_class = ConfirmationFilterSet
@@ -360,9 +356,6 @@ class ConfirmationViewSet(RecordViewSet):
     def get_queryset(self, request):
         related = ("organisation", "campaign", "proposal", "recipient")
         return Confirmation.objects.with_progress().with_college().select_related(*related)
-
-    def search(self, queryset, text):
-        return queryset.filter(organisation__in=Organisation.objects.matching(text))
 
 
 confirmation_campaign_viewset = CampaignViewSet()

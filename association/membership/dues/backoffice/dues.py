@@ -16,6 +16,7 @@ from association.organisations.models import Organisation
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
+from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
@@ -177,13 +178,17 @@ class DueViewSet(RecordViewSet):
 
     model = Due
     icon = "tag"
-    menu_label = "Cotisations"
-    menu_order = 220
     add_enabled = edit_enabled = False
     index_view_class = DueIndexView
     inspect_view_class = DueInspectView
     filterset_class = DueFilterSet
     search_fields = ("membership__organisation__search_text",)
+    search_numbers = (
+        Number(r"C(?P<year>\d{4})(?P<pk>\d{5,9})"),
+        Number(r"(?P<payments__receipt__book>\d{4})(?P<payments__receipt__number>\d{4,5})"),
+        Number.stored_in("payments__reference"),
+    )
+    search_order = 90
     ordering = ("-year", "membership__organisation__search_text", "pk")
     transitions = dues_actions.TRANSITIONS
     form_fields = []
@@ -225,9 +230,6 @@ class DueViewSet(RecordViewSet):
             Due.objects.with_account().select_related("membership__organisation", "college")
         )
 
-    def search(self, queryset, text):
-        return queryset.filter(membership__organisation__in=Organisation.objects.matching(text))
-
     def get_urlpatterns(self):
         view = self.construct_view
         return [
@@ -247,8 +249,6 @@ class DueViewSet(RecordViewSet):
 class DuesRateViewSet(RecordViewSet):
     model = DuesRate
     icon = "list-ol"
-    menu_label = "Montants des cotisations"
-    menu_order = 225
     add_label = "Fixer un montant"
     select_related = ("college",)
     ordering = ("-year", "college__order", "pk")
