@@ -11,5 +11,5 @@ audit.register(
         "backoffice.forget": "Suppression définitive",
     }
 )
-for app_label in ("imports", "outbox", "security"):
+for app_label in ("core", "imports", "outbox", "security"):
     audit.register_app(app_label)
