@@ -6,6 +6,10 @@ BENCH := .ci/with-postgres $(BIN)/python -m benchmarks
 help-benchmarks:
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-20s %s\n", $$1, $$2}' benchmarks/benchmarks.mk
 
+.PHONY: bench-backoffice
+bench-backoffice: $(VENV)/.dev ## Every entry of the back-office menu on the demonstration, beside a bare view
+	$(BIN)/python -m benchmarks.bench_backoffice
+
 .PHONY: bench-backup
 bench-backup: $(VENV)/.dev ## Backup and restore of 50,000 people, beside dumpdata and a bare copy
 	$(BENCH).bench_backup

@@ -18,6 +18,7 @@ pytestmark = pytest.mark.postgresql
 #: {benchmark: {path in its last output line: value}}. Benchmarks that request pages also check each status
 #: code, and that the query count is the same at both sizes.
 EXPECTED = {
+    "backoffice": {},
     "backup": {"people": 100, "files": 4, "identical": True},
     "care": {},
     "catalogue": {},
