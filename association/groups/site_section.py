@@ -8,7 +8,7 @@ site_sections.register(
         GroupsPage,
         title="Groupes de travail",
         slug="groupes",
-        description="Les groupes, leur mission et ce qu’ils ont produit : elle se tient à jour seule.",
+        description="Les groupes, leur mission et leurs travaux, mis à jour automatiquement.",
         order=15,
         in_menus=True,
     )

@@ -41,7 +41,7 @@ def format_coordinates(organisation: Organisation) -> str:
 POSTAL_ADDRESS_FIELDS = ("street", "address_extra", "postcode", "city", "department")
 MERGE_FIELDS = (
     MergeField("display_name", "Nom affiché", ("display_name",)),
-    MergeField("name", "Nom reçu", ("name",)),
+    MergeField("name", "Raison sociale", ("name",)),
     MergeField("short_name", "Sigle", ("short_name",)),
     MergeField("kind", "Nature et entité juridique", ("kind", "parent")),
     MergeField("type", "Type", ("type",)),
@@ -63,7 +63,7 @@ MERGE_FIELDS = (
     MergeField("closed_on", "Fermée le", ("closed_on",)),
     MergeField("suspension", "Activité suspendue", ("suspended_from", "suspended_until")),
     MergeField(
-        "manual_fields", "Tenu à la main", ("manual_fields",), display=Organisation.describe_manual_fields
+        "manual_fields", "Champs protégés", ("manual_fields",), display=Organisation.describe_manual_fields
     ),
     MergeField("source", "Source", ("source", "source_date")),
     MergeField("notes", "Notes internes", ("notes",), can_keep_both=True),
@@ -89,12 +89,14 @@ def get_merge_obstacles(survivor: Organisation, absorbed: Organisation, values: 
     if survivor.parent_id == absorbed.pk or absorbed.parent_id == survivor.pk:
         messages.append("L’une dépend de l’autre : ce sont un site et son entité juridique.")
     elif Membership.objects.filter(organisation__in=both_ids, merged_into__in=both_ids).exists():
-        messages.append("L’adhésion de l’une a été reprise par l’autre : ce sont deux organisations.")
+        messages.append(
+            "L’adhésion de l’une a été reprise par l’autre : ce sont deux organisations distinctes."
+        )
     if values["kind"] != LEGAL_ENTITY and Organisation.objects.filter(parent__in=both_ids).exists():
-        messages.append("Des sites sont rattachés : la fiche gardée doit rester une entité juridique.")
+        messages.append("Des sites sont rattachés : la fiche conservée doit rester une entité juridique.")
     if values["parent_id"] and Membership.objects.open().filter(organisation__in=both_ids).exists():
         messages.append(
-            "Une adhésion est en cours : la fiche gardée ne peut pas devenir le site d’une autre entité."
+            "Une adhésion est en cours : la fiche conservée ne peut pas devenir le site d’une autre entité."
         )
     return messages
 
@@ -105,7 +107,9 @@ def plan_proposals_merge(sides: MergeSides) -> list:
         any(row.state == "waiting" for row in rows) for rows in (sides.survivor_rows, sides.absorbed_rows)
     ]
     if all(waiting):
-        return [Obstacle("Deux propositions de modification attendent : répondez d’abord à l’une d’elles.")]
+        return [
+            Obstacle("Deux propositions de modification sont en attente : répondez d’abord à l’une d’elles.")
+        ]
     return move_all_rows(sides)
 
 
@@ -124,7 +128,9 @@ def plan_confirmations_merge(sides: MergeSides) -> list:
         moved.append(row)
         if duplicate:
             drops.append(Drop(duplicate, into=row))
-    collisions = [ConflictNotice(f"« {drop.row} » est notée deux fois : une seule reste.") for drop in drops]
+    collisions = [
+        ConflictNotice(f"« {drop.row} » est en double : une seule est conservée.") for drop in drops
+    ]
     return [*drops, *([Move(moved)] if moved else []), *collisions]
 
 
@@ -174,7 +180,7 @@ def plan_affiliations_merge(sides: MergeSides) -> list:
         number = len(duplicates)
         people_label = f"de {duplicates[0].row.person}" if number == 1 else f"de {number} personnes"
         steps.append(
-            ConflictNotice(f"L’affiliation {people_label} est notée dans les deux : une seule reste.")
+            ConflictNotice(f"Le poste {people_label} figure sur les deux fiches : un seul est conservé.")
         )
     return steps
 
@@ -182,7 +188,7 @@ def plan_affiliations_merge(sides: MergeSides) -> list:
 def plan_partnerships_merge(sides: MergeSides) -> list:
     periods = merge_periods(sides, key=lambda row: row.kind, fill=("subject",))
     collisions = [
-        ConflictNotice(f"« {period.row.get_kind_display()} » est noté deux fois : un seul reste.")
+        ConflictNotice(f"« {period.row.get_kind_display()} » est en double : un seul est conservé.")
         for period in periods
         if period.dropped
     ]
@@ -259,8 +265,8 @@ RELATIONS = (
         "organisation",
         plan_affiliations_merge,
         related=("person",),
-        singular="affiliation",
-        plural="affiliations",
+        singular="poste",
+        plural="postes",
     ),
 )
 
@@ -310,7 +316,7 @@ registry.register(
         snapshot=lambda survivor, absorbed: get_unexpired_terms([survivor.pk, absorbed.pk]),
         after_merge=lambda survivor, before: notify_previous_holders(before, merged_into=survivor.pk),
         after_undo=lambda survivor, absorbed, before, merged_at: notify_previous_holders(before),
-        notification_text="Si l’une des deux est ou fut membre, son représentant titulaire "
+        notification_text="Si l’une des deux est ou a été membre, son représentant titulaire "
         "est prévenu par e-mail.",
         select_related=("type", "parent", "department"),
     )

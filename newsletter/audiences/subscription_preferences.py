@@ -91,7 +91,7 @@ class SubscriptionPreferencesMixin:
                 source=self.source,
                 user=user,
             )
-            messages.success(request, "C’est noté : vous ne recevrez plus aucune lettre.")
+            messages.success(request, "Votre choix est enregistré : vous ne recevrez plus aucune newsletter.")
             return self.get_success_response()
         selected_ids, preferences = (
             set(request.POST.getlist("newsletters")),
@@ -135,6 +135,7 @@ class SubscriptionPreferencesMixin:
             request_subscription(newsletter=newsletter, address=self.address)
         messages.success(
             self.request,
-            "Un message part à votre adresse pour chaque lettre cochée : suivez son lien pour confirmer.",
+            "Vous allez recevoir un e-mail pour chaque newsletter cochée : cliquez sur son lien pour "
+            "confirmer.",
         )
         return self.get_success_response()

@@ -23,7 +23,8 @@ declare_table(
     "charter.ProgrammeInterest",
     "Mesures prises pour les liens d’intérêts de la personne, par formation",
     purpose=PURPOSE,
-    retention="Aussi longtemps que le dossier de financement ; l’adresse e-mail est supprimée en cas d’effacement",
+    retention="Aussi longtemps que le dossier de financement ; l’adresse e-mail est supprimée en "
+    "cas d’effacement",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     export_columns={

@@ -24,7 +24,7 @@ def make_time_field(label: str) -> forms.TimeField:
 
 class MeetingForm(forms.Form):
     title = forms.CharField(label="Objet", max_length=150)
-    day = NativeDateField("Jour")
+    day = NativeDateField("Date")
     begins = make_time_field("De")
     ends = make_time_field("À")
     mode = forms.ChoiceField(label="Modalité", choices=GroupMeeting.Mode.choices)
@@ -45,7 +45,7 @@ class MeetingForm(forms.Form):
         """Replace the day and the two times with `starts_at` and `ends_at`, which the services take."""
         data = super().clean()
         if data.get("begins") and data.get("ends") and data["ends"] <= data["begins"]:
-            self.add_error("ends", "La réunion finit après son début.")
+            self.add_error("ends", "L’heure de fin doit être postérieure à l’heure de début.")
         if not self.errors:
             data["starts_at"], data["ends_at"] = make_datetime_range(
                 data.pop("day"), data.pop("begins"), data.pop("ends")
@@ -55,7 +55,7 @@ class MeetingForm(forms.Form):
 
 class CancelForm(forms.Form):
     reason = forms.CharField(
-        label="Pourquoi", max_length=300, help_text="Les personnes convoquées le liront dans le message."
+        label="Motif", max_length=300, help_text="Ce motif figurera dans l’e-mail d’annulation."
     )
 
 
@@ -63,12 +63,12 @@ class AttendanceForm(attendance_form.AttendanceForm):
     """The attendance form, with one extra attendee identified by exact e-mail address or RPPS number."""
 
     extra_attendee = forms.CharField(
-        label="Autre personne venue : son e-mail ou n° RPPS",
+        label="Autre participant (adresse e-mail ou n° RPPS)",
         max_length=254,
         required=False,
     )
     extra_attendee_presence = forms.ChoiceField(
-        label="Elle était", choices=attendance_form.PRESENT_CHOICES, required=False
+        label="Présence de ce participant", choices=attendance_form.PRESENT_CHOICES, required=False
     )
 
     def clean(self):
@@ -92,7 +92,7 @@ class AttendanceForm(attendance_form.AttendanceForm):
 class CorrectionForm(forms.Form):
     """The form that asks what a new version of the minutes corrects."""
 
-    correction = forms.CharField(label="Ce que cette version corrige", max_length=300)
+    correction = forms.CharField(label="Objet de la correction", max_length=300)
 
 
 class DecisionForm(forms.Form):
@@ -103,7 +103,7 @@ class DecisionForm(forms.Form):
         validators=[max_lines_validator(50)],
         widget=forms.Textarea(attrs={"rows": 2}),
     )
-    method = forms.ChoiceField(label="Comment", choices=Decision.Method.choices, required=False)
+    method = forms.ChoiceField(label="Mode de décision", choices=Decision.Method.choices, required=False)
 
 
 class NumberedDecisionFormSet(forms.BaseFormSet):
@@ -113,7 +113,7 @@ class NumberedDecisionFormSet(forms.BaseFormSet):
         super().add_fields(form, index)
         if index is not None:
             form.fields["text"].label = f"Décision n° {index + 1}"
-            form.fields["method"].label = f"Comment la n° {index + 1} fut prise"
+            form.fields["method"].label = f"Mode de la décision n° {index + 1}"
 
 
 DecisionFormSet = forms.formset_factory(
@@ -135,7 +135,7 @@ class MeetingNotesForm(NotesForm):
         max_length=50_000,
         validators=[max_lines_validator(1000)],
         widget=forms.Textarea(attrs={"rows": 8}),
-        help_text="Ce qui a été dit, sans aucune donnée de patient.",
+        help_text="Résumé des débats. N’indiquez aucune donnée de patient.",
     )
 
     def __init__(self, *args, decisions, **kwargs):

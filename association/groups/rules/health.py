@@ -28,7 +28,7 @@ class HealthWarningKind(StrEnum):
 LABELS = {
     HealthWarningKind.MEETING: "Sans réunion depuis un an",
     HealthWarningKind.LEAD: "Animation à renouveler",
-    HealthWarningKind.SILENT: "Membres silencieux",
+    HealthWarningKind.SILENT: "Membres inactifs",
     HealthWarningKind.ACTION: "Actions en retard",
     HealthWarningKind.DISCIPLINE: "Disciplines manquantes",
 }
@@ -93,7 +93,7 @@ def _check_last_meeting(data: GroupHealthData, on: date) -> list[HealthWarning]:
     if last is None or last > on - MAX_TIME_WITHOUT_MEETING:
         return []
     if data.last_meeting_on is None:
-        return [HealthWarning(HealthWarningKind.MEETING, "Jamais réuni")]
+        return [HealthWarning(HealthWarningKind.MEETING, "Aucune réunion tenue")]
     return [HealthWarning(HealthWarningKind.MEETING, f"Pas de réunion depuis le {format_short_date(last)}")]
 
 
@@ -147,7 +147,7 @@ def _check_silent_members(data: GroupHealthData) -> list[HealthWarning]:
     return [
         HealthWarning(
             HealthWarningKind.SILENT,
-            format_count(len(data.silent_members), "membre silencieux"),
+            format_count(len(data.silent_members), "membre inactif"),
             tuple(data.silent_members),
         )
     ]

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 prefer_email_view = profile.EmailActionView.as_view(
-    service=emails.set_preferred_email, success_message="C’est l’adresse à utiliser."
+    service=emails.set_preferred_email, success_message="Votre adresse préférée est enregistrée."
 )
 remove_email_view = profile.EmailActionView.as_view(
     service=emails.remove_email, success_message="L’adresse est retirée."
@@ -29,7 +29,7 @@ def resend_verification(*, email: PersonEmail, user: User) -> None:
 
 
 resend_verification_view = profile.EmailActionView.as_view(
-    service=resend_verification, success_message="Un autre message est écrit à cette adresse."
+    service=resend_verification, success_message="Un nouvel e-mail est envoyé à cette adresse."
 )
 
 urlpatterns = [

@@ -41,15 +41,15 @@ class PeopleFormat(RecordFormat):
     name = "people"
     label = "Personnes (notre tableur)"
     description = (
-        "Les personnes et leurs postes, un poste par ligne. Une ligne retrouve sa fiche par la référence, "
-        "sinon le n° RPPS, l’adresse e-mail, ou le nom et l’organisation. Les organisations doivent déjà "
-        "être enregistrées. Aucun compte n’est ouvert."
+        "Importe les personnes et leurs postes, un poste par ligne. Chaque fiche est identifiée par sa "
+        "référence, sinon par le n° RPPS, l’adresse e-mail, ou le nom et l’organisation. Les organisations "
+        "doivent déjà être enregistrées. Aucun compte n’est créé."
     )
     model = Person
     resource_class = PersonResource
     is_exportable = True
     can_export_as_of_date = True
-    singular_noun, plural_noun = "personne ou affiliation", "personnes ou affiliations"
+    singular_noun, plural_noun = "personne ou poste", "personnes ou postes"
     is_noun_feminine = True
     icon = "user"
 
@@ -94,7 +94,10 @@ class PeopleFormat(RecordFormat):
             ) and earlier_plan.identity.startswith(RPPS_IDENTITY_PREFIX)
             if both_exist or (both_have_rpps and plan.identity != earlier_plan.identity):
                 return ""
-            return f"Sans doute la personne de la ligne {line}, sans référence, numéro ni adresse qui le dise"
+            return (
+                f"Sans doute la personne de la ligne {line}, sans référence, numéro ni adresse pour le "
+                "confirmer"
+            )
         changes, earlier_changes = plan.fields | plan.lists, earlier_plan.fields | earlier_plan.lists
         if differing := [
             name
@@ -103,7 +106,7 @@ class PeopleFormat(RecordFormat):
         ]:
             columns = PersonResource().fields
             names = format_list([f"« {columns[name].column_name} »" for name in differing])
-            return f"La ligne {line} dit autre chose de cette personne, dans {names}"
+            return f"La ligne {line} donne d’autres valeurs pour cette personne, dans {names}"
         if plan.post and earlier_plan.post:
             return (
                 f"Même poste qu’à la ligne {line}"
@@ -226,7 +229,7 @@ class PersonReader(LineReader):
         if person and organisation and person.has_departed(cells.get("end_on")):
             line_result.add_error(person.departure_message)
         if person and person.is_erased:
-            line_result.add_error("Cette fiche est effacée : elle ne se modifie plus.")
+            line_result.add_error("Cette fiche est effacée : elle ne peut plus être modifiée.")
         elif cells.get("source") == Person.ERASED:
             line_result.add_error(Person.RESERVED_SOURCE_MESSAGE, "Source")
         identities = _get_identities(cells)
@@ -248,9 +251,9 @@ class PersonReader(LineReader):
         self, plan: PersonPlan, cells: dict, person: Person | None, line_result: LineResult
     ) -> None:
         if not cells.get("last_name") and (person is None or "last_name" in cells):
-            line_result.add_error("Une personne a un nom.", "Nom")
+            line_result.add_error("Le nom est obligatoire.", "Nom")
         elif person is None and not cells.get("first_name"):
-            line_result.add_warning("Sans prénom : est-ce son seul nom ?", "Prénom")
+            line_result.add_warning("Le prénom est vide : vérifiez qu’il ne s’agit pas d’un oubli.", "Prénom")
         for name in (*TEXT_FIELDS, "palliative_care"):
             current = getattr(person, name, None)
             if name in cells and not _is_same_value(name, cells[name], current):
@@ -260,7 +263,8 @@ class PersonReader(LineReader):
                 plan.fields["rpps"] = [None, rpps]
             elif person.rpps != rpps:
                 line_result.add_error(
-                    f"La fiche de « {person} » ({person.reference}) a un autre n° RPPS : il se corrige là.",
+                    f"La fiche de « {person} » ({person.reference}) a un autre n° RPPS : corrigez-le sur "
+                    "cette fiche.",
                     "N° RPPS",
                     rpps,
                 )
@@ -286,8 +290,8 @@ class PersonReader(LineReader):
             and person.preferred_contact.is_unverified_third_party
         ):
             line_result.add_warning(
-                f"Le réseau ne lui écrira plus à {person.preferred_email}, que seul un adhérent ou un "
-                "candidat a donnée : un message l’y dira.",
+                f"Le réseau ne lui écrira plus à {person.preferred_email}, adresse fournie uniquement par "
+                "un adhérent ou un candidat. Un e-mail y sera envoyé pour le signaler.",
                 "Adresses e-mail",
             )
         for address in plan.emails:
@@ -381,6 +385,6 @@ def _describe_affiliation(affiliation: dict, columns: Mapping[str, Column]) -> l
         parts.append(dict(Affiliation.PracticeMode.choices).get(affiliation["practice_mode"]))
         parts.append(format_since(date.fromisoformat(affiliation["start_on"])))
         parts.append(affiliation["end_on"] and f"jusqu’au {columns['end_on'].display(affiliation['end_on'])}")
-        return [("Affiliation", "", ", ".join(filter(None, parts)))]
+        return [("Poste", "", ", ".join(filter(None, parts)))]
     shown = format_changes_for_display(affiliation["changes"], columns)
     return [(f"{affiliation['name']} : {columns[name].column_name}", *pair) for name, pair in shown.items()]

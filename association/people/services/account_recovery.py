@@ -41,7 +41,8 @@ def recover_account(
     remaining_addresses = get_sign_in_addresses(user) & set(confirmed_addresses)
     if not remaining_addresses:
         raise BusinessRuleError(
-            "Aucune des adresses cochées n’ouvre ce compte : fermez-le, ou détachez-le de sa fiche."
+            "Aucune des adresses cochées ne permet de se connecter à ce compte : fermez-le, ou détachez-le "
+            "de sa fiche."
         )
     person = Person.objects.select_for_update().filter(user=user).first()
     staff.revoke_received_invitations(user=user)

@@ -49,7 +49,7 @@ class TableSection:
     heading: str
     headings: Sequence[str]
     rows: Sequence[Sequence[object]]
-    empty: str = "Rien pour l’instant."
+    empty: str = "Aucun élément."
     template_name = "backoffice/sections/table.html"
 
 
@@ -89,7 +89,7 @@ class TimelineSection:
 
     heading: str
     events: list[TimelineEvent]
-    empty: str = "Rien pour l’instant."
+    empty: str = "Aucun élément."
     template_name = "backoffice/sections/timeline.html"
 
 

@@ -66,15 +66,15 @@ class AuditResult:
 
 AUTOMATED_CHECKS = [
     AutomatedCheck(
-        "chaque type de page du site public, vide, pleine ou avec des textes trop longs, et la page d’une "
-        "adresse qui ne mène nulle part : règles d’axe (WCAG 2.0 à 2.2, niveaux A et AA, bonnes "
-        "pratiques) à 1 280 et à 320 pixels",
+        "chaque type de page du site public, vide, pleine ou avec des textes trop longs, et la page "
+        "d’erreur 404 : règles d’axe (WCAG 2.0 à 2.2, niveaux A et AA, bonnes pratiques) à 1 280 et à 320 "
+        "pixels",
         "Each public page type (empty, full and with overlong text), and the 404 page",
         "axe (WCAG 2.0 to 2.2 A and AA, best practices) at 1280 and 320 pixels: "
         "`tests/browser/test_budgets.py`",
     ),
     AutomatedCheck(
-        "aucun défilement latéral à partir de 320 pixels, et rien qui se déplace pendant que la page arrive",
+        "aucun défilement latéral à partir de 320 pixels, et aucun décalage pendant le chargement de la page",
         "No horizontal scrolling from 320 pixels, no layout shift during loading",
         "the same test",
     ),
@@ -90,14 +90,13 @@ AUTOMATED_CHECKS = [
         "`test_site_search.py`, `test_knowledge.py`, `test_public_site.py`",
     ),
     AutomatedCheck(
-        "menu, recherche, filtres et listes sans scripts ; la carte en demande, le dit, et a sa liste à "
-        "côté d’elle",
+        "menu, recherche, filtres et listes sans scripts ; la carte nécessite JavaScript, le signale et "
+        "est accompagnée d’une liste",
         "Menu, search, filters and lists without JavaScript",
         "the same files; the map needs JavaScript, says so, and comes with a list",
     ),
     AutomatedCheck(
-        "connexion, « Mon espace », formulaires remplis de travers et écrans du back-office "
-        "propres au logiciel",
+        "connexion, « Mon espace », formulaires en erreur et écrans du back-office propres au logiciel",
         "Sign-in, Mon espace, forms with errors, and our own back-office screens",
         "axe in the other files of `tests/browser/`",
     ),
@@ -115,7 +114,7 @@ UNTESTED_ASPECTS = [
         "**Nothing was tested with a screen reader** (NVDA, VoiceOver, TalkBack), or by screen reader users.",
     ),
     UntestedAspect(
-        "agrandissement du texte seul, couleurs forcées et commande vocale : non essayés",
+        "agrandissement du texte seul, couleurs forcées et commande vocale : non testés",
         "Text-only zoom, forced colours and voice control were not tested.",
     ),
     UntestedAspect(
@@ -128,11 +127,11 @@ UNTESTED_ASPECTS = [
         "Editors are asked for alternative text and transcripts, but their accuracy is not checked.",
     ),
     UntestedAspect(
-        "balisage des fichiers PDF mis en ligne : non regardé",
+        "balisage des fichiers PDF mis en ligne : non vérifié",
         "The tags of uploaded PDF files are not checked.",
     ),
     UntestedAspect(
-        "écrans du back-office qui sont ceux de Wagtail : non essayés",
+        "écrans du back-office qui sont ceux de Wagtail : non testés",
         "Wagtail's own screens were not tested: see Wagtail's documentation.",
     ),
 ]

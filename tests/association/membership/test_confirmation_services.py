@@ -77,11 +77,11 @@ def test_only_one_campaign_per_year_and_one_open_at_a_time(clinic):
     campaign = opened()
     with pytest.raises(BusinessRuleError, match="déjà ouverte"):
         opened()
-    with pytest.raises(BusinessRuleError, match="fermez-la d’abord"):
+    with pytest.raises(BusinessRuleError, match="clôturez-la d’abord"):
         opened(year=2027)
     confirmations.close_campaign(campaign=campaign)
     assert opened(year=2027).year == 2027
-    with pytest.raises(BusinessRuleError, match="à venir"):
+    with pytest.raises(BusinessRuleError, match="dans le futur"):
         opened(year=2028, deadline=TODAY())
 
 
@@ -191,7 +191,7 @@ def test_only_non_respondents_are_reminded_once_per_fortnight(clinic):
     factories.member(organisation=answered)
     campaign = opened()
     confirmations.confirm(confirmation=of(answered))
-    with pytest.raises(BusinessRuleError, match="Personne n’est à relancer"):
+    with pytest.raises(BusinessRuleError, match="Aucun adhérent à relancer"):
         confirmations.send_confirmation_reminders(campaign=campaign)
     Confirmation.objects.update(asked_on=TODAY() - timedelta(days=14))
     Message.objects.all().delete()
@@ -221,7 +221,7 @@ def test_people_parts_list_representatives_and_experts_without_emails(clinic):
     parts = dict(get_people_parts(clinic))
     assert "Martin" in parts["Représentant titulaire"][0]
     assert "Roux" in parts["Suppléants"][0]
-    [line] = parts["Experts dans les groupes, au titre de l’organisation"]
+    [line] = parts["Experts représentant l’organisation dans les groupes"]
     assert "Noir" in line
     assert "Sein" in line
     assert "invalid" not in str(parts)

@@ -117,7 +117,7 @@ def test_damaged_lines_are_counted_and_left_out():
 @pytest.mark.parametrize(
     ("rows", "options", "message"),
     [
-        ([], {}, "Personne de ces départements"),
+        ([], {}, "Ce fichier ne contient aucun professionnel de ces départements"),
         ([line(**ANNE)], {"departments": ()}, "Choisissez d’abord la région"),
         ([line(**ANNE)], {"header": "Nom;Prénom"}, "il manque les colonnes « Type d'identifiant PP »"),
     ],
@@ -152,14 +152,14 @@ def test_non_register_file_is_refused(content, message):
 
 def test_an_archive_of_thousands_of_entries_is_not_opened():
     content = zipped(content=text(line(**ANNE)), **{str(number): b"" for number in range(5001)})
-    with pytest.raises(BusinessRuleError, match="abîmée"):
+    with pytest.raises(BusinessRuleError, match="endommagée"):
         load_rpps(stream=io.BytesIO(content), departments=["31"], file_date=date(2026, 1, 1))
 
 
 def test_non_streamable_archive_is_refused():
     bomb = files.bomb("PS_LibreAcces_Personne_activite.txt", zipfile.ZIP_BZIP2)
     tracemalloc.start()
-    with pytest.raises(BusinessRuleError, match="abîmée"):
+    with pytest.raises(BusinessRuleError, match="endommagée"):
         check_header(io.BytesIO(bomb))
     assert tracemalloc.get_traced_memory()[1] < 5_000_000
     tracemalloc.stop()
@@ -197,7 +197,7 @@ def secretary(staff_client):
 def test_uploaded_file_is_loaded(secretary):
     file = SimpleUploadedFile("PS_LibreAcces_Personne_activite_202610080904.txt", text(line(**ANNE)))
     page = secretary.post("/admin/rpps/", {"file": file}, follow=True).text
-    assert "Le fichier est en place : 1 professionnel" in page
+    assert "Le fichier est importé : 1 professionnel" in page
     load = RppsLoad.objects.get()
     assert (load.status, load.file.name, load.professional_count) == ("done", "", 1)
     assert "8 octobre 2026" in page

@@ -27,7 +27,9 @@ pytestmark = pytest.mark.django_db
 
 def test_colleague_change_must_be_reviewed_before_confirmation(secretary, staff):
     line = {"Nature": "Site géographique"}
-    batch = staged("organisations", line | {"Nom reçu": "CH DU PORT"}, line | {"Nom reçu": "CLINIQUE DU LAC"})
+    batch = staged(
+        "organisations", line | {"Raison sociale": "CH DU PORT"}, line | {"Raison sociale": "CLINIQUE DU LAC"}
+    )
     preview_url, confirm_url = (reverse(f"imports:{name}", args=[batch.pk]) for name in ("batch", "confirm"))
     seen_edits = secretary.get(preview_url).context["others_edits"]
     colleague, colleague_client = (
@@ -39,7 +41,7 @@ def test_colleague_change_must_be_reviewed_before_confirmation(secretary, staff)
 
     refused_response = secretary.post(confirm_url, {"vu": seen_edits}, follow=True)
     assert "vient de modifier cet aperçu" in shown(refused_response) and not Organisation.objects.exists()
-    assert "relues ici par Karim Bousquet" in shown(refused_response)
+    assert "revérifiées ici par Karim Bousquet" in shown(refused_response)
     confirmed_response = secretary.post(
         confirm_url, {"vu": refused_response.context["others_edits"]}, follow=True
     )

@@ -73,7 +73,7 @@ def test_opted_out_person_is_excluded_until_resubscribed(newsletter, segment, do
         is_subscribed=False,
         source=SubscriptionPreference.Source.LINK,
     )
-    assert of(newsletter, segment) == {"anne@exemple.invalid": "ne veut pas de cette lettre"}
+    assert of(newsletter, segment) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
     record_preference(
         subscriber=person,
         newsletter=newsletter,
@@ -84,7 +84,7 @@ def test_opted_out_person_is_excluded_until_resubscribed(newsletter, segment, do
     record_preference(
         subscriber=person, newsletter=None, is_subscribed=False, source=SubscriptionPreference.Source.SPACE
     )
-    assert of(newsletter, segment) == {"anne@exemple.invalid": "ne veut pas de cette lettre"}
+    assert of(newsletter, segment) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
     assert SubscriptionPreference.objects.count() == 3
 
 
@@ -102,7 +102,7 @@ def test_repeated_global_opt_out_cancels_later_subscriptions(newsletter, segment
     record_preference(
         subscriber=person, newsletter=None, is_subscribed=False, source=SubscriptionPreference.Source.SPACE
     )
-    assert of(newsletter, segment) == {"anne@exemple.invalid": "ne veut pas de cette lettre"}
+    assert of(newsletter, segment) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
 
 
 def test_opted_out_address_is_excluded_under_any_name(newsletter, segment, doctor):
@@ -183,7 +183,7 @@ def test_subscriber_only_newsletter_excludes_non_subscribers(newsletter, segment
     )
     outcomes = of(newsletter, segment)
     assert outcomes["lea@exemple.invalid"] == "oui"
-    assert "n’est pas abonné" in outcomes["anne@exemple.invalid"]
+    assert "pas d’abonnement" in outcomes["anne@exemple.invalid"]
 
 
 def test_addresses_are_deduplicated_and_suppressed_ones_excluded(newsletter, segment, doctor):
@@ -194,8 +194,8 @@ def test_addresses_are_deduplicated_and_suppressed_ones_excluded(newsletter, seg
     suppress(address="Presse@exemple.invalid", reason="objection")
     exclusions = sorted(recipient.exclusion_reason for recipient in get_recipients(newsletter, segment))
     assert exclusions[0] == ""
-    assert "a la même adresse" in exclusions[1]
-    assert "est écarté" in exclusions[2]
+    assert "même adresse qu’un autre" in exclusions[2]
+    assert "adresse bloquée" in exclusions[1]
 
 
 def test_recipient_query_count_is_bounded(newsletter, segment, doctor, django_assert_max_num_queries):
@@ -252,7 +252,7 @@ def test_subscription_requires_email_confirmation(client, newsletter):
     confirm_url = link_in(mailed("journaliste@exemple.invalid")[0], "/lettre/confirmer/")
     client.get(confirm_url)
     assert not Contact.objects.exists()
-    assert "Vous êtes abonné" in client.post(confirm_url).text
+    assert "Abonnement confirmé" in client.post(confirm_url).text
     preference = Contact.objects.get().subscription_preferences.get()
     assert preference.is_subscribed
     assert preference.proof["text"] == "newsletters-1"
@@ -273,7 +273,7 @@ def test_resubscribing_lifts_suppression_for_that_newsletter_only(newsletter):
     assert of(newsletter) == {"journaliste@exemple.invalid": "oui"}
     another = Newsletter.objects.create(name="Une autre", slug="une-autre", reply_to="a@b.invalid")
     everybody = Segment.objects.create(name="Abonnés", contacts=["reader"])
-    assert of(another, everybody) == {"journaliste@exemple.invalid": "ne veut pas de cette lettre"}
+    assert of(another, everybody) == {"journaliste@exemple.invalid": "désinscription de cette newsletter"}
 
 
 def test_received_newsletters_are_checked_and_can_be_unchecked(client, newsletter, segment, doctor):
@@ -286,7 +286,7 @@ def test_received_newsletters_are_checked_and_can_be_unchecked(client, newslette
     page = reverse("espace_newsletters")
     assert "checked" in client.get(page).text
     client.post(page, {"newsletters": []})
-    assert of(newsletter, segment) == {"anne@exemple.invalid": "ne veut pas de cette lettre"}
+    assert of(newsletter, segment) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
 
 
 def test_unsubscribing_from_one_newsletter_subscribes_to_no_other(client, newsletter, doctor):
@@ -315,7 +315,7 @@ def test_person_chooses_newsletters_in_member_area(client, newsletter, doctor):
     client.post(page, {"newsletters": [newsletter.pk]})
     assert person.subscription_preferences.get().is_subscribed
     client.post(page, {"none": "1"})
-    assert of(newsletter) == {"anne@exemple.invalid": "ne veut pas de cette lettre"}
+    assert of(newsletter) == {"anne@exemple.invalid": "désinscription de cette newsletter"}
 
 
 # The back office.
@@ -392,4 +392,4 @@ def test_retired_value_stays_in_segments_that_use_it(manager, segment, doctor):
 def test_opt_out_matches_smtp_form_of_address(newsletter, press, objected, recorded):
     suppress(address=objected, reason="objection")
     Contact.objects.bulk_create([Contact(address=recorded, kind="press", source="Copié d’une page")])
-    assert of(newsletter, press) == {recorded: "est écarté : opposition reçue par le réseau"}
+    assert of(newsletter, press) == {recorded: "adresse bloquée (opposition reçue par le réseau)"}

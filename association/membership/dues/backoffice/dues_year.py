@@ -239,7 +239,12 @@ class CopyRatesView(DuesYearActionView):
         ]
 
     def get_consequences(self):
-        return ["Les collèges sans montant cette année prennent celui de l’an dernier, sous cette décision."]
+        return [
+            (
+                "Les collèges sans montant cette année reprennent celui de l’an dernier, avec la décision "
+                "indiquée."
+            )
+        ]
 
     def perform(self, data):
         new_rates = dues.copy_rates(year=self.year, user=self.request.user, **data)
@@ -283,10 +288,10 @@ class PrepareView(DuesYearActionView):
         if plan.existing_count:
             sentences.append(f"Déjà préparées : {plan.existing_count}.")
         sentences += [
-            f"Sans montant, laissé de côté : {item.college} ({len(item.members)})."
+            f"Collège ignoré, sans montant : {item.college} ({len(item.members)})."
             for item in plan.colleges_without_rate
         ]
-        sentences += [f"Sans collège, laissé de côté : {item}." for item in plan.without_college[:10]]
+        sentences += [f"Adhérent ignoré, sans collège : {item}." for item in plan.without_college[:10]]
         return sentences
 
     def perform(self, data):
@@ -309,8 +314,11 @@ class DuesMailingView(forms.PaymentInstructionsMixin, DuesYearActionView):
         if not count:
             return []
         return [
-            f"{format_count(count, 'adhérent')} sans adresse : désignez un représentant qui en a une, ou "
-            "notez celle de l’organisation."
+            (
+                f"{format_count(count, 'adhérent')} sans adresse e-mail : "
+                "ajoutez celle d’un représentant ou de "
+                "l’organisation."
+            )
         ]
 
     def get_email_label(self, due: Due) -> str:
@@ -321,7 +329,7 @@ class DuesMailingView(forms.PaymentInstructionsMixin, DuesYearActionView):
 class CallAllView(DuesMailingView):
     name, label, icon = "call_all", "Appeler les cotisations", "mail"
     form_class = forms.CallForm
-    headings = ("Adhérent", "Montant", "Lettre à")
+    headings = ("Adhérent", "Montant", "Destinataire")
     no_email_label = "sans adresse : à imprimer"
 
     @cached_property
@@ -339,8 +347,11 @@ class CallAllView(DuesMailingView):
         total = sum((due.outstanding for due in self.selected_dues), ZERO)
         return [
             f"{format_count(len(self.selected_dues), 'cotisation appelée')}, {euros(total)} en tout.",
-            f"{format_count(len(self.recipients_by_id), 'lettre')} "
-            "par e-mail, chacune avec son appel en PDF.",
+            (
+                f"{format_count(len(self.recipients_by_id), 'e-mail')} à envoyer, "
+                "avec l’appel de cotisation en "
+                "PDF."
+            ),
             *self.get_missing_email_warnings(),
             "Les adhérents exonérés, ou qui n’ont rien à payer, ne reçoivent rien.",
         ]
@@ -349,13 +360,13 @@ class CallAllView(DuesMailingView):
         called, emailed, errors = dues.call_all(year=self.year, user=self.request.user, **data)
         return (
             f"{format_count(called, 'cotisation appelée')}, "
-            f"{format_count(emailed, 'lettre partie')}. {errors}"
+            f"{format_count(emailed, 'e-mail envoyé')}. {errors}"
         )
 
 
 class RemindAllView(DuesMailingView):
-    name, label, icon = "remind_all", "Relancer les retards", "mail"
-    headings = ("Adhérent", "Reste dû", "À payer au plus tard le", "Dernière relance", "Lettre à")
+    name, label, icon = "remind_all", "Relancer les impayés", "mail"
+    headings = ("Adhérent", "Reste dû", "Échéance", "Dernière relance", "Destinataire")
 
     @cached_property
     def selected_dues(self) -> list[Due]:
@@ -378,7 +389,7 @@ class RemindAllView(DuesMailingView):
         return [
             f"{format_count(number, 'rappel')} par e-mail, avec l’appel en PDF.",
             *self.get_missing_email_warnings(),
-            "Qui a été relancé il y a peu ne l’est pas une seconde fois (réglages : Cotisations).",
+            "Les adhérents relancés récemment sont exclus (délai à régler dans Paramètres › Cotisations).",
         ]
 
     def perform(self, data):
