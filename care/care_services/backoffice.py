@@ -201,6 +201,7 @@ class AddServiceView(CreateEntryView):
 class RequestConfirmationView(TransitionView):
     slug, label, icon = "ecrire", "Demander une confirmation", "mail"
     service, service_argument = staticmethod(service_contacts.ask_to_confirm), "service"
+    allows_bulk = True
     success_message = "l’e-mail est en cours d’envoi."
     consequences = (
         "Le responsable de la fiche reçoit un lien pour la confirmer ou la corriger, sans créer de compte.",

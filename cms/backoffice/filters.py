@@ -99,8 +99,14 @@ class RelatedRecordsFilter(django_filters.ModelMultipleChoiceFilter):
 CHECKBOXES = forms.CheckboxSelectMultiple
 
 
+class ToggleWidget(forms.CheckboxSelectMultiple):
+    """The widget of `checkbox_filter()`. A list shows it as one checkbox that bears the filter's label."""
+
+    is_toggle = True
+
+
 def checkbox_filter(label: str, method: str | Callable) -> django_filters.MultipleChoiceFilter:
     """Return a filter with a single checkbox, which applies `method` only when it is ticked."""
     return django_filters.MultipleChoiceFilter(
-        label=label, method=method, choices=[("yes", "Oui")], widget=CHECKBOXES
+        label=label, method=method, choices=[("yes", "Oui")], widget=ToggleWidget
     )

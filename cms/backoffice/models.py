@@ -1,7 +1,9 @@
-"""Models of the trash: deleted records, with everything needed to restore them."""
+"""Models of the back office: the trash, with everything needed to restore a record, and saved views."""
 
 from datetime import datetime
+from urllib.parse import urlencode
 
+from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
@@ -70,3 +72,34 @@ class DeletedFile(models.Model):
 
     def __str__(self):
         return self.name
+
+
+class SavedView(models.Model):
+    """A name that a user gave to the search, filters, order and columns of a list."""
+
+    user = models.ForeignKey(
+        settings.AUTH_USER_MODEL, models.CASCADE, related_name="+", verbose_name="compte"
+    )
+    #: The URL namespace of the list's viewset.
+    list_name = models.CharField("liste", max_length=100)
+    name = models.CharField("nom", max_length=60)
+    #: The query string as {name: [values]}. It is decoded so that an erasure finds a name that was searched.
+    parameters = models.JSONField("critères")
+
+    wagtail_reference_index_ignore = True
+
+    class Meta:
+        verbose_name = "vue enregistrée"
+        verbose_name_plural = "vues enregistrées"
+        ordering = ["name"]
+        default_permissions = ()
+        constraints = [
+            models.UniqueConstraint(fields=["user", "list_name", "name"], name="unique_saved_view_name")
+        ]
+
+    def __str__(self):
+        return self.name
+
+    @property
+    def query(self) -> str:
+        return urlencode(self.parameters, doseq=True)

@@ -258,6 +258,16 @@ declare_table(
 )
 declare_no_personal_data("backoffice", DeletedFile="goes with its deleted record, whose rows say its name")
 declare_table(
+    "backoffice.SavedView",
+    "Vues de listes enregistrées par la personne, ou qui la citent",
+    purpose="Retrouver une liste avec ses filtres et ses colonnes",
+    retention="Aussi longtemps que le compte",
+    erasure=Erasure.DELETE,
+    account=("user",),
+    texts=("name", "parameters"),
+    export_columns={"Nom de la vue": "name"},
+)
+declare_table(
     "imports.ImportAnswer",
     "Réponses mémorisées pour les prochains imports, si elles citent la personne",
     purpose="Ne pas poser deux fois la même question",

@@ -54,6 +54,8 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     #: The success message. It must not claim that an e-mail was sent, because sending may be disabled:
     #: warn_if_emails_not_sent() reports that.
     success_message = "modification enregistrée."
+    #: A bulk action turns this off, because it reports all its results on one page.
+    shows_success_message = True
     #: The consequences of the action as French sentences, when they are always the same.
     consequences: Sequence[str] = ()
     #: For an action on many records: reject the submission if the consequences, or the `rows` of the template
@@ -87,9 +89,10 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         except BusinessRuleError as error:
             form.add_error(None, str(error))
             return self.form_invalid(form)
-        subject = "" if record is None else f"« {record} » : "
-        messages.success(self.request, capfirst(f"{subject}{self.success_message}"))
-        warn_if_emails_not_sent(self.request, since=started_at)
+        if self.shows_success_message:
+            subject = "" if record is None else f"« {record} » : "
+            messages.success(self.request, capfirst(f"{subject}{self.success_message}"))
+            warn_if_emails_not_sent(self.request, since=started_at)
         return redirect(self.get_back_url() if record is None else self.get_detail_url(record))
 
     def perform(self, data: dict[str, Any]) -> Model | None:
@@ -153,6 +156,8 @@ class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
     permission_required: str = "change"  # type: ignore[assignment]
     #: Whether the button is one of the primary buttons of the detail page.
     is_primary = False
+    #: Whether a list offers the action for a selection. Its form must then suit any record, and have no file.
+    allows_bulk = False
     service: Callable[..., object]
     service_argument = ""
 

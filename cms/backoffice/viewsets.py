@@ -19,6 +19,7 @@ from cms.backoffice.display import detail_url_names
 from cms.backoffice.search import search_words
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.trash.deletions import enable_trash
+from cms.backoffice.views.bulk import BulkTransitionView
 from cms.backoffice.views.editing import RecordCreateView, RecordDeleteView, RecordEditView
 from cms.backoffice.views.history import RecordHistoryView
 from cms.backoffice.views.inspection import RecordInspectView
@@ -34,7 +35,7 @@ Accessor = str | Callable[[Any], object]
 class RecordViewSet(ModelViewSet):
     """Base viewset for the back-office screens of one model.
 
-    It extends ModelViewSet rather than SnippetViewSet. Records need neither drafts nor bulk actions, and
+    It extends ModelViewSet rather than SnippetViewSet. Records need no drafts, and
     snippets have pitfalls: a snippet with revisions is autosaved to the live row while the user types, and
     snippet choosers are open to anyone with admin access.
 
@@ -148,6 +149,13 @@ class RecordViewSet(ModelViewSet):
         for transition in self.transitions:
             route = f"{transition.slug}/<{self.pk_path_converter}:pk>/"
             urlpatterns.append(path(route, self.construct_view(transition), name=transition.slug))
+            if transition.allows_bulk:
+                bulk_view = self.construct_view(
+                    BulkTransitionView,
+                    transition=transition,
+                    permission_required=transition.permission_required,
+                )
+                urlpatterns.append(path(f"{transition.slug}/", bulk_view, name=f"{transition.slug}_bulk"))
         for route, view, name in self.extra_views:
             urlpatterns.append(path(route, self.construct_view(view), name=name))
         return urlpatterns

@@ -21,6 +21,7 @@ from cms.backoffice.mail import dashboard_panels as mail_cards  # noqa: F401 (jo
 from cms.backoffice.mail import local_mailbox as local_mailbox
 from cms.backoffice.mail.viewsets import messages
 from cms.backoffice.menu import PermissionMenuItem
+from cms.backoffice.saved_views import SaveViewView
 from cms.backoffice.security import security_event_viewset as security_events
 from cms.backoffice.trash import deletions
 from cms.backoffice.trash.views import trash_viewset
@@ -61,6 +62,11 @@ def register_messages():
 @hooks.register("register_admin_viewset")
 def register_security_log():
     return security_events
+
+
+@hooks.register("register_admin_urls")
+def register_saved_views():
+    return [path("vues/", SaveViewView.as_view(), name="save_list_view")]
 
 
 @hooks.register("construct_homepage_panels")

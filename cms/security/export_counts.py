@@ -24,7 +24,7 @@ class ExportCounter:
     """
 
     def __init__(self):
-        self.rows = self.opaque_rows = 0
+        self.rows = self.opaque_rows = self.min_people = 0
         self.identities, self.names = set(), set()
 
     def add(self, cells: Sequence, name_indexes: Iterable[int] = ()) -> None:
@@ -44,7 +44,7 @@ class ExportCounter:
 
     @property
     def people(self) -> int:
-        return max(len(self.identities), len(self.names)) + self.opaque_rows
+        return max(len(self.identities), len(self.names), self.min_people) + self.opaque_rows
 
 
 def _find_emails(text: str) -> list[str]:
@@ -61,6 +61,14 @@ def get_export_counter() -> ExportCounter:
 def count_exported(headings: Iterable[str], rows: Iterable[Iterable]) -> Iterator[list]:
     """Wrap rows so that they are counted as they are consumed, even after the view has returned."""
     return _count_rows(rows, get_export_counter(), find_name_columns(headings))
+
+
+def count_people_in_source(headings: Iterable[str], rows: Iterable[Sequence]) -> None:
+    """Count the people in complete rows, for an export that may omit the columns that identify them."""
+    source, name_indexes = ExportCounter(), find_name_columns(headings)
+    for row in rows:
+        source.add(row, name_indexes)
+    get_export_counter().min_people = source.people
 
 
 def find_name_columns(headings: Iterable[str]) -> list[int]:

@@ -80,3 +80,20 @@ def test_sections_of_new_site_are_created_in_one_step(enter, sound):
     sound(page)
     expect(page.get_by_label("Liens utiles")).to_be_visible()
     assert EventIndexPage.objects.get().live is False
+
+
+def test_list_is_filtered_then_its_selection_is_admitted(enter, records, defects):
+    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+    page.goto(reverse("membership:index"))
+    page.locator("summary", has_text="Statut").click()
+    page.get_by_role("checkbox", name="Candidat").check()
+    expect(page.get_by_text("1 résultat")).to_be_visible()
+    page.keyboard.press("Escape")
+    page.get_by_label("Sélectionner toute la page").check()
+    expect(page.get_by_text("1 ligne sélectionnée")).to_be_visible()
+    assert defects(page) == []
+    page.get_by_role("button", name="Admettre").click()
+    page.get_by_label("Décision").fill("Conseil d’administration")
+    page.get_by_role("button", name="Admettre").click()
+    expect(page.get_by_role("row", name="Clinique des Tilleuls")).to_contain_text("admission est enregistrée")
+    assert defects(page) == []

@@ -89,6 +89,7 @@ class AdmitView(MembershipTransition):
     is_primary = True
     form_class = forms.DecisionForm
     service = staticmethod(admissions.admit)
+    allows_bulk = True
     success_message = "l’admission est enregistrée."
 
     def get_consequences(self):
@@ -116,6 +117,7 @@ class SendLinkView(MembershipTransition):
     icon = "mail"
     permission_required = "sign"
     service = staticmethod(signing.send_signing_link)
+    allows_bulk = True
     success_message = "un nouveau lien de signature a été créé."
 
     statuses = (Status.ADMITTED,)

@@ -65,6 +65,7 @@ class RestoreView(TransitionView):
     slug, label, icon = "remettre", "Restaurer", "rotate"
     permission_required = "view"
     is_primary = True
+    allows_bulk = True
     success_message = "restauration effectuée."
     service, service_argument = staticmethod(services.restore), "record"
 
@@ -106,6 +107,7 @@ class DeletePermanentlyView(TransitionView):
         "Cet élément ne pourra plus être restauré.",
         "Il restera dans les sauvegardes du site jusqu’à leur remplacement.",
     ]
+    allows_bulk = True
     success_message = "suppression définitive effectuée."
     service, service_argument = staticmethod(services.delete_permanently), "record"
 

@@ -1,26 +1,44 @@
-"""The list view of `RecordViewSet`: search, filters, columns, row actions and export."""
+"""The list view of `RecordViewSet`: search, filters, columns, saved views, actions and export."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from typing import Any
+from urllib.parse import urlsplit
 
 from django.contrib.admin.utils import quote
 from django.db.models import Model, QuerySet
-from django.http import HttpResponseBase
+from django.forms import BoundField
+from django.http import HttpResponseBase, QueryDict
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
+from django.utils.text import slugify
+from wagtail.admin.active_filters import ActiveFilter
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import Button, HeaderButton
 from wagtail.coreutils import multigetattr
 
+from cms.backoffice.filters import AS_OF_DATE_PARAM
+from cms.backoffice.models import SavedView
 from cms.backoffice.views.base import ViewSetMixin
+from cms.backoffice.views.bulk import SELECTION_PARAM, filter_selected
+from cms.backoffice.views.tables import ExportColumn, RecordTable
 from cms.documents import exports
 from cms.imports.formats import get_allowed_formats
+from cms.security.export_counts import count_people_in_source
+
+#: The number of filter buttons that fit on one line of a laptop screen, beside the search field.
+MAX_FILTER_BUTTONS = 6
 
 
 class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
+    """The list of a model's records. Its whole state is in the URL, so a saved view is a query string."""
+
+    template_name = "backoffice/lists/index.html"
+    results_template_name = "backoffice/lists/results.html"
+
     def get_base_queryset(self) -> QuerySet:
         return self.viewset.get_queryset(self.request)
 
@@ -37,11 +55,92 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
             return queryset.none()
         return super().filter_queryset(queryset)
 
-    def _get_title_column(self, field_name: str, *args: Any, **kwargs: Any) -> Column:
-        """Link the title column to the detail page instead of the edit form."""
-        column = super()._get_title_column(field_name, *args, **kwargs)
-        column._get_url_func = self.get_inspect_url
-        return column
+    @cached_property
+    def parameters(self) -> QueryDict:
+        """The search, filters, order and columns that the URL asks for, without the page number."""
+        parameters = QueryDict(mutable=True)
+        for name, values in self.request.GET.lists():
+            if name not in (self.page_kwarg, SELECTION_PARAM) and any(values):
+                parameters.setlist(name, values)
+        return parameters
+
+    @cached_property
+    def parameter_pairs(self) -> list[tuple[str, str]]:
+        """The same parameters, for the hidden fields of a form."""
+        return [(name, value) for name, values in self.parameters.lists() for value in values]
+
+    @cached_property
+    def filter_fields(self) -> list[BoundField]:
+        """The filters in the order of their declaration, except that the inherited date comes last."""
+        fields = self.filters.form.visible_fields() if self.filters else []
+        return sorted(fields, key=lambda field: field.name == AS_OF_DATE_PARAM)
+
+    @cached_property
+    def main_filters(self) -> list[BoundField]:
+        """The filters that have their own button. A single remaining one takes that of « Autres filtres »."""
+        fields = self.filter_fields
+        return fields if len(fields) <= MAX_FILTER_BUTTONS else fields[: MAX_FILTER_BUTTONS - 1]
+
+    @property
+    def other_filters(self) -> list[BoundField]:
+        return self.filter_fields[len(self.main_filters) :]
+
+    @cached_property
+    def active_filters(self) -> list[ActiveFilter]:
+        """The filters in force. Removing one loads the whole page, whereas Wagtail loads only the results."""
+        active_filters = []
+        for active_filter in super().active_filters:
+            query = QueryDict(urlsplit(active_filter.removed_filter_url).query, mutable=True)
+            del query["_w_filter_fragment"]
+            url = reverse(self.index_url_name, query=query)
+            active_filters.append(active_filter._replace(removed_filter_url=url))
+        return active_filters
+
+    @cached_property
+    def saved_views(self) -> list[SavedView]:
+        return list(SavedView.objects.filter(user=self.request.user, list_name=self.viewset.url_namespace))
+
+    @cached_property
+    def current_saved_view(self) -> SavedView | None:
+        parameters = dict(self.parameters.lists())
+        return next((view for view in self.saved_views if view.parameters == parameters), None)
+
+    @cached_property
+    def available_columns(self) -> list[Column]:
+        """The list's own columns, then the other columns that the user can export."""
+        own = self.columns
+        taken = [key for column in own for key in (slugify(column.label), column.name, column.accessor)]
+        return own + [
+            ExportColumn(slugify(heading), label=heading, accessor=accessor)
+            for heading, accessor in self.viewset.get_export_columns(self.request.user)
+            if slugify(heading) not in taken and accessor not in taken
+        ]
+
+    def get_shown_columns(self) -> list[Column]:
+        """Return the columns that the URL asks for, or the list's own. The first one is always shown."""
+        names = self.request.GET.getlist("columns")
+        if not names:
+            return self.columns
+        first, *others = self.available_columns
+        return [first, *(column for column in others if column.name in names)]
+
+    @cached_property
+    def bulk_buttons(self) -> list[Button]:
+        """The buttons of the transitions that the user can apply to a selection."""
+        return [
+            Button(transition.label, url=reverse(self.viewset.get_url_name(f"{transition.slug}_bulk")))
+            for transition in self.viewset.transitions
+            if transition.allows_bulk and self.user_has_permission(transition.permission_required)
+        ]
+
+    def get_table(self, object_list: Iterable[Model]) -> RecordTable:
+        return RecordTable(
+            self.get_shown_columns(),
+            object_list,
+            get_url=self.get_inspect_url,
+            get_buttons=self.get_list_more_buttons,
+            **self.get_table_kwargs(),
+        )
 
     @property
     def header_buttons(self) -> list[Button]:  # type: ignore[override]
@@ -71,13 +170,17 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
             buttons.append(Button("Supprimer", url=delete_url, icon_name="bin", priority=90))
         return buttons
 
-    @property
-    def show_export_buttons(self) -> bool:
-        return bool(self.viewset.export)
-
     def as_spreadsheet(self, queryset: QuerySet, spreadsheet_format: str) -> HttpResponseBase:
+        """Export every column, or those of the screen if the URL has `shown` or a selection."""
+        is_selection = SELECTION_PARAM in self.request.GET
+        if is_selection:
+            queryset = filter_selected(queryset, self.request.GET)
         headings = [heading for heading, _ in self.viewset.get_export_columns(self.request.user)]
         rows = self.export_rows(queryset)
+        if is_selection or "shown" in self.request.GET:
+            count_people_in_source(headings, rows)
+            table = self.get_table(queryset)
+            headings, rows = [str(column.label) for column in table.columns.values()], table.export_rows()
         day = getattr(self.filters, "day", None)  # Only an AsOfDateFilterSet has this attribute.
         if day:
             headings.append("À la date du")

@@ -31,6 +31,7 @@ class HandleFeedbackView(TransitionView):
     slug, label, icon = "traiter", "Marquer comme traité", "check"
     is_primary = True
     form_class = OutcomeForm
+    allows_bulk = True
     success_message = "l’avis est traité."
 
     @classmethod

@@ -64,6 +64,7 @@ class FinishView(TransitionView):
     is_primary = True
     form_class = FinishForm
     service, service_argument = staticmethod(services.finish_improvement), "improvement"
+    allows_bulk = True
     success_message = "l’action est marquée comme réalisée."
 
     @classmethod

@@ -45,6 +45,7 @@ class ApproveView(RegistrationTransitionView):
     transition = RegistrationTransition.APPROVE
     service = staticmethod(registering.approve)
     is_primary = True
+    allows_bulk = True
     success_message = "la demande est validée."
 
     def get_consequences(self):
@@ -59,6 +60,7 @@ class ApproveView(RegistrationTransitionView):
 class MarkNotifiedView(TransitionView):
     slug, label, icon = "prevenue", "Marquer la personne comme prévenue", "check"
     service, service_argument = staticmethod(changes.mark_as_notified), "registration"
+    allows_bulk = True
     success_message = "la personne est prévenue."
 
     def get_consequences(self):
@@ -85,6 +87,7 @@ class GiveSeatView(RegistrationTransitionView):
     form_class = GiveSeatForm
     transition = RegistrationTransition.PLACE
     service = staticmethod(registering.place)
+    allows_bulk = True
     success_message = "la place est attribuée."
     consequences = ["La personne passe avant les autres de la liste d’attente."]
 
@@ -94,6 +97,7 @@ class RefuseView(RegistrationTransitionView):
     transition = RegistrationTransition.REFUSE
     service = staticmethod(registering.refuse)
     is_destructive = True
+    allows_bulk = True
     success_message = "la demande est refusée."
     consequences = ["La demande ne sera pas retenue. La personne pourra écrire au contact de la formation."]
 

@@ -133,6 +133,7 @@ class CallDueView(PaymentInstructionsMixin, DueTransitionView):
     slug, label, icon = "appeler", "Envoyer l’appel", "mail"
     service = staticmethod(dues.call_due)
     form_class = CallForm
+    allows_bulk = True
     success_message = "l’appel de cotisation est enregistré."
 
     @classmethod
@@ -146,6 +147,7 @@ class CallDueView(PaymentInstructionsMixin, DueTransitionView):
 class RemindDueView(PaymentInstructionsMixin, DueTransitionView):
     slug, label, icon = "relancer", "Relancer", "mail"
     service = staticmethod(dues.send_dues_reminder)
+    allows_bulk = True
     success_message = "le rappel est envoyé."
 
     @classmethod
@@ -160,6 +162,7 @@ class ExemptView(DueTransitionView):
     slug, label, icon = "exonerer", "Exonérer", "minus"
     service = staticmethod(dues.exempt_due)
     form_class = DuesReasonForm
+    allows_bulk = True
     success_message = "l’exonération est enregistrée."
 
     @classmethod

@@ -1,0 +1,143 @@
+"""The view that applies a transition to the records selected in a list."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from copy import copy
+from dataclasses import dataclass
+from typing import Any, cast
+
+from django import forms
+from django.core.exceptions import ValidationError
+from django.db.models import Model, QuerySet
+from django.http import Http404, HttpRequest, HttpResponse, QueryDict
+from django.shortcuts import redirect
+from django.template.response import TemplateResponse
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.functional import cached_property
+from django.utils.text import capfirst
+from wagtail.admin import messages
+
+from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
+from cms.backoffice.transitions import ActionView, TransitionView
+from cms.core.french import format_count
+
+#: The name of the checkboxes of a list, whose values are primary keys.
+SELECTION_PARAM = "selected"
+
+
+def filter_selected(queryset: QuerySet, parameters: QueryDict) -> QuerySet:
+    """Return the records whose checkbox was ticked. Malformed keys are ignored."""
+    keys = []
+    for value in parameters.getlist(SELECTION_PARAM):
+        with suppress(ValidationError):
+            keys.append(queryset.model._meta.pk.clean(value, None))
+    return queryset.filter(pk__in=keys)
+
+
+@dataclass
+class Outcome:
+    """What will happen, or what happened, to one selected record."""
+
+    name: str
+    is_accepted: bool
+    sentences: list[str]
+
+
+class BulkTransitionView(ActionView):
+    """View that previews a transition for each selected record, asks its form once, and reports each result.
+
+    Each record goes through the transition's own view, so the checks are those of a single action. A refusal
+    for one record does not undo or stop the others. The query string is that of the list, to go back to it.
+    """
+
+    transition = cast(type[TransitionView], None)
+    template_name = "backoffice/lists/bulk_transition.html"
+
+    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
+        super().setup(request, *args, **kwargs)
+        self.label, self.button_label = self.transition.label, self.transition.button_label
+        self.is_destructive = self.transition.is_destructive
+        # The transition must not see the list's filters: « À la date du » would give it past states.
+        self.record_request = copy(request)
+        self.record_request.GET = QueryDict()
+
+    @cached_property
+    def views(self) -> list[TransitionView]:
+        """The transition's view for each selected record that the user may see, in the order of the list."""
+        parameters = self.request.POST if self.request.method == "POST" else self.request.GET
+        records = filter_selected(self.viewset.get_queryset(self.record_request), parameters)
+        ranks = {key: rank for rank, key in enumerate(parameters.getlist(SELECTION_PARAM))}
+        ordered = sorted(records, key=lambda record: ranks.get(str(record.pk), 0))
+        return [self.build_view(record) for record in ordered]
+
+    @cached_property
+    def possible_views(self) -> list[TransitionView]:
+        return [view for view in self.views if view.is_available(self.request.user, view.object)]
+
+    def build_view(self, record: Model) -> TransitionView:
+        """Return the transition's view for a record, which it reads again from the database."""
+        view = self.transition(**self.viewset.construct_view(self.transition).view_initkwargs)
+        view.shows_success_message = False
+        view.setup(self.record_request, pk=record.pk)
+        return view
+
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        return super().get(request, *args, **kwargs) if self.possible_views else self.refuse_selection()
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        return super().post(request, *args, **kwargs) if self.possible_views else self.refuse_selection()
+
+    def refuse_selection(self) -> HttpResponse:
+        messages.warning(self.request, f"« {self.label} » n’est possible pour aucune ligne sélectionnée.")
+        return redirect(self.get_back_url())
+
+    def get_form(self, form_class: type[forms.Form] | None = None) -> forms.Form:
+        return self.possible_views[0].get_form()
+
+    def form_valid(self, form: forms.Form) -> HttpResponse:
+        started_at = timezone.now()
+        outcomes = [self.apply(view.object) for view in self.views]
+        warn_if_emails_not_sent(self.request, since=started_at)
+        context = super().get_context_data(form=form) | _summarise(outcomes)
+        return TemplateResponse(self.request, "backoffice/lists/bulk_result.html", context)
+
+    def apply(self, record: Model) -> Outcome:
+        """Submit the form to the transition's view, for the state that the previous records left."""
+        name = str(record)
+        try:
+            view = self.build_view(record)
+        except Http404:
+            return Outcome(name, False, ["Cet élément n’existe plus."])
+        if not view.is_available(self.request.user, view.object):
+            return Outcome(name, False, [view.get_unavailable_message()])
+        response = view.dispatch(self.record_request, pk=record.pk)
+        if isinstance(response, TemplateResponse) and response.context_data:
+            errors = response.context_data["form"].errors.values()
+            return Outcome(name, False, [error for field_errors in errors for error in field_errors])
+        return Outcome(name, True, [capfirst(view.success_message)])
+
+    def get_back_url(self) -> str:
+        parameters = self.request.GET.copy()
+        parameters.pop(SELECTION_PARAM, None)
+        return reverse(self.index_url_name, query=parameters)
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        outcomes = [
+            Outcome(str(view.object), True, view.get_consequences())
+            if view in self.possible_views
+            else Outcome(str(view.object), False, ["Son état actuel ne permet pas cette action."])
+            for view in self.views
+        ]
+        keys = [str(view.object.pk) for view in self.possible_views]
+        return super().get_context_data(**kwargs) | _summarise(outcomes) | {"selected_keys": keys}
+
+
+def _summarise(outcomes: list[Outcome]) -> dict[str, Any]:
+    """Return the template context for outcomes: the refusals first, and the count of the others."""
+    accepted = format_count(sum(outcome.is_accepted for outcome in outcomes), "ligne")
+    return {
+        "outcomes": sorted(outcomes, key=lambda outcome: outcome.is_accepted),
+        "subject": f"{capfirst(accepted)} sur {len(outcomes)}",
+    }

@@ -1,0 +1,127 @@
+"""Tests of what every list offers: choice of columns, exports, saved views and bulk actions."""
+
+import pytest
+from django.urls import reverse
+
+from association.membership.dues.rules import DueState
+from association.membership.dues.services import dues
+from cms.backoffice.models import SavedView
+from cms.backoffice.roles import Role
+from cms.core.errors import BusinessRuleError
+from cms.security.models import SecurityEvent
+from tests import factories
+from tests.association.membership.dues import owing, read
+from tests.cms.backoffice.test_traps import read_export_rows
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def administrator(staff_client):
+    return staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+
+
+@pytest.fixture
+def members():
+    return [
+        factories.member(factories.OrganisationFactory(display_name=name, city=city))
+        for name, city in (("Clinique A", "Albi"), ("Clinique B & C", "<b>Dax"))
+    ]
+
+
+def get_table_body(response):
+    return response.text.split("<tbody>")[1].split("</tbody>")[0]
+
+
+def test_columns_of_the_url_replace_the_default_ones(administrator, members):
+    url = reverse("membership:index")
+    assert "Albi" not in get_table_body(administrator.get(url))
+    body = get_table_body(administrator.get(url, {"columns": ["commune", "unknown"]}))
+    assert "Clinique A" in body and "Albi" in body and "&lt;b&gt;Dax" in body
+    assert "w-status" not in body
+
+
+def test_column_requires_the_permission_of_the_export(administrator, staff_client):
+    factories.person(phone="05 61 00 00 01")
+    url, query = reverse("person:index"), {"columns": "telephone"}
+    assert "00 01" in get_table_body(administrator.get(url, query))
+    reader = staff_client(Role.NEWSLETTER_MANAGER)
+    assert "00 01" not in get_table_body(reader.get(url, query))
+    assert len(read_export_rows(reader.get(url, query | {"export": "csv", "shown": 1}))[0]) == 1
+
+
+def test_export_of_the_screen_has_its_rows_order_and_columns(administrator, members):
+    query = {"columns": "commune", "ordering": "-organisation", "export": "csv", "shown": 1}
+    rows = read_export_rows(administrator.get(reverse("membership:index"), query))
+    assert rows == [["Organisation", "Commune"], ["Clinique B & C", "<b>Dax"], ["Clinique A", "Albi"]]
+
+
+def test_export_of_a_selection_ignores_malformed_keys(administrator, members):
+    query = {"columns": "commune", "export": "xlsx", "selected": [members[0].pk, "x", "", "9" * 30]}
+    assert read_export_rows(administrator.get(reverse("membership:index"), query))[1:] == [
+        ["Clinique A", "Albi"]
+    ]
+
+
+def test_export_without_identifying_columns_still_counts_its_people(administrator):
+    factories.person(email="anne@chu.invalid")
+    administrator.get(reverse("person:index"), {"columns": "telephone", "export": "csv", "shown": 1})
+    event = SecurityEvent.objects.get(kind=SecurityEvent.Kind.EXPORTED)
+    assert event.people == event.rows > 0
+
+
+def test_saved_view_is_replaced_shown_and_deleted_only_by_its_owner(administrator, staff_client):
+    url, index_url = reverse("save_list_view"), reverse("membership:index")
+    view = {"list_name": "membership", "name": "Mes actifs"}
+    administrator.post(url, view | {"query": "q=a"})
+    response = administrator.post(url, view | {"query": "status=active&columns=commune"}, follow=True)
+    assert f'<a href="{index_url}?status=active&amp;columns=commune">Mes actifs</a>' in response.text
+
+    colleague = staff_client(Role.GOVERNANCE_SECRETARY)
+    assert "Mes actifs" not in colleague.get(index_url).text
+    colleague.post(url, view | {"delete": 1})
+    assert SavedView.objects.count() == 1
+    administrator.post(url, view | {"delete": 1})
+    assert not SavedView.objects.exists()
+
+
+def test_saved_view_of_an_unknown_list_is_rejected(administrator):
+    assert administrator.post(reverse("save_list_view"), {"list_name": "x", "name": "x"}).status_code == 400
+
+
+def test_bulk_preview_leaves_out_records_whose_state_forbids_the_action(administrator):
+    due, exempt = owing(), owing()
+    dues.exempt_due(due=exempt, reason="x", user=None)
+    response = administrator.get(reverse("due:exonerer_bulk"), {"selected": [due.pk, exempt.pk], "q": "a"})
+    assert response.context["selected_keys"] == [str(due.pk)]
+    assert "ne sont plus dus" in response.text and "Ligne ignorée" in response.text
+    assert response.context["back_url"] == reverse("due:index") + "?q=a"
+
+
+def test_bulk_action_validates_its_form_then_reports_each_record(administrator, monkeypatch):
+    refused, accepted, unselected = owing(), owing(), owing()
+
+    def exempt(*, due, **arguments):
+        if due == refused:
+            raise BusinessRuleError("Une règle l’interdit.")
+        dues.exempt_due(due=due, **arguments)
+
+    url, data = reverse("due:exonerer_bulk"), {"selected": [refused.pk, accepted.pk]}
+    monkeypatch.setattr(
+        "association.membership.dues.backoffice.dues_actions.ExemptView.service", staticmethod(exempt)
+    )
+    assert "reason" in administrator.post(url, data).context["form"].errors
+    response = administrator.post(url, data | {"reason": "Décision du bureau"})
+    assert "1 ligne sur 2" in response.text and "Une règle l’interdit." in response.text
+    assert [read(due).state == DueState.EXEMPT for due in (refused, accepted, unselected)] == [
+        False,
+        True,
+        False,
+    ]
+
+
+def test_bulk_action_requires_the_permission_of_the_transition(staff_client):
+    membership, url = factories.candidate(), reverse("membership:admit_bulk")
+    reader = staff_client(Role.GOVERNANCE_SECRETARY)
+    assert url not in reader.get(reverse("membership:index")).text
+    assert reader.post(url, {"selected": membership.pk}).url == reverse("wagtailadmin_home")
