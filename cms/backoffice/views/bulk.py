@@ -100,7 +100,10 @@ class BulkTransitionView(ActionView):
         started_at = timezone.now()
         outcomes = [self.apply(view.object) for view in self.views]
         warn_if_emails_not_sent(self.request, since=started_at)
-        context = super().get_context_data(form=form) | _summarise(outcomes)
+        context = super().get_context_data(form=form) | {
+            "outcomes": sorted(outcomes, key=lambda outcome: outcome.is_accepted),
+            "subject": self.describe_count(sum(outcome.is_accepted for outcome in outcomes)),
+        }
         return TemplateResponse(self.request, "backoffice/lists/bulk_result.html", context)
 
     def apply(self, record: Model) -> Outcome:
@@ -123,21 +126,14 @@ class BulkTransitionView(ActionView):
         parameters.pop(SELECTION_PARAM, None)
         return reverse(self.index_url_name, query=parameters)
 
+    def describe_count(self, count: int) -> str:
+        return f"{format_count(count, 'ligne')} sur {len(self.views)}"
+
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        outcomes = [
-            Outcome(str(view.object), True, view.get_consequences())
-            if view in self.possible_views
-            else Outcome(str(view.object), False, ["Son état actuel ne permet pas cette action."])
-            for view in self.views
-        ]
-        keys = [str(view.object.pk) for view in self.possible_views]
-        return super().get_context_data(**kwargs) | _summarise(outcomes) | {"selected_keys": keys}
-
-
-def _summarise(outcomes: list[Outcome]) -> dict[str, Any]:
-    """Return the template context for outcomes: the refusals first, and the count of the others."""
-    accepted = format_count(sum(outcome.is_accepted for outcome in outcomes), "ligne")
-    return {
-        "outcomes": sorted(outcomes, key=lambda outcome: outcome.is_accepted),
-        "subject": f"{capfirst(accepted)} sur {len(outcomes)}",
-    }
+        views = self.possible_views
+        return super().get_context_data(**kwargs) | {
+            "subject": self.describe_count(len(views)),
+            "outcomes": [Outcome(str(view.object), True, view.get_consequences()) for view in views],
+            "ignored_records": [view.object for view in self.views if view not in views],
+            "selected_keys": [str(view.object.pk) for view in views],
+        }

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -31,6 +32,7 @@ from cms.security.export_counts import count_people_in_source
 
 #: The number of filter buttons that fit on one line of a laptop screen, beside the search field.
 MAX_FILTER_BUTTONS = 6
+PK_PLACEHOLDER = "999999999"
 
 
 class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
@@ -137,7 +139,7 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
         return RecordTable(
             self.get_shown_columns(),
             object_list,
-            get_url=self.get_inspect_url,
+            get_url=partial(self.get_record_url, "inspect"),
             get_buttons=self.get_list_more_buttons,
             **self.get_table_kwargs(),
         )
@@ -154,21 +156,35 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
             buttons.append(HeaderButton("Importer un tableur", url=url, icon_name="download"))
         return buttons
 
+    @cached_property
+    def url_templates(self) -> dict[str, str]:
+        """The URL of each view of a record, by name, with a placeholder for its primary key."""
+        return {}
+
+    def get_record_url(self, view_name: str, record: Model) -> str:
+        """Return the URL of a view of a record. Reversing it for every row would double the rows' cost."""
+        url_name = self.viewset.get_url_name(view_name)
+        if not isinstance(record.pk, int):
+            return reverse(url_name, args=[quote(record.pk)])
+        if view_name not in self.url_templates:
+            self.url_templates[view_name] = reverse(url_name, args=[PK_PLACEHOLDER])
+        return self.url_templates[view_name].replace(PK_PLACEHOLDER, str(record.pk))
+
     def get_list_more_buttons(self, instance: Model) -> list[Button]:
-        buttons = [
-            Button("Voir la fiche", url=self.get_inspect_url(instance), icon_name="view", priority=10),
+        actions = [("inspect", "Voir la fiche", "view")]
+        if self.edit_url_name and self.user_has_permission("change"):
+            actions.append(("edit", "Modifier", "edit"))
+        actions += [
+            (transition.slug, transition.label, transition.icon)
+            for transition in self.viewset.transitions
+            if transition.is_available(self.request.user, instance)
         ]
-        if edit_url := self.get_edit_url(instance):
-            buttons.append(Button("Modifier", url=edit_url, icon_name="edit", priority=20))
-        for rank, transition in enumerate(self.viewset.transitions):
-            if transition.is_available(self.request.user, instance):
-                url = reverse(self.viewset.get_url_name(transition.slug), args=[quote(instance.pk)])
-                buttons.append(
-                    Button(transition.label, url=url, icon_name=transition.icon, priority=30 + rank)
-                )
-        if delete_url := self.get_delete_url(instance):
-            buttons.append(Button("Supprimer", url=delete_url, icon_name="bin", priority=90))
-        return buttons
+        if self.delete_url_name and self.user_has_permission("delete"):
+            actions.append(("delete", "Supprimer", "bin"))
+        return [
+            Button(label, url=self.get_record_url(name, instance), icon_name=icon)
+            for name, label, icon in actions
+        ]
 
     def as_spreadsheet(self, queryset: QuerySet, spreadsheet_format: str) -> HttpResponseBase:
         """Export every column, or those of the screen if the URL has `shown` or a selection."""

@@ -146,7 +146,7 @@ class SharedItemViewSet(RecordViewSet):
     search_fields = ("title", "summary", "network__name")
     select_related = ("network", "page")
     transitions = (ImportAsDraftView,)
-    extra_views = (("tout-vu/", MarkSeenView, "is_seen"),)
+    extra_views = (("tout-vu/", MarkSeenView, "seen"),)
     list_display = [
         "title",
         Column("network", label="Réseau", sort_key="network__name"),

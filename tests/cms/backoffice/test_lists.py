@@ -94,7 +94,7 @@ def test_bulk_preview_leaves_out_records_whose_state_forbids_the_action(administ
     dues.exempt_due(due=exempt, reason="x", user=None)
     response = administrator.get(reverse("due:exonerer_bulk"), {"selected": [due.pk, exempt.pk], "q": "a"})
     assert response.context["selected_keys"] == [str(due.pk)]
-    assert "ne sont plus dus" in response.text and "Ligne ignorée" in response.text
+    assert "ne sont plus dus" in response.text and "1 ligne ignorée" in response.text
     assert response.context["back_url"] == reverse("due:index") + "?q=a"
 
 
