@@ -86,7 +86,7 @@ def test_list_is_filtered_then_its_selection_is_admitted(enter, records, defects
     page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
     page.goto(reverse("membership:index"))
     page.locator("summary", has_text="Statut").click()
-    page.get_by_role("checkbox", name="Candidat").check()
+    page.get_by_role("checkbox", name="Candidat", exact=True).check()
     expect(page.get_by_text("1 résultat")).to_be_visible()
     page.keyboard.press("Escape")
     page.get_by_label("Sélectionner toute la page").check()

@@ -61,7 +61,7 @@ class BulkTransitionView(ActionView):
         self.is_destructive = self.transition.is_destructive
         # The transition must not see the list's filters: « À la date du » would give it past states.
         self.record_request = copy(request)
-        self.record_request.GET = QueryDict()
+        self.record_request.GET, self.record_request.POST = QueryDict(), request.POST
 
     @cached_property
     def views(self) -> list[TransitionView]:

@@ -67,7 +67,7 @@ def test_export_without_identifying_columns_still_counts_its_people(administrato
     factories.person(email="anne@chu.invalid")
     administrator.get(reverse("person:index"), {"columns": "telephone", "export": "csv", "shown": 1})
     event = SecurityEvent.objects.get(kind=SecurityEvent.Kind.EXPORTED)
-    assert event.people == event.rows > 0
+    assert event.details["people"] == event.details["rows"] > 0
 
 
 def test_saved_view_is_replaced_shown_and_deleted_only_by_its_owner(administrator, staff_client):
@@ -77,12 +77,13 @@ def test_saved_view_is_replaced_shown_and_deleted_only_by_its_owner(administrato
     response = administrator.post(url, view | {"query": "status=active&columns=commune"}, follow=True)
     assert f'<a href="{index_url}?status=active&amp;columns=commune">Mes actifs</a>' in response.text
 
+    administrator.post(url, view | {"name": "Brouillon"})
+    administrator.post(url, view | {"name": "Brouillon", "delete": 1})
+
     colleague = staff_client(Role.GOVERNANCE_SECRETARY)
     assert "Mes actifs" not in colleague.get(index_url).text
     colleague.post(url, view | {"delete": 1})
-    assert SavedView.objects.count() == 1
-    administrator.post(url, view | {"delete": 1})
-    assert not SavedView.objects.exists()
+    assert [saved_view.name for saved_view in SavedView.objects.all()] == ["Mes actifs"]
 
 
 def test_saved_view_of_an_unknown_list_is_rejected(administrator):
