@@ -22,6 +22,7 @@ from cms.backoffice.mail import dashboard_panels as mail_cards  # noqa: F401 (jo
 from cms.backoffice.mail.viewsets import messages
 from cms.backoffice.menu import build_sidebar
 from cms.backoffice.module_settings import ModulesView
+from cms.backoffice.saved_views import SaveViewView
 from cms.backoffice.security import security_event_viewset as security_events
 from cms.backoffice.trash import deletions
 from cms.backoffice.trash.views import trash_viewset
@@ -82,6 +83,11 @@ def register_global_search():
 @hooks.register("register_admin_urls")
 def register_modules_url():
     return [path("modules/", ModulesView.as_view(), name="modules")]
+
+
+@hooks.register("register_admin_urls")
+def register_saved_views():
+    return [path("vues/", SaveViewView.as_view(), name="save_list_view")]
 
 
 @hooks.register("construct_homepage_panels")
