@@ -26,6 +26,7 @@ from cms.backoffice import dashboard, detail_buttons
 from cms.backoffice.display import AbsoluteDateColumn, display_value
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import RelatedRecordsField
+from cms.backoffice.search import Number
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import FieldsSection
 from cms.core.french import format_count
@@ -141,7 +142,7 @@ def crisis_directory_buttons(record: Model, user: User) -> list[Button]:
     )
 
 
-@dashboard.register(permission=CHANGE_SERVICE_PERMISSION)
+@dashboard.register(permission=CHANGE_SERVICE_PERMISSION, priority=dashboard.Priority.HIGH)
 def ongoing_crisis_panel(user: User) -> dashboard.DashboardPanel | None:
     if crises.get_ongoing_crisis() is None:
         return None
@@ -201,6 +202,7 @@ class AddServiceView(CreateEntryView):
 class RequestConfirmationView(TransitionView):
     slug, label, icon = "ecrire", "Demander une confirmation", "mail"
     service, service_argument = staticmethod(service_contacts.ask_to_confirm), "service"
+    allows_bulk = True
     success_message = "l’e-mail est en cours d’envoi."
     consequences = (
         "Le responsable de la fiche reçoit un lien pour la confirmer ou la corriger, sans créer de compte.",
@@ -251,6 +253,8 @@ class ServiceViewSet(EntryViewSet):
     add_view_class, inspect_view_class = AddServiceView, ServiceDetailView
     filterset_class = ServiceFilterSet
     search_fields = (*EntryViewSet.search_fields, "city", "trial_number")
+    search_numbers = (Number.reference("S"), Number.stored_in("rpps"))
+    search_order = 65
     select_related = ("organisation",)
     list_display = [
         "title",

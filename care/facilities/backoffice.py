@@ -60,7 +60,6 @@ class DeclaredActivityViewSet(RecordViewSet):
     model = DeclaredActivity
     add_view_class = FacilityRecordCreateView
     icon = "table"
-    menu_label = "Activité déclarée"
     add_label = "Ajouter une activité"
     list_filter = ("year",)
     search_fields = ("organisation__search_text", "activity__label")

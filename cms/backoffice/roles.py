@@ -24,6 +24,8 @@ from wagtail.models import (
     Workflow,
 )
 
+from cms.core.modules import Module, is_enabled, is_permission_available
+
 
 class Role(TextChoices):
     """A staff function. Its label is the name of its Django group. Being a superuser is not a role."""
@@ -38,6 +40,15 @@ class Role(TextChoices):
     OBSERVATORY_MANAGER = "observatory_manager", "Gestion de l’observatoire"
     NETWORK_ADMINISTRATOR = "network_administrator", "Administration du réseau"
 
+
+#: The roles that are only offered while at least one of their modules is on.
+ROLE_MODULES = {
+    Role.GOVERNANCE_SECRETARY: {Module.GOVERNANCE, Module.PROJECTS, Module.ACKNOWLEDGEMENTS},
+    Role.TRAINING_MANAGER: {Module.TRAINING},
+    Role.NEWSLETTER_MANAGER: {Module.NEWSLETTERS},
+    Role.DIRECTORY_MANAGER: {Module.DIRECTORIES},
+    Role.OBSERVATORY_MANAGER: {Module.OBSERVATORY, Module.DISCLOSURES},
+}
 
 # Anyone who can edit users or groups can make themselves a superuser, so no role may have these permissions.
 SUPERUSER_ONLY_PREFIXES = (
@@ -59,6 +70,21 @@ COLLECTION_PREFIXES = (
     "wagtailcore.add_collection",
     "wagtailcore.change_collection",
 )
+
+#: What each role does, shown after its name wherever it is granted.
+ROLE_DESCRIPTIONS = {
+    Role.COMMUNICATION_OFFICER: "rédige les pages, les actualités et les événements, et annonce une crise.",
+    Role.EDITOR_IN_CHIEF: "rédige, relit et publie les pages du site et les référentiels.",
+    Role.MEMBERSHIP_ADMINISTRATOR: "gère les adhérents, les personnes, les cotisations et les groupes.",
+    Role.GOVERNANCE_SECRETARY: "organise assemblées et conseils, suit les mandats et les conventions.",
+    Role.TRAINING_MANAGER: "gère le catalogue, les inscriptions, les factures et les preuves Qualiopi.",
+    Role.NEWSLETTER_MANAGER: "rédige et envoie les newsletters, et gère leurs destinataires.",
+    Role.DIRECTORY_MANAGER: "tient à jour les RCP et les offres de soins, et les fait valider.",
+    Role.OBSERVATORY_MANAGER: "suit l’activité des RCP et les indicateurs, et produit le rapport d’activité.",
+    Role.NETWORK_ADMINISTRATOR: (
+        "a les droits de tous les autres rôles, et gère l’équipe, les paramètres et les demandes RGPD."
+    ),
+}
 
 _granted = {role: {"wagtailadmin.access_admin"} for role in Role}
 #: For each role, the permissions limited to a page subtree: {(page type, permission)}.
@@ -92,6 +118,11 @@ def grant_while(condition: Callable[[], bool], role: Role, *permissions: str) ->
     _conditional_grants.append((condition, role, frozenset(permissions)))
 
 
+def get_available_roles() -> list[Role]:
+    """Return the roles that can be granted: all but those whose modules are off."""
+    return [role for role in Role if role not in ROLE_MODULES or any(map(is_enabled, ROLE_MODULES[role]))]
+
+
 def get_role_permissions(role: Role) -> set[str]:
     """Return a role's unconditional permissions. The network administrator has those of every role."""
     if role == Role.NETWORK_ADMINISTRATOR:
@@ -99,9 +130,9 @@ def get_role_permissions(role: Role) -> set[str]:
     return set(_granted[role])
 
 
-def count_roles_granted(permission: str) -> int:
-    """Count the roles that are directly granted a permission. The fewer, the more specific it is to them."""
-    return sum(permission in granted for granted in _granted.values())
+def get_roles_granted(permission: str) -> list[Role]:
+    """Return the roles that are directly granted a permission. The fewer, the more specific it is to them."""
+    return [role for role, granted in _granted.items() if permission in granted]
 
 
 def get_responsibilities(user: AbstractUser) -> tuple[set[str], set[str]]:
@@ -120,7 +151,8 @@ def get_responsibilities(user: AbstractUser) -> tuple[set[str], set[str]]:
         roles |= {Role.NETWORK_ADMINISTRATOR}
         roles |= set(Role) - _get_roles(Group.objects.filter(user__is_active=True))
     own = set().union(*(_granted[role] | _get_conditional_permissions(role) for role in roles))
-    return own, get_role_permissions(Role.NETWORK_ADMINISTRATOR) if is_administrator else own
+    team = get_role_permissions(Role.NETWORK_ADMINISTRATOR) if is_administrator else own
+    return set(filter(is_permission_available, own)), set(filter(is_permission_available, team))
 
 
 def _get_conditional_permissions(role: Role) -> set[str]:

@@ -158,4 +158,4 @@ def test_attachment_form_does_not_expose_file_url(director, media):
     director.post(line(project, "attachments"), {"title": "Budget", "file": file})
     attachment = project.attachments.get()
     form = director.get(line(project, "attachments", attachment)).text
-    assert "Un fichier est enregistré" in form and attachment.file.name not in form
+    assert "Un fichier est déjà enregistré" in form and attachment.file.name not in form

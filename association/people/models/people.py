@@ -30,7 +30,8 @@ class Person(ClusterableModel):
     #: The name and `source` of an anonymised person, whose row remains because other rows refer to it.
     ERASED = "Personne effacée"
     RESERVED_SOURCE_MESSAGE = (
-        "Ce nom est réservé aux fiches effacées. Pour effacer une personne, passez par « Vie privée »."
+        "Ce nom est réservé aux fiches effacées. Pour effacer une personne, passez par "
+        "« Données personnelles »."
     )
     #: The `source` of a person who signed up on the website.
     SIGNED_UP = "Inscription sur le site"
@@ -120,10 +121,6 @@ class Person(ClusterableModel):
     name_key = models.CharField(max_length=200, editable=False, default="", db_index=True)
     created_at = models.DateTimeField("créée le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
-
-    #: The dates of the latest declaration of interests, on querysets that annotate them.
-    declared_on: date | None
-    declared_until: date | None
 
     objects = PersonQuerySet.as_manager()
 

@@ -31,6 +31,7 @@ class HandleFeedbackView(TransitionView):
     slug, label, icon = "traiter", "Marquer comme traité", "check"
     is_primary = True
     form_class = OutcomeForm
+    allows_bulk = True
     success_message = "l’avis est traité."
 
     @classmethod
@@ -52,8 +53,6 @@ class FeedbackViewSet(RecordViewSet):
     model = GuidelineFeedback
     url_prefix = "avis-referentiels"
     icon = "comment"
-    menu_label = "Avis des lecteurs"
-    menu_order = 110
     add_enabled = False
     edit_enabled = False
     filterset_class = FeedbackFilterSet

@@ -135,8 +135,6 @@ class SharedItemInspectView(RecordInspectView):
 class SharedItemViewSet(RecordViewSet):
     model = SharedItem
     icon = "download"
-    menu_label = "Des autres réseaux"
-    menu_order = 500
     add_enabled = False
     edit_enabled = False
     form_fields = ["is_seen"]
@@ -146,7 +144,7 @@ class SharedItemViewSet(RecordViewSet):
     search_fields = ("title", "summary", "network__name")
     select_related = ("network", "page")
     transitions = (ImportAsDraftView,)
-    extra_views = (("tout-vu/", MarkSeenView, "is_seen"),)
+    extra_views = (("tout-vu/", MarkSeenView, "seen"),)
     list_display = [
         "title",
         Column("network", label="Réseau", sort_key="network__name"),
@@ -183,7 +181,7 @@ class SharedItemViewSet(RecordViewSet):
 shared_item_viewset = SharedItemViewSet()
 
 
-@dashboard.register(permission="knowledge.change_shareditem")
+@dashboard.register(permission="knowledge.change_shareditem", priority=dashboard.Priority.LOW)
 def from_other_networks(user: User) -> dashboard.DashboardPanel:
     """Return the dashboard panel of other networks' publications that are not marked as seen."""
     new = SharedItem.objects.filter(is_seen=False)

@@ -64,6 +64,7 @@ class FinishView(TransitionView):
     is_primary = True
     form_class = FinishForm
     service, service_argument = staticmethod(services.finish_improvement), "improvement"
+    allows_bulk = True
     success_message = "l’action est marquée comme réalisée."
 
     @classmethod
@@ -100,8 +101,6 @@ class ImprovementFilterSet(WagtailFilterSet):
 class ImprovementViewSet(RecordViewSet):
     model = Improvement
     icon = "tasks"
-    menu_label = "Améliorations"
-    menu_order = 30
     add_label = "Ajouter une amélioration"
     add_view_class = ImprovementAddView
     inspect_view_class = ImprovementInspectView
