@@ -154,7 +154,7 @@ class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
 
     slug = ""
     permission_required: str = "change"  # type: ignore[assignment]
-    #: Whether the button is one of the primary buttons of the detail page.
+    #: Whether this is the usual next step. The first such action is the primary button of the detail page.
     is_primary = False
     #: Whether a list offers the action for a selection. Its form must then suit any record, and have no file.
     allows_bulk = False

@@ -136,7 +136,7 @@ class BaseCourseInspectView(RecordInspectView):
             for session in self.object.sessions.order_by("-starts_at")[:20]
         ]  # fmt: skip
         headings = ["Date", "Lieu", "Statut", "Places réservées"]
-        return TableSection("Sessions", headings, rows, "Aucune session pour l’instant.")
+        return TableSection("Sessions", headings, rows, "Aucune session pour l’instant.", tab="Sessions")
 
     def needs(self) -> TableSection:
         rows = [
