@@ -35,7 +35,7 @@ class Role(TextChoices):
     MEMBERSHIP_ADMINISTRATOR = "membership_administrator", "Administration des adhésions"
     GOVERNANCE_SECRETARY = "governance_secretary", "Secrétariat des instances"
     TRAINING_MANAGER = "training_manager", "Gestion des formations"
-    NEWSLETTER_MANAGER = "newsletter_manager", "Gestion des lettres"
+    NEWSLETTER_MANAGER = "newsletter_manager", "Gestion des newsletters"
     DIRECTORY_MANAGER = "directory_manager", "Gestion des annuaires"
     OBSERVATORY_MANAGER = "observatory_manager", "Gestion de l’observatoire"
     NETWORK_ADMINISTRATOR = "network_administrator", "Administration du réseau"

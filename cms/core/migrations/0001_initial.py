@@ -16,6 +16,18 @@ class Migration(migrations.Migration):
 
     operations = [
         migrations.CreateModel(
+            name='ModuleSwitch',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('module', models.CharField(choices=[('newsletters', 'Newsletters'), ('groups', 'Groupes de travail'), ('governance', 'Instances'), ('training', 'Formations'), ('qualiopi', 'Qualiopi'), ('billing', 'Cotisations et facturation'), ('guidelines', 'Référentiels'), ('directories', 'Annuaires de soins'), ('observatory', 'Observatoire'), ('projects', 'Projets et conventions'), ('watch', 'Veille'), ('editorial_calendar', 'Calendrier éditorial'), ('disclosures', 'Données transmises'), ('acknowledgements', 'Prises de connaissance'), ('leaflets', 'Dépliants imprimés')], max_length=30, unique=True, verbose_name='module')),
+                ('is_enabled', models.BooleanField(verbose_name='activé')),
+            ],
+            options={
+                'verbose_name': 'module',
+                'default_permissions': ('change',),
+            },
+        ),
+        migrations.CreateModel(
             name='AuditEntry',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),

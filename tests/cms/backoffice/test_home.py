@@ -29,7 +29,7 @@ def home(client):
 def test_greeting_shows_first_name_and_role(staff_client):
     page = home(staff_client(Role.NEWSLETTER_MANAGER))
     assert "Bonjour Camille" in page
-    assert "Gestion des lettres" in page
+    assert "Gestion des newsletters" in page
 
 
 def test_dashboard_shows_empty_state_without_tasks(staff_client):

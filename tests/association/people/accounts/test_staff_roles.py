@@ -61,7 +61,7 @@ class TestRoleScreens:
             follow=True,
         )
         assert "Le rôle est attribué." in shown(page)
-        assert "Gestion des lettres (jusqu’au 31/12/2026)" in shown(page)
+        assert "Gestion des newsletters (jusqu’au 31/12/2026)" in shown(page)
         assert team.get_roles(louis) == {MANAGER, Role.NEWSLETTER_MANAGER}
 
     def test_ending_role_revokes_access_immediately(self, client, florence, louis):
