@@ -21,6 +21,7 @@ from wagtail.admin import messages
 
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.backoffice.transitions import ActionView, TransitionView
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.french import format_count
 
 #: The name of the checkboxes of a list, whose values are primary keys.
@@ -52,6 +53,7 @@ class BulkTransitionView(ActionView):
     for one record does not undo or stop the others. The query string is that of the list, to go back to it.
     """
 
+    request: AuthenticatedRequest
     transition = cast(type[TransitionView], None)
     template_name = "backoffice/lists/bulk_transition.html"
 
@@ -59,16 +61,17 @@ class BulkTransitionView(ActionView):
         super().setup(request, *args, **kwargs)
         self.label, self.button_label = self.transition.label, self.transition.button_label
         self.is_destructive = self.transition.is_destructive
-        # The transition must not see the list's filters: « À la date du » would give it past states.
+        self.parameters = request.POST if request.method == "POST" else request.GET
+        # The transition must not see the list's filters: « À la date du » would give it past states. The body
+        # can be read only once, so the request is copied after it was.
         self.record_request = copy(request)
-        self.record_request.GET, self.record_request.POST = QueryDict(), request.POST
+        self.record_request.GET = QueryDict()
 
     @cached_property
     def views(self) -> list[TransitionView]:
         """The transition's view for each selected record that the user may see, in the order of the list."""
-        parameters = self.request.POST if self.request.method == "POST" else self.request.GET
-        records = filter_selected(self.viewset.get_queryset(self.record_request), parameters)
-        ranks = {key: rank for rank, key in enumerate(parameters.getlist(SELECTION_PARAM))}
+        records = filter_selected(self.viewset.get_queryset(self.record_request), self.parameters)
+        ranks = {key: rank for rank, key in enumerate(self.parameters.getlist(SELECTION_PARAM))}
         ordered = sorted(records, key=lambda record: ranks.get(str(record.pk), 0))
         return [self.build_view(record) for record in ordered]
 

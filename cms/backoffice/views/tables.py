@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from datetime import date
+from datetime import date, datetime
 from decimal import Decimal
 from html import unescape
 from typing import Any
@@ -13,11 +13,10 @@ from django.db.models import Model
 from django.utils.formats import localize
 from django.utils.html import conditional_escape, escape, strip_tags
 from django.utils.safestring import SafeString, mark_safe
-from django.utils.timezone import template_localtime
 from wagtail.admin.ui.tables import BooleanColumn, Column, DateColumn, NumberColumn, StatusTagColumn, Table
 from wagtail.admin.widgets.button import Button
 
-from cms.documents.cell_text import format_cell
+from cms.documents.cell_text import format_cell, to_site_timezone
 
 #: A longer text may be cut to keep its row on one line. It is then repeated in a tooltip.
 MAX_UNCUT_LENGTH = 24
@@ -95,7 +94,7 @@ def _render_value(column: Column, record: Model) -> str:
 def _format_value(value: object) -> str:
     """Return a value as a template would show it, except that integers, such as years, have no separator."""
     if isinstance(value, (date, float, Decimal)):
-        return str(localize(template_localtime(value)))
+        return str(localize(to_site_timezone(value) if isinstance(value, datetime) else value))
     return "" if value is None else str(value)
 
 

@@ -64,10 +64,10 @@ def test_export_of_a_selection_ignores_malformed_keys(administrator, members):
 
 
 def test_export_without_identifying_columns_still_counts_its_people(administrator):
-    factories.person(email="anne@chu.invalid")
-    administrator.get(reverse("person:index"), {"columns": "telephone", "export": "csv", "shown": 1})
+    factories.representative(factories.person(email="anne@chu.invalid"))
+    administrator.get(reverse("representative:index"), {"columns": "none", "export": "csv", "shown": 1})
     event = SecurityEvent.objects.get(kind=SecurityEvent.Kind.EXPORTED)
-    assert event.details["people"] == event.details["rows"] > 0
+    assert (event.row_count, event.person_count) == (1, 1)
 
 
 def test_saved_view_is_replaced_shown_and_deleted_only_by_its_owner(administrator, staff_client):
