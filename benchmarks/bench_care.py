@@ -101,13 +101,13 @@ def measure_services(size):
 def fill(count):
     from django.utils import timezone
 
-    from care.boards.rules.schedule import WEEKDAYS
+    from care.boards.rules.schedule import WEEKDAY_NAMES
     from care.models import BoardSession, TumorBoard
     from tests.care import making
 
     for number in range(TumorBoard.objects.count(), count):
         site = SITES[number % len(SITES) if number >= 10 else 0]
-        making.board(site=site, schedule=f"{WEEKDAYS[number % 5]} {8 + number % 11} h")
+        making.board(site=site, schedule=f"{WEEKDAY_NAMES[number % 5]} {8 + number % 11} h")
     BoardSession.objects.filter(starts_at__gt=timezone.now() + timedelta(weeks=SESSIONS)).delete()
     measuring.vacuum()
 

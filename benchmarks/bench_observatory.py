@@ -96,7 +96,9 @@ def import_a_year(back):
 
     def run_import():
         draft = services.validate_upload(file_name=name, content=content, directory=directory)
-        services.record(draft=draft, choices=ImportOptionsForm(draft=draft, directory=directory).choices())
+        services.import_draft(
+            draft=draft, choices=ImportOptionsForm(draft=draft, directory=directory).choices()
+        )
 
     def run_bulk_create():
         extract = Extract.objects.first()

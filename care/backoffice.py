@@ -12,7 +12,7 @@ from django.utils.text import slugify
 from association.organisations.backoffice import sections
 from care.entries.services import batches
 from care.entries.status import get_entry_status
-from care.gaps import Gaps
+from care.gaps import DirectoryGaps
 from care.models import (
     CareService,
     Change,
@@ -45,8 +45,8 @@ class GapsReport(reports.ReportView):
     template_name = "backoffice/care/gaps.html"
 
     @cached_property
-    def gaps(self) -> Gaps:
-        return Gaps()
+    def gaps(self) -> DirectoryGaps:
+        return DirectoryGaps()
 
     def get_export_table(self):
         rows = [[gap.title, str(record), detail] for gap in self.gaps.all() for record, detail in gap.rows]
@@ -151,12 +151,12 @@ def error_reports_panel(user: User) -> dashboard.DashboardPanel:
 def directory_gaps_panel(user: User) -> dashboard.DashboardPanel | None:
     if not Entry.objects.exists():
         return None
-    url, gaps = reverse("care_gaps"), [gap for gap in Gaps().all() if gap.rows]
+    url, gaps = reverse("care_gaps"), [gap for gap in DirectoryGaps().all() if gap.rows]
     lines = [(f"{gap.title} ({len(gap.rows)})", f"{url}#{slugify(gap.title)}") for gap in gaps]
     return dashboard.DashboardPanel("Annuaires à compléter", len(gaps), url, lines)
 
 
-@sections.register
+@sections.register_section
 def organisation_boards_section(organisation: Organisation, user: User) -> TableSection | None:
     if not user.has_perm("care.view_tumorboard"):
         return None
@@ -167,7 +167,7 @@ def organisation_boards_section(organisation: Organisation, user: User) -> Table
     return TableSection("RCP", ["RCP", "Rythme", "Statut"], rows) if rows else None
 
 
-@sections.register
+@sections.register_section
 def organisation_services_section(organisation: Organisation, user: User) -> TableSection | None:
     if not user.has_perm("care.view_careservice"):
         return None

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from association.people.departure_handlers import DepartureHandler, register
+from association.people.departure_handlers import DepartureHandler, register_departure_handler
 from care.models import TumorBoard
 
 if TYPE_CHECKING:
@@ -19,4 +19,4 @@ class BoardCoordinationDepartureHandler(DepartureHandler):
         return [f"Coordination de « {board} »" for board in boards]
 
 
-register(BoardCoordinationDepartureHandler())
+register_departure_handler(BoardCoordinationDepartureHandler())

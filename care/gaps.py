@@ -18,7 +18,7 @@ from cms.core.french import french_date
 
 
 @dataclass(frozen=True)
-class Gap:
+class DataGap:
     """One kind of missing or outdated data.
 
     Attributes:
@@ -29,7 +29,7 @@ class Gap:
     rows: list
 
 
-class Gaps:
+class DirectoryGaps:
     """The gaps in the directories. The open tumour boards, validated or not, are loaded once."""
 
     def __init__(self) -> None:
@@ -40,10 +40,10 @@ class Gaps:
         self.boards = list(boards.order_by("organisation__search_text", "title", "pk"))
         self.public = [board for board in self.boards if board.validated_on]
 
-    def all(self) -> list[Gap]:
+    def all(self) -> list[DataGap]:
         return [
             self.get_boards_to_call(),
-            Gap(
+            DataGap(
                 "Établissements autorisés sans RCP",
                 [(record, record.town) for record in self.facilities_without_board()],
             ),
@@ -66,12 +66,12 @@ class Gaps:
                 lambda record: not record.uses_dcc and _get_centre_name(record),
             ),
             self._build_board_gap("Statuts de recours à revoir", _describe_overdue_recourse),
-            Gap("Localisations sans RCP de recours", self.sites_without_recourse()),
-            Gap("Doublons possibles de RCP", self.duplicates()),
+            DataGap("Localisations sans RCP de recours", self.sites_without_recourse()),
+            DataGap("Doublons possibles de RCP", self.duplicates()),
             *self.get_service_gaps(),
         ]
 
-    def get_service_gaps(self) -> list[Gap]:
+    def get_service_gaps(self) -> list[DataGap]:
         services = CareService.objects.running().with_last_confirmation().select_related("organisation")
         services = list(services.order_by("organisation__search_text", "title", "pk"))
         pending_ids = set(
@@ -94,22 +94,22 @@ class Gaps:
         ]
         overdue = [service for service in services if service.review_on and service.review_on <= today()]
         return [
-            Gap(f"Offres à appeler : sans confirmation depuis {rules.CALL_AFTER_MONTHS} mois", calls),
-            Gap(
+            DataGap(f"Offres à appeler : sans confirmation depuis {rules.CALL_AFTER_MONTHS} mois", calls),
+            DataGap(
                 "Offres à compléter pour être publiées",
                 [(service, service.get_kind_display()) for service in drafts],
             ),
-            Gap(
+            DataGap(
                 "Recours à revoir",
                 [(service, f"Depuis le {french_date(service.review_on)}.") for service in overdue],
             ),
         ]
 
-    def _build_board_gap(self, title: str, get_detail: Callable[[TumorBoard], str | bool | None]) -> Gap:
+    def _build_board_gap(self, title: str, get_detail: Callable[[TumorBoard], str | bool | None]) -> DataGap:
         """Build the gap that lists the boards for which `get_detail` returns a non-empty text."""
-        return Gap(title, [(board, detail) for board in self.boards if (detail := get_detail(board))])
+        return DataGap(title, [(board, detail) for board in self.boards if (detail := get_detail(board))])
 
-    def get_boards_to_call(self) -> Gap:
+    def get_boards_to_call(self) -> DataGap:
         """List the boards whose confirmation is overdue, grouped by 3C so that one phone call covers them."""
         due = [
             board
@@ -124,7 +124,7 @@ class Gaps:
             )
             for board in sorted(due, key=_get_centre_name)
         ]
-        return Gap(f"RCP à appeler : sans confirmation depuis {rules.CALL_AFTER_MONTHS} mois", rows)
+        return DataGap(f"RCP à appeler : sans confirmation depuis {rules.CALL_AFTER_MONTHS} mois", rows)
 
     def facilities_without_board(self) -> list[Organisation]:
         """List the authorised facilities that organise no board, alone, jointly or via their legal entity."""

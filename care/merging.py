@@ -1,8 +1,14 @@
 """Rules that update the directories when two people or two organisations are merged."""
 
 from association.merging import registry
-from association.merging.registry import Relation
-from association.merging.steps import MergeSides, Obstacle, drop_duplicates, get_period_steps, merge_periods
+from association.merging.registry import MergeRelation
+from association.merging.steps import (
+    MergeObstacle,
+    MergeSides,
+    drop_duplicates,
+    get_period_steps,
+    merge_periods,
+)
 
 CONTACT_LABELS = {"singular": "accès aux RCP", "plural": "accès aux RCP"}
 DCC_CONFLICT_MESSAGE = "Les deux fiches ont un suivi du DCC : seul celui de la fiche conservée est gardé."
@@ -21,7 +27,7 @@ def merge_centre_attachments(sides: MergeSides) -> list:
                 survivor_row.is_active(absorbed_row.start_on) or absorbed_row.is_active(survivor_row.start_on)
             ):
                 return [
-                    Obstacle(
+                    MergeObstacle(
                         f"Aux mêmes dates, une fiche est rattachée à « {survivor_row.centre} » et "
                         "l’autre à "
                         f"« {absorbed_row.centre} » : corrigez d’abord l’un des deux rattachements."
@@ -40,7 +46,7 @@ def merge_declared_activities(sides: MergeSides) -> list:
     for row in sides.absorbed_rows:
         if survivor_counts.get((row.activity_id, row.year), row.count) != row.count:
             return [
-                Obstacle(
+                MergeObstacle(
                     f"Les deux fiches déclarent pour {row.year} une activité différente : {row.activity}."
                 )
             ]
@@ -49,36 +55,38 @@ def merge_declared_activities(sides: MergeSides) -> list:
 
 registry.register_relations(
     "people.Person",
-    Relation("care.TumorBoard", "coordinator", singular="RCP coordonnée", plural="RCP coordonnées"),
-    Relation("care.DirectoryContact", "person", **CONTACT_LABELS),
+    MergeRelation("care.TumorBoard", "coordinator", singular="RCP coordonnée", plural="RCP coordonnées"),
+    MergeRelation("care.DirectoryContact", "person", **CONTACT_LABELS),
 )
 registry.register_relations(
     "organisations.Organisation",
-    Relation("care.Entry", "organisation", singular="fiche d’annuaire", plural="fiches d’annuaire"),
-    Relation("care.TumorBoard", "centre", singular="RCP du 3C", plural="RCP du 3C"),
-    Relation("care.TumorBoard_co_organisers", "organisation", drop_duplicates(lambda row: row.tumorboard_id)),
-    Relation("care.AssociatedSite", "partner", singular="site associé", plural="sites associés"),
-    Relation(
+    MergeRelation("care.Entry", "organisation", singular="fiche d’annuaire", plural="fiches d’annuaire"),
+    MergeRelation("care.TumorBoard", "centre", singular="RCP du 3C", plural="RCP du 3C"),
+    MergeRelation(
+        "care.TumorBoard_co_organisers", "organisation", drop_duplicates(lambda row: row.tumorboard_id)
+    ),
+    MergeRelation("care.AssociatedSite", "partner", singular="site associé", plural="sites associés"),
+    MergeRelation(
         "care.CentreAttachment",
         "facility",
         merge_centre_attachments,
         related=("centre",),
         **ATTACHMENT_LABELS,
     ),
-    Relation("care.CentreAttachment", "centre", **ATTACHMENT_LABELS),
-    Relation("care.DirectoryContact", "organisation", **CONTACT_LABELS),
-    Relation(
+    MergeRelation("care.CentreAttachment", "centre", **ATTACHMENT_LABELS),
+    MergeRelation("care.DirectoryContact", "organisation", **CONTACT_LABELS),
+    MergeRelation(
         "care.DeclaredActivity",
         "organisation",
         merge_declared_activities,
         singular="activité déclarée",
         plural="activités déclarées",
     ),
-    Relation("care.RegionalNeed", "organisation", singular="besoin", plural="besoins"),
-    Relation(
+    MergeRelation("care.RegionalNeed", "organisation", singular="besoin", plural="besoins"),
+    MergeRelation(
         "care.DccDeployment",
         "organisation",
         drop_duplicates(lambda row: None, lambda row: DCC_CONFLICT_MESSAGE),
     ),
-    Relation("care.ErrorReport", "organisation"),
+    MergeRelation("care.ErrorReport", "organisation"),
 )

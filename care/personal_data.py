@@ -16,9 +16,9 @@ if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
 
-PURPOSE = "Tenir les annuaires de l’offre de soins de la région"
+PROCESSING_PURPOSE = "Tenir les annuaires de l’offre de soins de la région"
 ENTRY_POLICY = {
-    "purpose": PURPOSE,
+    "purpose": PROCESSING_PURPOSE,
     "retention": "Tant que la fiche d’annuaire existe",
     "erasure": Erasure.ANONYMISE,
 }
@@ -100,7 +100,7 @@ declare_table(
 declare_table(
     "care.ContactLink",
     "Lien par lequel la personne gère des fiches d’annuaire",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Trois mois après son dernier envoi",
     erasure=Erasure.DELETE,
     address=("address",),
@@ -119,7 +119,7 @@ declare_table(
 declare_table(
     "care.DirectoryContact",
     "3C et établissements dont la personne gère les RCP",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Aussi longtemps que la fiche de la personne",
     erasure=Erasure.DELETE,
     person=("person",),
@@ -167,7 +167,7 @@ declare_table(
 declare_table(
     "care.ValidationBatch",
     "Lots de validation envoyés à la personne, signés ou enregistrés par elle",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Sans limite : archives de l’association",
     erasure=Erasure.KEEP,
     reason="Le nom du signataire de la validation est conservé : il prouve l’autorisation de publier "
@@ -180,7 +180,7 @@ declare_table(
 declare_table(
     "care.ErrorReport",
     "Erreurs d’annuaire signalées ou traitées par la personne, ou qui la citent",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Un an après la réponse ; l’adresse e-mail, jusqu’à la réponse",
     erasure=Erasure.ANONYMISE,
     account=("answered_by",),

@@ -6,7 +6,7 @@ from association.membership.search import get_ids_for_import, get_ids_for_merge
 from association.merging.models import Merge
 from association.organisations.models import Organisation, TreatmentLicence
 from care.care_services.search import get_public_services
-from care.facilities.directory import Search
+from care.facilities.directory import FacilitySearch
 from care.models import AssociatedSite, BoardsPage, CareService, FacilitiesPage, HelpPage, TumorBoard
 from care.page_urls import get_public_page_url
 from cms.imports.models import ImportBatch
@@ -14,9 +14,9 @@ from cms.site.pages.audiences import Audience
 from cms.site.pages.search_kinds import SearchKind
 from cms.site.search import registry
 
-BOARDS = SearchKind("rcp", "RCP", order=55, icon="calendar")
-FACILITIES = SearchKind("etablissements", "Établissements autorisés", order=58, icon="building")
-SERVICES = SearchKind("aide", "Aide et soins", order=56, icon="pin")
+BOARD_SEARCH_KIND = SearchKind("rcp", "RCP", order=55, icon="calendar")
+FACILITY_SEARCH_KIND = SearchKind("etablissements", "Établissements autorisés", order=58, icon="building")
+SERVICE_SEARCH_KIND = SearchKind("aide", "Aide et soins", order=56, icon="pin")
 BULK_WRITE_TRIGGERS = ((ImportBatch, get_ids_for_import), (Merge, get_ids_for_merge))
 
 
@@ -32,7 +32,7 @@ def board_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
         parts = (*board.sites.all(), board.get_kind_display(), board.organisation.town, board.schedule)
         yield registry.Entry(
             board.pk,
-            BOARDS,
+            BOARD_SEARCH_KIND,
             title=str(board),
             url=f"{page_url}{board.slug}/",
             text=" · ".join(map(str, filter(None, parts))),
@@ -45,13 +45,13 @@ def board_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
 def facility_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
     if not (page_url := get_public_page_url(FacilitiesPage)):
         return
-    for facility in Search({}).facilities():
+    for facility in FacilitySearch({}).facilities():
         organisation = facility.organisation
         if organisation.pk in ids:
             associated = ["Site associé pour la chimiothérapie"] if facility.partners else []
             yield registry.Entry(
                 organisation.pk,
-                FACILITIES,
+                FACILITY_SEARCH_KIND,
                 title=str(organisation),
                 url=f"{page_url}{organisation.slug}/",
                 text=" · ".join(filter(None, (organisation.town, *facility.treatment_labels, *associated))),
@@ -67,7 +67,7 @@ def service_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
         parts = (service.town, service.kind_definition.label, *service.care_types.all(), service.summary)
         yield registry.Entry(
             service.pk,
-            SERVICES,
+            SERVICE_SEARCH_KIND,
             title=str(service),
             url=f"{page_url}{service.slug}/",
             text=" · ".join(map(str, filter(None, parts))),
@@ -96,7 +96,7 @@ registry.register(
     registry.Source(
         "boards",
         model=TumorBoard,
-        kinds=(BOARDS,),
+        kinds=(BOARD_SEARCH_KIND,),
         entries=board_entries,
         dependencies=((Organisation, get_board_ids), *BULK_WRITE_TRIGGERS),
         page_type=BoardsPage,
@@ -106,7 +106,7 @@ registry.register(
     registry.Source(
         "facilities",
         model=Organisation,
-        kinds=(FACILITIES,),
+        kinds=(FACILITY_SEARCH_KIND,),
         entries=facility_entries,
         dependencies=(
             (Organisation, lambda organisation: get_associated_facilities(organisation.pk)),
@@ -127,7 +127,7 @@ registry.register(
     registry.Source(
         "services",
         model=CareService,
-        kinds=(SERVICES,),
+        kinds=(SERVICE_SEARCH_KIND,),
         entries=service_entries,
         dependencies=((Organisation, get_service_ids), *BULK_WRITE_TRIGGERS),
         page_type=HelpPage,

@@ -2,30 +2,32 @@
 
 from django.urls import path
 
-from care.boards.public.calendars import calendar
+from care.boards.public.calendars import serve_calendar
 from care.care_services.public import contact_views, joining
-from care.entries.public import ErrorSentView, ErrorView, ValidationView
+from care.entries.public import BatchValidationView, ErrorReportView, ErrorSentView
 from care.sharing import views as sharing
 
 urlpatterns = [
-    path("agendas/<slug:kind>/<slug:slug>.ics", calendar, name="care_calendar"),
-    path("erreur/<slug:kind>/<slug:slug>/", ErrorView.as_view(), name="care_error"),
+    path("agendas/<slug:kind>/<slug:slug>.ics", serve_calendar, name="care_calendar"),
+    path("erreur/<slug:kind>/<slug:slug>/", ErrorReportView.as_view(), name="care_error"),
     path("erreur/<slug:kind>/<slug:slug>/merci/", ErrorSentView.as_view(), name="care_error_sent"),
-    path("rejoindre/", joining.JoinView.as_view(), name="care_join"),
+    path("rejoindre/", joining.JoinDirectoryView.as_view(), name="care_join"),
     path("rejoindre/merci/", joining.JoinSentView.as_view(), name="care_join_sent"),
-    path("mon-lien/", joining.LinkView.as_view(), name="care_link"),
+    path("mon-lien/", joining.RequestContactLinkView.as_view(), name="care_link"),
     path("mon-lien/merci/", joining.LinkSentView.as_view(), name="care_link_sent"),
     path(
         "mes-fiches/<str:token>/", contact_views.ContactServicesView.as_view(), name="care_contact_services"
     ),
-    path("mes-fiches/<str:token>/<int:pk>/", contact_views.CorrectView.as_view(), name="care_correct"),
+    path("mes-fiches/<str:token>/<int:pk>/", contact_views.CorrectServiceView.as_view(), name="care_correct"),
     path(
-        "mes-fiches/<str:token>/<int:pk>/retrait/", contact_views.WithdrawView.as_view(), name="care_withdraw"
+        "mes-fiches/<str:token>/<int:pk>/retrait/",
+        contact_views.WithdrawServiceView.as_view(),
+        name="care_withdraw",
     ),
     path("depliants/<slug:name>.pdf", sharing.leaflet_file, name="care_leaflet"),
     path("offre-de-soins.csv", sharing.data_csv, name="care_csv"),
     path("offre-de-soins.json", sharing.data_json, name="care_json"),
-    path("nouveautes.rss", sharing.feed, name="care_feed"),
+    path("nouveautes.rss", sharing.serve_news_feed, name="care_feed"),
     path("liste/<slug:slug>/", sharing.embedded_list, name="care_embedded"),
-    path("validation/<str:token>/", ValidationView.as_view(), name="care_validation"),
+    path("validation/<str:token>/", BatchValidationView.as_view(), name="care_validation"),
 ]

@@ -23,7 +23,7 @@ from cms.site.pages.api.urls import router as api
 from cms.site.pages.image_serving import serve_rendition
 from cms.site.pages.shared_passwords import collection_password_view, page_password_view
 from cms.site.pages.views import style_guide
-from cms.site.traffic.views import beacon
+from cms.site.traffic.views import record_visit_beacon
 from knowledge.library.serving import serve_document
 
 # These replace views of the Wagtail admin for which there is no hook.
@@ -89,7 +89,7 @@ urlpatterns = [
     path("espace/", include("association.privacy.espace")),
     path("api/v2/", api.urls),
     path("health/", health, name="health"),
-    path("mesure/", beacon, name="traffic_beacon"),
+    path("mesure/", record_visit_beacon, name="traffic_beacon"),
     path(".well-known/security.txt", views.security_txt, name="security_contact"),
     path("robots.txt", views.robots_txt, name="robots"),
     path("peut-envoyer/", views.check_upload_permission, name="may_send_files"),

@@ -13,9 +13,9 @@ from observatory.activity import rules
 from observatory.activity import services as activity_services
 from observatory.models import ObservatoryPage, ObservatorySettings
 from observatory.uploads import services
-from observatory.uploads.drafts import Draft
+from observatory.uploads.drafts import UploadDraft
 from observatory.uploads.plans import ImportOptions
-from observatory.uploads.rules.tables import Line, Table
+from observatory.uploads.rules.tables import CountsRow, CountsTable
 
 MEANINGS = ["cases", "first_presentations", "physicians", "quorum", "recorded"]
 #: The number of reporting boards per 3C, and of recent fortnights that are uploaded one at a time. Each of
@@ -129,10 +129,15 @@ def _scale_counts(counts, share):
 def _upload_counts(meetings, first, last, on, user, by_directory_contact=False):
     days = rules.first_day(first), rules.last_day(last)
     lines = [
-        Line(2, day, None, str(board), counts) for board, day, counts in meetings if days[0] <= day <= days[1]
+        CountsRow(2, day, None, str(board), counts)
+        for board, day, counts in meetings
+        if days[0] <= day <= days[1]
     ]
-    draft = Draft(
-        Table([(name, name) for name in MEANINGS], lines), seeded_random(f"{on} {user}").randbytes(32).hex()
+    draft = UploadDraft(
+        CountsTable([(name, name) for name in MEANINGS], lines),
+        seeded_random(f"{on} {user}").randbytes(32).hex(),
     )
     choices = ImportOptions(MEANINGS, {label: int(label) for label in draft.labels}, *days)
-    services.record(draft=draft, choices=choices, user=user, by_directory_contact=by_directory_contact, on=on)
+    services.import_draft(
+        draft=draft, choices=choices, user=user, by_directory_contact=by_directory_contact, on=on
+    )

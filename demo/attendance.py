@@ -3,7 +3,7 @@
 from django.utils import timezone
 
 from association.governance.meetings.models.participants import Answer, Presence, Proxy
-from association.governance.meetings.rules.proxies import GivenProxy, Member, get_proxy_denial_reason
+from association.governance.meetings.rules.proxies import GivenProxy, RollMember, get_proxy_denial_reason
 from association.governance.meetings.services.answers import get_allowed_answers
 from association.governance.meetings.services.participants import get_holders_and_deputies
 from association.governance.meetings.services.quorum import AttendanceSnapshot
@@ -33,7 +33,7 @@ class Attendance:
         self.meeting, self.rate, self.silent = meeting, rate, silent
         self.lines = {line.pk: line for line in lines}
         self.members = [
-            Member(line.pk, line.college_id, line.vote_weight if line.has_vote else 0) for line in lines
+            RollMember(line.pk, line.college_id, line.vote_weight if line.has_vote else 0) for line in lines
         ]
         speakers = zip(self.lines, get_holders_and_deputies(meeting, lines), strict=True)
         self.deputies = {pk: known.deputies for pk, known in speakers}

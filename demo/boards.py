@@ -11,7 +11,7 @@ from association.organisations.models import TumourSite
 from association.people.models import Affiliation, Person, PersonEmail, User
 from association.records.names import slug_for
 from care.boards.rules.quorum import parse_quorum
-from care.boards.rules.schedule import WEEKDAYS, clean_schedule
+from care.boards.rules.schedule import WEEKDAY_NAMES, clean_schedule
 from care.boards.services import sessions
 from care.entries.services import batches, changes
 from care.models import (
@@ -98,8 +98,8 @@ def _plan_boards(facilities):
 
 def _board(facility, centre, title, code, quorum, kind):
     rng = seeded_random(f"{title} {facility.name}")
-    day, hour = rng.choice(WEEKDAYS[:5]), rng.choice(HOURS)
-    fortnightly = f"un {{}} sur deux, à partir du {20 + WEEKDAYS.index(day)}/01/2025"
+    day, hour = rng.choice(WEEKDAY_NAMES[:5]), rng.choice(HOURS)
+    fortnightly = f"un {{}} sur deux, à partir du {20 + WEEKDAY_NAMES.index(day)}/01/2025"
     days = rng.choices(
         ("tous les {}s", "1er et 3e {}", "{} des semaines paires", fortnightly), (60, 22, 9, 9)
     )[0]
@@ -143,12 +143,12 @@ def _create_recent_activity(own_boards, boards, staff):
         entry=boards[40], values={"co_organisers": [boards[41].organisation_id]}, checked=True, user=staff
     )
     batch = batches.make_batch(user=staff)
-    refusal_reasons = {
+    refusal_reasons_by_change_id = {
         batch.lines.get(entry=own_boards[0]).pk: "Il manque l’autorisation de mention B (démonstration)."
     }
     batches.record_answer(
         batch=batch,
-        refusal_reasons=refusal_reasons,
+        refusal_reasons_by_change_id=refusal_reasons_by_change_id,
         signatory="La direction de l’offre de soins (démonstration)",
     )
     changes.propose(

@@ -5,7 +5,7 @@ Only fictitious organisations are shown unfavourably: all real establishments ha
 
 from datetime import date, timedelta
 
-from association.membership.joining.rules.campaigns import State as CampaignState
+from association.membership.joining.rules.campaigns import CampaignState
 from association.membership.joining.services.campaigns import get_campaign_members
 from association.membership.joining.services.signing import get_required_texts
 from association.membership.leaving.models import ExclusionProcedure

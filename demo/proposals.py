@@ -5,7 +5,7 @@ For a real establishment, they only add a contact that is marked as fictitious.
 
 from datetime import date
 
-from association.membership.confirmations.proposal_fields import CONTACTS, get_current_field_values
+from association.membership.confirmations.proposal_fields import CONTACTS_FIELD_NAME, get_current_field_values
 from association.membership.models import ChangeProposal
 from association.membership.representatives.models import Representative
 from association.organisations.models import Organisation
@@ -49,14 +49,14 @@ def _centre(person):
 
 
 def _desk(organisation):
-    present = get_current_field_values(organisation)[CONTACTS]
+    present = get_current_field_values(organisation)[CONTACTS_FIELD_NAME]
     desk = {
         "label": f"Secrétariat d’oncologie{DEMO_SUFFIX}",
         "phone": "05 36 49 12 12",
         "email": "",
         "public": False,
     }
-    return {CONTACTS: [present, [*present, desk]]}
+    return {CONTACTS_FIELD_NAME: [present, [*present, desk]]}
 
 
 def _move(organisation):
@@ -72,12 +72,12 @@ def _waiting(organisation, user, values, comment):
 
 
 def _answered(organisation, user, secretary):
-    present = get_current_field_values(organisation)[CONTACTS]
+    present = get_current_field_values(organisation)[CONTACTS_FIELD_NAME]
     desk = {"label": f"Camille Exemple{DEMO_SUFFIX}", "phone": "05 36 49 13 13", "email": "", "public": False}
     return ChangeProposal(
         organisation=organisation,
         proposed_by=user,
-        values={CONTACTS: [present, [*present, desk]]},
+        values={CONTACTS_FIELD_NAME: [present, [*present, desk]]},
         state=ChangeProposal.State.DECLINED,
         answer="On écrit à un service, pas à une personne : quel est son nom ?",
         decided_by=secretary,

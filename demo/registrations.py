@@ -9,7 +9,7 @@ from association.people.models import Person
 from demo.chance import seeded_random
 from demo.moments import without_auto_now_add
 from training.catalogue.models import CourseSession, SessionSlot
-from training.charter.rules.checksum import checksum
+from training.charter.rules.checksum import compute_checksum
 from training.registration.models import (
     AttendanceMark,
     Certificate,
@@ -17,7 +17,7 @@ from training.registration.models import (
     Registration,
     SlotSignature,
 )
-from training.registration.rules.certificate_codes import ALPHABET, LENGTH
+from training.registration.rules.certificate_codes import CODE_ALPHABET, LENGTH
 from training.registration.rules.lifecycle import State
 from training.registration.services import seats
 from training.registration.services.certificates import build_certificate_content
@@ -169,7 +169,11 @@ def _opinions(session):
 
 def _certificate(session, row):
     content = build_certificate_content(row, row.get_attended_slots())
-    code = "".join(seeded_random(f"certificate {row.pk}").choices(ALPHABET, k=LENGTH))
+    code = "".join(seeded_random(f"certificate {row.pk}").choices(CODE_ALPHABET, k=LENGTH))
     return Certificate(
-        registration=row, code=code, content=content, checksum=checksum(content), issued_at=session.ends_at
+        registration=row,
+        code=code,
+        content=content,
+        checksum=compute_checksum(content),
+        issued_at=session.ends_at,
     )

@@ -18,7 +18,7 @@ from observatory.indicators import services, value_fields
 from observatory.indicators.figures import YearMeasurements
 from observatory.indicators.rules import Unit, Value
 from observatory.indicators.sources import boards
-from observatory.indicators.sources.year import Year
+from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Collection, Indicator, IndicatorValue, Lesson, Submission, Target
 from observatory.submissions.services import send_submission_emails
 
@@ -65,7 +65,7 @@ def make(staff, years):
             indicator=indicators[code],
             year=year,
             number=number,
-            adopted_at=meeting,
+            adoption_meeting=meeting,
             ars_on=date(year, 1, 3),
             inca_on=date(year, 1, 3),
         )
@@ -73,7 +73,7 @@ def make(staff, years):
         for code, number in TARGETS.items()
     )
     services.add_definition(
-        indicator=indicators["support.acces"], from_year=years[1], adopted_at=meeting,
+        indicator=indicators["support.acces"], from_year=years[1], adoption_meeting=meeting,
         source="Données transmises par les 3C",
         numerator="Patients dont les besoins ont été évalués avec la grille régionale",
         denominator="Nouveaux patients",
@@ -89,7 +89,7 @@ def _collect(year, rank, places, centres, indicators, is_open):
         title=TITLE, year=year, opened_on=due_on - timedelta(days=45), due_on=due_on,
         closed_on=None if is_open else due_on + timedelta(days=21),
     )  # fmt: skip
-    weights, submissions, values = boards.get_grouped_totals(Year(year - 1), "cases"), [], []
+    weights, submissions, values = boards.get_grouped_totals(ReportingYear(year - 1), "cases"), [], []
     readings = YearMeasurements(year)
     counted = {
         code: readings.get_complete_values(indicators[code])

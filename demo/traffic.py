@@ -11,7 +11,7 @@ from wagtail.documents.models import Document
 from wagtail.models import Page
 
 from cms.site.pages.navigation import filter_public_pages
-from cms.site.traffic.downloads import DOCUMENTS
+from cms.site.traffic.downloads import DOCUMENT_KIND_CODE
 from cms.site.traffic.models import Downloads, HistoricalFigure, MonthlyVisitors, PageVisits
 from demo.chance import seeded_random
 
@@ -62,7 +62,10 @@ def _downloads(months):
         usual = rng.randint(15, 240)
         for month in months:
             yield Downloads(
-                kind=DOCUMENTS, object_id=document.pk, month=month, count=usual + rng.randint(0, usual // 2)
+                kind=DOCUMENT_KIND_CODE,
+                object_id=document.pk,
+                month=month,
+                count=usual + rng.randint(0, usual // 2),
             )
 
 

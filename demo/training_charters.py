@@ -25,8 +25,8 @@ from training.charter.models import (
     FundingLine,
     IndependenceThresholds,
 )
-from training.charter.rules.checksum import checksum
-from training.charter.rules.lifecycle import State
+from training.charter.rules.checksum import compute_checksum
+from training.charter.rules.lifecycle import CharterState
 from training.charter.services import approval, funding, interests
 from training.charter.services import funders as payers
 from training.charter.services.content import build_content_to_sign
@@ -135,7 +135,7 @@ def _create_past_charter(course, spec, funders, year, text, manager):
         "signature": [president.person.formal_name, president.capacity, f"{year}-03-12"],
         "valid_until": until.isoformat(),
     }
-    content_checksum = checksum(content)
+    content_checksum = compute_checksum(content)
     pdf = charter_pdf(content, content_checksum)
     charter.document.save(f"charte-{charter.pk}.pdf", ContentFile(pdf), save=False)
     charter.text, charter.content, charter.checksum = text, content, content_checksum
@@ -145,7 +145,7 @@ def _create_past_charter(course, spec, funders, year, text, manager):
     charter.reviewed_at = charter.signed_at = charter.published_at = signed_on
     charter.closed_at = datetime(year, 12, 31, 12, tzinfo=UTC)
     charter.received = {line["reference"]: line["amount"] for line in content["funding"]}
-    charter.state = State.CLOSED
+    charter.state = CharterState.CLOSED
     charter.save()
 
 

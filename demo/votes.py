@@ -8,7 +8,7 @@ from association.governance.meetings.services.quorum import AttendanceSnapshot
 from association.governance.models import AgendaItem
 from association.governance.votes.models import Ballot, Elector, Interest, Resolution
 from association.governance.votes.result_sheet import build_result_sheet
-from association.governance.votes.rules.decisions import Outcome
+from association.governance.votes.rules.decisions import BallotOutcome
 from association.governance.votes.rules.electorate import get_electorate
 from association.governance.votes.rules.secrecy import group_into_ballot_boxes
 from association.governance.votes.rules.tallies import AGAINST, FOR, Tally, sum_tallies, tally_choices
@@ -161,8 +161,8 @@ def _choices(text, electors, name):
 
 def _break_tie(ballot):
     """Break a tie with the chair's casting vote in favour."""
-    if ballot.outcome == Outcome.TIED:
-        ballot.outcome = Outcome.ADOPTED
+    if ballot.outcome == BallotOutcome.TIED:
+        ballot.outcome = BallotOutcome.ADOPTED
         ballot.result_sheet |= {"outcome": ballot.outcome, "casting_vote": "for"}
         ballot.save(update_fields=["result_sheet", "outcome"])
 

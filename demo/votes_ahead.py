@@ -1,7 +1,7 @@
 """The resolutions, seats to fill and candidates of the upcoming assemblies."""
 
 from association.governance.models import Body, ItemKind, Mandate, Seat
-from association.governance.votes.posts import Voters
+from association.governance.votes.posts import ElectorateChoice
 from association.governance.votes.services import resolutions
 from association.membership.models import College
 from association.organisations.models import Organisation
@@ -42,7 +42,7 @@ def _elections(item, colleges, day):
         if not seats:
             continue
         election = resolutions.prepare_election(
-            item=item, seats=seats, voters=Voters.COLLEGE, text=question(college, seats), user=user
+            item=item, seats=seats, voters=ElectorateChoice.COLLEGE, text=question(college, seats), user=user
         )
         outgoing = Mandate.objects.filter(pk__in=[sitting[seat.pk] for seat in seats if seat.pk in sitting])
         candidates = list(outgoing.values_list("person", "organisation"))

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 #: The API value of each public status (docs/api.md).
-STATES = {
+API_STATE_BY_STATUS = {
     PublicStatus.IN_FORCE: "in_force",
     PublicStatus.UNDER_REVISION: "under_revision",
     PublicStatus.OVERDUE: "overdue",
@@ -50,7 +50,7 @@ def _make_version_reader(name: str) -> Callable[[Page], object]:
 
 def _get_api_state(page: Page) -> str | None:
     lifecycle = getattr(page, "lifecycle", None)
-    return STATES.get(lifecycle.public_status_on(timezone.localdate())) if lifecycle else None
+    return API_STATE_BY_STATUS.get(lifecycle.public_status_on(timezone.localdate())) if lifecycle else None
 
 
 def _make_status_reader(name: str) -> Callable[[Page], object]:

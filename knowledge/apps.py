@@ -11,5 +11,5 @@ class KnowledgeConfig(AppConfig):
         from knowledge.guidelines import review_workflow
         from knowledge.library import version_files as version_files  # Importing it connects signals.
 
-        review_workflow.connect()
-        validated_files.connect()
+        review_workflow.connect_signals()
+        validated_files.connect_signals()

@@ -2,7 +2,7 @@
 
 from cms.core import audit
 
-GUIDELINES = {
+GUIDELINE_ACTION_LABELS = {
     "knowledge.submit": "Soumis à la relecture",
     "knowledge.ask_review": "Relecture demandée",
     "knowledge.answer_review": "Avis d’un relecteur enregistré",
@@ -19,6 +19,6 @@ GUIDELINES = {
     "knowledge.dispatch": "Diffusion",
     "knowledge.handle_feedback": "Avis d’un lecteur traité",
 }
-FIELDS = {"state": "statut", "reason": "motif"}
+AUDIT_FIELD_LABELS = {"state": "statut", "reason": "motif"}
 
-audit.register(GUIDELINES, fields=FIELDS)
+audit.register(GUIDELINE_ACTION_LABELS, fields=AUDIT_FIELD_LABELS)

@@ -1,6 +1,6 @@
 """Withdrawal of the pending guideline review requests of a person who has died or left."""
 
-from association.people.departure_handlers import DepartureHandler, register
+from association.people.departure_handlers import DepartureHandler, register_departure_handler
 from knowledge.guidelines.services.review_requests import withdraw_request
 from knowledge.models import GuidelineReview
 
@@ -22,4 +22,4 @@ class PendingReviewsDepartureHandler(DepartureHandler):
             withdraw_request(lifecycle=review.page.lifecycle, review=review, user=user)
 
 
-register(PendingReviewsDepartureHandler())
+register_departure_handler(PendingReviewsDepartureHandler())

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 
 @dataclass(frozen=True)
-class Choice:
+class FacetChoice:
     """One value of a facet.
 
     Attributes:
@@ -40,11 +40,11 @@ class Facet:
     choices: list
 
     @property
-    def selected_choice(self) -> Choice | None:
+    def selected_choice(self) -> FacetChoice | None:
         return next((choice for choice in self.choices if choice.is_selected), None)
 
 
-class Facets:
+class FacetedFilter:
     """A faceted filter over rows held in memory (a few hundred at most).
 
     Args:
@@ -72,7 +72,7 @@ class Facets:
         counts = Counter(value for row in self.filter_rows(leaving=name) for value in self.values[name](row))
         present = {value for row in self.rows for value in self.values[name](row)}
         choices = [
-            Choice(value, text, counts[value], self.selected.get(name) == value)
+            FacetChoice(value, text, counts[value], self.selected.get(name) == value)
             for value, text in labels.items()
             if value in present
         ]

@@ -5,8 +5,8 @@ import json
 from wagtail.models import Revision
 
 from association.merging import registry
-from association.merging.registry import Relation
-from association.merging.steps import Change, ConflictNotice, Drop, Move
+from association.merging.registry import MergeRelation
+from association.merging.steps import ChangeStep, ConflictNotice, DropStep, MoveStep
 from knowledge.guidelines.models.versions import GuidelineVersion
 from knowledge.models import GuidelinePage
 
@@ -25,7 +25,7 @@ def merge_authors(sides):
         )
         for row in duplicates
     ]
-    steps = [*(Drop(row) for row in duplicates), *([Move(moved)] if moved else []), *collisions]
+    steps = [*(DropStep(row) for row in duplicates), *([MoveStep(moved)] if moved else []), *collisions]
     return [*steps, *_update_json_contents(sides)]
 
 
@@ -37,7 +37,7 @@ def _update_json_contents(sides):
     for rows in (drafts, GuidelineVersion.objects.all()):
         for row in rows.iterator():
             if any(author["person"] == absorbed_id for author in row.content.get("authors", ())):
-                yield Change(row, {"content": replace_author(row.content, absorbed_id, survivor_id)})
+                yield ChangeStep(row, {"content": replace_author(row.content, absorbed_id, survivor_id)})
 
 
 def replace_author(content: dict, absorbed_id: int, survivor_id: int) -> dict:
@@ -67,24 +67,24 @@ def merge_reviews(sides):
         if same is None:
             moved.append(row)
             continue
-        steps.append(Drop(row, into=same))
+        steps.append(DropStep(row, into=same))
         steps.append(ConflictNotice(f"« {row.page.title} » : relecture demandée aux deux fiches."))
         if row.answered_on and not same.answered_on:
             answer_fields = ("answer", "answered_on", "comment", "answered_online")
             answer = {name: getattr(row, name) for name in answer_fields}
             # The answer must not predate the request, and the request must not be withdrawn.
             request_dates = {"asked_on": min(row.asked_on, same.asked_on), "withdrawn_on": None}
-            steps.append(Change(same, answer | request_dates))
+            steps.append(ChangeStep(same, answer | request_dates))
         elif same.withdrawn_on and not row.withdrawn_on:
             request_values = {name: getattr(row, name) for name in EMAIL_REQUEST_FIELDS}
-            steps.append(Change(same, request_values | {"asked_on": row.asked_on, "withdrawn_on": None}))
-    return [*steps, *([Move(moved)] if moved else [])]
+            steps.append(ChangeStep(same, request_values | {"asked_on": row.asked_on, "withdrawn_on": None}))
+    return [*steps, *([MoveStep(moved)] if moved else [])]
 
 
 registry.register_relations(
     "people.Person",
-    Relation("knowledge.GuidelineAuthor", "person", merge_authors, related=("page",), **AUTHOR_LABELS),
-    Relation("knowledge.GuidelineReview", "person", merge_reviews, related=("page",), **REVIEW_LABELS),
+    MergeRelation("knowledge.GuidelineAuthor", "person", merge_authors, related=("page",), **AUTHOR_LABELS),
+    MergeRelation("knowledge.GuidelineReview", "person", merge_reviews, related=("page",), **REVIEW_LABELS),
 )
 registry.register_ignored_column(
     "knowledge.guidelinereviewtask", "content_type", "the kind of a workflow's task"

@@ -3,16 +3,16 @@
 from cms.backoffice.roles import Role, grant
 from cms.core import audit
 
-RECORDS = ("drug", "resource")
+RECORD_MODEL_NAMES = ("drug", "resource")
 #: These roles can view the status of guidelines, because they work with the groups that write them.
-READERS = (Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY, Role.TRAINING_MANAGER)
+READ_ONLY_ROLES = (Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY, Role.TRAINING_MANAGER)
 
 # The network administrator has the permissions of every role.
 audit.register_app("knowledge")
 
 # A communication officer prepares guidelines. The editor in chief closes reviews, validates, publishes and
 # sends them.
-for role in READERS:
+for role in READ_ONLY_ROLES:
     grant(role, "knowledge.view_guidelinelifecycle")
 preparing = (
     "knowledge.view_guidelinelifecycle",
@@ -32,7 +32,7 @@ grant(
 # Page editors manage library resources and earlier document versions. Validated drug sheets show the names of
 # their drug, so only the role that can publish them can change a drug.
 for role in (Role.COMMUNICATION_OFFICER, Role.EDITOR_IN_CHIEF):
-    grant(role, *(f"knowledge.{verb}_{name}" for name in RECORDS for verb in ("add", "view")))
+    grant(role, *(f"knowledge.{verb}_{name}" for name in RECORD_MODEL_NAMES for verb in ("add", "view")))
     grant(role, "knowledge.change_resource")
     grant(role, "knowledge.view_documentversion", "knowledge.restore_documentversion")
 grant(Role.EDITOR_IN_CHIEF, "knowledge.change_drug")

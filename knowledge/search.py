@@ -54,15 +54,15 @@ def _guideline_status_changed(sender, instance, raw=False, **kwargs):
 
 def _resource_changed(sender, instance, raw=False, **kwargs):
     if not raw:
-        document_source.refresh([instance.document_id])
+        document_source.refresh_document_entries([instance.document_id])
 
 
 def _resource_themes_changed(sender, instance, action, **kwargs):
     if action.startswith("post_"):
-        document_source.refresh([instance.document_id])
+        document_source.refresh_document_entries([instance.document_id])
 
 
-document_source.register(get_document_metadata)
+document_source.register_notice_provider(get_document_metadata)
 drug_localisations, resource_themes = Drug.localisations.through, Resource.themes.through
 post_save.connect(_drug_changed, sender=Drug, dispatch_uid="search sheets of a drug")
 m2m_changed.connect(

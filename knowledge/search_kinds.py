@@ -2,6 +2,6 @@
 
 from cms.site.pages.search_kinds import SearchKind
 
-GUIDELINES = SearchKind("referentiels", "Référentiels", order=10)
+GUIDELINE_SEARCH_KIND = SearchKind("referentiels", "Référentiels", order=10)
 DRUG_SHEETS = SearchKind("medicaments", "Fiches médicament", order=15)
-DOSSIERS = SearchKind("dossiers", "Dossiers", order=20)
+DOSSIER_SEARCH_KIND = SearchKind("dossiers", "Dossiers", order=20)

@@ -2,10 +2,10 @@
 
 from django.urls import path
 
-from knowledge.guidelines.public import FeedbackView, ReviewingView, SentView
+from knowledge.guidelines.public import FeedbackSentView, FeedbackView, ReviewGuidelineView
 
 urlpatterns = [
     path("referentiel/<int:pk>/", FeedbackView.as_view(), name="guideline_feedback"),
-    path("referentiel/<int:pk>/merci/", SentView.as_view(), name="guideline_feedback_sent"),
-    path("relecture/<str:token>/", ReviewingView.as_view(), name="guideline_review"),
+    path("referentiel/<int:pk>/merci/", FeedbackSentView.as_view(), name="guideline_feedback_sent"),
+    path("relecture/<str:token>/", ReviewGuidelineView.as_view(), name="guideline_review"),
 ]

@@ -126,6 +126,6 @@ def refuse_deletion(instance: Model, **kwargs) -> None:
         raise PermissionDenied(reason)
 
 
-def connect() -> None:
+def connect_signals() -> None:
     for model in (get_image_model(), get_document_model()):
         pre_delete.connect(refuse_deletion, sender=model)

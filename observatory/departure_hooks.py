@@ -1,6 +1,6 @@
 """Lists the observatory duties that need a replacement when a person dies or leaves the profession."""
 
-from association.people.departure_handlers import DepartureHandler, register
+from association.people.departure_handlers import DepartureHandler, register_departure_handler
 from observatory.models import Lesson, Sentinel
 
 
@@ -16,4 +16,4 @@ class ObservatoryDepartureHandler(DepartureHandler):
         ]
 
 
-register(ObservatoryDepartureHandler())
+register_departure_handler(ObservatoryDepartureHandler())

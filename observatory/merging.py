@@ -1,8 +1,8 @@
 """Updates the observatory when two records of people or of organisations are merged."""
 
 from association.merging import registry
-from association.merging.registry import Relation
-from association.merging.steps import Drop, Move, Obstacle, move_all_rows
+from association.merging.registry import MergeRelation
+from association.merging.steps import DropStep, MergeObstacle, MoveStep, move_all_rows
 
 SENTINEL_LABELS = {"singular": "rôle de sentinelle", "plural": "rôles de sentinelle"}
 
@@ -12,7 +12,9 @@ def merge_sentinels(sides):
     survivor_roles = {row.role for row in sides.survivor_rows if row.end_on is None}
     if any(row.role in survivor_roles for row in sides.absorbed_rows if row.end_on is None):
         return [
-            Obstacle("Les deux fiches ont une sentinelle au même rôle : mettez d’abord fin à l’un des deux.")
+            MergeObstacle(
+                "Les deux fiches ont une sentinelle au même rôle : mettez d’abord fin à l’un des deux."
+            )
         ]
     return move_all_rows(sides)
 
@@ -28,15 +30,17 @@ def merge_answers(sides):
         if duplicate is None:
             moved.append(row)
         elif not row.difficulties.exists() and (duplicate.answered_at or not row.answered_at):
-            steps.append(Drop(row, into=duplicate))
+            steps.append(DropStep(row, into=duplicate))
         elif not duplicate.difficulties.exists():
-            steps.append(Drop(duplicate, into=row))
+            steps.append(DropStep(duplicate, into=row))
             moved.append(row)
         else:
             return [
-                Obstacle(f"Les deux fiches ont signalé des difficultés lors de l’{str(row.cycle).lower()}.")
+                MergeObstacle(
+                    f"Les deux fiches ont signalé des difficultés lors de l’{str(row.cycle).lower()}."
+                )
             ]
-    return steps + ([Move(moved)] if moved else [])
+    return steps + ([MoveStep(moved)] if moved else [])
 
 
 def merge_submissions(sides):
@@ -48,13 +52,13 @@ def merge_submissions(sides):
     for row in sides.absorbed_rows:
         duplicate = survivor_by_collection.get(row.collection_id)
         if duplicate and duplicate.submitted_on and row.submitted_on:
-            return [Obstacle(f"Les deux fiches ont transmis leurs données (« {row.collection} »).")]
+            return [MergeObstacle(f"Les deux fiches ont transmis leurs données (« {row.collection} »).")]
         if duplicate and not row.submitted_on:
-            steps.append(Drop(row, into=duplicate))
+            steps.append(DropStep(row, into=duplicate))
         else:
-            steps += [Drop(duplicate, into=row)] if duplicate else []
+            steps += [DropStep(duplicate, into=row)] if duplicate else []
             moved.append(row)
-    return steps + ([Move(moved)] if moved else [])
+    return steps + ([MoveStep(moved)] if moved else [])
 
 
 def merge_indicator_values(sides):
@@ -70,7 +74,7 @@ def merge_indicator_values(sides):
 
     if periods(sides.survivor_rows) & periods(sides.absorbed_rows):
         return [
-            Obstacle(
+            MergeObstacle(
                 "Les deux fiches ont une valeur du même indicateur pour la même période : retirez d’abord "
                 "l’une des deux."
             )
@@ -80,28 +84,28 @@ def merge_indicator_values(sides):
 
 registry.register_relations(
     "people.Person",
-    Relation("observatory.Sentinel", "person", **SENTINEL_LABELS),
-    Relation("observatory.Lesson", "responsible", singular="action confiée", plural="actions confiées"),
+    MergeRelation("observatory.Sentinel", "person", **SENTINEL_LABELS),
+    MergeRelation("observatory.Lesson", "responsible", singular="action confiée", plural="actions confiées"),
 )
 registry.register_relations(
     "organisations.Organisation",
-    Relation("observatory.Sentinel", "organisation", merge_sentinels, **SENTINEL_LABELS),
-    Relation(
+    MergeRelation("observatory.Sentinel", "organisation", merge_sentinels, **SENTINEL_LABELS),
+    MergeRelation(
         "observatory.Submission",
         "organisation",
         merge_submissions,
         singular="formulaire de données",
         plural="formulaires de données",
     ),
-    Relation(
+    MergeRelation(
         "observatory.IndicatorValue",
         "organisation",
         merge_indicator_values,
         singular="valeur d’indicateur",
         plural="valeurs d’indicateurs",
     ),
-    Relation("observatory.EditionDelivery", "organisation"),
-    Relation(
+    MergeRelation("observatory.EditionDelivery", "organisation"),
+    MergeRelation(
         "observatory.Answer",
         "organisation",
         merge_answers,

@@ -6,7 +6,7 @@ from cms.privacy.table_policies import Erasure, active_until, declare_no_persona
 from observatory.models import Difficulty, EditionDelivery, RejectedUpload
 from observatory.submissions.services import SubmissionLink
 
-ARCHIVED = {
+ARCHIVE_RETENTION_POLICY = {
     "purpose": "Suivre l’activité des RCP et les difficultés des soins dans la région",
     "retention": "Sans limite : archives de l’association",
     "erasure": Erasure.ANONYMISE,
@@ -18,7 +18,7 @@ def declare_account_table(model, what, column, describe, **others):
     declare_table(
         model,
         what,
-        **ARCHIVED | others,
+        **ARCHIVE_RETENTION_POLICY | others,
         account=(column,),
         anonymous_values={column: None},
         export_columns=describe,
@@ -63,7 +63,7 @@ declare_account_table(
 declare_table(
     "observatory.Answer",
     "Réponses de sentinelle données ou saisies par la personne",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     person=("sentinel__person",),
     account=("noted_by",),
     export_columns={"Structure": "organisation", "Répondu le": "answered_at"},
@@ -71,7 +71,7 @@ declare_table(
 declare_table(
     "observatory.Difficulty",
     "Difficultés signalées par la personne, ou qui la citent",
-    **ARCHIVED | {"retention": "Deux ans pour le texte"},
+    **ARCHIVE_RETENTION_POLICY | {"retention": "Deux ans pour le texte"},
     person=("answer__sentinel__person",),
     texts=("text",),
     export_columns={"Thème": "theme", "Gravité": "severity", "Précisions": "text"},
@@ -88,7 +88,7 @@ def erase_sentinels(rows, subject):
 declare_table(
     "observatory.Sentinel",
     "Structures dont la personne est la sentinelle, ou le remplaçant proposé",
-    purpose=ARCHIVED["purpose"],
+    purpose=ARCHIVE_RETENTION_POLICY["purpose"],
     retention="Aussi longtemps que la fiche de la personne",
     erasure=Erasure.DELETE,
     person=("person",),
@@ -106,7 +106,7 @@ declare_table(
 declare_table(
     "observatory.Forwarding",
     "Transmissions aux autorités faites par la personne, envoyées à elle, ou qui la citent",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     account=("by",),
     address=("address",),
     texts=("text",),
@@ -116,7 +116,7 @@ declare_table(
 declare_table(
     "observatory.Lesson",
     "Retours d’expérience dont la personne a la charge, ou qui la citent",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     person=("responsible",),
     texts=("title", "finding", "action", "outcome"),
     anonymous_values={"responsible": None},
@@ -132,7 +132,7 @@ declare_account_table(
 declare_table(
     "observatory.Definition",
     "Définitions d’indicateurs qui citent la personne",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     texts=("details", "source", "adopted_by"),
     export_columns={"Indicateur": "indicator__label", "Précisions": "details", "Adoptée par": "adopted_by"},
 )
@@ -153,7 +153,7 @@ def erase_from_submissions(rows, subject):
 declare_table(
     "observatory.Submission",
     "Données transmises par une structure : envoyées à la personne, relues par elle, ou qui la citent",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     account=("decided_by",),
     is_staff_work=True,
     address=("address",),
@@ -164,14 +164,14 @@ declare_table(
 declare_table(
     "observatory.PracticeAudit",
     "Audits dont la méthode cite la personne",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     texts=("title", "method"),
     export_columns={"Audit": "title", "Méthode": "method"},
 )
 declare_table(
     "observatory.Chapter",
     "Chapitres du rapport d’activité confiés à la personne, écrits par elle, ou qui la citent",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     account=("owner", "written_by"),
     is_staff_work=True,
     texts=("text",),
@@ -180,14 +180,14 @@ declare_table(
 declare_table(
     "observatory.Highlight",
     "Faits marquants d’un rapport qui citent la personne",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     texts=("title",),
     export_columns={"Année": "year", "Fait": "title"},
 )
 declare_table(
     "observatory.Edition",
     "Rapports et tableaux de bord validés par la personne, ou qui la citent",
-    **ARCHIVED | {"erasure": Erasure.KEEP},
+    **ARCHIVE_RETENTION_POLICY | {"erasure": Erasure.KEEP},
     reason="Le réseau doit conserver le rapport d’activité tel qu’il a été remis.",
     account=("frozen_by",),
     texts=("content", "reason"),
@@ -196,7 +196,7 @@ declare_table(
 declare_table(
     "observatory.EditionDelivery",
     "Rapports envoyés à la personne, ou demandés par elle",
-    **ARCHIVED | {"retention": "Un an pour une demande ; sinon, comme preuve de l’envoi"},
+    **ARCHIVE_RETENTION_POLICY | {"retention": "Un an pour une demande ; sinon, comme preuve de l’envoi"},
     address=("address",),
     texts=("name",),
     anonymous_values={"address": "", "name": ""},

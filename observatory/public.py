@@ -20,7 +20,7 @@ from observatory.reports.downloads import download_edition_file
 from observatory.reports.models import Edition
 from observatory.sentinels.models import Cycle
 
-COLUMNS = {
+COLUMN_HEADINGS = {
     "cases": "Dossiers",
     "first_presentations": "Premières présentations",
     "new_patients": "Nouveaux patients",
@@ -102,14 +102,14 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
             [
                 rules.first_day(row["fortnight"]),
                 rules.last_day(row["fortnight"]),
-                *get_decimal_cells(row, COLUMNS),
+                *get_decimal_cells(row, COLUMN_HEADINGS),
                 row["boards"],
                 row.get("listed"),
             ]
             + [row["fortnight"] > bulletin.figures["settled_until"]]
             for row in bulletin.figures["rows"]
         ]
-        headings = ["Du", "Au", *COLUMNS.values(), "RCP comptées", "RCP de l’annuaire", "Provisoire"]
+        headings = ["Du", "Au", *COLUMN_HEADINGS.values(), "RCP comptées", "RCP de l’annuaire", "Provisoire"]
         name = f"activite-des-rcp-{bulletin.published_on:%Y-%m-%d}"
         return exports.spreadsheet_response("csv", name, headings, rows, in_memory=True)
 
@@ -180,14 +180,14 @@ def count_provisional_fortnights(bulletin: Bulletin) -> int:
 def get_bulletin_context(bulletin: Bulletin) -> dict:
     """Return the template context that displays a bulletin."""
     recent = bulletin.recent
-    names = [name for name in COLUMNS if any(row[name] is not None for row in recent)]
+    names = [name for name in COLUMN_HEADINGS if any(row[name] is not None for row in recent)]
     alerts = Alert.objects.filter(
         fortnight__range=(bulletin.fortnight - rules.FORTNIGHTS_PER_YEAR + 1, bulletin.fortnight)
     )
     return {
         "headline": bulletin.headline,
         "recent": [recent_row | {"cells": get_decimal_cells(recent_row, names)} for recent_row in recent],
-        "headings": [COLUMNS[name] for name in names],
+        "headings": [COLUMN_HEADINGS[name] for name in names],
         "curves": charts.build_three_year_chart(
             {row["fortnight"]: row["cases"] for row in bulletin.figures["rows"]}, bulletin.fortnight
         ),

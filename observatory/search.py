@@ -6,7 +6,7 @@ from cms.site.pages.search_kinds import SearchKind
 from cms.site.search import registry
 from observatory.models import Edition, ObservatoryPage
 
-REPORTS = SearchKind("rapports", "Rapports d’activité", order=70, icon="document")
+REPORT_SEARCH_KIND = SearchKind("rapports", "Rapports d’activité", order=70, icon="document")
 
 
 def get_edition_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
@@ -20,7 +20,7 @@ def get_edition_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
         texts = [item["text"] for item in edition.content["chapters"] if item["text"]]
         yield registry.Entry(
             edition.pk,
-            REPORTS,
+            REPORT_SEARCH_KIND,
             title=edition.content["title"],
             url=f"{page_url}rapports/{edition.pk}/",
             text=" · ".join([*texts, *headlines]),
@@ -38,7 +38,7 @@ registry.register(
     registry.Source(
         "editions",
         model=Edition,
-        kinds=(REPORTS,),
+        kinds=(REPORT_SEARCH_KIND,),
         entries=get_edition_entries,
         dependencies=((Edition, get_same_year_edition_ids),),
         page_type=ObservatoryPage,

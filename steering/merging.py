@@ -1,20 +1,20 @@
 """The steering relations to update when two people or two organisations are merged."""
 
 from association.merging import registry
-from association.merging.registry import Relation
+from association.merging.registry import MergeRelation
 
 registry.register_relations(
     "people.Person",
-    Relation("steering.Agreement", "person", singular="convention", plural="conventions"),
-    Relation("steering.Project", "lead", singular="projet mené", plural="projets menés"),
-    Relation("steering.Step", "responsible", singular="étape de projet", plural="étapes de projets"),
-    Relation("steering.Participant", "person", singular="suivi partagé", plural="suivis partagés"),
-    Relation("steering.Acknowledgement", "person", singular="texte à lire", plural="textes à lire"),
+    MergeRelation("steering.Agreement", "person", singular="convention", plural="conventions"),
+    MergeRelation("steering.Project", "lead", singular="projet mené", plural="projets menés"),
+    MergeRelation("steering.Step", "responsible", singular="étape de projet", plural="étapes de projets"),
+    MergeRelation("steering.Participant", "person", singular="suivi partagé", plural="suivis partagés"),
+    MergeRelation("steering.Acknowledgement", "person", singular="texte à lire", plural="textes à lire"),
 )
 registry.register_relations(
     "organisations.Organisation",
-    Relation("steering.Agreement", "organisation", singular="convention", plural="conventions"),
-    Relation(
+    MergeRelation("steering.Agreement", "organisation", singular="convention", plural="conventions"),
+    MergeRelation(
         "steering.Partner",
         "organisation",
         singular="participation à un projet",

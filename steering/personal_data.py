@@ -6,7 +6,7 @@ from steering.models import Attachment
 
 connect_file_cleanup(Attachment)
 
-ARCHIVED = {
+ARCHIVE_RETENTION_POLICY = {
     "purpose": "Suivre les conventions et les projets du réseau",
     "retention": "Sans limite : archives de l’association",
     "erasure": Erasure.ANONYMISE,
@@ -19,7 +19,7 @@ DELETED_WITH_PERSON = {
 declare_table(
     "steering.Agreement",
     "Conventions et nominations où la personne figure, ou qu’elle suit",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     person=("person",),
     account=("owner",),
     texts=("title", "other_parties", "purpose", "procedure", "decided_by"),
@@ -28,7 +28,7 @@ declare_table(
 declare_table(
     "steering.Project",
     "Projets que la personne mène, ou qui la citent",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     person=("lead",),
     texts=("title", "summary", "method", "evaluator", "results"),
     anonymous_values={"lead": None},
@@ -37,7 +37,7 @@ declare_table(
 declare_table(
     "steering.Step",
     "Étapes de projets confiées à la personne, ou qui la citent",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     person=("responsible",),
     texts=("title", "outcome"),
     anonymous_values={"responsible": None},
@@ -52,21 +52,21 @@ declare_table(
 declare_table(
     "steering.Partner",
     "Rôles de partenaires qui citent la personne",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     texts=("contribution",),
     export_columns={"Projet": "project__title", "Rôle": "contribution"},
 )
 declare_table(
     "steering.Attachment",
     "Documents dont le titre cite la personne",
-    **ARCHIVED,
+    **ARCHIVE_RETENTION_POLICY,
     texts=("title",),
     export_columns={"Titre": "title", "Ajouté le": "added_on"},
 )
 declare_table(
     "steering.Disclosure",
     "Transmissions de données qui citent la personne",
-    **ARCHIVED | {"purpose": "Savoir quelles données ont quitté le réseau"},
+    **ARCHIVE_RETENTION_POLICY | {"purpose": "Savoir quelles données ont quitté le réseau"},
     texts=("recipient", "data_description", "purpose", "basis"),
     export_columns={"Date": "on", "À qui": "recipient", "Données concernées": "data_description"},
 )

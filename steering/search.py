@@ -6,7 +6,7 @@ from cms.site.pages.search_kinds import SearchKind
 from cms.site.search import registry
 from steering.models import Project, ProjectsPage
 
-PROJECTS = SearchKind("projets", "Projets et études", order=72, icon="document")
+PROJECT_SEARCH_KIND = SearchKind("projets", "Projets et études", order=72, icon="document")
 
 
 def get_project_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
@@ -16,7 +16,7 @@ def get_project_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
             url = f"{page_url}{project.pk}/"
             yield registry.Entry(
                 project.pk,
-                PROJECTS,
+                PROJECT_SEARCH_KIND,
                 title=project.title,
                 url=url,
                 text=text,
@@ -26,6 +26,10 @@ def get_project_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
 
 registry.register(
     registry.Source(
-        "projects", model=Project, kinds=(PROJECTS,), entries=get_project_entries, page_type=ProjectsPage
+        "projects",
+        model=Project,
+        kinds=(PROJECT_SEARCH_KIND,),
+        entries=get_project_entries,
+        page_type=ProjectsPage,
     )
 )

@@ -3,21 +3,21 @@
 from association.governance.bodies.rules.wording import get_clause_labels
 from cms.core import audit
 
-MANDATES = {
+MANDATE_ACTION_LABELS = {
     "governance.seat_somebody": "Attribution d’un siège",
     "governance.end_mandate": "Fin d’un mandat",
     "governance.correct_mandate": "Correction d’un mandat",
     "governance.close_seat": "Suppression d’un siège",
     "governance.create_seats": "Création de sièges",
 }
-STATUTES = {
+STATUTE_ACTION_LABELS = {
     "governance.draft_rules": "Nouvelle version des règles créée",
     "governance.change_rules": "Projet de règles modifié",
     "governance.adopt_rules": "Règles adoptées",
     "governance.discard_rules": "Projet de règles abandonné",
     "governance.change_usual_agenda": "Ordre du jour habituel modifié",
 }
-MEETINGS = {
+MEETING_ACTION_LABELS = {
     "governance.plan_meeting": "Séance préparée",
     "governance.change_meeting": "Séance modifiée",
     "governance.take_notes": "Notes prises en séance",
@@ -37,7 +37,7 @@ MEETINGS = {
     "governance.draft_minutes": "Procès-verbal établi",
     "governance.approve_minutes": "Procès-verbal approuvé",
 }
-ATTENDANCE = {
+ATTENDANCE_ACTION_LABELS = {
     "governance.answer": "Réponse à une convocation",
     "governance.give_proxy": "Pouvoir donné",
     "governance.end_proxy": "Pouvoir caduc",
@@ -47,7 +47,7 @@ ATTENDANCE = {
     "governance.undo_arrival": "Arrivée annulée",
     "governance.stamp_quorum": "Vérification du quorum",
 }
-VOTES = {
+VOTE_ACTION_LABELS = {
     "governance.prepare_resolution": "Résolution préparée",
     "governance.prepare_election": "Élection préparée",
     "governance.reword_resolution": "Texte d’une résolution modifié",
@@ -77,7 +77,7 @@ VOTES = {
     "governance.enter_register": "Procès-verbal inscrit au registre",
 }
 #: The French labels of logged values that are not model fields.
-FIELDS = {
+AUDIT_FIELD_LABELS = {
     "reason": "motif",
     "seats": "sièges",
     "effective_on": "en vigueur le",
@@ -90,5 +90,12 @@ FIELDS = {
 }
 
 audit.register(
-    {**MANDATES, **STATUTES, **MEETINGS, **ATTENDANCE, **VOTES}, fields=FIELDS | get_clause_labels()
+    {
+        **MANDATE_ACTION_LABELS,
+        **STATUTE_ACTION_LABELS,
+        **MEETING_ACTION_LABELS,
+        **ATTENDANCE_ACTION_LABELS,
+        **VOTE_ACTION_LABELS,
+    },
+    fields=AUDIT_FIELD_LABELS | get_clause_labels(),
 )

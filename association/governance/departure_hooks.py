@@ -8,7 +8,11 @@ from django.db.models import QuerySet
 
 from association.governance.bodies.services.mandates import mandates
 from association.governance.models import Meeting, Participant
-from association.people.departure_handlers import InvitationDepartureHandler, TermDepartureHandler, register
+from association.people.departure_handlers import (
+    InvitationDepartureHandler,
+    TermDepartureHandler,
+    register_departure_handler,
+)
 
 if TYPE_CHECKING:
     from association.people.models import Person
@@ -25,5 +29,7 @@ def get_guest_invitations(person: Person) -> QuerySet[Participant]:
     return rows.select_related("meeting")
 
 
-register(TermDepartureHandler("seats", mandates, {"holder": "plus de titulaire"}, carries_vote=True))
-register(InvitationDepartureHandler("guest_of_bodies", get_guest_invitations))
+register_departure_handler(
+    TermDepartureHandler("seats", mandates, {"holder": "plus de titulaire"}, carries_vote=True)
+)
+register_departure_handler(InvitationDepartureHandler("guest_of_bodies", get_guest_invitations))

@@ -17,17 +17,17 @@ urlpatterns = [
     ),
     path(
         "<int:participant>/documents/<int:pk>/",
-        convocation.DocumentView.as_view(),
+        convocation.ConvocationDocumentView.as_view(),
         name="espace_governance_paper",
     ),
     path(
         "<int:participant>/rendez-vous/",
-        convocation.CalendarView.as_view(),
+        convocation.ConvocationCalendarView.as_view(),
         name="espace_governance_calendar",
     ),
     path(
         "<int:participant>/proces-verbal/",
-        convocation.MinutesView.as_view(),
+        convocation.MinutesDownloadView.as_view(),
         name="espace_governance_minutes",
     ),
 ]

@@ -2,7 +2,7 @@
 
 from cms.mail import kinds
 
-KINDS = {
+MAIL_KIND_LABELS = {
     "convocation": "Convocation à une instance",
     "reminder": "Relance pour une séance d’instance",
     "meeting_changed": "Changement d’une séance d’instance",
@@ -19,7 +19,7 @@ KINDS = {
 WARNING_KINDS = ("meeting_changed", "deputy_away", "proxy_refused", "new_link")
 RESEND_HINT = "Relancez la personne depuis la fiche de la séance."
 
-for name, label in KINDS.items():
+for name, label in MAIL_KIND_LABELS.items():
     kinds.register(
         f"governance.{name}", label, resend_advice=RESEND_HINT, is_security_warning=name in WARNING_KINDS
     )

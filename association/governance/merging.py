@@ -10,15 +10,15 @@ from association.governance.meetings.services.meeting_state import is_over
 from association.governance.merging_participants import merge_participants
 from association.governance.models import Mandate, Meeting, Participant, Resolution
 from association.merging import registry
-from association.merging.registry import Relation
+from association.merging.registry import MergeRelation
 from association.merging.steps import (
-    Add,
-    Change,
+    AddStep,
+    ChangeStep,
     ConflictNotice,
-    Drop,
+    DropStep,
+    MergeObstacle,
     MergeSides,
-    Move,
-    Obstacle,
+    MoveStep,
     drop_duplicates,
     move_all_rows,
 )
@@ -28,31 +28,37 @@ if TYPE_CHECKING:
     from association.records.terms import Term
 
 
-HOLDER = Mandate.Kind.HOLDER
+HOLDER_MANDATE_KIND = Mandate.Kind.HOLDER
 HOLDER_AND_DEPUTY_MESSAGE = "une fiche est titulaire, l’autre suppléante : la personne y reste titulaire."
 
 
-def merge_mandates(sides: MergeSides) -> list[Add | Change | ConflictNotice | Drop | Move]:
+def merge_mandates(sides: MergeSides) -> list[AddStep | ChangeStep | ConflictNotice | DropStep | MoveStep]:
     """Return the steps that merge mandates, removing the days on which a seat's holder is also its deputy."""
     survivor_ids = {row.pk for row in sides.survivor_rows}
     rows = [*sides.survivor_rows, *sides.absorbed_rows]
     drops, shortened, moved, adds, collisions = [], [], [], [], []
     for row in rows:
-        holders = tuple(other for other in rows if other.seat_id == row.seat_id and other.kind == HOLDER)
-        pieces = [row.term] if row.kind == HOLDER else row.term.subtract([other.term for other in holders])
+        holders = tuple(
+            other for other in rows if other.seat_id == row.seat_id and other.kind == HOLDER_MANDATE_KIND
+        )
+        pieces = (
+            [row.term]
+            if row.kind == HOLDER_MANDATE_KIND
+            else row.term.subtract([other.term for other in holders])
+        )
         if pieces == [row.term]:
             moved += [] if row.pk in survivor_ids else [row]
             continue
         collisions.append(ConflictNotice(f"« {row.seat} » : {HOLDER_AND_DEPUTY_MESSAGE}"))
         if not pieces:
-            drops.append(Drop(row, covered_by=holders))
+            drops.append(DropStep(row, covered_by=holders))
             continue
         # The existing row is kept for the first remaining period, and new rows are added for the others.
         first, *others = pieces
-        shortened.append(Change.only(row, person_id=sides.survivor.pk, **_get_changed_fields(row, first)))
-        adds += [Add(_copy_for_period(row, piece, sides.survivor)) for piece in others]
+        shortened.append(ChangeStep.only(row, person_id=sides.survivor.pk, **_get_changed_fields(row, first)))
+        adds += [AddStep(_copy_for_period(row, piece, sides.survivor)) for piece in others]
     # Deputy mandates are deleted or shortened first, so that no step violates a database constraint.
-    return [*drops, *shortened, *([Move(moved)] if moved else []), *adds, *collisions]
+    return [*drops, *shortened, *([MoveStep(moved)] if moved else []), *adds, *collisions]
 
 
 def _get_changed_fields(row: Mandate, piece: Term) -> dict:
@@ -103,7 +109,7 @@ def merge_presences(sides: MergeSides) -> list:
         meeting = row.participant.meeting
         if row.left_at is None and _is_ongoing(meeting) and not row.participant.is_guest:
             message = f"L’une des deux siège à « {meeting} » : fusionnez après la séance."
-            return [Obstacle(message)]
+            return [MergeObstacle(message)]
     return move_all_rows(sides)
 
 
@@ -138,7 +144,7 @@ def _is_member_row(row: Participant) -> bool:
 def _merge_pairs_and_move_others(sides: MergeSides, pairs: Sequence[tuple[Participant, Participant]]) -> list:
     merged_rows = [row for _, row in pairs]
     moved = [row for row in sides.absorbed_rows if row not in merged_rows]
-    return [*merge_participants(pairs), *([Move(moved)] if moved else [])]
+    return [*merge_participants(pairs), *([MoveStep(moved)] if moved else [])]
 
 
 #: A person has one candidacy per election. The result of the ballot keeps the votes for both names.
@@ -166,7 +172,7 @@ def merge_candidacies(sides: MergeSides) -> list:
                 and str(row) != str(sides.survivor)
             )
             if changes_name or election.ballots.exists():
-                return [Obstacle(f"{row} se présente à « {meeting} » : fusionnez après l’élection.")]
+                return [MergeObstacle(f"{row} se présente à « {meeting} » : fusionnez après l’élection.")]
     return drop_duplicate_candidacies(sides)
 
 
@@ -181,7 +187,7 @@ PARTICIPANT_OPTIONS = {
 
 registry.register_relations(
     "people.Person",
-    Relation(
+    MergeRelation(
         "governance.Mandate",
         "person",
         merge_mandates,
@@ -189,15 +195,15 @@ registry.register_relations(
         related=("seat__body",),
         **MANDATE_OPTIONS,
     ),
-    Relation(
+    MergeRelation(
         "governance.Participant",
         "person",
         merge_person_participants,
         watched=("person",),
         **PARTICIPANT_OPTIONS,
     ),
-    Relation("governance.Answer", "deputy", watched=("deputy",)),
-    Relation(
+    MergeRelation("governance.Answer", "deputy", watched=("deputy",)),
+    MergeRelation(
         "governance.Candidate",
         "person",
         merge_candidacies,
@@ -206,9 +212,11 @@ registry.register_relations(
         singular="candidature",
         plural="candidatures",
     ),
-    Relation("governance.Candidate", "deputy", watched=("deputy",)),
-    Relation("governance.Resolution", "owner", watched=("owner",), singular="décision", plural="décisions"),
-    Relation(
+    MergeRelation("governance.Candidate", "deputy", watched=("deputy",)),
+    MergeRelation(
+        "governance.Resolution", "owner", watched=("owner",), singular="décision", plural="décisions"
+    ),
+    MergeRelation(
         "governance.Presence",
         "person",
         merge_presences,
@@ -220,9 +228,9 @@ registry.register_relations(
 )
 registry.register_relations(
     "organisations.Organisation",
-    Relation("governance.Mandate", "organisation", watched=("organisation",), **MANDATE_OPTIONS),
-    Relation("governance.Candidate", "organisation", watched=("organisation",)),
-    Relation(
+    MergeRelation("governance.Mandate", "organisation", watched=("organisation",), **MANDATE_OPTIONS),
+    MergeRelation("governance.Candidate", "organisation", watched=("organisation",)),
+    MergeRelation(
         "governance.Participant",
         "organisation",
         merge_organisation_participants,

@@ -19,7 +19,7 @@ from association.governance.models import (
     Proxy,
     VotingCode,
 )
-from association.merging.steps import Change, ConflictNotice, Drop, Obstacle
+from association.merging.steps import ChangeStep, ConflictNotice, DropStep, MergeObstacle
 
 #: If only the absorbed participant can vote, these fields are copied to the surviving one.
 VOTING_RIGHT_FIELDS = ("college_id", "vote_weight", "no_vote_reason")
@@ -27,7 +27,7 @@ VOTING_RIGHT_FIELDS = ("college_id", "vote_weight", "no_vote_reason")
 
 def merge_participants(
     pairs: Sequence[tuple[Participant, Participant]],
-) -> list[Change | ConflictNotice | Drop | Obstacle]:
+) -> list[ChangeStep | ConflictNotice | DropStep | MergeObstacle]:
     """Return the steps that merge (survivor, absorbed) pairs of participants, each pair from one meeting.
 
     The answers, presences and proxies of all the pairs are loaded at once.
@@ -42,7 +42,7 @@ def merge_participants(
     steps = merge_votes(pairs)
     for survivor, absorbed in pairs:
         steps += [
-            Change.only(row, participant_id=survivor.pk)
+            ChangeStep.only(row, participant_id=survivor.pk)
             for row in answers
             if row.participant_id == absorbed.pk
         ]
@@ -50,9 +50,9 @@ def merge_participants(
         steps += _move_presences(survivor, absorbed, presences)
         steps += _move_given_proxies(survivor, absorbed, proxies)
         steps += _move_held_proxies(survivor, absorbed, proxies)
-        steps.append(Drop(absorbed, into=survivor))
+        steps.append(DropStep(absorbed, into=survivor))
         if values := _get_inherited_fields(survivor, absorbed):
-            steps.append(Change.only(survivor, **values))
+            steps.append(ChangeStep.only(survivor, **values))
         steps.append(
             ConflictNotice(
                 f"« {survivor.meeting} » : les deux fiches y sont convoquées, une seule "
@@ -64,7 +64,7 @@ def merge_participants(
 
 def _get_obstacles(
     survivor: Participant, absorbed: Participant, presences: Sequence[Presence], proxies: Sequence[Proxy]
-) -> list[Obstacle]:
+) -> list[MergeObstacle]:
     """Block the merge until the meeting is over if either participant is present, votes or gave a proxy.
 
     What one member did with its vote must not be attributed to another.
@@ -79,7 +79,7 @@ def _get_obstacles(
     ):
         return []
     return [
-        Obstacle(
+        MergeObstacle(
             f"« {survivor.meeting} » : les deux y sont convoquées, et l’une siège ou a donné "
             "pouvoir. Fusionnez après la séance."
         )
@@ -92,12 +92,12 @@ def _is_over(participant: Participant) -> bool:
 
 def _move_presences(
     survivor: Participant, absorbed: Participant, presences: Sequence[Presence]
-) -> list[Change]:
+) -> list[ChangeStep]:
     """Move all the presences. If both participants are in the room, the absorbed one's presence ends now."""
     is_present = any(row.participant_id == survivor.pk and row.left_at is None for row in presences)
     departure = {"left_at": timezone.now()}
     return [
-        Change.only(
+        ChangeStep.only(
             row, participant_id=survivor.pk, **(departure if is_present and row.left_at is None else {})
         )
         for row in presences
@@ -107,7 +107,7 @@ def _move_presences(
 
 def _move_given_proxies(
     survivor: Participant, absorbed: Participant, proxies: Sequence[Proxy]
-) -> list[Change]:
+) -> list[ChangeStep]:
     """Move the proxies given. Only the latest stays active, and a participant cannot hold its own."""
     both = (survivor.pk, absorbed.pk)
     given = [row for row in proxies if row.giver_id in both]
@@ -120,13 +120,13 @@ def _move_given_proxies(
         if row.ended_at is None and row not in last:
             values |= {"ended_at": timezone.now(), "end_reason": Proxy.EndReason.REPLACED}
         if values:
-            steps.append(Change.only(row, **values))
+            steps.append(ChangeStep.only(row, **values))
     return steps
 
 
 def _move_held_proxies(
     survivor: Participant, absorbed: Participant, proxies: Sequence[Proxy]
-) -> list[Change | ConflictNotice]:
+) -> list[ChangeStep | ConflictNotice]:
     """Move the proxies held. The latest ones above the limit become blank, for others to hold.
 
     Proxies counted at a meeting that is over are kept. If the rules forbid blank proxies, the excess ones are
@@ -142,7 +142,7 @@ def _move_held_proxies(
     for row in held:
         holder = None if blank and row in excess else survivor.pk
         if row.holder_id != holder:
-            steps.append(Change.only(row, holder_id=holder))
+            steps.append(ChangeStep.only(row, holder_id=holder))
     if excess:
         givers = ", ".join(str(row.giver) for row in excess)
         outcome = "redeviennent en blanc" if blank else "ne comptent plus"
@@ -171,7 +171,7 @@ def _get_inherited_fields(survivor: Participant, absorbed: Participant) -> dict:
 # Merging the votes and declared interests of two participants. Past results do not change.
 
 
-def merge_votes(pairs: Sequence[tuple[Participant, Participant]]) -> list[Change | Drop]:
+def merge_votes(pairs: Sequence[tuple[Participant, Participant]]) -> list[ChangeStep | DropStep]:
     """Return the steps that move or delete the absorbed participants' electors, interests and codes."""
     survivor_ids = {absorbed.pk: survivor.pk for survivor, absorbed in pairs}
     participant_ids = [*survivor_ids, *survivor_ids.values()]
@@ -183,18 +183,18 @@ def merge_votes(pairs: Sequence[tuple[Participant, Participant]]) -> list[Change
             Interest.objects.filter(participant__in=participant_ids), survivor_ids, "item_id"
         ),
         *(
-            Change.only(row, caster_id=survivor_ids[row.caster_id])
+            ChangeStep.only(row, caster_id=survivor_ids[row.caster_id])
             for row in Elector.objects.filter(caster__in=survivor_ids)
             .exclude(participant__in=survivor_ids)
             .order_by("pk")
         ),
-        *(Drop(row) for row in VotingCode.objects.filter(participant__in=survivor_ids)),
+        *(DropStep(row) for row in VotingCode.objects.filter(participant__in=survivor_ids)),
     ]
 
 
 def _merge_unique_rows(
     rows: QuerySet, survivor_ids: Mapping[int, int], scope_field: str
-) -> list[Change | Drop]:
+) -> list[ChangeStep | DropStep]:
     """Merge rows that are unique per participant and ballot, or agenda item. The survivor's row wins.
 
     Args:
@@ -214,13 +214,13 @@ def _move_or_drop(
     survivor_ids: Mapping[int, int],
     existing: Collection[tuple[int, int]],
     scope_field: str,
-) -> list[Change | Drop]:
+) -> list[ChangeStep | DropStep]:
     if row.participant_id not in survivor_ids:
         return []
     survivor_id = survivor_ids[row.participant_id]
     if (survivor_id, getattr(row, scope_field)) in existing:
-        return [Drop(row)]
+        return [DropStep(row)]
     values = {"participant_id": survivor_id}
     if getattr(row, "caster_id", None) in survivor_ids:
         values["caster_id"] = survivor_ids[row.caster_id]
-    return [Change.only(row, **values)]
+    return [ChangeStep.only(row, **values)]

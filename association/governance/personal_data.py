@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import Q, QuerySet
 
-from association.governance.meetings.personal_data import PURPOSE
+from association.governance.meetings.personal_data import PROCESSING_PURPOSE
 from association.governance.models import Answer, Mandate, Meeting, Participant
 from cms.core.dated import ends_after_q, today
 from cms.privacy.mentions import Mentions
@@ -21,8 +21,8 @@ if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
 
-ARCHIVE = {
-    "purpose": PURPOSE,
+ARCHIVE_RETENTION_POLICY = {
+    "purpose": PROCESSING_PURPOSE,
     "retention": "Sans limite : archives de l’association, sans le nom après l’effacement",
     "erasure": Erasure.ANONYMISE,
 }
@@ -65,7 +65,7 @@ def get_represented_name(participant: Participant) -> str:
 declare_table(
     "governance.Mandate",
     "Mandats dans les instances : siège, dates, décision",
-    **ARCHIVE,
+    **ARCHIVE_RETENTION_POLICY,
     person=("person",),
     active_filter=active_until("end_on"),
     export_columns={
@@ -84,7 +84,7 @@ declare_table(
 declare_table(
     "governance.Participant",
     "Convocations aux séances des instances",
-    **ARCHIVE,
+    **ARCHIVE_RETENTION_POLICY,
     person=("person",),
     active_filter=active_until("meeting__ends_at"),
     export_columns={
@@ -99,7 +99,7 @@ declare_table(
 declare_table(
     "governance.Answer",
     "Réponses à une convocation, par la personne ou qui la désignent comme suppléante",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Cinq ans après la séance : délai de contestation d’une délibération",
     erasure=Erasure.ANONYMISE,
     person=("participant__person", "deputy"),
@@ -116,7 +116,7 @@ declare_table(
 declare_table(
     "governance.Proxy",
     "Pouvoirs donnés ou reçus",
-    **ARCHIVE,
+    **ARCHIVE_RETENTION_POLICY,
     person=("giver__person", "holder__person"),
     texts=("instruction",),
     hidden=("instruction",),
@@ -134,7 +134,7 @@ declare_table(
 declare_table(
     "governance.Presence",
     "Présences aux séances, avec les heures",
-    **ARCHIVE,
+    **ARCHIVE_RETENTION_POLICY,
     person=("person",),
     export_columns={
         "Séance": "participant__meeting",

@@ -8,7 +8,7 @@ from cms.site.pages.navigation import filter_public_pages
 from cms.site.pages.search_kinds import SearchKind
 from cms.site.search import registry
 
-BODIES = SearchKind("instances", "Instances", order=55, icon="user")
+BODY_SEARCH_KIND = SearchKind("instances", "Instances", order=55, icon="user")
 
 
 def get_search_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
@@ -20,7 +20,7 @@ def get_search_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
     for body in public_directory.get_published_bodies().filter(pk__in=ids):
         yield registry.Entry(
             body.pk,
-            BODIES,
+            BODY_SEARCH_KIND,
             title=body.name,
             url=f"{page_url}{body.slug}/",
             text=body.mission,
@@ -30,6 +30,6 @@ def get_search_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
 
 registry.register(
     registry.Source(
-        "bodies", model=Body, kinds=(BODIES,), entries=get_search_entries, page_type=GovernancePage
+        "bodies", model=Body, kinds=(BODY_SEARCH_KIND,), entries=get_search_entries, page_type=GovernancePage
     )
 )

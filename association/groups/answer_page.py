@@ -14,7 +14,7 @@ from cms.core.errors import BusinessRuleError
 from cms.links.views import PersonalLinkMixin
 
 
-class AnswerForm(forms.Form):
+class InvitationAnswerForm(forms.Form):
     answer = forms.ChoiceField(
         label="Votre réponse",
         widget=forms.RadioSelect,
@@ -31,7 +31,7 @@ class AnswerForm(forms.Form):
         ]
 
 
-class AnswerView(PersonalLinkMixin, FormView):
+class InvitationAnswerView(PersonalLinkMixin, FormView):
     """The form for one invitee's answer to one meeting.
 
     Opening the link records nothing. An answer is accepted until the meeting starts.
@@ -41,7 +41,7 @@ class AnswerView(PersonalLinkMixin, FormView):
     link_class = MeetingAnswerLink
     target_name = "invitee"
     invalid_link_template = "groups/answer_invalid_link.html"
-    form_class = AnswerForm
+    form_class = InvitationAnswerForm
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"mode": self.invitee.meeting.mode}
@@ -75,4 +75,4 @@ class AnswerView(PersonalLinkMixin, FormView):
         return redirect(self.request.path)
 
 
-urlpatterns = [path("reponse/<str:token>/", AnswerView.as_view(), name="meeting_answer")]
+urlpatterns = [path("reponse/<str:token>/", InvitationAnswerView.as_view(), name="meeting_answer")]

@@ -2,19 +2,19 @@
 
 from cms.core import audit
 
-GROUPS = {
+GROUP_ACTION_LABELS = {
     "groups.create": "Création d’un groupe",
     "groups.suspend": "Suspension d’un groupe",
     "groups.resume": "Réouverture d’un groupe",
     "groups.close": "Clôture d’un groupe",
     "groups.correct_history": "Correction de l’historique d’un groupe",
 }
-ROLES = {
+ROLE_ACTION_LABELS = {
     "groups.add_role": "Entrée dans un groupe",
     "groups.end_role": "Fin d’un rôle dans un groupe",
     "groups.correct_role": "Correction d’un rôle dans un groupe",
 }
-MEETINGS = {
+MEETING_ACTION_LABELS = {
     "groups.plan_meeting": "Réunion préparée",
     "groups.change_meeting": "Réunion modifiée",
     "groups.convene_meeting": "Réunion convoquée",
@@ -28,7 +28,7 @@ MEETINGS = {
     "groups.summary": "Compte rendu rédigé",
     "groups.publish_minutes": "Compte rendu publié",
 }
-WORK = {
+WORK_ACTION_LABELS = {
     "groups.add_document": "Document déposé",
     "groups.remove_document": "Document retiré",
     "groups.add_action": "Action attribuée",
@@ -39,7 +39,7 @@ WORK = {
     "groups.ask_coordination": "Demande à la coordination",
 }
 #: The French labels of the logged values that are not fields of the record.
-FIELDS = {
+AUDIT_FIELD_LABELS = {
     "on": "le",
     "status": "statut",
     "decision": "décision",
@@ -58,4 +58,7 @@ FIELDS = {
     "is_public": "visible sur le site",
 }
 
-audit.register({**GROUPS, **ROLES, **MEETINGS, **WORK}, fields=FIELDS)
+audit.register(
+    {**GROUP_ACTION_LABELS, **ROLE_ACTION_LABELS, **MEETING_ACTION_LABELS, **WORK_ACTION_LABELS},
+    fields=AUDIT_FIELD_LABELS,
+)

@@ -12,7 +12,7 @@ from association.people.departure_handlers import (
     DepartureHandler,
     InvitationDepartureHandler,
     TermDepartureHandler,
-    register,
+    register_departure_handler,
 )
 
 if TYPE_CHECKING:
@@ -39,6 +39,6 @@ class OpenActionsDepartureHandler(DepartureHandler):
         return [f"« {row} », {row.group}" for row in rows]
 
 
-register(TermDepartureHandler("group_roles", roles, {"lead": "plus d’animateur"}))
-register(InvitationDepartureHandler("guest_of_groups", get_pending_invitations))
-register(OpenActionsDepartureHandler())
+register_departure_handler(TermDepartureHandler("group_roles", roles, {"lead": "plus d’animateur"}))
+register_departure_handler(InvitationDepartureHandler("guest_of_groups", get_pending_invitations))
+register_departure_handler(OpenActionsDepartureHandler())

@@ -2,7 +2,7 @@
 
 from cms.mail import kinds
 
-MEETINGS = {
+MEETING_MAIL_KIND_LABELS = {
     "convocation": "Convocation à une réunion de groupe",
     "meeting_changed": "Réunion de groupe modifiée",
     "meeting_cancelled": "Réunion de groupe annulée",
@@ -10,7 +10,7 @@ MEETINGS = {
     "meeting_reminder": "Relance pour une réunion de groupe",
 }
 
-for name, label in MEETINGS.items():
+for name, label in MEETING_MAIL_KIND_LABELS.items():
     kinds.register(
         f"groups.{name}", label, resend_advice="Relancez la personne depuis la fiche de la réunion."
     )

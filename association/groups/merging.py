@@ -4,13 +4,13 @@ from typing import Any
 
 from association.groups.models import Invitee
 from association.merging import registry
-from association.merging.registry import Relation
+from association.merging.registry import MergeRelation
 from association.merging.steps import (
-    Change,
+    ChangeStep,
     ConflictNotice,
-    Drop,
+    DropStep,
     MergeSides,
-    Move,
+    MoveStep,
     get_period_steps,
     merge_periods,
 )
@@ -19,7 +19,7 @@ ROLE_LABELS = {"singular": "rôle dans un groupe", "plural": "rôles dans un gro
 INVITATION_LABELS = {"singular": "invitation à une réunion", "plural": "invitations à une réunion"}
 
 
-def merge_roles(sides: MergeSides) -> list[Drop | Change | Move | ConflictNotice]:
+def merge_roles(sides: MergeSides) -> list[DropStep | ChangeStep | MoveStep | ConflictNotice]:
     """Return the steps that merge two people's roles. Overlapping identical roles become one."""
     periods = merge_periods(
         sides, key=lambda row: (row.group_id, row.role), fill=("organisation", "decision", "source")
@@ -35,7 +35,7 @@ def merge_roles(sides: MergeSides) -> list[Drop | Change | Move | ConflictNotice
     return [*get_period_steps(sides, periods), *notices]
 
 
-def merge_invitations(sides: MergeSides) -> list[Drop | Change | Move | ConflictNotice]:
+def merge_invitations(sides: MergeSides) -> list[DropStep | ChangeStep | MoveStep | ConflictNotice]:
     """Return the steps that merge two people's invitations, leaving one row per meeting."""
     survivor_by_meeting = {row.meeting_id: row for row in sides.survivor_rows}
     drops, changes, moved, notices = [], [], [], []
@@ -44,15 +44,15 @@ def merge_invitations(sides: MergeSides) -> list[Drop | Change | Move | Conflict
         if survivor_row is None:
             moved.append(row)
             continue
-        drops.append(Drop(row, into=survivor_row))
+        drops.append(DropStep(row, into=survivor_row))
         notices.append(
             ConflictNotice(
                 f"« {row.meeting} » : les deux fiches y sont invitées, une seule invitation est conservée."
             )
         )
         if values := _get_inherited_values(survivor_row, row):
-            changes.append(Change(survivor_row, values))
-    return [*drops, *changes, *([Move(moved)] if moved else []), *notices]
+            changes.append(ChangeStep(survivor_row, values))
+    return [*drops, *changes, *([MoveStep(moved)] if moved else []), *notices]
 
 
 def _get_inherited_values(survivor: Invitee, dropped: Invitee) -> dict[str, Any]:
@@ -76,15 +76,17 @@ def _get_inherited_values(survivor: Invitee, dropped: Invitee) -> dict[str, Any]
 
 registry.register_relations(
     "people.Person",
-    Relation("groups.GroupRole", "person", merge_roles, related=("group", "organisation"), **ROLE_LABELS),
-    Relation(
+    MergeRelation(
+        "groups.GroupRole", "person", merge_roles, related=("group", "organisation"), **ROLE_LABELS
+    ),
+    MergeRelation(
         "groups.Invitee",
         "person",
         merge_invitations,
         related=("meeting__group", "organisation"),
         **INVITATION_LABELS,
     ),
-    Relation(
+    MergeRelation(
         "groups.Action",
         "owner",
         singular="action d’un groupe",
@@ -94,6 +96,6 @@ registry.register_relations(
 # The organisation is not part of what makes a role or an invitation unique, so these rows are just moved.
 registry.register_relations(
     "organisations.Organisation",
-    Relation("groups.GroupRole", "organisation", **ROLE_LABELS),
-    Relation("groups.Invitee", "organisation", **INVITATION_LABELS),
+    MergeRelation("groups.GroupRole", "organisation", **ROLE_LABELS),
+    MergeRelation("groups.Invitee", "organisation", **INVITATION_LABELS),
 )

@@ -8,7 +8,7 @@ from association.groups.models import GroupMeeting
 from association.groups.services.decisions import NotesConflictError, get_notes_hash, save_meeting_notes
 
 
-class NotesForm(forms.Form):
+class BaseMeetingNotesForm(forms.Form):
     """The base form for the notes of a meeting. Its cleaned data are the arguments of write_notes().
 
     `notes_hash` is the hash of the notes as they were when the form was opened. Subclasses add the fields
@@ -19,7 +19,7 @@ class NotesForm(forms.Form):
 
 
 class MeetingNotesMixin:
-    """A mixin for a view that has a NotesForm. List it before the view class.
+    """A mixin for a view that has a BaseMeetingNotesForm. List it before the view class.
 
     After a concurrent edit, `concurrent_version` is the meeting as the other user saved it.
     """

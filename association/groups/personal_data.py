@@ -20,14 +20,14 @@ if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
 
-PURPOSE = "Animer les groupes de travail et rendre compte de leur activité"
+PROCESSING_PURPOSE = "Animer les groupes de travail et rendre compte de leur activité"
 GROUP_DATA_POLICY = {
-    "purpose": PURPOSE,
+    "purpose": PROCESSING_PURPOSE,
     "retention": "Aussi longtemps que le groupe",
     "erasure": Erasure.ANONYMISE,
 }
 MINUTES_POLICY = {
-    "purpose": PURPOSE,
+    "purpose": PROCESSING_PURPOSE,
     "retention": "Sans limite : archives de l’association",
     "erasure": Erasure.KEEP,
     "reason": "Les comptes rendus et les décisions d’un groupe sont les archives de l’association ; un "
@@ -58,7 +58,7 @@ def end_roles(rows: QuerySet[GroupRole], subject: Subject) -> None:
 declare_table(
     "groups.GroupRole",
     "Rôles dans les groupes de travail, avec leurs dates",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Aussi longtemps que les chiffres du groupe, sans le nom après l’effacement",
     erasure=Erasure.ANONYMISE,
     person=("person",),
@@ -68,7 +68,7 @@ declare_table(
 declare_table(
     "groups.Invitee",
     "Réunions de groupes : invitation, réponse, présence",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Aussi longtemps que la réunion, sans le nom après l’effacement",
     erasure=Erasure.ANONYMISE,
     person=("person",),

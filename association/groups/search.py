@@ -8,7 +8,7 @@ from cms.site.pages.navigation import filter_public_pages
 from cms.site.pages.search_kinds import SearchKind
 from cms.site.search import registry
 
-GROUPS = SearchKind("groupes", "Groupes de travail", order=50, icon="user")
+GROUP_SEARCH_KIND = SearchKind("groupes", "Groupes de travail", order=50, icon="user")
 
 
 def get_search_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
@@ -20,7 +20,7 @@ def get_search_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
     for group in public_directory.get_public_groups().filter(pk__in=ids).select_related("tumour_site"):
         yield registry.Entry(
             group.pk,
-            GROUPS,
+            GROUP_SEARCH_KIND,
             title=group.name,
             url=f"{page_url}{group.slug}/",
             text=group.mission,
@@ -32,7 +32,7 @@ registry.register(
     registry.Source(
         "groups",
         model=WorkingGroup,
-        kinds=(GROUPS,),
+        kinds=(GROUP_SEARCH_KIND,),
         entries=get_search_entries,
         dependencies=((StatusPeriod, lambda period: [period.group_id]),),
         page_type=GroupsPage,

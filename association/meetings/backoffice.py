@@ -16,7 +16,7 @@ from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
 
 
-class ScheduleForm(forms.Form):
+class MeetingScheduleForm(forms.Form):
     """A form for the date, times and place of a meeting. Its cleaned data are fields of the meeting."""
 
     on = DatePickerField("Date")
@@ -44,7 +44,7 @@ class ScheduleForm(forms.Form):
         return data
 
 
-class CancelForm(forms.Form):
+class CancelMeetingForm(forms.Form):
     reason = forms.CharField(
         label="Motif",
         max_length=300,
@@ -71,7 +71,7 @@ def report_emails(request: HttpRequest, result: NotificationResult, prefix: str 
         show(request, f"{prefix}{result}.")
 
 
-class NotifyingView(TransitionView):
+class NotifyInviteesView(TransitionView):
     """An action whose service e-mails the invitees and returns a NotificationResult.
 
     A subclass provides `addressees`, the list of the Addressee objects that the action concerns.
@@ -87,7 +87,7 @@ class NotifyingView(TransitionView):
         return describe_email_count(sum(1 for addressee in self.addressees if addressee.email))
 
 
-class RecipientListView(NotifyingView):
+class RecipientListView(NotifyInviteesView):
     """An action whose page lists the recipients, and those who have no e-mail address."""
 
     template_name = "backoffice/meetings/recipients.html"
@@ -124,12 +124,12 @@ class BaseRemindView(RecipientListView):
         return [self.error or f"{self.email_count_display}, uniquement aux personnes qui n’ont pas répondu."]
 
 
-class BaseCancelView(NotifyingView):
+class BaseCancelView(NotifyInviteesView):
     """The action that cancels a meeting and, unless it is a draft, e-mails the reason to the invitees."""
 
     slug, icon = "annuler", "cross"
     is_destructive = True
-    form_class = CancelForm
+    form_class = CancelMeetingForm
 
     def get_consequences(self) -> list[str]:
         meeting = self.object

@@ -2,7 +2,7 @@
 
 from association.membership.models import Membership
 from association.membership.representatives.services import representatives
-from association.people.departure_handlers import TermDepartureHandler, register
+from association.people.departure_handlers import TermDepartureHandler, register_departure_handler
 from cms.core.errors import BusinessRuleError
 
 VACANCY_LABELS = {"holder": "plus de représentant titulaire"}
@@ -15,6 +15,6 @@ class RepresentativeDepartureHandler(TermDepartureHandler):
             raise BusinessRuleError("Son adhésion a pris fin depuis.")
 
 
-register(
+register_departure_handler(
     RepresentativeDepartureHandler("representatives", representatives, VACANCY_LABELS, carries_vote=True)
 )

@@ -18,7 +18,15 @@ from association.membership.models import (
     Signature,
 )
 from association.membership.rules.lifecycle import DatedEvent, Status, compute_membership_state
-from association.merging.steps import Change, ConflictNotice, Drop, MergeSides, Move, Obstacle, move_all_rows
+from association.merging.steps import (
+    ChangeStep,
+    ConflictNotice,
+    DropStep,
+    MergeObstacle,
+    MergeSides,
+    MoveStep,
+    move_all_rows,
+)
 from cms.core.dated import today
 from cms.core.french import format_start_date
 from cms.imports.attached_records import find_referencing_models
@@ -66,7 +74,7 @@ def plan_memberships_merge(sides: MergeSides) -> list:
         return move_all_rows(sides)
     survivor, other = (second, first) if sides.compared["membership"].taken == "absorbed" else (first, second)
     if survivor.status == Status.CANDIDATE and other.status != Status.CANDIDATE:
-        return [Obstacle("Une candidature ne remplace pas une adhésion : gardez celle du membre.")]
+        return [MergeObstacle("Une candidature ne remplace pas une adhésion : gardez celle du membre.")]
     steps = [
         step
         for relation in Membership._meta.related_objects
@@ -78,9 +86,11 @@ def plan_memberships_merge(sides: MergeSides) -> list:
     moved = [row for row in sides.absorbed_rows if row not in (survivor, other)]
     return [
         *steps,
-        Drop(other, into=survivor),
-        Change(survivor, {"organisation_id": sides.survivor.pk} | _get_merged_status_fields(survivor, other)),
-        *([Move(moved)] if moved else []),
+        DropStep(other, into=survivor),
+        ChangeStep(
+            survivor, {"organisation_id": sides.survivor.pk} | _get_merged_status_fields(survivor, other)
+        ),
+        *([MoveStep(moved)] if moved else []),
         collision,
     ]
 
@@ -94,27 +104,30 @@ def _plan_related_rows(relation: ForeignObjectRel, survivor: Membership, other: 
     rows = list(model._base_manager.filter(membership__in=[survivor, other]).order_by("pk"))
     other_rows = [row for row in rows if row.membership_id == other.pk]
     if model in HISTORY_MODELS:
-        return [Drop(row) for row in other_rows]
+        return [DropStep(row) for row in other_rows]
     if model is Application and other.status == Status.CANDIDATE:
         # The application is detached because anybody may apply under any name, and its contact would be asked
         # to sign.
-        return [Change.only(row, membership_id=None) for row in other_rows]
+        return [ChangeStep.only(row, membership_id=None) for row in other_rows]
     get_key = UNIQUE_KEY_GETTERS.get(model, lambda row: relation.one_to_one or row.pk)
     rows_by_key = {get_key(row): row for row in rows if row.membership_id == survivor.pk}
     steps = []
     for row in other_rows:
         duplicate = rows_by_key.get(get_key(row))
         if duplicate and _is_disposable(row):
-            steps.append(Drop(row, into=duplicate))
+            steps.append(DropStep(row, into=duplicate))
         elif duplicate and not _is_disposable(duplicate):
             steps.append(
-                Obstacle(
+                MergeObstacle(
                     f"« {row} » existe dans les deux adhésions, avec un paiement ou une preuve. Mettez fin "
                     "à l’une d’elles avant de fusionner."
                 )
             )
         else:
-            steps += [*([Drop(duplicate, into=row)] if duplicate else []), Change.only(row, **changes)]
+            steps += [
+                *([DropStep(duplicate, into=row)] if duplicate else []),
+                ChangeStep.only(row, **changes),
+            ]
     return steps
 
 

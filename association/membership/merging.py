@@ -11,20 +11,20 @@ from association.membership.representatives.merged_representatives import merge_
 from association.membership.representatives.services import get_unexpired_terms, notify_previous_holders
 from association.membership.rules.lifecycle import Status
 from association.merging import registry
-from association.merging.registry import Mergeable, MergeField, RecordLabels, Relation
+from association.merging.registry import MergeableModel, MergeField, MergeRelation, RecordLabels
 from association.merging.steps import (
     ConflictNotice,
-    Drop,
+    DropStep,
+    MergeObstacle,
     MergeSides,
-    Move,
-    Obstacle,
+    MoveStep,
     get_period_steps,
     merge_periods,
     move_all_rows,
 )
 from association.organisations.contact_details import CONTACT_DETAILS
 from association.organisations.models import Organisation
-from association.organisations.rules.duplicates import REASONS
+from association.organisations.rules.duplicates import REASON_LABELS
 from association.organisations.services.duplicates import find_duplicate_organisations
 
 LEGAL_ENTITY = Organisation.Kind.LEGAL_ENTITY
@@ -50,7 +50,7 @@ MERGE_FIELDS = (
     MergeField("rna", "N° RNA", ("rna",)),
     MergeField("sector", "Secteur", ("sector",)),
     MergeField("cancer_status", "Statut en cancérologie", ("cancer_status",)),
-    MergeField("regional_pole", "Pôle régional de recours", ("regional_pole",)),
+    MergeField("is_regional_referral_centre", "Pôle régional de recours", ("is_regional_referral_centre",)),
     MergeField("address", "Adresse", POSTAL_ADDRESS_FIELDS, display=format_postal_address),
     MergeField("position", "Position", ("latitude", "longitude"), display=format_coordinates),
     *(MergeField(detail.name, detail.label, (detail.name,)) for detail in CONTACT_DETAILS),
@@ -108,7 +108,9 @@ def plan_proposals_merge(sides: MergeSides) -> list:
     ]
     if all(waiting):
         return [
-            Obstacle("Deux propositions de modification sont en attente : répondez d’abord à l’une d’elles.")
+            MergeObstacle(
+                "Deux propositions de modification sont en attente : répondez d’abord à l’une d’elles."
+            )
         ]
     return move_all_rows(sides)
 
@@ -123,15 +125,15 @@ def plan_confirmations_merge(sides: MergeSides) -> list:
     for row in sides.absorbed_rows:
         duplicate = survivor_by_campaign.get(row.campaign_id)
         if duplicate and (duplicate.answered_at or not row.answered_at):
-            drops.append(Drop(row, into=duplicate))
+            drops.append(DropStep(row, into=duplicate))
             continue
         moved.append(row)
         if duplicate:
-            drops.append(Drop(duplicate, into=row))
+            drops.append(DropStep(duplicate, into=row))
     collisions = [
         ConflictNotice(f"« {drop.row} » est en double : une seule est conservée.") for drop in drops
     ]
-    return [*drops, *([Move(moved)] if moved else []), *collisions]
+    return [*drops, *([MoveStep(moved)] if moved else []), *collisions]
 
 
 def plan_contacts_merge(sides: MergeSides) -> list:
@@ -145,10 +147,10 @@ def plan_contacts_merge(sides: MergeSides) -> list:
     steps = []
     for row in sides.absorbed_rows:
         if key(row) in known:
-            steps.append(Drop(row))
+            steps.append(DropStep(row))
         else:
             rank += 1
-            steps.append(Move([row], {"sort_order": rank}))
+            steps.append(MoveStep([row], {"sort_order": rank}))
     return steps
 
 
@@ -197,26 +199,26 @@ def plan_partnerships_merge(sides: MergeSides) -> list:
 
 REPRESENTATIVE_RELATED_FIELDS = ("organisation", "person")
 REPRESENTATIVE_LABELS = {"singular": "mandat de représentant", "plural": "mandats de représentant"}
-RELATIONS = (
-    Relation(
+MERGE_RELATIONS = (
+    MergeRelation(
         "membership.Membership",
         "organisation",
         merged_memberships.plan_memberships_merge,
         singular="adhésion",
         plural="adhésions",
     ),
-    Relation(
+    MergeRelation(
         "membership.Membership", "merged_into", singular="adhésion reprise", plural="adhésions reprises"
     ),
-    Relation("organisations.Organisation", "parent", singular="site rattaché", plural="sites rattachés"),
-    Relation(
+    MergeRelation("organisations.Organisation", "parent", singular="site rattaché", plural="sites rattachés"),
+    MergeRelation(
         "organisations.OrganisationContact",
         "organisation",
         plan_contacts_merge,
         singular="contact",
         plural="contacts",
     ),
-    Relation(
+    MergeRelation(
         "organisations.Partnership",
         "organisation",
         plan_partnerships_merge,
@@ -224,7 +226,7 @@ RELATIONS = (
         singular="partenariat",
         plural="partenariats",
     ),
-    Relation(
+    MergeRelation(
         "organisations.TreatmentLicence",
         "organisation",
         plan_licences_merge,
@@ -232,20 +234,20 @@ RELATIONS = (
         singular="autorisation",
         plural="autorisations",
     ),
-    Relation(
+    MergeRelation(
         "membership.ChangeProposal",
         "organisation",
         plan_proposals_merge,
         singular="proposition de modification",
         plural="propositions de modification",
     ),
-    Relation(
+    MergeRelation(
         "membership.Application",
         "organisation",
         singular="candidature en ligne",
         plural="candidatures en ligne",
     ),
-    Relation(
+    MergeRelation(
         "membership.Confirmation",
         "organisation",
         plan_confirmations_merge,
@@ -253,14 +255,14 @@ RELATIONS = (
         singular="confirmation annuelle",
         plural="confirmations annuelles",
     ),
-    Relation(
+    MergeRelation(
         "membership.Representative",
         "organisation",
         merge_representatives,
         related=REPRESENTATIVE_RELATED_FIELDS,
         **REPRESENTATIVE_LABELS,
     ),
-    Relation(
+    MergeRelation(
         "people.Affiliation",
         "organisation",
         plan_affiliations_merge,
@@ -301,14 +303,14 @@ def get_summary_lines(organisation: Organisation, status: str | None) -> list[st
 
 
 registry.register(
-    Mergeable(
+    MergeableModel(
         label="organisations.Organisation",
         permission="merging.merge_organisation",
         labels=RecordLabels("organisations", "l’organisation", "cette organisation", "organisations"),
         fields=MERGE_FIELDS,
         detect=find_duplicate_organisations,
         summary=get_organisation_summaries,
-        reasons=REASONS,
+        reasons=REASON_LABELS,
         derived=("slug", "search_text"),
         prepare=Organisation.prepare_for_save,
         obstacles=get_merge_obstacles,
@@ -321,18 +323,20 @@ registry.register(
         select_related=("type", "parent", "department"),
     )
 )
-registry.register_relations("organisations.Organisation", *RELATIONS)
+registry.register_relations("organisations.Organisation", *MERGE_RELATIONS)
 registry.register_relations(
     "people.Person",
-    Relation(
+    MergeRelation(
         "membership.Representative",
         "person",
         merge_representatives,
         related=("organisation", "person"),
         **REPRESENTATIVE_LABELS,
     ),
-    Relation("membership.SigningLink", "person", singular="lien de signature", plural="liens de signature"),
-    Relation(
+    MergeRelation(
+        "membership.SigningLink", "person", singular="lien de signature", plural="liens de signature"
+    ),
+    MergeRelation(
         "membership.Confirmation",
         "recipient",
         singular="confirmation demandée",

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from django.db.models import Q, QuerySet
 
 from association.membership.models import ChangeProposal
-from association.organisations.personal_data import PURPOSE
+from association.organisations.personal_data import PROCESSING_PURPOSE
 from cms.core.dated import ends_after_q, today
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 #: The policy for records of what an organisation did through a person acting on its behalf.
 ASSOCIATION_RECORD_POLICY = {
-    "purpose": PURPOSE,
+    "purpose": PROCESSING_PURPOSE,
     "retention": "Sans limite : registres de l’association",
     "erasure": Erasure.KEEP,
     "reason": (

@@ -12,7 +12,7 @@ from cms.site.pages.navigation import filter_public_pages
 from cms.site.pages.search_kinds import SearchKind
 from cms.site.search import registry
 
-MEMBERS = SearchKind("adherents", "Adhérents", order=60, icon="building")
+MEMBER_SEARCH_KIND = SearchKind("adherents", "Adhérents", order=60, icon="building")
 
 
 def get_search_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
@@ -29,7 +29,7 @@ def get_search_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
         kind = str(organisation.type) if organisation.type else ""
         yield registry.Entry(
             membership.pk,
-            MEMBERS,
+            MEMBER_SEARCH_KIND,
             title=str(organisation),
             url=f"{directory_url}{organisation.slug}/",
             text=" · ".join(part for part in (kind, membership.college_name or "", *places) if part),
@@ -67,7 +67,7 @@ registry.register(
     registry.Source(
         "members",
         model=Membership,
-        kinds=(MEMBERS,),
+        kinds=(MEMBER_SEARCH_KIND,),
         entries=get_search_entries,
         dependencies=(
             (Organisation, get_ids_for_organisation),

@@ -58,7 +58,9 @@ def get_merge_buttons(record: Model, user: AbstractUser) -> list[Button]:
     return [Button("Fusionner avec…", url=url, icon_name="copy", priority=40)]
 
 
-def make_duplicates_panel(kind: registry.Mergeable) -> Callable[[AbstractUser], dashboard.DashboardPanel]:
+def make_duplicates_panel(
+    kind: registry.MergeableModel,
+) -> Callable[[AbstractUser], dashboard.DashboardPanel]:
     """Return the function that builds the dashboard panel for one mergeable model."""
 
     def build_panel(user):
@@ -105,8 +107,8 @@ class MergePermissionMixin:
             raise PermissionDenied
         return super().dispatch(request, *args, **kwargs)
 
-    def get_kind_by_slug(self, slug: str) -> registry.Mergeable:
-        """Return the Mergeable for a URL slug. Raise Http404 if unknown, PermissionDenied if not allowed."""
+    def get_kind_by_slug(self, slug: str) -> registry.MergeableModel:
+        """Return the MergeableModel for a URL slug. Raise Http404 if unknown, or PermissionDenied."""
         kind = registry.get_mergeable_by_slug(slug)
         if kind is None:
             raise Http404
@@ -114,8 +116,8 @@ class MergePermissionMixin:
             raise PermissionDenied
         return kind
 
-    def get_kind_for_row(self, row: PossibleDuplicate | Merge) -> registry.Mergeable:
-        """Return the Mergeable of a pair or a merge. Raise PermissionDenied if not allowed."""
+    def get_kind_for_row(self, row: PossibleDuplicate | Merge) -> registry.MergeableModel:
+        """Return the MergeableModel of a pair or a merge. Raise PermissionDenied if not allowed."""
         row_kind = next((kind for kind in self.kinds if kind.model is row.content_type.model_class()), None)
         if row_kind is None:
             raise PermissionDenied
@@ -160,7 +162,7 @@ class QueueView(BaseMergingView):
         }
 
 
-def build_pair_rows(kind: registry.Mergeable, duplicate_rows: Iterable[PossibleDuplicate]) -> list[dict]:
+def build_pair_rows(kind: registry.MergeableModel, duplicate_rows: Iterable[PossibleDuplicate]) -> list[dict]:
     """Return the template data for each possible duplicate, in a constant number of queries."""
     duplicate_rows = list(duplicate_rows)
     keys = {key for row in duplicate_rows for key in (row.first_id, row.second_id)}
@@ -180,7 +182,7 @@ def build_pair_rows(kind: registry.Mergeable, duplicate_rows: Iterable[PossibleD
     return pair_rows
 
 
-class DecideView(MergePermissionMixin, View):
+class BaseDuplicateDecisionView(MergePermissionMixin, View):
     """Base view for a decision on a pair. It asks for no confirmation, because it is easy to reverse."""
 
     http_method_names = ["post"]
@@ -199,14 +201,14 @@ class DecideView(MergePermissionMixin, View):
         return redirect(reverse("merging", query={"genre": kind.labels.slug}))
 
 
-class DismissView(DecideView):
+class DismissView(BaseDuplicateDecisionView):
     decide = staticmethod(possible_duplicates.dismiss)
     success_message = (
         "Ces deux fiches ne seront plus proposées comme doublons. Vous les retrouverez dans « Ignorés »."
     )
 
 
-class ReconsiderView(DecideView):
+class ReconsiderView(BaseDuplicateDecisionView):
     decide = staticmethod(possible_duplicates.reconsider)
     success_message = "Ces deux fiches sont de nouveau à examiner."
 
@@ -350,7 +352,7 @@ class MergeWithView(BaseMergingView, FormView):
         return [detail_item, {"url": "", "label": "Fusionner avec…"}]
 
 
-def get_record_detail_url(kind: registry.Mergeable, pk: int) -> str:
+def get_record_detail_url(kind: registry.MergeableModel, pk: int) -> str:
     return reverse(detail_url_names[kind.model], args=[pk])
 
 

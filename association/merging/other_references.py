@@ -1,7 +1,7 @@
 """Merge declarations for the tables of lower-level apps, which cannot import this one."""
 
 from association.merging import registry
-from association.merging.registry import Relation
+from association.merging.registry import MergeRelation
 
 #: The columns that hold record ids but are not changed by a merge, each with the reason.
 IGNORED_COLUMNS = {
@@ -20,7 +20,7 @@ IGNORED_COLUMNS = {
 }
 
 registry.register_relations_to_any_record(
-    Relation(
+    MergeRelation(
         "outbox.Message",
         "recipient_id",
         content_type_field="recipient_type",

@@ -2,7 +2,7 @@
 
 Each app registers its own in its merging.py:
 
-    registry.register(Mergeable("people.Person", ...))
+    registry.register(MergeableModel("people.Person", ...))
     registry.register_relations("people.Person", Relation("people.Consent", "person"))
 
 An unregistered table that refers to a mergeable record fails the tests
@@ -61,7 +61,7 @@ class MergeField:
 
 
 @dataclass(frozen=True)
-class Relation:
+class MergeRelation:
     """A table that refers to a mergeable record.
 
     Attributes:
@@ -113,7 +113,7 @@ class DuplicatePair:
 
 
 @dataclass(frozen=True)
-class Mergeable:
+class MergeableModel:
     """The merge configuration of one model.
 
     Attributes:
@@ -165,20 +165,20 @@ class Mergeable:
         return apps.get_model(self.label)
 
 
-_mergeables: dict[str, Mergeable] = {}
-_relations: dict[str, list[Relation]] = {}
-_generic_relations: list[Relation] = []
+_mergeables: dict[str, MergeableModel] = {}
+_relations: dict[str, list[MergeRelation]] = {}
+_generic_relations: list[MergeRelation] = []
 _ignored_columns: dict[tuple[str, str], str] = {}
 
 
-def register(mergeable: Mergeable) -> None:
+def register(mergeable: MergeableModel) -> None:
     """Register a mergeable model. Raise ImproperlyConfigured if it is already registered."""
     if mergeable.label.lower() in _mergeables:
         raise ImproperlyConfigured(f"{mergeable.label} is mergeable twice.")
     _mergeables[mergeable.label.lower()] = mergeable
 
 
-def register_relations(label: str, *relations: Relation) -> None:
+def register_relations(label: str, *relations: MergeRelation) -> None:
     """Register tables that refer to a model. Raise ImproperlyConfigured for a column registered twice."""
     known = _relations.setdefault(label.lower(), [])
     for relation in relations:
@@ -187,7 +187,7 @@ def register_relations(label: str, *relations: Relation) -> None:
         known.append(relation)
 
 
-def register_relations_to_any_record(*relations: Relation) -> None:
+def register_relations_to_any_record(*relations: MergeRelation) -> None:
     """Register tables whose generic reference may point to any mergeable model."""
     _generic_relations.extend(relations)
 
@@ -197,26 +197,26 @@ def register_ignored_column(model: str, field: str, reason: str) -> None:
     _ignored_columns[model.lower(), field] = reason
 
 
-def get_mergeables() -> list[Mergeable]:
+def get_mergeables() -> list[MergeableModel]:
     return list(_mergeables.values())
 
 
-def get_mergeable(model: type[Model] | str) -> Mergeable:
-    """Return the Mergeable of a model class or label. Raise LookupError if it is not registered."""
+def get_mergeable(model: type[Model] | str) -> MergeableModel:
+    """Return the MergeableModel of a model class or label. Raise LookupError if it is not registered."""
     label = model if isinstance(model, str) else model._meta.label
     return _mergeables[label.lower()]
 
 
-def get_mergeable_by_slug(slug: str) -> Mergeable | None:
+def get_mergeable_by_slug(slug: str) -> MergeableModel | None:
     return next((config for config in _mergeables.values() if config.labels.slug == slug), None)
 
 
-def get_relations(model: type[Model] | str) -> list[Relation]:
+def get_relations(model: type[Model] | str) -> list[MergeRelation]:
     """Return the relations of a model in registration order, followed by the generic ones."""
     label = model if isinstance(model, str) else model._meta.label
     return [*_relations.get(label.lower(), []), *_generic_relations]
 
 
-def get_allowed_mergeables(user: AbstractUser) -> list[Mergeable]:
+def get_allowed_mergeables(user: AbstractUser) -> list[MergeableModel]:
     """Return the mergeable models that a user has permission to merge."""
     return [config for config in _mergeables.values() if user.has_perm(config.permission)]

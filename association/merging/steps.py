@@ -12,7 +12,7 @@ from association.merging import rules
 
 
 @dataclass
-class Move:
+class MoveStep:
     """A step that points rows at the survivor. changes is {column: value} for other columns to set."""
 
     rows: list
@@ -20,7 +20,7 @@ class Move:
 
 
 @dataclass
-class Change:
+class ChangeStep:
     """A step that changes the values of a row, whichever record it belongs to.
 
     Attributes:
@@ -33,12 +33,12 @@ class Change:
 
     @classmethod
     def only(cls, row: Model, **changes: object) -> Self:
-        """Build a Change that watches only the changed columns, so other edits do not block an undo."""
+        """Build a ChangeStep that watches only the changed columns, so other edits do not block an undo."""
         return cls(row, changes, watched=tuple(changes))
 
 
 @dataclass
-class Drop:
+class DropStep:
     """A step that deletes a redundant row. An undo restores it.
 
     Attributes:
@@ -54,7 +54,7 @@ class Drop:
 
 
 @dataclass
-class Add:
+class AddStep:
     """A step that inserts a row. An undo deletes it."""
 
     row: Model
@@ -68,7 +68,7 @@ class ConflictNotice:
 
 
 @dataclass
-class Obstacle:
+class MergeObstacle:
     """A French message that tells the user why the merge is not possible."""
 
     message: str
@@ -89,9 +89,9 @@ class MergeSides:
     compared: dict
 
 
-def move_all_rows(sides: MergeSides) -> list[Move]:
+def move_all_rows(sides: MergeSides) -> list[MoveStep]:
     """Point every row of the absorbed record at the surviving record. This is the default plan."""
-    return [Move(sides.absorbed_rows)] if sides.absorbed_rows else []
+    return [MoveStep(sides.absorbed_rows)] if sides.absorbed_rows else []
 
 
 def drop_duplicates(
@@ -109,13 +109,13 @@ def drop_duplicates(
         moved, steps = [], []
         for row in sides.absorbed_rows:
             if key(row) in taken:
-                steps.append(Drop(row, into=taken[key(row)]))
+                steps.append(DropStep(row, into=taken[key(row)]))
                 if message:
                     steps.append(ConflictNotice(message(row)))
             else:
                 taken[key(row)] = row
                 moved.append(row)
-        return steps + ([Move(moved)] if moved else [])
+        return steps + ([MoveStep(moved)] if moved else [])
 
     return plan
 
@@ -178,12 +178,14 @@ def _combine_periods(row: Model, others: list[Model], fill: Iterable[str]) -> Me
     return MergedPeriods(row, changes, others)
 
 
-def get_period_steps(sides: MergeSides, merged_periods: list[MergedPeriods]) -> list[Drop | Change | Move]:
+def get_period_steps(
+    sides: MergeSides, merged_periods: list[MergedPeriods]
+) -> list[DropStep | ChangeStep | MoveStep]:
     """Return the steps that apply merged periods. Deletions come first, to violate no constraint."""
     survivor_ids = {row.pk for row in sides.survivor_rows}
-    drops = [Drop(row, into=period.row) for period in merged_periods for row in period.dropped]
+    drops = [DropStep(row, into=period.row) for period in merged_periods for row in period.dropped]
     changed = [
-        Change(period.row, period.changes)
+        ChangeStep(period.row, period.changes)
         for period in merged_periods
         if period.changes and period.row.pk in survivor_ids
     ]
@@ -191,8 +193,8 @@ def get_period_steps(sides: MergeSides, merged_periods: list[MergedPeriods]) -> 
         period.row for period in merged_periods if period.row.pk not in survivor_ids and not period.changes
     ]
     moves = [
-        Move([period.row], period.changes)
+        MoveStep([period.row], period.changes)
         for period in merged_periods
         if period.row.pk not in survivor_ids and period.changes
     ]
-    return [*drops, *changed, *([Move(unchanged_rows)] if unchanged_rows else []), *moves]
+    return [*drops, *changed, *([MoveStep(unchanged_rows)] if unchanged_rows else []), *moves]

@@ -8,7 +8,7 @@ from stdnum.fr import siret as siret_rules
 
 from cms.core.cleaners import compact_number
 
-FINESS = re.compile(r"(?:\d{2}|2[AB]|9[A-F])\d{7}", re.ASCII)
+FINESS_PATTERN = re.compile(r"(?:\d{2}|2[AB]|9[A-F])\d{7}", re.ASCII)
 
 
 def clean_finess(value: str | None) -> str | None:
@@ -23,7 +23,7 @@ def clean_finess(value: str | None) -> str | None:
     number = compact_number(value)
     if not number:
         return None
-    if not FINESS.fullmatch(number):
+    if not FINESS_PATTERN.fullmatch(number):
         raise ValueError("Un numéro FINESS comporte 9 caractères : 75 0 00 00 10, par exemple.")
     if number.isdigit() and not luhn.is_valid(number):
         raise ValueError(

@@ -2,7 +2,7 @@
 
 from cms.backoffice.roles import Role, grant
 
-VOCABULARIES = (
+VOCABULARY_MODEL_NAMES = (
     "organisationtype",
     "finesscategory",
     "tumoursite",
@@ -17,7 +17,7 @@ grant(
     Role.MEMBERSHIP_ADMINISTRATOR,
     *(
         f"organisations.{verb}_{model}"
-        for model in ("organisation", "partnership", *VOCABULARIES)
+        for model in ("organisation", "partnership", *VOCABULARY_MODEL_NAMES)
         for verb in ("add", "change", "view")
     ),
     "organisations.change_territorysettings",

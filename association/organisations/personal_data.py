@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
 
-PURPOSE = "Tenir le registre des adhérents et connaître les interlocuteurs de chaque organisation"
+PROCESSING_PURPOSE = "Tenir le registre des adhérents et connaître les interlocuteurs de chaque organisation"
 
 
 def erase_from_organisations(rows: QuerySet, subject: Subject) -> None:
@@ -24,7 +24,7 @@ def erase_from_organisations(rows: QuerySet, subject: Subject) -> None:
 declare_table(
     "organisations.OrganisationContact",
     "Contacts d’une organisation à votre nom ou à votre adresse",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Tant que l’organisation les indique",
     erasure=Erasure.DELETE,
     texts=("label", "email"),
@@ -32,7 +32,7 @@ declare_table(
 declare_table(
     "organisations.Organisation",
     "Adresse ou notes d’une organisation qui citent la personne",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Aussi longtemps que l’organisation est connue du réseau",
     erasure=Erasure.ANONYMISE,
     texts=("email", "notes", "source"),

@@ -3,6 +3,6 @@
 The public site credits these sources next to the data. A source that staff typed in is not published.
 """
 
-FACILITIES = "Eurostat GISCO, Healthcare services in Europe (d’après FINESS)"
-STRUCTURES = "FINESS+, structures (Agence du numérique en santé)"
-PUBLIC = frozenset({FACILITIES, STRUCTURES})
+EUROSTAT_REGISTER_NAME = "Eurostat GISCO, Healthcare services in Europe (d’après FINESS)"
+FINESS_REGISTER_NAME = "FINESS+, structures (Agence du numérique en santé)"
+PUBLIC_REGISTER_NAMES = frozenset({EUROSTAT_REGISTER_NAME, FINESS_REGISTER_NAME})

@@ -14,15 +14,15 @@ from association.organisations.models import (
 )
 from association.reference.loading import Vocabulary
 
-FOLDER = Path(__file__).resolve().parent / "reference"
+REFERENCE_DATA_FOLDER = Path(__file__).resolve().parent / "reference"
 
 VOCABULARIES = [
-    Vocabulary(Region, FOLDER / "regions.csv"),
-    Vocabulary(Department, FOLDER / "departments.csv"),
-    Vocabulary(Authority, FOLDER / "authorities.csv"),
-    Vocabulary(OrganisationType, FOLDER / "organisation_types.csv"),
-    Vocabulary(FinessCategory, FOLDER / "finess_categories.csv"),
-    Vocabulary(TumourSite, FOLDER / "tumour_sites.csv"),
-    Vocabulary(CancerActivity, FOLDER / "cancer_activities.csv"),
-    Vocabulary(SupportiveCare, FOLDER / "supportive_care.csv"),
+    Vocabulary(Region, REFERENCE_DATA_FOLDER / "regions.csv"),
+    Vocabulary(Department, REFERENCE_DATA_FOLDER / "departments.csv"),
+    Vocabulary(Authority, REFERENCE_DATA_FOLDER / "authorities.csv"),
+    Vocabulary(OrganisationType, REFERENCE_DATA_FOLDER / "organisation_types.csv"),
+    Vocabulary(FinessCategory, REFERENCE_DATA_FOLDER / "finess_categories.csv"),
+    Vocabulary(TumourSite, REFERENCE_DATA_FOLDER / "tumour_sites.csv"),
+    Vocabulary(CancerActivity, REFERENCE_DATA_FOLDER / "cancer_activities.csv"),
+    Vocabulary(SupportiveCare, REFERENCE_DATA_FOLDER / "supportive_care.csv"),
 ]

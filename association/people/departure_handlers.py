@@ -155,7 +155,7 @@ def _follow_merges(row: Model) -> None:
 _handlers = []
 
 
-def register(handler: DepartureHandler) -> None:
+def register_departure_handler(handler: DepartureHandler) -> None:
     """Register a handler to run when a person dies or leaves the profession."""
     _handlers.append(handler)
 

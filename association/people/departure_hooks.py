@@ -7,7 +7,7 @@ from contextlib import suppress
 from django.db.models import QuerySet
 
 from association.merging.services.columns import deserialize_values, serialize_row
-from association.people.departure_handlers import DepartureHandler, register
+from association.people.departure_handlers import DepartureHandler, register_departure_handler
 from association.people.models import Affiliation, Person
 from association.people.services import staff
 from association.people.services.affiliations import end_affiliation
@@ -103,6 +103,6 @@ class QueuedEmailDepartureHandler(DepartureHandler):
                 cancel(message=message, user=user)
 
 
-register(AffiliationDepartureHandler())
-register(AccountDepartureHandler())
-register(QueuedEmailDepartureHandler())
+register_departure_handler(AffiliationDepartureHandler())
+register_departure_handler(AccountDepartureHandler())
+register_departure_handler(QueuedEmailDepartureHandler())

@@ -37,23 +37,23 @@ class InterestLinkForm(forms.ModelForm):
 InterestLinkFormSet = forms.formset_factory(
     InterestLinkForm, extra=0, can_delete=True, max_num=MAX_LINKS, absolute_max=MAX_LINKS
 )
-PREFIX = "liens"
+FORMSET_PREFIX = "liens"
 
 
 def build_link_formset(initial: list[dict] | None = None) -> forms.BaseFormSet:
     """Return an unbound formset with the given interests, or with one empty form."""
-    return InterestLinkFormSet(initial=initial or [{}], prefix=PREFIX)
+    return InterestLinkFormSet(initial=initial or [{}], prefix=FORMSET_PREFIX)
 
 
 def bind_link_formset(data: QueryDict) -> forms.BaseFormSet:
-    return InterestLinkFormSet(data, prefix=PREFIX)
+    return InterestLinkFormSet(data, prefix=FORMSET_PREFIX)
 
 
 def bind_with_extra_link(data: QueryDict) -> forms.BaseFormSet:
     """Return the submitted formset with one more empty form, for the « Ajouter un lien » button."""
     data = data.copy()
-    total = parse_pk(data.get(f"{PREFIX}-TOTAL_FORMS")) or 0
-    data[f"{PREFIX}-TOTAL_FORMS"] = min(total + 1, MAX_LINKS)
+    total = parse_pk(data.get(f"{FORMSET_PREFIX}-TOTAL_FORMS")) or 0
+    data[f"{FORMSET_PREFIX}-TOTAL_FORMS"] = min(total + 1, MAX_LINKS)
     formset = bind_link_formset(data)
     for form in formset.forms:
         form.empty_permitted = True

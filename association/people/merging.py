@@ -7,15 +7,15 @@ from datetime import date
 from django.urls import reverse
 
 from association.merging import registry
-from association.merging.registry import Mergeable, MergeField, RecordLabels, Relation
+from association.merging.registry import MergeableModel, MergeField, MergeRelation, RecordLabels
 from association.merging.steps import (
-    Change,
+    ChangeStep,
     ConflictNotice,
-    Drop,
+    DropStep,
     MergedPeriods,
+    MergeObstacle,
     MergeSides,
-    Move,
-    Obstacle,
+    MoveStep,
     drop_duplicates,
     get_period_steps,
     merge_periods,
@@ -28,7 +28,7 @@ from association.people.merging_accounts import (
     snapshot_emails,
 )
 from association.people.models import Affiliation, Person, PersonEmail
-from association.people.rules.duplicates import REASONS
+from association.people.rules.duplicates import REASON_LABELS
 from association.people.services.departures import get_email_before_departure
 from association.people.services.duplicates import find_duplicates
 from cms.core.dated import active_on_q
@@ -161,7 +161,7 @@ def plan_email_merge(sides: MergeSides) -> list:
         and not shared_addresses
         and all(row.is_unverified_third_party or row.awaits_verification for row in all_rows)
     ):
-        return [Obstacle(NO_VERIFIED_EMAIL_MESSAGE)]
+        return [MergeObstacle(NO_VERIFIED_EMAIL_MESSAGE)]
     pending_values = {"source": PersonEmail.FROM_SPACE, "preferred": False, "verified_at": None}
     doubtful_rows = [
         row
@@ -175,30 +175,30 @@ def plan_email_merge(sides: MergeSides) -> list:
     doubtful_rows = [row for row in doubtful_rows if row.address.lower() not in shared_addresses]
     lost_addresses = ", ".join(sorted({row.address for row in doubtful_rows if not row.awaits_verification}))
     if lost_addresses and all(row in doubtful_rows or row.awaits_verification for row in all_rows):
-        return [Obstacle(NO_EMAIL_LEFT_MESSAGE.format(lost_addresses))]
+        return [MergeObstacle(NO_EMAIL_LEFT_MESSAGE.format(lost_addresses))]
     has_preferred = any(row.preferred for row in sides.survivor_rows if row not in doubtful_rows)
     drops, changes, moves = (
         [],
-        [Change(row, pending_values) for row in sides.survivor_rows if row in doubtful_rows],
+        [ChangeStep(row, pending_values) for row in sides.survivor_rows if row in doubtful_rows],
         [],
     )
     for row in sides.absorbed_rows:
         survivor_row = survivor_by_address.get(row.address.lower())
         if survivor_row is None and row in doubtful_rows:
-            moves.append(Move([row], pending_values))
+            moves.append(MoveStep([row], pending_values))
             continue
         if survivor_row is None:
-            moves.append(Move([row], {"preferred": False} if row.preferred and has_preferred else {}))
+            moves.append(MoveStep([row], {"preferred": False} if row.preferred and has_preferred else {}))
             has_preferred = has_preferred or row.preferred
             continue
-        drops.append(Drop(row, into=survivor_row))
+        drops.append(DropStep(row, into=survivor_row))
         if row in doubtful_rows or (survivor_row in doubtful_rows and row.awaits_verification):
             continue
         if survivor_row in doubtful_rows:  # The remaining row takes the status of the more reliable one.
             reliable = {name: getattr(row, name) for name in pending_values}
             reliable["preferred"] = row.preferred and not has_preferred
             changes = [item for item in changes if item.row != survivor_row] + [
-                Change(survivor_row, reliable)
+                ChangeStep(survivor_row, reliable)
             ]
             has_preferred = has_preferred or row.preferred
             continue
@@ -217,7 +217,7 @@ def plan_email_merge(sides: MergeSides) -> list:
         if change := {
             name: value for name, value in merged_values.items() if value != getattr(survivor_row, name)
         }:
-            changes.append(Change(survivor_row, change))
+            changes.append(ChangeStep(survivor_row, change))
     return [
         *drops,
         *changes,
@@ -341,14 +341,18 @@ def plan_profile_merge(sides: MergeSides) -> list:
     if remaining is None or remaining.person_id != get_closed_unverified_pk(sides) or not remaining.published:
         return steps
     unpublish = {"published": False}
-    return [*steps, Change(remaining, unpublish)] if sides.survivor_rows else [Move([remaining], unpublish)]
+    return (
+        [*steps, ChangeStep(remaining, unpublish)]
+        if sides.survivor_rows
+        else [MoveStep([remaining], unpublish)]
+    )
 
 
-RELATIONS = (
-    Relation(
+MERGE_RELATIONS = (
+    MergeRelation(
         "people.PersonEmail", "person", plan_email_merge, singular="adresse e-mail", plural="adresses e-mail"
     ),
-    Relation(
+    MergeRelation(
         "people.Affiliation",
         "person",
         plan_affiliation_merge,
@@ -357,35 +361,35 @@ RELATIONS = (
         singular="poste",
         plural="postes",
     ),
-    Relation(
+    MergeRelation(
         "people.Consent",
         "person",
         make_self_reported_plan("des consentements"),
         singular="réponse à une demande de consentement",
         plural="réponses à des demandes de consentement",
     ),
-    Relation(
+    MergeRelation(
         "people.InterestDeclaration",
         "person",
         make_self_reported_plan("une déclaration d’intérêts"),
         singular="déclaration d’intérêts",
         plural="déclarations d’intérêts",
     ),
-    Relation(
+    MergeRelation(
         "people.PublicProfile",
         "person",
         plan_profile_merge,
         singular="fiche publique",
         plural="fiches publiques",
     ),
-    Relation(
+    MergeRelation(
         "people.Person_professions",
         "person",
         drop_duplicates(lambda row: row.profession_id),
         singular="profession",
         plural="professions",
     ),
-    Relation(
+    MergeRelation(
         "people.Person_specialties",
         "person",
         drop_duplicates(lambda row: row.specialty_id),
@@ -422,14 +426,14 @@ def get_summary_lines(person: Person, affiliations: dict[int, list[str]]) -> lis
 
 
 registry.register(
-    Mergeable(
+    MergeableModel(
         label="people.Person",
         permission="people.merge_person",
         labels=RecordLabels("personnes", "la personne", "cette personne", "personnes"),
         fields=MERGE_FIELDS,
         detect=find_duplicates,
         summary=get_person_summaries,
-        reasons=REASONS,
+        reasons=REASON_LABELS,
         derived=("search_text", "name_key"),
         automatic_values={
             "profile_confirmed_on": pick_latest("profile_confirmed_on"),
@@ -455,4 +459,4 @@ registry.register(
         "la fiche.",
     )
 )
-registry.register_relations("people.Person", *RELATIONS)
+registry.register_relations("people.Person", *MERGE_RELATIONS)

@@ -9,9 +9,9 @@ from django.contrib.contenttypes.models import ContentType
 from django.db.models import QuerySet
 
 from association.merging.steps import (
-    Change,
+    ChangeStep,
     ConflictNotice,
-    Obstacle,
+    MergeObstacle,
 )
 from association.people.models import Person, PersonEmail, User
 from association.people.services import account_names, staff
@@ -43,7 +43,7 @@ def plan_account_merge(survivor: Person, absorbed: Person, compared: dict) -> li
     unexpired_roles = closed.role_assignments.filter(ends_after_q(today()))
     if closed.is_superuser or closed.groups.exists() or unexpired_roles.exists():
         return [
-            Obstacle(
+            MergeObstacle(
                 f"Le compte {closed.email} a un rôle dans l’équipe : gardez-le, ou retirez-lui "
                 "son rôle d’abord."
             )
@@ -54,7 +54,7 @@ def plan_account_merge(survivor: Person, absorbed: Person, compared: dict) -> li
         *check_account_takeover(owner, other),
     ]
     if closed.is_active:
-        steps.append(Change.only(closed, is_active=False))
+        steps.append(ChangeStep.only(closed, is_active=False))
     return steps
 
 
@@ -229,7 +229,7 @@ def _log_reopened_accounts(user_ids: list[int], merged_at: datetime) -> None:
             security_log.record(SecurityEvent.Kind.ACCOUNT_REOPENED, user=account)
 
 
-def check_account_takeover(owner: Person, other: Person) -> list[ConflictNotice | Obstacle]:
+def check_account_takeover(owner: Person, other: Person) -> list[ConflictNotice | MergeObstacle]:
     """Return a warning or an obstacle when a merge gives the account of `owner` access to the other record.
 
     Nothing is returned if the records share an address that `owner` has verified. Anybody can sign up under a
@@ -241,7 +241,7 @@ def check_account_takeover(owner: Person, other: Person) -> list[ConflictNotice 
         return []
     if other.user_id and not (other.has_unverified_identity and other.source == Person.SIGNED_UP):
         return [
-            Obstacle(
+            MergeObstacle(
                 f"Le compte {other.user.email} serait fermé, et aucune adresse commune ne prouve que c’est "
                 f"la même personne. Écrivez aux deux adresses, celle-ci et {owner.user.email} : si "
                 "chacune répond que l’autre est aussi la sienne, ajoutez la seconde à l’autre fiche, puis "
@@ -250,7 +250,7 @@ def check_account_takeover(owner: Person, other: Person) -> list[ConflictNotice 
         ]
     if owner.has_unverified_identity:
         return [
-            Obstacle(
+            MergeObstacle(
                 f"Personne n’a vérifié l’identité du titulaire du compte {owner.user.email}, et aucune "
                 "adresse commune ne prouve que c’est la même personne. Demandez-le-lui à une adresse que le "
                 "réseau connaît, confirmez son identité sur sa fiche, puis fusionnez."

@@ -5,10 +5,10 @@ from pathlib import Path
 from association.people.models import ConsentText, Profession, Specialty
 from association.reference.loading import Vocabulary
 
-FOLDER = Path(__file__).resolve().parent / "reference"
+REFERENCE_DATA_FOLDER = Path(__file__).resolve().parent / "reference"
 
 VOCABULARIES = [
-    Vocabulary(Profession, FOLDER / "professions.csv"),
-    Vocabulary(Specialty, FOLDER / "specialties.csv"),
-    Vocabulary(ConsentText, FOLDER / "consent_texts.csv"),
+    Vocabulary(Profession, REFERENCE_DATA_FOLDER / "professions.csv"),
+    Vocabulary(Specialty, REFERENCE_DATA_FOLDER / "specialties.csv"),
+    Vocabulary(ConsentText, REFERENCE_DATA_FOLDER / "consent_texts.csv"),
 ]

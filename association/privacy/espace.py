@@ -36,7 +36,7 @@ require_reauthentication_on_post = method_decorator(
 )
 
 
-class ErasureForm(forms.Form):
+class ErasureRequestForm(forms.Form):
     understood = forms.BooleanField(
         label="J’ai lu ce qui est supprimé et conservé : je demande l’effacement de mes données.",
         error_messages={"required": "Cochez la case pour demander l’effacement."},
@@ -96,12 +96,12 @@ class DataDownloadView(PersonalDataPage, View):
 
 
 @require_reauthentication_on_post
-class ErasureView(PersonalDataPage, FormView):
+class ErasureRequestView(PersonalDataPage, FormView):
     """The erasure preview and request form, with the user's pending and past requests."""
 
     title = "Effacer mes données"
     template_name = "espace/privacy/erasure.html"
-    form_class = ErasureForm
+    form_class = ErasureRequestForm
 
     def get_context_data(self, **kwargs):
         user = self.request.user
@@ -152,6 +152,6 @@ urlpatterns = [
     path("donnees/", DataOverviewView.as_view(), name="espace_data"),
     path("donnees/tout/", FullDataView.as_view(), name="espace_data_everything"),
     path("donnees/telecharger/", DataDownloadView.as_view(), name="espace_data_download"),
-    path("donnees/effacement/", ErasureView.as_view(), name="espace_erasure"),
+    path("donnees/effacement/", ErasureRequestView.as_view(), name="espace_erasure"),
     path("donnees/effacement/retirer/", WithdrawErasureView.as_view(), name="espace_erasure_withdraw"),
 ]

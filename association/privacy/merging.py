@@ -5,8 +5,8 @@ from __future__ import annotations
 from django.db.models import QuerySet
 
 from association.merging import registry
-from association.merging.registry import Relation
-from association.merging.steps import Obstacle, move_all_rows
+from association.merging.registry import MergeRelation
+from association.merging.steps import MergeObstacle, move_all_rows
 from association.privacy.models import ErasureRequest
 
 PENDING_REQUEST_MESSAGE = (
@@ -19,7 +19,7 @@ def plan_erasure_requests_merge(sides):
     has_pending_request = any(
         row.state == ErasureRequest.State.WAITING for row in (*sides.survivor_rows, *sides.absorbed_rows)
     )
-    return [Obstacle(PENDING_REQUEST_MESSAGE)] if has_pending_request else move_all_rows(sides)
+    return [MergeObstacle(PENDING_REQUEST_MESSAGE)] if has_pending_request else move_all_rows(sides)
 
 
 def get_unmerge_blocker(rows: QuerySet[ErasureRequest]) -> str | None:
@@ -34,7 +34,7 @@ def get_unmerge_blocker(rows: QuerySet[ErasureRequest]) -> str | None:
 
 registry.register_relations(
     "people.Person",
-    Relation(
+    MergeRelation(
         "privacy.ErasureRequest",
         "person",
         plan_erasure_requests_merge,

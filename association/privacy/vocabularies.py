@@ -5,6 +5,6 @@ from pathlib import Path
 from association.privacy.models import ProcessingActivity
 from association.reference.loading import Vocabulary
 
-FOLDER = Path(__file__).resolve().parent / "reference"
+REFERENCE_DATA_FOLDER = Path(__file__).resolve().parent / "reference"
 
-VOCABULARIES = [Vocabulary(ProcessingActivity, FOLDER / "processing_activities.csv")]
+VOCABULARIES = [Vocabulary(ProcessingActivity, REFERENCE_DATA_FOLDER / "processing_activities.csv")]

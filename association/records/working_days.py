@@ -6,12 +6,14 @@ from functools import cache
 from holidays import country_holidays
 
 #: The departments that have holidays of their own, by INSEE code, with their subdivision in the library.
-SUBDIVISIONS = {"67": "6AE", "68": "6AE"} | {code: code for code in ("57", "971", "972", "973", "974", "976")}
+HOLIDAY_SUBDIVISION_BY_DEPARTMENT = {"67": "6AE", "68": "6AE"} | {
+    code: code for code in ("57", "971", "972", "973", "974", "976")
+}
 
 
 def is_public_holiday(day: date, department: str | None = None) -> bool:
     """Return whether a day is a public holiday nationwide, or in the department with this INSEE code."""
-    return day in _get_holidays(day.year, SUBDIVISIONS.get(department))
+    return day in _get_holidays(day.year, HOLIDAY_SUBDIVISION_BY_DEPARTMENT.get(department))
 
 
 @cache

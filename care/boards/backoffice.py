@@ -14,7 +14,7 @@ from care.boards.forms import BoardForm
 from care.boards.services import reviews
 from care.boards.session_forms import SESSION_FORMS, RestoreSessionsForm
 from care.entries.backoffice.entries import EntryDetailView, EntryFilterSet, EntryViewSet
-from care.entries.forms import CONTACTS, SUSPENSION_FIELDS
+from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.entries.status import get_entry_status
 from care.models import BoardCode, BoardSession, CentreAttachment, TumorBoard, YearlyReview
@@ -181,7 +181,7 @@ class BoardViewSet(EntryViewSet):
                 *SUSPENSION_FIELDS[1],
             ],
         ),
-        ("Contacts", ["coordinator", "secretariat", *CONTACTS]),
+        ("Contacts", ["coordinator", "secretariat", *CONTACT_FIELDS]),
         (
             "Qualité",
             [

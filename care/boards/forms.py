@@ -10,7 +10,7 @@ from association.organisations.models import Organisation, TumourSite
 from association.people.models import Affiliation, Person, User
 from care.boards.querysets import get_managed_organisation_ids
 from care.boards.rules.quorum import PRESENT, WRITTEN, Specialty
-from care.entries.forms import CONTACTS, SUSPENSION_FIELDS, EntryForm
+from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS, EntryForm
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.facilities.centres import get_centre_id
 from care.models import BoardCode, CentreAttachment, TumorBoard, YearlyReview
@@ -59,7 +59,7 @@ class BoardForm(EntryForm):
         ),
         ("Horaires et lieu", ("schedule", "modality", "place")),
         ("Présenter un dossier", ("cutoff_hours", "access", "required_documents", "cost", "uses_dcc")),
-        ("Contacts", ("secretariat", *CONTACTS, "coordinator")),
+        ("Contacts", ("secretariat", *CONTACT_FIELDS, "coordinator")),
         ("Quorum", tuple(f"quorum_{specialty}" for specialty in Specialty.values)),
         ("Charte", ("charter_version", "charter_signed_on")),
         SUSPENSION_FIELDS,

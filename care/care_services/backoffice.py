@@ -17,7 +17,7 @@ from wagtail.admin.widgets.button import Button
 from association.organisations.backoffice.organisations import organisation_chooser
 from care.care_services.details import get_service_details
 from care.care_services.forms import ServiceForm
-from care.care_services.kinds import KINDS, SUPPORT, kind_choices
+from care.care_services.kinds import SERVICE_KINDS_BY_CODE, SUPPORT, kind_choices
 from care.care_services.services import crises, service_contacts
 from care.entries.backoffice.entries import CreateEntryView, EntryDetailView, EntryFilterSet, EntryViewSet
 from care.entries.status import get_entry_status
@@ -82,7 +82,7 @@ class CrisisDirectoryView(ActionView):
     template_name = "backoffice/care/crisis.html"
 
     def dispatch(self, request, *args, **kwargs):
-        self.kind = KINDS.get(request.GET.get("nature"))
+        self.kind = SERVICE_KINDS_BY_CODE.get(request.GET.get("nature"))
         if self.user_has_permission(self.permission_required):
             if crises.get_ongoing_crisis() is None:
                 messages.warning(request, crises.NO_CRISIS)
@@ -91,7 +91,7 @@ class CrisisDirectoryView(ActionView):
                 return render(
                     request,
                     "backoffice/care/choose_kind.html",
-                    {"kinds": KINDS.values(), "label": CRISIS_ACTION_LABEL},
+                    {"kinds": SERVICE_KINDS_BY_CODE.values(), "label": CRISIS_ACTION_LABEL},
                 )
         return super().dispatch(request, *args, **kwargs)
 
@@ -184,10 +184,12 @@ class AddServiceView(CreateEntryView):
     """The creation view, which first asks for the kind of service because the form depends on it."""
 
     def dispatch(self, request, *args, **kwargs):
-        self.kind = KINDS.get(request.GET.get("nature"))
+        self.kind = SERVICE_KINDS_BY_CODE.get(request.GET.get("nature"))
         if self.kind is None and self.user_has_permission(self.permission_required):
             return render(
-                request, "backoffice/care/choose_kind.html", {"kinds": KINDS.values(), "label": self.label}
+                request,
+                "backoffice/care/choose_kind.html",
+                {"kinds": SERVICE_KINDS_BY_CODE.values(), "label": self.label},
             )
         return super().dispatch(request, *args, **kwargs)
 

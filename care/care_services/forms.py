@@ -7,7 +7,7 @@ from django.db.models import Q
 from django.utils.text import capfirst
 
 from association.organisations.models import SupportiveCare, TumourSite
-from care.care_services.kinds import HOME_CARE, KINDS, SUPPORT
+from care.care_services.kinds import HOME_CARE, SERVICE_KINDS_BY_CODE, SUPPORT
 from care.entries.forms import SUSPENSION_FIELDS, EntryForm
 from care.entries.values import serialize_value
 from care.models import CareService
@@ -27,7 +27,7 @@ class ServiceForm(EntryForm):
     model = CareService
 
     def __init__(self, *args, entry: CareService | None, kind: str | None = None, **kwargs) -> None:
-        self.kind = KINDS[entry.kind if entry else kind]
+        self.kind = SERVICE_KINDS_BY_CODE[entry.kind if entry else kind]
         self.parts = self.get_parts(entry)
         super().__init__(*args, entry=entry, **kwargs)
         self.frequently_changed_fields = [legend for legend, _ in self.parts[:4]]

@@ -11,7 +11,7 @@ from django.utils.text import capfirst
 from import_export import resources
 
 from association.people.imports.shared_columns import organisation_columns
-from care.care_services.kinds import KIND_SPECIFIC_FIELDS, KINDS, KindChoices
+from care.care_services.kinds import KIND_SPECIFIC_FIELDS, SERVICE_KINDS_BY_CODE, KindChoices
 from care.entries.imports import ORGANISATION_LOOKUP_COLUMNS, EntriesFormat, EntryReader, EntryReference
 from care.entries.services import changes
 from care.entries.values import get_entry_values
@@ -52,13 +52,16 @@ COMMON_COLUMNS = (
     "professional_email",
     "contact_email",
 )
-HEADINGS = {
+COLUMN_HEADINGS = {
     SERVICE_CITY_COLUMN: "Commune de l’offre",
     "postcode": "Code postal de l’offre",
     "street": "Rue de l’offre",
 }
 #: A phone or e-mail column is treated as public only if its heading says so.
-ALIASES = {"professional_phone": ("téléphone", "tél"), "professional_email": ("e-mail", "mail", "courriel")}
+HEADING_ALIASES = {
+    "professional_phone": ("téléphone", "tél"),
+    "professional_email": ("e-mail", "mail", "courriel"),
+}
 
 
 def _clean_with_field(field: models.Field, text: str) -> object:
@@ -87,16 +90,16 @@ def _build_widget(field: models.Field) -> CellWidget:
 
 def _build_column(name: str) -> Column:
     field = CareService._meta.get_field("city" if name == SERVICE_CITY_COLUMN else name)
-    kinds = [kind.label for kind in KINDS.values() if name in kind.fields]
+    kinds = [kind.label for kind in SERVICE_KINDS_BY_CODE.values() if name in kind.fields]
     return Column(
-        HEADINGS.get(name) or capfirst(field.verbose_name),
+        COLUMN_HEADINGS.get(name) or capfirst(field.verbose_name),
         widget=_build_widget(field),
         help=f"Pour : {', '.join(kinds)}." if kinds else str(field.help_text),
-        aliases=ALIASES.get(name, ()),
+        aliases=HEADING_ALIASES.get(name, ()),
     )
 
 
-COLUMNS = {
+IMPORT_COLUMNS = {
     "entry": Column(
         "Référence",
         widget=EntryReference("S"),
@@ -119,11 +122,11 @@ COLUMNS = {
     **{
         name: _build_column(name)
         for name in dict.fromkeys(
-            (*COMMON_COLUMNS, *(name for kind in KINDS.values() for name in kind.fields))
+            (*COMMON_COLUMNS, *(name for kind in SERVICE_KINDS_BY_CODE.values() for name in kind.fields))
         )
     },
 }
-ServiceResource = type("ServiceResource", (resources.Resource,), dict(COLUMNS))
+ServiceResource = type("ServiceResource", (resources.Resource,), dict(IMPORT_COLUMNS))
 
 
 class ServicesFormat(EntriesFormat):
@@ -163,7 +166,7 @@ class ServiceReader(EntryReader):
     def compare_one(self, line_result, cells, owner, service):
         empty = get_entry_values(CareService())
         requested = changes.get_requested_values(service) if service else empty
-        kind = KINDS.get(requested["kind"] or cells.get("kind"))
+        kind = SERVICE_KINDS_BY_CODE.get(requested["kind"] or cells.get("kind"))
         if kind is None or (cells.get("kind") or kind.code) != kind.code:
             line_result.add_error(
                 "La nature d’une offre ne peut pas être modifiée." if kind else "Indiquez sa nature.",

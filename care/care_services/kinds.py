@@ -1,4 +1,4 @@
-"""The kinds of care services. Forms, pages, imports and reports all derive from the KINDS declared here."""
+"""The kinds of care services. Forms, pages, imports and reports all derive from those declared here."""
 
 from dataclasses import dataclass
 
@@ -31,7 +31,7 @@ SUPPORT, HOME_CARE, TRIAL = "soins-de-support", "domicile", "essais"
 TREATMENT_STAGE_FIELDS = dict.fromkeys(("before_treatment", "during_treatment", "after_treatment"), "")
 AUDIENCE_FIELDS = {"open_to_all": "", "for_relatives": ""}
 
-KINDS = {
+SERVICE_KINDS_BY_CODE = {
     kind.code: kind
     for kind in (
         ServiceKind(
@@ -153,9 +153,10 @@ KINDS = {
     )
 }
 #: The CareService fields that apply only to some kinds.
-KIND_SPECIFIC_FIELDS = frozenset(name for kind in KINDS.values() for name in kind.fields)
+KIND_SPECIFIC_FIELDS = frozenset(name for kind in SERVICE_KINDS_BY_CODE.values() for name in kind.fields)
 KindChoices = TextChoices(
-    "KindChoices", [(f"KIND_{rank}", (kind.code, kind.label)) for rank, kind in enumerate(KINDS.values())]
+    "KindChoices",
+    [(f"KIND_{rank}", (kind.code, kind.label)) for rank, kind in enumerate(SERVICE_KINDS_BY_CODE.values())],
 )
 
 

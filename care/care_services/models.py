@@ -10,7 +10,7 @@ from association.organisations.rules.places import clean_postcode, get_postcode_
 from association.organisations.towns import Town, find_town, get_official_town_name
 from association.people.rules.rpps import clean_rpps
 from care.care_services import areas
-from care.care_services.kinds import KIND_SPECIFIC_FIELDS, KINDS, ServiceKind, kind_choices
+from care.care_services.kinds import KIND_SPECIFIC_FIELDS, SERVICE_KINDS_BY_CODE, ServiceKind, kind_choices
 from care.entries.models.entries import Entry, optional_date_field
 from care.entries.querysets import EntryQuerySet
 from cms.core.cleaners import clean_website
@@ -144,7 +144,7 @@ class CareService(Entry):
     @property
     def kind_definition(self) -> ServiceKind:
         """The ServiceKind that describes this service's `kind`."""
-        return KINDS[self.kind]
+        return SERVICE_KINDS_BY_CODE[self.kind]
 
     def has_field(self, name: str) -> bool:
         return name not in KIND_SPECIFIC_FIELDS or name in self.kind_definition.fields
@@ -209,7 +209,7 @@ class CareService(Entry):
 
     @classmethod
     def get_submission_errors(cls, values: dict[str, object]) -> dict[str, str]:
-        kind = KINDS[values["kind"]]
+        kind = SERVICE_KINDS_BY_CODE[values["kind"]]
         labels = {
             name: kind.fields.get(name) or cls._meta.get_field(name).verbose_name for name in kind.required
         }

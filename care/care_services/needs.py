@@ -42,7 +42,7 @@ FILLER_WORDS = (
     "je j n ne me m suis sens être ai a tout le la les l temps très trop un une de des d du et contre"
 )
 # fmt: off
-NEEDS = {need.code: need for need in (
+NEEDS_BY_CODE = {need.code: need for need in (
     Need(
         "parler", "Parler à quelqu’un",
         "parler, écoute, psy, psychologue, psychologique, psychiatre, moral, déprime, dépression, triste, "
@@ -163,7 +163,7 @@ NEEDS = {need.code: need for need in (
 
 
 def detect_needs(text: str) -> list[Need]:
-    """Return the needs that a search text mentions, in the order of NEEDS.
+    """Return the needs that a search text mentions, in the order of NEEDS_BY_CODE.
 
     Typos are corrected, but real French words never are. A phrase contained in a longer matching phrase is
     ignored: « parler aux enfants » does not match « parler ».
@@ -198,7 +198,7 @@ def _get_phrase_index() -> list[tuple[frozenset[str], Need, bool]]:
     """Return (word stems, need, whether it is a symptom) for every search phrase."""
     return [
         (frozenset(map(_stem, tokenize_text(phrase))), need, is_symptom)
-        for need in NEEDS.values()
+        for need in NEEDS_BY_CODE.values()
         for phrases, is_symptom in ((need.phrases, False), (need.symptoms, True))
         for phrase in filter(None, phrases.split(","))
     ]
@@ -206,4 +206,8 @@ def _get_phrase_index() -> list[tuple[frozenset[str], Need, bool]]:
 
 @cache
 def _get_vocabulary() -> dict[str, int]:
-    return {word: 1 for need in NEEDS.values() for word in tokenize_text(f"{need.phrases} {need.symptoms}")}
+    return {
+        word: 1
+        for need in NEEDS_BY_CODE.values()
+        for word in tokenize_text(f"{need.phrases} {need.symptoms}")
+    }

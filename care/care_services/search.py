@@ -11,9 +11,9 @@ from association.organisations.models import TumourSite
 from association.organisations.territory import network_departments
 from association.organisations.towns import Town, normalize_town_name, parse_town_query, suggest_towns
 from care.care_services import areas
-from care.care_services.kinds import HOME_CARE, KINDS
+from care.care_services.kinds import HOME_CARE, SERVICE_KINDS_BY_CODE
 from care.care_services.models import CareService
-from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS, Need, detect_needs
+from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE, Need, detect_needs
 from care.facilities.rules import distance_km
 from cms.core.dated import today
 from cms.site.search.words import get_search_terms, tokenize_text
@@ -102,15 +102,15 @@ class ServiceSearch:
     Invalid values are ignored.
     """
 
-    kinds = tuple(KINDS.values())
-    common_needs = tuple(need for need in NEEDS.values() if need.is_common)
+    kinds = tuple(SERVICE_KINDS_BY_CODE.values())
+    common_needs = tuple(need for need in NEEDS_BY_CODE.values() if need.is_common)
 
     def __init__(self, query: Mapping[str, str], *, professional: bool = False) -> None:
         self.professional, self.is_asked = professional, bool(query)
         self.text = query.get("besoin", "").strip()[:120]
-        self.need = None if self.text else NEEDS.get(query.get("pour"))
+        self.need = None if self.text else NEEDS_BY_CODE.get(query.get("pour"))
         self.needs = [self.need] if self.need else detect_needs(self.text)
-        self.kind = KINDS.get(query.get("type"))
+        self.kind = SERVICE_KINDS_BY_CODE.get(query.get("type"))
         self.departments = list(network_departments())
         self.department = next(
             (choice for choice in self.departments if choice.code == query.get("departement")), None

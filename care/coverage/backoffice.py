@@ -11,7 +11,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import HeaderButton
 
 from care.coverage import documents
-from care.coverage.measures import FAR_KM, NEAR_KM, Coverage
+from care.coverage.measures import FAR_KM, NEAR_KM, RegionalCoverage
 from care.coverage.services import (
     NO_OPEN_NEEDS_MESSAGE,
     answer_need,
@@ -40,7 +40,7 @@ class CoverageReport(reports.ReportView):
 
     @cached_property
     def coverage(self):
-        return Coverage()
+        return RegionalCoverage()
 
     def get_export_table(self):
         coverage = self.coverage
@@ -84,7 +84,7 @@ class CoverageReport(reports.ReportView):
                 "Offres par département", headings, [[cell or "–" for cell in row] for row in rows]
             ),
             "departments": self.coverage.departments,
-            "method": documents.METHOD,
+            "method": documents.METHOD_DESCRIPTION,
         }
 
 
@@ -96,7 +96,7 @@ class CreateNeedView(RecordCreateView):
         """Prefill the form from the report's finding named in the query string (`?manque=fertilite`)."""
         if "manque" not in self.request.GET:
             return {}
-        coverage = Coverage()
+        coverage = RegionalCoverage()
         for measure in coverage.measures:
             if measure.code == self.request.GET["manque"]:
                 return {
@@ -107,17 +107,17 @@ class CreateNeedView(RecordCreateView):
         return {}
 
 
-class SendForm(forms.Form):
+class SendNeedsForm(forms.Form):
     to = forms.EmailField(label="Adresse e-mail de votre correspondant à l’autorité", max_length=254)
     cover_note = forms.CharField(
         label="Message", max_length=1000, required=False, widget=forms.Textarea({"rows": 3})
     )
 
 
-class SendView(ActionView):
+class SendNeedsView(ActionView):
     label, icon = "Envoyer à l’autorité", "mail"
     permission_required = "change"
-    form_class = SendForm
+    form_class = SendNeedsForm
     template_name = "backoffice/care/send_needs.html"
     success_message = "l’e-mail à l’autorité de tutelle est en cours d’envoi."
 
@@ -150,18 +150,18 @@ class NeedsPdfView(PermissionCheckedMixin, View):
         return generated_file_response(pdf_file.content, pdf_file.name)
 
 
-class AnswerForm(forms.Form):
+class AnswerNeedForm(forms.Form):
     state = forms.ChoiceField(
         label="Statut", choices=RegionalNeed.State.choices[1:], widget=forms.RadioSelect
     )
     outcome = forms.CharField(label="Votre réponse", max_length=1000, widget=forms.Textarea({"rows": 4}))
 
 
-class AnswerView(TransitionView):
+class AnswerNeedView(TransitionView):
     slug, label, icon = "repondre", "Répondre", "comment"
     is_primary = True
     service, service_argument = staticmethod(answer_need), "need"
-    form_class = AnswerForm
+    form_class = AnswerNeedForm
 
     def get_consequences(self):
         if not self.object.organisation:
@@ -175,7 +175,7 @@ class AnswerView(TransitionView):
         return ["Le membre voit le statut et votre réponse dans Mon espace.", email_notice]
 
 
-class ForwardNeedForm(SendForm):
+class ForwardNeedForm(SendNeedsForm):
     to = forms.EmailField(label="Adresse e-mail de votre correspondant à l’INCa", max_length=254)
 
 
@@ -190,7 +190,7 @@ class ForwardNeedView(TransitionView):
         return need.topic == RegionalNeed.Topic.NATIONAL and not (need.sent_on or need.closed_on)
 
 
-class NeedForm(WagtailAdminModelForm):
+class RegionalNeedForm(WagtailAdminModelForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         # The topic cannot change after sending, because it determines to whom the need was sent.
@@ -203,7 +203,9 @@ class NeedIndexView(RecordIndexView):
     @property
     def header_buttons(self):
         may_send = self.user_has_permission("change") and documents.open_needs().exists()
-        send = HeaderButton(SendView.label, url=reverse("regionalneed:send"), icon_name=SendView.icon)
+        send = HeaderButton(
+            SendNeedsView.label, url=reverse("regionalneed:send"), icon_name=SendNeedsView.icon
+        )
         return [*super().header_buttons, *([send] if may_send else [])]
 
 
@@ -215,9 +217,9 @@ class NeedViewSet(RecordViewSet):
     index_view_class, add_view_class = NeedIndexView, CreateNeedView
     edit_handler = ObjectList(
         list(map(FieldPanel, ("topic", "title", "description", "organisation", "noted_on"))),
-        base_form_class=NeedForm,
+        base_form_class=RegionalNeedForm,
     )
-    transitions = (AnswerView, ForwardNeedView)
+    transitions = (AnswerNeedView, ForwardNeedView)
     list_filter = ("topic", "state")
     search_fields = ("title", "description", "organisation__search_text")
     select_related = ("organisation",)
@@ -243,7 +245,7 @@ class NeedViewSet(RecordViewSet):
         ("Besoin", ["topic", "description", "organisation", "requested_by", "noted_on"]),
         ("Suivi", ["state", "sent_on", "closed_on", "outcome"]),
     ]
-    extra_views = (("envoyer/", SendView, "send"), ("document/", NeedsPdfView, "paper"))
+    extra_views = (("envoyer/", SendNeedsView, "send"), ("document/", NeedsPdfView, "paper"))
 
 
 needs = NeedViewSet()

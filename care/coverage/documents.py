@@ -8,15 +8,15 @@ from datetime import date
 
 from django.db.models import QuerySet
 
-from care.coverage.measures import Coverage
+from care.coverage.measures import RegionalCoverage
 from care.models import RegionalNeed
 from cms.core.dated import today
 from cms.core.french import french_date
 from cms.documents import exports, pdf
 from cms.mail.services import AttachmentFile
 
-HEADINGS = ["Sujet", "Besoin", "Précisions", "Demandé par", "Enregistré le"]
-METHOD = (
+COLUMN_HEADINGS = ["Sujet", "Besoin", "Précisions", "Demandé par", "Enregistré le"]
+METHOD_DESCRIPTION = (
     "À vol d’oiseau depuis le centre de chaque commune, d’après les annuaires du réseau. Une offre d’une "
     "région voisine ne compte que si elle y est inscrite. Population : INSEE."
 )
@@ -43,16 +43,23 @@ def _rows(needs: Iterable[RegionalNeed]) -> list[list[str | date]]:
 
 def build_spreadsheet(needs: Iterable[RegionalNeed]) -> AttachmentFile:
     return AttachmentFile(
-        f"besoins-{today()}.xlsx", exports.XLSX_CONTENT_TYPE, exports.write_xlsx(HEADINGS, _rows(needs))
+        f"besoins-{today()}.xlsx",
+        exports.XLSX_CONTENT_TYPE,
+        exports.write_xlsx(COLUMN_HEADINGS, _rows(needs)),
     )
 
 
 def build_pdf(needs: Iterable[RegionalNeed]) -> AttachmentFile:
-    headings, rows = Coverage().distances()
+    headings, rows = RegionalCoverage().distances()
     parts = [
-        ("Besoins recensés", "", HEADINGS, [[*row[:-1], french_date(row[-1])] for row in _rows(needs)]),
+        (
+            "Besoins recensés",
+            "",
+            COLUMN_HEADINGS,
+            [[*row[:-1], french_date(row[-1])] for row in _rows(needs)],
+        ),
         ("Bilan par année", "", ["Année", "Sujet", "Enregistrés", "Clos depuis"], count_needs_by_year()),
-        ("Part des habitants loin de chaque soin", METHOD, headings, rows),
+        ("Part des habitants loin de chaque soin", METHOD_DESCRIPTION, headings, rows),
     ]
     content = {
         "title": "Besoins de la région",

@@ -15,7 +15,7 @@ from cms.core.primary_keys import parse_pk
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 
-class NeedForm(forms.ModelForm):
+class RegionalNeedForm(forms.ModelForm):
     class Meta:
         model = RegionalNeed
         fields = ["organisation", "topic", "title", "description"]
@@ -28,10 +28,10 @@ class NeedForm(forms.ModelForm):
         field.queryset, field.required, field.empty_label = organisations, True, None
 
 
-class NeedView(PersonalAreaMixin, FormView):
+class RegionalNeedView(PersonalAreaMixin, FormView):
     title = "Demandes au réseau"
     template_name = "care/espace/need.html"
-    form_class = NeedForm
+    form_class = RegionalNeedForm
 
     def get_form_kwargs(self):
         organisations = get_requesting_organisations(self.request.user)
@@ -69,4 +69,4 @@ class NeedView(PersonalAreaMixin, FormView):
         return super().form_valid(form)
 
 
-urlpatterns = [path("", NeedView.as_view(), name="espace_need")]
+urlpatterns = [path("", RegionalNeedView.as_view(), name="espace_need")]

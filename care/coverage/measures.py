@@ -12,8 +12,8 @@ from association.organisations.models import SupportiveCare
 from association.organisations.territory import network_departments
 from association.organisations.towns import get_department_towns
 from care.care_services import areas
-from care.care_services.kinds import HOME_CARE, KINDS
-from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS
+from care.care_services.kinds import HOME_CARE, SERVICE_KINDS_BY_CODE
+from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE
 from care.care_services.search import get_public_services
 from care.coverage.rules import count_unreached, find_towns_within
 from care.entries.rules import format_percentage
@@ -28,7 +28,7 @@ MEASURED_CARES = (SupportiveCare.Basket.CORE, SupportiveCare.Basket.COMPLEMENTAR
 
 
 @dataclass(frozen=True)
-class Measure:
+class CoverageMeasure:
     """The coverage of one supportive care or one kind of service.
 
     Attributes:
@@ -44,7 +44,7 @@ class Measure:
     at_home: bool
 
 
-class Coverage:
+class RegionalCoverage:
     """The coverage of the region by public, unsuspended services, including those outside its borders."""
 
     def __init__(self):
@@ -61,7 +61,9 @@ class Coverage:
         self._within = cache(lambda place, limit: find_towns_within(positions, place, limit))
         self.measures = [self._measure(*subject) for subject in _iter_measured_cares()]
 
-    def _measure(self, code: str, label: str, services: list[CareService], at_home: bool = False) -> Measure:
+    def _measure(
+        self, code: str, label: str, services: list[CareService], at_home: bool = False
+    ) -> CoverageMeasure:
         if at_home:
             parts = set().union(*(areas.split_area(service.towns_served) for service in services))
             served = {
@@ -87,7 +89,7 @@ class Coverage:
             }
             for limit, indexes in reached.items()
         }
-        return Measure(
+        return CoverageMeasure(
             code,
             label,
             Counter(code for service in services for code in service.departments),
@@ -95,13 +97,13 @@ class Coverage:
             at_home,
         )
 
-    def format_share_beyond(self, measure: Measure, limit: int) -> str:
+    def format_share_beyond(self, measure: CoverageMeasure, limit: int) -> str:
         """Format the share of the region's population more than `limit` km away, such as « 12,5 % »."""
         return format_percentage(
             sum(measure.population_beyond[limit].values()), sum(self.population.values())
         )
 
-    def finding(self, measure: Measure) -> str:
+    def finding(self, measure: CoverageMeasure) -> str:
         """Name in a French sentence the departments where most people are out of reach; empty if none."""
         far = [
             f"{department.name} ({format_percentage(people, population)})"
@@ -135,7 +137,7 @@ class Coverage:
 
 
 def _iter_measured_cares() -> Iterator[tuple]:
-    """Yield the arguments of Coverage._measure() for each supportive care and kind of service to measure."""
+    """Yield the arguments of RegionalCoverage._measure() for each supportive care and kind of service."""
     services = [
         service
         for service in get_public_services().prefetch_related("care_types")
@@ -149,7 +151,7 @@ def _iter_measured_cares() -> Iterator[tuple]:
         # Fertility centres are measured below, as a kind of service.
         if care.code != "preservation-fertilite":
             yield care.code, care.label, offering[care.pk]
-    for kind in KINDS.values():
+    for kind in SERVICE_KINDS_BY_CODE.values():
         if kind.is_measured:
             yield (
                 kind.code,
@@ -158,4 +160,4 @@ def _iter_measured_cares() -> Iterator[tuple]:
                 kind.code == HOME_CARE,
             )
     authorised = [service for service in services if service.gives_chemotherapy]
-    yield CHEMOTHERAPY_AT_HOME, NEEDS[CHEMOTHERAPY_AT_HOME].label, authorised, True
+    yield CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE[CHEMOTHERAPY_AT_HOME].label, authorised, True

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from care.models import Change, ValidationBatch
 
 
-HEADINGS = ["Fiche", "Objet", "Avant", "Après", "Décision"]
+COLUMN_HEADINGS = ["Fiche", "Objet", "Avant", "Après", "Décision"]
 FILE_FORMATS = ("xlsx", "pdf")
 
 
@@ -62,13 +62,13 @@ def get_table_rows(batch: ValidationBatch, lines: list[Change]) -> list[list[str
     ]
 
 
-def download(batch: ValidationBatch, file_format: str) -> HttpResponseBase:
+def make_download_response(batch: ValidationBatch, file_format: str) -> HttpResponseBase:
     """Return a response that downloads the batch in one of FILE_FORMATS."""
     lines, name = get_batch_lines(batch), f"Offre de soins, lot du {batch.created_on:%Y-%m-%d}"
     rows, summary_text = get_table_rows(batch, lines), format_summary(batch, lines)
     if file_format == "xlsx":
-        return exports.spreadsheet_response(file_format, name, HEADINGS, [*rows, [summary_text]])
-    part = {"heading": "Modifications", "text": summary_text, "headings": HEADINGS, "rows": rows}
+        return exports.spreadsheet_response(file_format, name, COLUMN_HEADINGS, [*rows, [summary_text]])
+    part = {"heading": "Modifications", "text": summary_text, "headings": COLUMN_HEADINGS, "rows": rows}
     content = {
         "title": "Offre de soins : validation par l’autorité de tutelle",
         "about": str(batch),

@@ -17,7 +17,7 @@ from cms.backoffice.views.editing import EDIT_CONFLICT_MESSAGE
 from cms.core.cleaners import normalize_line, normalize_multiline
 from cms.core.fields import CleanedField
 
-CONTACTS = ("phone", "email", "professional_phone", "professional_email")
+CONTACT_FIELDS = ("phone", "email", "professional_phone", "professional_email")
 SUSPENSION_FIELDS = ("Suspension", Entry.SUSPENSION_FIELDS)
 
 
@@ -177,7 +177,7 @@ class ChangeReviewForm(forms.Form):
     def other_fields(self):
         return [field for field in self.visible_fields() if not field.name.startswith("line_")]
 
-    def refusal_reasons(self) -> dict[int, str]:
+    def refusal_reasons_by_change_id(self) -> dict[int, str]:
         """Return the refusal reasons by Change id. The lines of a suspension are refused together."""
         reasons = {line.pk: normalize_line(self.cleaned_data[f"line_{line.pk}"]) for line in self.lines}
         suspension_lines = [line for line in self.lines if line.field in Entry.SUSPENSION_FIELDS]

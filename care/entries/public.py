@@ -25,7 +25,7 @@ from cms.site.pages.visitor_forms import VisitorFormView
 # « Signaler une erreur » is offered on an entry and on the page of a facility. It needs no account.
 
 
-class ErrorForm(HoneypotForm, forms.ModelForm):
+class ErrorReportForm(HoneypotForm, forms.ModelForm):
     class Meta:
         model = ErrorReport
         fields = ["topic", "message", "email"]
@@ -47,9 +47,9 @@ class ErrorForm(HoneypotForm, forms.ModelForm):
         return [self[name] for name in self.Meta.fields]
 
 
-class ErrorView(VisitorFormView):
+class ErrorReportView(VisitorFormView):
     template_name = "care/error_report.html"
-    form_class = ErrorForm
+    form_class = ErrorReportForm
     success_url_name = "care_error_sent"
 
     def load_object(self, kind, slug):
@@ -71,11 +71,11 @@ class ErrorView(VisitorFormView):
         return super().get_context_data(**kwargs) | {"entry": self.entry, "organisation": self.organisation}
 
     def process_data(self, data):
-        values = {name: data[name] for name in ErrorForm.Meta.fields}
+        values = {name: data[name] for name in ErrorReportForm.Meta.fields}
         report_error(organisation=self.organisation, entry=self.entry, **values)
 
 
-class ErrorSentView(ErrorView):
+class ErrorSentView(ErrorReportView):
     http_method_names = ["get", "head"]
     sent = True
 
@@ -83,14 +83,14 @@ class ErrorSentView(ErrorView):
 # The health authority answers a batch through the link that it is sent, without an account.
 
 
-class AnswerForm(ChangeReviewForm):
+class BatchAnswerForm(ChangeReviewForm):
     signatory = forms.CharField(label="Nom et fonction du signataire", max_length=200)
 
     def clean_signatory(self):
         return normalize_line(self.cleaned_data["signatory"])
 
 
-class ValidationView(PersonalLinkMixin, TemplateView):
+class BatchValidationView(PersonalLinkMixin, TemplateView):
     """The authority's answer page: the lines, then a summary to confirm, then the recorded answer."""
 
     template_name = "care/validation.html"
@@ -105,29 +105,35 @@ class ValidationView(PersonalLinkMixin, TemplateView):
 
     def get(self, request, *args, **kwargs):
         if (kind := request.GET.get("format")) in batch_documents.FILE_FORMATS:
-            return batch_documents.download(self.batch, kind)
-        return self.show(AnswerForm(lines=self.lines))
+            return batch_documents.make_download_response(self.batch, kind)
+        return self.render_batch_page(BatchAnswerForm(lines=self.lines))
 
     def post(self, request, *args, **kwargs):
         if self.batch.decided_on:
             return redirect(request.path)
-        form = AnswerForm(request.POST, lines=self.lines)
+        form = BatchAnswerForm(request.POST, lines=self.lines)
         if not form.is_valid() or "back" in request.POST:
-            return self.show(form)
-        refusal_reasons = form.refusal_reasons()
+            return self.render_batch_page(form)
+        refusal_reasons_by_change_id = form.refusal_reasons_by_change_id()
         if "confirm" not in request.POST:
-            refused = [(line, refusal_reasons[line.pk]) for line in self.lines if line.pk in refusal_reasons]
-            return self.show(
+            refused = [
+                (line, refusal_reasons_by_change_id[line.pk])
+                for line in self.lines
+                if line.pk in refusal_reasons_by_change_id
+            ]
+            return self.render_batch_page(
                 form, totals=batch_documents.format_totals(len(self.lines), len(refused)), refused=refused
             )
         with suppress(
             BusinessRuleError
         ):  # If the batch was answered, withdrawn or sent again meanwhile, the reloaded page explains it.
             batches.record_answer(
-                batch=self.batch, refusal_reasons=refusal_reasons, signatory=form.cleaned_data["signatory"]
+                batch=self.batch,
+                refusal_reasons_by_change_id=refusal_reasons_by_change_id,
+                signatory=form.cleaned_data["signatory"],
             )
         return redirect(request.path)
 
-    def show(self, form, totals="", refused=()):
+    def render_batch_page(self, form, totals="", refused=()):
         context = {"batch": self.batch, "summary": batch_documents.format_summary(self.batch, self.lines)}
         return self.render_to_response(context | {"form": form, "totals": totals, "refused": refused})

@@ -4,8 +4,8 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel
 from wagtail.admin.ui.tables import Column
 
 from association.organisations.backoffice.organisations import organisation_chooser
-from care.entries.backoffice.entries import ChangeView, ConfirmView, EntryViewSet
-from care.entries.forms import CONTACTS, SUSPENSION_FIELDS, EntryForm
+from care.entries.backoffice.entries import ConfirmEntryView, EditEntryView, EntryViewSet
+from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS, EntryForm
 from care.entries.status import get_entry_status
 from care.models import AssociatedSite, DccDeployment, DeclaredActivity
 from cms.backoffice.display import AbsoluteDateColumn
@@ -16,7 +16,7 @@ class AssociatedSiteForm(EntryForm):
     model = AssociatedSite
     parts = (
         ("Convention", ("title", "organisation", "partner", "agreed_on", "closed_on")),
-        ("Sur place", ("place", "access", *CONTACTS)),
+        ("Sur place", ("place", "access", *CONTACT_FIELDS)),
         SUSPENSION_FIELDS,
         ("Informations internes", ("notes",)),
     )
@@ -47,7 +47,7 @@ class AssociatedSiteViewSet(EntryViewSet):
         ("Statut", get_entry_status),
     ]
     sections = AssociatedSiteForm.parts
-    transitions = (ChangeView, ConfirmView)
+    transitions = (EditEntryView, ConfirmEntryView)
 
     def get_queryset(self, request):
         return super().get_queryset(request).prefetch_related("partner__licences__activity")

@@ -18,7 +18,7 @@ from care.care_services.models import CareService
 from care.entries.models.contacts import CentreAttachment
 from care.facilities import rules
 from care.facilities.models import AssociatedSite
-from care.facilities.rules import Age, Organ, Treatment, distance_km
+from care.facilities.rules import AgeGroup, Organ, Treatment, distance_km
 
 
 def get_organisations_with_page() -> QuerySet[Organisation]:
@@ -39,7 +39,7 @@ def get_organisations_with_page() -> QuerySet[Organisation]:
 
 
 @dataclass
-class Facility:
+class FacilityRow:
     """A row of the facilities directory.
 
     Attributes:
@@ -72,18 +72,18 @@ class Facility:
         return bool(self.codes & rules.PAEDIATRIC_LICENCES)
 
 
-class Search:
+class FacilitySearch:
     """A search for facilities by treatment, organ, age group and nearby town.
 
     Invalid filter values are ignored. An unknown town is reported to the visitor.
     """
 
-    treatments, organs, ages = tuple(Treatment), tuple(Organ), tuple(Age)
+    treatments, organs, ages = tuple(Treatment), tuple(Organ), tuple(AgeGroup)
 
     def __init__(self, query: Mapping[str, str]) -> None:
         self.treatment = next((choice for choice in Treatment if choice == query.get("traitement")), None)
         self.organ = next((choice for choice in Organ if choice == query.get("organe")), None)
-        self.age = next((choice for choice in Age if choice == query.get("age")), None)
+        self.age = next((choice for choice in AgeGroup if choice == query.get("age")), None)
         self.departments = list(network_departments())
         self.town_query = query.get("commune", "").strip()[:80]
         self.town = parse_town_query(self.town_query, [department.code for department in self.departments])
@@ -92,7 +92,7 @@ class Search:
     def suggested_towns(self):
         return suggest_towns(self.town_query, [department.code for department in self.departments])
 
-    def facilities(self) -> list[Facility]:
+    def facilities(self) -> list[FacilityRow]:
         """Return the matching facilities, nearest first if a town is given, else by department and name."""
         organisations = Organisation.objects.open()
         if self.departments:
@@ -106,7 +106,7 @@ class Search:
             site.organisation_id for site in associated
         }
         by_id = {
-            organisation.pk: Facility(organisation)
+            organisation.pk: FacilityRow(organisation)
             for organisation in organisations.filter(pk__in=ids).order_by("department", "search_text", "pk")
         }
         for organisation_id, code in licences:
@@ -119,14 +119,14 @@ class Search:
             [facility for facility in by_id.values() if self._matches_filters(facility)]
         )
 
-    def _matches_filters(self, facility: Facility) -> bool:
+    def _matches_filters(self, facility: FacilityRow) -> bool:
         filters = {"treatment": self.treatment, "organ": self.organ, "age": self.age}
         # An associated site gives the treatments that its partner may prescribe under the adult drug
         # treatment licence.
         codes = facility.codes | ({rules.ADULT_DRUG_LICENCE} if facility.partners else set())
         return any(rules.is_matching_licence(code, **filters) for code in codes)
 
-    def _nearest_first(self, facilities: list[Facility]) -> list[Facility]:
+    def _nearest_first(self, facilities: list[FacilityRow]) -> list[FacilityRow]:
         if not self.town:
             return facilities
         for facility in facilities:

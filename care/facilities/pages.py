@@ -14,7 +14,7 @@ from care.boards.models import TumorBoard
 from care.care_services.search import get_public_services
 from care.entries.models.contacts import CentreAttachment
 from care.entries.professionals import is_professional
-from care.facilities.directory import Search, get_organisations_with_page
+from care.facilities.directory import FacilitySearch, get_organisations_with_page
 from care.facilities.models import AssociatedSite
 from cms.site.pages.models import BasePage
 from cms.site.pages.pagination import paginate
@@ -37,7 +37,7 @@ class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
 
     @path("", name="list")
     def list_facilities(self, request):
-        search = Search(request.GET)
+        search = FacilitySearch(request.GET)
         context = {
             "search": search,
             "page_obj": paginate(search.facilities(), request.GET.get("page"), PER_PAGE),
@@ -73,14 +73,14 @@ class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
                 else ", ".join(facility.treatment_labels),
                 f"{url}{facility.organisation.slug}/",
             )
-            for facility in Search(request.GET).facilities()
+            for facility in FacilitySearch(request.GET).facilities()
             if facility.organisation.map_position
         ]
         return JsonResponse({"points": points})
 
     def get_map_positions(self):
         return maps.get_positions_without_sites(
-            [facility.organisation.pk for facility in Search({}).facilities()]
+            [facility.organisation.pk for facility in FacilitySearch({}).facilities()]
         )
 
     @path("<slug:slug>/", name="facility")

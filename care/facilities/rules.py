@@ -39,7 +39,7 @@ class Organ(TextChoices):
     HEAD_AND_NECK = "orl", "ORL, visage, thyroïde"
 
 
-class Age(TextChoices):
+class AgeGroup(TextChoices):
     ADULTS = "adultes", "Adultes"
     CHILDREN = "enfants", "Moins de 18 ans"
 
@@ -77,7 +77,7 @@ ACTIVITY_THRESHOLDS = {
 
 
 def is_matching_licence(
-    code: str, *, treatment: Treatment | None = None, organ: Organ | None = None, age: Age | None = None
+    code: str, *, treatment: Treatment | None = None, organ: Organ | None = None, age: AgeGroup | None = None
 ) -> bool:
     """Return whether a licence matches a visitor's filters. A filter that is None is ignored.
 
@@ -86,11 +86,11 @@ def is_matching_licence(
     """
     if treatment and code not in LICENCES_BY_TREATMENT[treatment]:
         return False
-    if age == Age.CHILDREN:
+    if age == AgeGroup.CHILDREN:
         return code in PAEDIATRIC_LICENCES and bool(
             treatment or not organ or code in LICENCES_BY_TREATMENT[Treatment.SURGERY]
         )
-    if age == Age.ADULTS and code in PAEDIATRIC_ONLY_LICENCES:
+    if age == AgeGroup.ADULTS and code in PAEDIATRIC_ONLY_LICENCES:
         return False
     return not organ or treatment not in (None, Treatment.SURGERY) or code in LICENCES_BY_ORGAN[organ]
 

@@ -13,7 +13,7 @@ from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 
 
-class PrintForm(forms.Form):
+class PrintLeafletForm(forms.Form):
     name = forms.ChoiceField(label="Dépliant", choices=lambda: leaflets.get_leaflet_titles().items())
     distribution_note = forms.CharField(
         label="Nombre d’exemplaires et lieux de diffusion", max_length=200, required=False
@@ -23,7 +23,7 @@ class PrintForm(forms.Form):
 class RecordPrintView(ActionView):
     label, button_label = "Ajouter un tirage", "Enregistrer le tirage"
     permission_required = "add"
-    form_class = PrintForm
+    form_class = PrintLeafletForm
     consequences = (
         "Le contenu actuel du dépliant est enregistré.",
         "Il est comparé chaque jour à l’annuaire. Toute différence est signalée sur la page d’accueil.",

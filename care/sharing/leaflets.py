@@ -15,7 +15,7 @@ from association.governance.models import Body
 from association.groups.models import WorkingGroup
 from association.membership.directory import members
 from association.organisations.territory import network_departments
-from care.care_services.needs import NEEDS
+from care.care_services.needs import NEEDS_BY_CODE
 from care.care_services.search import ServiceSearch, get_public_services, rank_services
 from care.models import CareService, HelpPage
 from cms.core.absolute_urls import absolute_url
@@ -28,7 +28,7 @@ from cms.site.pages.templatetags.typography import phone
 
 #: The number of lines that fit on one page.
 MAX_LEAFLET_LINES = 14
-DOCUMENTS = {"usagers": "Information des usagers", "professionnels": "Information des professionnels"}
+LEAFLET_TITLES = {"usagers": "Information des usagers", "professionnels": "Information des professionnels"}
 
 
 @dataclass
@@ -78,7 +78,7 @@ def get_leaflet_titles() -> dict[str, str]:
         {service.organisation for service in get_public_services().exclude(organisation=None)}, key=str
     )
     return (
-        DOCUMENTS
+        LEAFLET_TITLES
         | {
             f"departement-{department.code}": f"Département : {department.name}"
             for department in network_departments()
@@ -94,7 +94,7 @@ def build_leaflet(name: str) -> Leaflet | None:
     if page is None:
         return None
     url = absolute_url(page.get_url())
-    if name in DOCUMENTS:
+    if name in LEAFLET_TITLES:
         return _build_information_document(name, page, url)
     family, _, key = name.partition("-")
     build = {
@@ -145,7 +145,7 @@ def _build_information_document(name: str, page: HelpPage, url: str) -> Leaflet:
             ),
         ),
     ]
-    return Leaflet(DOCUMENTS[name], url, parts)
+    return Leaflet(LEAFLET_TITLES[name], url, parts)
 
 
 def _build_department_leaflet(code: str, services: list[CareService], address: str) -> Leaflet | None:
@@ -165,7 +165,7 @@ def _build_department_leaflet(code: str, services: list[CareService], address: s
 
 def _build_theme_leaflet(code: str, services: list[CareService], address: str) -> Leaflet | None:
     """Build the leaflet of one need, which gives the service to call first in each department."""
-    if (need := NEEDS.get(code)) not in ServiceSearch.common_needs:
+    if (need := NEEDS_BY_CODE.get(code)) not in ServiceSearch.common_needs:
         return None
     matching = [
         result.service

@@ -4,7 +4,7 @@ from datetime import date
 
 from care.models import BoardsPage, HelpPage
 from care.page_urls import get_public_page_url
-from care.sharing.news import News, changes_since
+from care.sharing.news import DirectoryChange, changes_since
 from cms.core.absolute_urls import absolute_url
 
 
@@ -14,7 +14,7 @@ def get_directory_urls() -> dict[str, str | None]:
     return {name: path and absolute_url(path) for name, path in paths.items()}
 
 
-def get_news_with_urls(since: date) -> list[tuple[News, str]]:
+def get_news_with_urls(since: date) -> list[tuple[DirectoryChange, str]]:
     """Return the news of the public directories, each with the absolute URL of its entry."""
     urls = get_directory_urls()
     return [

@@ -12,11 +12,11 @@ from care.entries.models.entries import Entry
 from cms.core.dated import today
 from cms.core.french import format_list
 
-DIRECTORIES = ("tumorboard", "careservice")
+DIRECTORY_MODEL_NAMES = ("tumorboard", "careservice")
 
 
 @dataclass(frozen=True)
-class News:
+class DirectoryChange:
     """One change to an entry.
 
     Attributes:
@@ -29,15 +29,15 @@ class News:
     description: str
 
 
-def changes_since(day: date) -> list[News]:
-    """Return one News per board or service that opened, closed or changed since a date, latest first.
+def changes_since(day: date) -> list[DirectoryChange]:
+    """Return one change per board or service that opened, closed or changed since a date, latest first.
 
     Private practitioners are left out, because a sent newsletter cannot be erased if they withdraw.
     """
     accepted = Change.objects.filter(
         state=Change.State.ACCEPTED,
         decided_on__gte=day,
-        entry__directory__in=DIRECTORIES,
+        entry__directory__in=DIRECTORY_MODEL_NAMES,
         entry__validated_on__isnull=False,
         entry__organisation__isnull=False,
     )
@@ -47,7 +47,7 @@ def changes_since(day: date) -> list[News]:
         if change.field not in (*model.PROFESSIONAL_FIELDS, "crisis_access"):
             by_entry.setdefault(change.entry, []).append(change)
     news = [
-        News(entry, changes[0].decided_on, _summarize_changes(entry, changes))
+        DirectoryChange(entry, changes[0].decided_on, _summarize_changes(entry, changes))
         for entry, changes in by_entry.items()
     ]
     # The events are sorted oldest first, so that the dictionary keeps the latest event of each entry.
@@ -56,19 +56,19 @@ def changes_since(day: date) -> list[News]:
     return [event for event in reversed(events) if latest[event.entry] is event]
 
 
-def _get_facility_news(since: date) -> list[News]:
+def _get_facility_news(since: date) -> list[DirectoryChange]:
     """List the entries whose facility closed or was suspended between a day and today."""
     period = (since, today())
     entries = Entry.objects.validated().filter(
         Q(organisation__closed_on__range=period) | Q(organisation__suspended_from__range=period),
-        directory__in=DIRECTORIES,
+        directory__in=DIRECTORY_MODEL_NAMES,
     )
     news = []
     for entry in entries.select_related("organisation").order_by("pk"):
         if entry.is_closed and entry.closing_date >= since:
-            news.append(News(entry, entry.closing_date, "Fermeture"))
+            news.append(DirectoryChange(entry, entry.closing_date, "Fermeture"))
         elif not entry.is_closed and entry.organisation.is_suspended:
-            news.append(News(entry, entry.organisation.suspended_from, "Suspension"))
+            news.append(DirectoryChange(entry, entry.organisation.suspended_from, "Suspension"))
     return news
 
 

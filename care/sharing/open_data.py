@@ -13,9 +13,12 @@ if TYPE_CHECKING:
     from care.models import CareService, Entry
 
 
-LICENCE = {"name": "Licence Ouverte 2.0", "url": "https://www.etalab.gouv.fr/licence-ouverte-open-licence/"}
+OPEN_DATA_LICENCE = {
+    "name": "Licence Ouverte 2.0",
+    "url": "https://www.etalab.gouv.fr/licence-ouverte-open-licence/",
+}
 #: The fields prefixed with "x-" are extensions to HSDS.
-FIELDS = {
+FIELD_DESCRIPTIONS = {
     "id": "Référence stable : S00012 pour une offre, R00012 pour une RCP.",
     "name": "Nom.",
     "description": "Description courte.",
@@ -43,7 +46,7 @@ FIELDS = {
 
 
 def get_rows(services_url: str | None, boards_url: str | None) -> list[dict[str, object]]:
-    """Return one dictionary per service and board, with the keys of FIELDS.
+    """Return one dictionary per service and board, with the keys of FIELD_DESCRIPTIONS.
 
     The arguments are the absolute URLs of the directory pages. A directory whose URL is None is left out.
     """
@@ -57,7 +60,7 @@ def get_rows(services_url: str | None, boards_url: str | None) -> list[dict[str,
         _get_common_fields(entry, entry.organisation, boards_url) | _get_board_fields(entry)
         for entry in boards
     ]
-    return [{name: row[name] for name in FIELDS} for row in records]
+    return [{name: row[name] for name in FIELD_DESCRIPTIONS} for row in records]
 
 
 def _get_common_fields(entry: Entry, place: CareService | Organisation, url: str) -> dict[str, object]:

@@ -78,7 +78,7 @@ def data_csv():
     """
     text = io.StringIO()
     writer = csv.writer(text, delimiter=";")
-    writer.writerow(open_data.FIELDS)
+    writer.writerow(open_data.FIELD_DESCRIPTIONS)
     for row in _rows():
         writer.writerow(
             exports.escape_formula(value) if isinstance(value, str) else value for value in row.values()
@@ -91,9 +91,9 @@ def data_json():
     payload = {
         "publisher": NetworkSettings.current().name,
         "date": today().isoformat(),
-        "licence": open_data.LICENCE,
+        "licence": open_data.OPEN_DATA_LICENCE,
         "demonstration": settings.DEMO,
-        "fields": open_data.FIELDS,
+        "fields": open_data.FIELD_DESCRIPTIONS,
         "services": _rows(),
     }
     return (
@@ -105,7 +105,7 @@ def data_json():
 
 @require_safe
 @cacheable()
-def feed(request):
+def serve_news_feed(request):
     directory_url = get_directory_urls()["careservice"]
     if not directory_url:
         raise Http404

@@ -23,13 +23,13 @@ if TYPE_CHECKING:
 
 
 register = template.Library()
-PAGES = {"boards": BoardsPage, "facilities": FacilitiesPage, "help": HelpPage}
+DIRECTORY_PAGE_MODELS = {"boards": BoardsPage, "facilities": FacilitiesPage, "help": HelpPage}
 
 
 @register.simple_tag(takes_context=True)
 def directory_url(context: template.Context, name: str) -> str:
-    """Return the URL of the directory with this name in PAGES, or "" if it is not public."""
-    page = get_section_page(context["request"], PAGES[name])
+    """Return the URL of the directory with this name in DIRECTORY_PAGE_MODELS, or "" if it is not public."""
+    page = get_section_page(context["request"], DIRECTORY_PAGE_MODELS[name])
     return page.get_url(context["request"]) if page else ""
 
 

@@ -20,20 +20,20 @@ from stdnum.fr import siren
 
 from cms.core.symbol_fonts import translate_private_use
 
-SHORT_PHONE_NUMBER = re.compile(r"1[0-9]{1,2}|11[0-9]{4}|3[0-9]{3}")
-RNA = re.compile(r"W\d{9}", re.ASCII)
+SHORT_PHONE_NUMBER_PATTERN = re.compile(r"1[0-9]{1,2}|11[0-9]{4}|3[0-9]{3}")
+RNA_NUMBER_PATTERN = re.compile(r"W\d{9}", re.ASCII)
 
 
 #: An address copied from an e-mail header ("Camille Exemple <camille@exemple.invalid>") or a mailto: link.
 #: The parts before "<" and "@" have a maximum length, to avoid quadratic matching time on a long input.
-WRAPPED_EMAIL = re.compile(r"(?:[^<>;,|\n]{0,200}<|\bmailto:)([^\s<>;,|]{1,64}@[^\s<>;,|]+)>?")
+WRAPPED_EMAIL_PATTERN = re.compile(r"(?:[^<>;,|\n]{0,200}<|\bmailto:)([^\s<>;,|]{1,64}@[^\s<>;,|]+)>?")
 #: Maps Cyrillic and Greek capitals to the Latin letters that look the same.
 HOMOGLYPHS = str.maketrans("АВСЕНІЈКМОРЅТХУΑΒΕΖΗΙΚΜΝΟΡΤΥΧ", "ABCEHIJKMOPSTXYABEZHIKMNOPTYX")
 
 
 def clean_email(text: str) -> str:
     """Return the e-mail address without its display name, and with its domain in lower case."""
-    text = WRAPPED_EMAIL.sub(r"\1", text)
+    text = WRAPPED_EMAIL_PATTERN.sub(r"\1", text)
     try:
         validate_email(text)
     except ValidationError:
@@ -55,23 +55,23 @@ def clean_website(text: str) -> str:
 
 
 #: Soft hyphens, direction marks, byte order marks, lone surrogates and private-use characters.
-INVISIBLE = re.compile(
+INVISIBLE_CHARACTER_PATTERN = re.compile(
     "[\x00\u00ad\u061c\u180e\u200b\u200e\u200f\u202a-\u202e\u2060-\u206f\ud800-\udfff\ue000-\uf8ff"
     "\ufeff\ufff9-\ufffb\ufffe\uffff\U000e0000-\U000e007f\U000f0000-\U0010ffff]"
 )
 #: Invisible characters that emoji and other scripts need. They are removed only for comparisons.
-INVISIBLE_MARKS = re.compile(
+INVISIBLE_MARKS_PATTERN = re.compile(
     "[\u034f\u115f\u1160\u180b-\u180f\u200c\u200d\u3164\ufe00-\ufe0f\uffa0\U000e0100-\U000e01ef]"
 )
 #: Zero-width joiners and non-joiners, except after an emoji or a non-Latin script, where they have a meaning.
-USELESS_JOINERS = re.compile("(?<![\u0370-\u1fff\u2030-\U0010ffff])[\u200c\u200d]")
-CONTROL_CHARACTERS = re.compile(r"[\x01-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]")
-FORBIDDEN_IN_NAME = re.compile(r"[/@:]|\w\.\w{2}")
+USELESS_JOINERS_PATTERN = re.compile("(?<![\u0370-\u1fff\u2030-\U0010ffff])[\u200c\u200d]")
+CONTROL_CHARACTERS_PATTERN = re.compile(r"[\x01-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]")
+FORBIDDEN_IN_NAME_PATTERN = re.compile(r"[/@:]|\w\.\w{2}")
 INVALID_NAME_MESSAGE = "Le nom et le prénom ne doivent contenir ni adresse ni chiffre."
 
 #: The limit on consecutive combining marks (Unicode Standard Annex 15, "Stream-Safe Text Format").
 MAX_COMBINING_MARKS = 30
-LONG_NON_LATIN_RUN = re.compile(f"[^\\x00-\\u02ff]{{{MAX_COMBINING_MARKS + 1},}}")
+LONG_NON_LATIN_RUN_PATTERN = re.compile(f"[^\\x00-\\u02ff]{{{MAX_COMBINING_MARKS + 1},}}")
 #: Unicode classifies these as letters, but they decompose into combining marks.
 HALF_WIDTH_MARKS = "\uff9e\uff9f"
 
@@ -82,7 +82,7 @@ def normalize_unicode(form: Literal["NFC", "NFKC", "NFD", "NFKD"], text: str) ->
     That function takes minutes on thousands of accents over one letter, so the marks beyond
     MAX_COMBINING_MARKS are dropped first.
     """
-    return unicodedata.normalize(form, LONG_NON_LATIN_RUN.sub(_limit_combining_marks, text))
+    return unicodedata.normalize(form, LONG_NON_LATIN_RUN_PATTERN.sub(_limit_combining_marks, text))
 
 
 def _limit_combining_marks(match: re.Match[str]) -> str:
@@ -99,8 +99,8 @@ def normalize_text(text: str) -> str:
     text = normalize_unicode("NFC", text)
     if text.isprintable():  # This is the fast path, which nearly all texts take.
         return text.strip()
-    text = CONTROL_CHARACTERS.sub(
-        " ", USELESS_JOINERS.sub("", INVISIBLE.sub("", translate_private_use(text)))
+    text = CONTROL_CHARACTERS_PATTERN.sub(
+        " ", USELESS_JOINERS_PATTERN.sub("", INVISIBLE_CHARACTER_PATTERN.sub("", translate_private_use(text)))
     )
     return normalize_unicode("NFC", text).strip()
 
@@ -125,7 +125,11 @@ def fold_text(text: str) -> str:
     text = text.casefold()
     if text.isascii():  # Most names in registers take this fast path.
         return text
-    text = INVISIBLE_MARKS.sub("", INVISIBLE.sub("", text)).replace("œ", "oe").replace("æ", "ae")
+    text = (
+        INVISIBLE_MARKS_PATTERN.sub("", INVISIBLE_CHARACTER_PATTERN.sub("", text))
+        .replace("œ", "oe")
+        .replace("æ", "ae")
+    )
     return normalize_unicode("NFKD", text).translate(_get_accent_removal_table())
 
 
@@ -159,7 +163,7 @@ def is_invalid_name(text: str) -> bool:
     nfkc_text = normalize_unicode("NFKC", text)
     # Category Cn covers characters newer than this Python version, which may be drawn as anything.
     has_symbols = any(unicodedata.category(char).startswith(("N", "S", "Cn")) for char in nfkc_text)
-    return contains_url_or_email(text) or has_symbols or bool(FORBIDDEN_IN_NAME.search(nfkc_text))
+    return contains_url_or_email(text) or has_symbols or bool(FORBIDDEN_IN_NAME_PATTERN.search(nfkc_text))
 
 
 def strip_plus_tag(address: str) -> str:
@@ -184,7 +188,7 @@ def clean_siren(value: str | None) -> str | None:
 def clean_rna(value: str | None) -> str | None:
     """Return an RNA (French association number: W and nine digits), or None if the value is blank."""
     number = compact_number(value)
-    if number and not RNA.fullmatch(number):
+    if number and not RNA_NUMBER_PATTERN.fullmatch(number):
         raise ValueError("Un numéro RNA commence par W, suivi de 9 chiffres.")
     return number or None
 
@@ -198,7 +202,7 @@ def clean_phone(text: str) -> str:
         ValueError: The text is not one telephone number. The message is in French.
     """
     digits = re.sub(r"[()/]", "", compact_number(text))
-    if SHORT_PHONE_NUMBER.fullmatch(digits):
+    if SHORT_PHONE_NUMBER_PATTERN.fullmatch(digits):
         return digits
     with suppress(phonenumbers.NumberParseException):
         number = phonenumbers.parse(digits, "FR")

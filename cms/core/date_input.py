@@ -8,13 +8,13 @@ import re
 
 from cms.core.cleaners import fold_text, normalize_line
 
-MONTHS = (
+MONTH_NAMES = (
     "janvier", "fevrier", "mars", "avril", "mai", "juin",
     "juillet", "aout", "septembre", "octobre", "novembre", "decembre",
 )  # fmt: skip
-WEEKDAY = r"(?:(?:le\s+)?(?:[a-z]+di|dimanche),?\s+)?"
+WEEKDAY_PREFIX_PATTERN = r"(?:(?:le\s+)?(?:[a-z]+di|dimanche),?\s+)?"
 DATE_PATTERN = re.compile(
-    WEEKDAY + r"(\d{1,2})(?:er)?[\s./-]+(\d{1,2}|[a-z]{3,}\.?)[\s./-]+(\d{4}|(?<!-)\d{2})"
+    WEEKDAY_PREFIX_PATTERN + r"(\d{1,2})(?:er)?[\s./-]+(\d{1,2}|[a-z]{3,}\.?)[\s./-]+(\d{4}|(?<!-)\d{2})"
 )
 TIME_PATTERN = re.compile(r"(\d{1,2})\s*(?:h(?:eures?)?|[:.](?=\s*\d))\s*(\d{2})?(?:\s*min)?")
 DATETIME_PATTERN = re.compile(rf"(.+\d)(?:,|\s+a)?\s+({TIME_PATTERN.pattern})")
@@ -27,10 +27,10 @@ def normalize_date_input(text: str) -> str:
         return text
     day, month, year = match.groups()
     if not month.isdecimal():
-        candidates = [name for name in MONTHS if name.startswith(month.rstrip("."))]
+        candidates = [name for name in MONTH_NAMES if name.startswith(month.rstrip("."))]
         if len(candidates) != 1:
             return text
-        month = MONTHS.index(candidates[0]) + 1
+        month = MONTH_NAMES.index(candidates[0]) + 1
     return f"{day:0>2}/{month:0>2}/{year}"
 
 

@@ -12,10 +12,10 @@ from decimal import Decimal
 from django.utils import timezone
 from django.utils.formats import date_format
 
-FIRST_OF_MONTH = re.compile(r"\bj(?= F)")
+FIRST_OF_MONTH_PATTERN = re.compile(r"\bj(?= F)")
 
 
-HOUR = re.compile(r"\bH:i\b(?!:)")
+HOUR_FORMAT_PATTERN = re.compile(r"\bH:i\b(?!:)")
 
 #: The placeholder that registers and spreadsheets use for an unknown date.
 UNKNOWN_DATE = datetime.date(1900, 1, 1)
@@ -35,9 +35,9 @@ def french_date(value: datetime.date | None, form: str = "j F Y") -> str:
         if timezone.is_aware(value):
             value = timezone.localtime(value)
         minutes = " i" if value.minute else ""
-        form = HOUR.sub("G \\\\h" + minutes, form)
+        form = HOUR_FORMAT_PATTERN.sub("G \\\\h" + minutes, form)
     if value.day == 1:
-        form = FIRST_OF_MONTH.sub(r"j\\e\\r", form)
+        form = FIRST_OF_MONTH_PATTERN.sub(r"j\\e\\r", form)
     return date_format(value, form)
 
 
@@ -89,15 +89,15 @@ def format_thousands(number: int) -> str:
     return f"{number:,}".replace(",", "\u202f")
 
 
-CENT = Decimal("0.01")
+ONE_CENT = Decimal("0.01")
 
 
-ZERO = Decimal("0.00")
+ZERO_EUROS = Decimal("0.00")
 
 
 def round_to_cents(amount: Decimal | int | None) -> Decimal:
     """Round euros to two decimals, since a database may return more or fewer. None gives 0.00."""
-    return Decimal(amount or 0).quantize(CENT)
+    return Decimal(amount or 0).quantize(ONE_CENT)
 
 
 def euros(amount: Decimal | int | None) -> str:

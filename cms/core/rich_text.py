@@ -11,8 +11,8 @@ SCRIPT_CHARACTERS: dict[str, dict[str, str | int | None]] = {
     "sub": dict(zip("0123456789+-−–=()", "₀₁₂₃₄₅₆₇₈₉₊₋₋₋₌₍₎", strict=True)),
 }
 #: Superscripts that mean the same on the baseline: ordinals (1er), abbreviations (Dr, Mme) and marks.
-BASELINE_SUPERSCRIPT = re.compile(r"(?:e|er|[eè]re|i?[eè]me|re|nde?|r|me|lle)s?|st|rd|th|[*†‡®©™°]+")
-TAG = re.compile(r"<(/?)([a-z][a-z0-9]*)(?:[\s/][^<>]*)?>", re.IGNORECASE)
+BASELINE_SUPERSCRIPT_PATTERN = re.compile(r"(?:e|er|[eè]re|i?[eè]me|re|nde?|r|me|lle)s?|st|rd|th|[*†‡®©™°]+")
+HTML_TAG_PATTERN = re.compile(r"<(/?)([a-z][a-z0-9]*)(?:[\s/][^<>]*)?>", re.IGNORECASE)
 #: Tags that separate words, even with no space around them.
 BLOCK_TAGS = {
     "blockquote", "br", "caption", "dd", "div", "dt", "figcaption", "h1", "h2", "h3", "h4", "h5", "h6", "hr",
@@ -32,7 +32,7 @@ def format_script(text: str, tag: str) -> str:
     content, characters = text.strip(), SCRIPT_CHARACTERS[tag]
     if all(character in characters for character in content):
         return text.translate(str.maketrans(characters))
-    if tag == "sup" and BASELINE_SUPERSCRIPT.fullmatch(content):
+    if tag == "sup" and BASELINE_SUPERSCRIPT_PATTERN.fullmatch(content):
         return text
     return text.replace(content, f"{'^' if tag == 'sup' else '_'}({content})", 1)
 
@@ -40,7 +40,7 @@ def format_script(text: str, tag: str) -> str:
 def flatten_scripts(html: str) -> str:
     """Return the HTML with its superscripts and subscripts written as plain text, and its other tags kept."""
     parts, script, position = [], None, 0
-    for tag in TAG.finditer(html):
+    for tag in HTML_TAG_PATTERN.finditer(html):
         text, position, name = html[position : tag.start()], tag.end(), tag[2].lower()
         parts.append(format_script(text, script) if script else text)
         if name in SCRIPT_CHARACTERS:
@@ -59,7 +59,7 @@ def html_to_text(html: str) -> str:
     """
     html = flatten_scripts(str(html))
     parts, struck_depth, position = [], 0, 0
-    for tag in TAG.finditer(html):
+    for tag in HTML_TAG_PATTERN.finditer(html):
         name = tag[2].lower()
         if not struck_depth:
             parts.append(html[position : tag.start()] + " " * (name in BLOCK_TAGS) + tag[0])

@@ -8,7 +8,7 @@ the letter, or as the private-use character U+F000 + its code. The script that r
 import re
 
 PRIVATE_USE_OFFSET = 0xF000
-PRIVATE_USE_SIGN = re.compile("[\uf020-\uf0ff]")
+PRIVATE_USE_SIGN_PATTERN = re.compile("[\uf020-\uf0ff]")
 
 
 def _build_table(ranges: dict[int, str]) -> dict[int, str]:
@@ -17,7 +17,7 @@ def _build_table(ranges: dict[int, str]) -> dict[int, str]:
 
 
 #: Adobe's Symbol encoding, without the pieces that large brackets are built from.
-SYMBOL = _build_table(
+SYMBOL_FONT_TO_UNICODE = _build_table(
     {
         0x20: " !∀#∃%&∋()*+,-./0123456789:;<=>?≅ΑΒΧΔΕΦΓΗΙϑΚΛΜΝΟΠΘΡΣΤΥςΩΞΨΖ[∴]⊥_",
         0x61: "αβχδεφγηιϕκλµνοπθρστυϖωξψζ{|}~",
@@ -27,7 +27,7 @@ SYMBOL = _build_table(
     }
 )
 #: The bullets, numbers, arrows and check marks of Wingdings. Its other pictures are not translated.
-WINGDINGS = _build_table(
+WINGDINGS_TO_UNICODE = _build_table(
     {
         0x20: " ",
         0x28: "☎",
@@ -44,13 +44,13 @@ WINGDINGS = _build_table(
     }
 )
 #: For a private-use character whose font is lost: Symbol, except where Wingdings is far more common.
-UNKNOWN_FONT = SYMBOL | {
-    code: sign for code, sign in WINGDINGS.items() if code in (0xA7, 0xA8, 0xD8) or code >= 0xDF
+UNKNOWN_FONT = SYMBOL_FONT_TO_UNICODE | {
+    code: sign for code, sign in WINGDINGS_TO_UNICODE.items() if code in (0xA7, 0xA8, 0xD8) or code >= 0xDF
 }
 
 
 def translate_private_use(text: str) -> str:
     """Replace the private-use signs of a text whose font is lost; an unknown sign becomes U+FFFD."""
-    return PRIVATE_USE_SIGN.sub(
+    return PRIVATE_USE_SIGN_PATTERN.sub(
         lambda sign: UNKNOWN_FONT.get(ord(sign[0]) - PRIVATE_USE_OFFSET, "\ufffd"), text
     )

@@ -21,7 +21,7 @@ from cms.security.export_counts import count_exported
 # A formula starts with one of four signs, their full-width forms (which Excel converts), or a control
 # character that pushes it into the next cell. Leading spaces, apostrophes and invisible marks do not make it
 # safe.
-FORMULA_START = re.compile(r"[\s'\u00a0\u200b\u2060\ufeff]*[=+\-@\t\r\n\x00＝＋－＠]|[\t\r\n\x00]")
+FORMULA_START_PATTERN = re.compile(r"[\s'\u00a0\u200b\u2060\ufeff]*[=+\-@\t\r\n\x00＝＋－＠]|[\t\r\n\x00]")
 
 XLSX_CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 CSV_CONTENT_TYPE = "text/csv; charset=utf-8"
@@ -29,12 +29,12 @@ CSV_CONTENT_TYPE = "text/csv; charset=utf-8"
 
 def escape_formula(text: str) -> str:
     """Put an apostrophe before a text that a spreadsheet would run as a formula."""
-    return f"'{text}" if FORMULA_START.match(text) else text
+    return f"'{text}" if FORMULA_START_PATTERN.match(text) else text
 
 
 def unescape_formula(text: str) -> str:
     """Undo escape_formula()."""
-    return text[1:] if text.startswith("'") and FORMULA_START.match(text[1:]) else text
+    return text[1:] if text.startswith("'") and FORMULA_START_PATTERN.match(text[1:]) else text
 
 
 def iter_csv_lines(headings: Sequence[str], rows: Iterable[Iterable]) -> Iterator[bytes]:

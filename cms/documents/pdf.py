@@ -21,24 +21,24 @@ from cms.core.symbol_fonts import translate_private_use
 from cms.documents.typesetter import Typesetter, TypesettingError
 from cms.mail import identity
 
-TEMPLATES = Path(settings.BASE_DIR) / "templates" / "documents"
+TEMPLATE_FOLDER = Path(settings.BASE_DIR) / "templates" / "documents"
 TYPESETTER = Typesetter(fonts=Path(settings.BASE_DIR) / "static" / "fonts")
-TEMPLATE_NAME = re.compile(r"[a-z][a-z_]*")
+TEMPLATE_NAME_PATTERN = re.compile(r"[a-z][a-z_]*")
 #: Typst's error for a character that none of our fonts has. PDF/UA-1 forbids the missing-glyph box.
-MISSING_GLYPH_ERROR = re.compile(r'the text `"(?P<text>.+?)"` could not be displayed', re.DOTALL)
-UNICODE_ESCAPE = re.compile(r"\\u\{([0-9a-f]+)\}")
+MISSING_GLYPH_ERROR_PATTERN = re.compile(r'the text `"(?P<text>.+?)"` could not be displayed', re.DOTALL)
+UNICODE_ESCAPE_PATTERN = re.compile(r"\\u\{([0-9a-f]+)\}")
 #: The square that replaces such a character.
 PLACEHOLDER_CHARACTER = "\u25a1"
 #: These characters are never replaced. Typst reports "€" when an unsupported mark is combined with it, and
 #: every amount would then lose its currency sign.
-FRENCH_CHARACTER = re.compile("[\x00-\xffŒœŸ’…–—\u202f€]")
+FRENCH_CHARACTER_PATTERN = re.compile("[\x00-\xffŒœŸ’…–—\u202f€]")
 #: After this many attempts or seconds, every character but Latin letters and punctuation is replaced by "?".
 MAX_ATTEMPTS, MAX_RETRY_SECONDS = 12, 3
-NON_LATIN_CHARACTER = re.compile(r"[^\n -~\u00a0-\u024f\u2010-\u202f\u20ac]")
+NON_LATIN_CHARACTER_PATTERN = re.compile(r"[^\n -~\u00a0-\u024f\u2010-\u202f\u20ac]")
 
 
 def compile(
-    template_name: str, data: dict, *, folder: Path = TEMPLATES, standards: Iterable[str] = ("ua-1",)
+    template_name: str, data: dict, *, folder: Path = TEMPLATE_FOLDER, standards: Iterable[str] = ("ua-1",)
 ) -> bytes:
     """Render `templates/documents/<template_name>.typ` as a French PDF/UA-1 file with page numbers.
 
@@ -57,7 +57,7 @@ def compile(
         TypesettingError: The template is invalid, or the document exceeds the memory or time limit.
     """
     path = folder / f"{template_name}.typ"
-    if not TEMPLATE_NAME.fullmatch(template_name) or not path.is_file():
+    if not TEMPLATE_NAME_PATTERN.fullmatch(template_name) or not path.is_file():
         raise ValueError(f"not the name of a document: {template_name!r}")
     json_data = json.dumps(to_template_value(data | _get_common_data()), ensure_ascii=False)
     deadline = time.monotonic() + MAX_RETRY_SECONDS
@@ -65,20 +65,20 @@ def compile(
         try:
             return compile_source(path, json_data, standards)
         except TypesettingError as error:
-            if not (match := MISSING_GLYPH_ERROR.search(str(error))):
+            if not (match := MISSING_GLYPH_ERROR_PATTERN.search(str(error))):
                 raise
             # When an unsupported mark is combined with a French letter, Typst reports only the letter.
             if not (missing := _get_missing_characters(match)) or time.monotonic() > deadline:
                 break
             json_data = json_data.translate(dict.fromkeys(map(ord, missing), PLACEHOLDER_CHARACTER))
-    return compile_source(path, NON_LATIN_CHARACTER.sub("?", json_data), standards)
+    return compile_source(path, NON_LATIN_CHARACTER_PATTERN.sub("?", json_data), standards)
 
 
 @contextmanager
 def temporary_template_folder() -> Iterator[Path]:
     """Yield a temporary copy of the templates, to which the caller can add files to embed."""
     with TemporaryDirectory() as folder:
-        for source in TEMPLATES.glob("*.typ"):
+        for source in TEMPLATE_FOLDER.glob("*.typ"):
             shutil.copy(source, folder)
         yield Path(folder)
 
@@ -91,7 +91,7 @@ def compile_source(path: Path, json_data: str = "{}", standards: Iterable[str] =
 
 
 def _get_common_data() -> dict:
-    network = identity.current()
+    network = identity.get_current_identity()
     return {
         "demo": settings.DEMO,
         "network": {
@@ -133,5 +133,5 @@ def _remove_unprintable(text: str) -> str:
 
 
 def _get_missing_characters(error_match: re.Match[str]) -> set[str]:
-    text = UNICODE_ESCAPE.sub(lambda match: chr(int(match[1], 16)), error_match["text"])
-    return {char for char in text if not FRENCH_CHARACTER.match(char)}
+    text = UNICODE_ESCAPE_PATTERN.sub(lambda match: chr(int(match[1], 16)), error_match["text"])
+    return {char for char in text if not FRENCH_CHARACTER_PATTERN.match(char)}

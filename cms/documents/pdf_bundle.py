@@ -21,7 +21,7 @@ EMBEDDABLE_EXTENSIONS = {"pdf", "png", "jpg"}
 #: six times their size in memory.
 MAX_TOTAL_BYTES, MAX_PAGES_PER_FILE = 60_000_000, 500
 OUT_OF_RANGE_PAGE = 1_000_000
-PAGE_COUNT_HINT = re.compile(r"only has (\d+) page")
+PAGE_COUNT_HINT_PATTERN = re.compile(r"only has (\d+) page")
 
 
 def build_bundle(template_name: str, data: dict, attachments: Iterable[dict]) -> bytes:
@@ -66,6 +66,6 @@ def _count_pages(folder: Path, name: str) -> int:
     try:
         pdf.compile_source(source)
     except TypesettingError as error:
-        match = PAGE_COUNT_HINT.search(" ".join(error.hints))
+        match = PAGE_COUNT_HINT_PATTERN.search(" ".join(error.hints))
         return int(match[1]) if match else 0
     return 1

@@ -26,7 +26,7 @@ class WordDocument:
 
         self.document = Document()
         self.document.core_properties.title = title
-        self.document.core_properties.author = identity.current().name
+        self.document.core_properties.author = identity.get_current_identity().name
         self.document.core_properties.language = "fr-FR"
         self.document.styles["Normal"].font.size = Pt(11)
         self._set_french_language()
@@ -34,7 +34,7 @@ class WordDocument:
         page.page_width, page.page_height = Mm(210), Mm(297)
         page.left_margin = page.right_margin = Mm(22)
         demo = " – Démonstration : document fictif" if settings.DEMO else ""
-        page.header.paragraphs[0].text = identity.current().name + demo
+        page.header.paragraphs[0].text = identity.get_current_identity().name + demo
         self._add_page_number(page.footer.paragraphs[0])
         self.document.add_heading(title, 0)
 

@@ -10,7 +10,7 @@ from openpyxl.worksheet._write_only import WriteOnlyWorksheet
 from cms.documents.cell_text import format_cell, to_site_timezone
 
 #: The characters that XML forbids (XML 1.0, section 2.2).
-INVALID_XML_CHARACTER = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+INVALID_XML_CHARACTER_PATTERN = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
 
 def make_cell(worksheet: WriteOnlyWorksheet, value: object) -> Cell:
@@ -21,7 +21,7 @@ def make_cell(worksheet: WriteOnlyWorksheet, value: object) -> Cell:
         return _make_date_cell(worksheet, value, "DD/MM/YYYY")
     if isinstance(value, (int, float, Decimal)) and not isinstance(value, bool):
         return WriteOnlyCell(worksheet, value)
-    cell = WriteOnlyCell(worksheet, INVALID_XML_CHARACTER.sub("", format_cell(value)) or None)
+    cell = WriteOnlyCell(worksheet, INVALID_XML_CHARACTER_PATTERN.sub("", format_cell(value)) or None)
     if cell.value is not None:
         cell.data_type = "s"  # Otherwise openpyxl treats a leading "=" as a formula.
     return cell

@@ -16,12 +16,12 @@ EMPTY_CELL_MARKERS = frozenset(
 #: Marks that mean "same as the cell above".
 DITTO_MARKS = frozenset({"idem", "Idem", "IDEM", "idem.", "id.", '"', "''", "〃"})
 #: The error values of spreadsheet formulas, in French and in English.
-FAILED_FORMULA = re.compile(r"#(?:N/A|DIV/0!|[A-ZÉ]+[!?])")
+FAILED_FORMULA_PATTERN = re.compile(r"#(?:N/A|DIV/0!|[A-ZÉ]+[!?])")
 #: Signs that UTF-8 was decoded as Windows-1252 (« SÃ©bastien ») or Mac Roman. Each group is named after its
 #: codec.
-MOJIBAKE = re.compile("(?P<cp1252>[ÂÃÅ]|â€)|(?P<mac_roman>[¬√≈]|‚Ä)")
+MOJIBAKE_PATTERN = re.compile("(?P<cp1252>[ÂÃÅ]|â€)|(?P<mac_roman>[¬√≈]|‚Ä)")
 #: Characters that were lost or cannot be repaired. The user must check the cell.
-GARBLED_CHARACTERS = re.compile("\ufffd|[ÂÃ][\u0080-\u00bf]")
+GARBLED_CHARACTERS_PATTERN = re.compile("\ufffd|[ÂÃ][\u0080-\u00bf]")
 
 
 def cell_to_text(value: object) -> str:
@@ -46,7 +46,7 @@ def cell_to_text(value: object) -> str:
 @lru_cache(maxsize=1024)  # Most cells of a table repeat the value of another cell.
 def _normalise_text(typed: str) -> str:
     text = normalize_text(_fix_mojibake(typed))
-    failed = text.startswith("#") and FAILED_FORMULA.fullmatch(text)
+    failed = text.startswith("#") and FAILED_FORMULA_PATTERN.fullmatch(text)
     return "" if failed or text.lower() in EMPTY_CELL_MARKERS else text
 
 
@@ -63,7 +63,7 @@ def expand_ditto_marks(rows: Iterable[list]) -> Iterator[list]:
 
 def _fix_mojibake(text: str) -> str:
     """Repair UTF-8 text that was decoded with the wrong encoding. Return any other text unchanged."""
-    if not text.isascii() and (sign := MOJIBAKE.search(text)):
+    if not text.isascii() and (sign := MOJIBAKE_PATTERN.search(text)):
         with suppress(UnicodeError):
             return text.encode(cast(str, sign.lastgroup)).decode("utf-8")
     return text

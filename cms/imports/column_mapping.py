@@ -18,11 +18,11 @@ from cms.imports.stored_answers import get_stored_answers
 from cms.imports.widgets import stem_french_words
 
 if TYPE_CHECKING:
-    from cms.imports.reading import Table
+    from cms.imports.reading import ParsedTable
 
 
 #: Two headings with a lower similarity score do not match.
-MIN_SIMILARITY = 0.75
+MIN_HEADING_SIMILARITY = 0.75
 #: No column is suggested for a longer heading, because comparing it would be slow.
 MAX_HEADING_LENGTH = 100
 #: The score of a stored answer. It outranks approximate matches, but not identical words.
@@ -30,7 +30,7 @@ STORED_ANSWER_SCORE = 0.995
 #: The total number of characters that constant values may add to a file.
 MAX_CONSTANTS_LENGTH = 10_000_000
 #: A normalised heading that is empty, or the name that reading.py gives to a column without a heading.
-UNTITLED = re.compile(r"(?:colonne \d+)?")
+UNTITLED_HEADING_PATTERN = re.compile(r"(?:colonne \d+)?")
 
 
 def get_heading_answer_key(import_format: ImportFormat, heading: str) -> str:
@@ -39,7 +39,7 @@ def get_heading_answer_key(import_format: ImportFormat, heading: str) -> str:
     An untitled column has no key, because it may hold something else in the next file.
     """
     words = normalise_label(heading)
-    return "" if UNTITLED.fullmatch(words) else f"colonne:{import_format.name}/{words}"
+    return "" if UNTITLED_HEADING_PATTERN.fullmatch(words) else f"colonne:{import_format.name}/{words}"
 
 
 def get_stored_mapping(import_format: ImportFormat, headings: list[str]) -> dict[str, str]:
@@ -61,7 +61,9 @@ def get_mapped_heading(heading: str, mapping: Mapping[str, str]) -> str:
     return mapping.get(heading, heading) or f"{heading} (ignorée)"
 
 
-def apply_column_mapping(table: Table, mapping: Mapping[str, str], filled: dict[str, str]) -> Table:
+def apply_column_mapping(
+    table: ParsedTable, mapping: Mapping[str, str], filled: dict[str, str]
+) -> ParsedTable:
     """Return the table with its headings mapped and its constant columns added.
 
     Args:
@@ -129,7 +131,7 @@ def suggest_column_mapping(import_format: ImportFormat, headings: Iterable[str])
     ]
     mapping: dict[str, str] = {}
     for score, heading, column_name in sorted(candidates, key=lambda candidate: -candidate[0]):
-        if score >= MIN_SIMILARITY and heading not in mapping and column_name not in mapping.values():
+        if score >= MIN_HEADING_SIMILARITY and heading not in mapping and column_name not in mapping.values():
             mapping[heading] = column_name
     return mapping
 
@@ -150,7 +152,8 @@ def _get_answers_for_all_formats(headings: list[str]) -> list[tuple[str, str]]:
 def _get_similarity(heading: str, other: str) -> float:
     """Return a score from 0 to 1, where 1 means the same words.
 
-    It reaches MIN_SIMILARITY if one heading has all the words of the other, or nearly the same spelling.
+    It reaches MIN_HEADING_SIMILARITY if one heading has all the words of the other, or nearly the same
+    spelling.
     """
     words, others = (
         {word for word in stem_french_words(text).split() if len(word) > 1} for text in (heading, other)
@@ -159,8 +162,8 @@ def _get_similarity(heading: str, other: str) -> float:
     if words and others and (expanded <= others or others <= expanded):
         abbreviated = 0.001 * (expanded != words)  # In « Mail pro. », prefer « mail » to « profession ».
         return (
-            MIN_SIMILARITY
-            + (1 - MIN_SIMILARITY) * len(expanded & others) / len(expanded | others)
+            MIN_HEADING_SIMILARITY
+            + (1 - MIN_HEADING_SIMILARITY) * len(expanded & others) / len(expanded | others)
             - abbreviated
         )
     if any(len(word) < 6 for word in expanded ^ others):  # Short words must be identical: SIREN is not SIRET.

@@ -10,9 +10,9 @@ from cms.core.errors import BusinessRuleError
 from cms.documents.exports import unescape_formula
 from cms.imports.file_validation import MAX_CELL_LENGTH, MAX_COLUMNS, too_many_columns_error
 
-SEPARATORS = ";,\t|"
+CANDIDATE_SEPARATORS = ";,\t|"
 #: The "sep=" line that some programs add to tell Excel the separator. Excel does not display it.
-SEPARATOR_LINE = re.compile(r'"?sep=([^\w\s"]|\t)"?\1*(?:\r\n|\r|\n)', re.IGNORECASE)
+SEPARATOR_LINE_PATTERN = re.compile(r'"?sep=([^\w\s"]|\t)"?\1*(?:\r\n|\r|\n)', re.IGNORECASE)
 #: The non-ASCII characters of French. The legacy encoding that yields more of them is chosen.
 FRENCH_CHARACTERS = "àâçèéêëîïôùûüœÀÂÇÈÉÊËÎÔŒ’«»° "
 
@@ -26,8 +26,8 @@ def iter_csv_rows(content: bytes, max_title_lines: int = 0) -> Iterator[list[str
     Raises:
         BusinessRuleError: The file cannot be read.
     """
-    text = decode(content)
-    if declared := SEPARATOR_LINE.match(text):
+    text = decode_csv(content)
+    if declared := SEPARATOR_LINE_PATTERN.match(text):
         text = text[declared.end() :]
     separator = declared[1] if declared else detect_separator(text, max_title_lines)
     reader = csv.reader(StringIO(text, newline=""), delimiter=separator, strict=True)
@@ -53,7 +53,7 @@ def _build_parse_error(error: csv.Error, number: int) -> BusinessRuleError:
     )
 
 
-def decode(content: bytes) -> str:
+def decode_csv(content: bytes) -> str:
     """Decode a CSV file by its byte order mark, or else detect UTF-16, UTF-8, Windows-1252 or Mac Roman."""
     for bom, encoding in ((b"\xef\xbb\xbf", "utf-8-sig"), (b"\xff\xfe", "utf-16"), (b"\xfe\xff", "utf-16")):
         if content.startswith(bom):
@@ -90,7 +90,7 @@ def _reject_nulls(text: str) -> str:
 
 def detect_separator(text: str, max_title_lines: int = 0) -> str:
     """Return the most frequent separator outside quotes in the first non-empty lines, or ";" if none."""
-    non_empty_lines = (line for line in text.splitlines() if line.strip(f"{SEPARATORS} \r"))
+    non_empty_lines = (line for line in text.splitlines() if line.strip(f"{CANDIDATE_SEPARATORS} \r"))
     unquoted = re.sub(r'"[^"]*"', "", "".join(islice(non_empty_lines, max_title_lines + 1)))
-    best = max(SEPARATORS, key=unquoted.count)
+    best = max(CANDIDATE_SEPARATORS, key=unquoted.count)
     return best if unquoted.count(best) else ";"

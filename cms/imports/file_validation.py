@@ -12,7 +12,7 @@ from pathlib import PurePath
 
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import IMPORT_LIMITS, ResourceLimits, read_with_limits
-from cms.imports.workbook_size import Extent, measure_workbook
+from cms.imports.workbook_size import WorkbookExtent, measure_workbook
 
 MAX_BYTES = 5 * 1024 * 1024
 MAX_ENTRIES = 200
@@ -46,8 +46,8 @@ STREAMABLE_COMPRESSION_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
 ZIP_SIGNATURE = b"PK\x03\x04"
 EMPTY_ZIP_SIGNATURE = b"PK\x05\x06"
 OLE_SIGNATURE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
-WEB_PAGE = re.compile(rb"\s*<(?:!doctype|html|table|\?xml|meta|style)", re.IGNORECASE)
-EXTENSIONS = {".csv": "csv", ".txt": "csv", ".tsv": "csv", ".xlsx": "xlsx"}
+WEB_PAGE_PATTERN = re.compile(rb"\s*<(?:!doctype|html|table|\?xml|meta|style)", re.IGNORECASE)
+FORMAT_BY_EXTENSION = {".csv": "csv", ".txt": "csv", ".tsv": "csv", ".xlsx": "xlsx"}
 
 
 @dataclass(frozen=True)
@@ -65,7 +65,7 @@ def check_file(file_name: str, content: bytes, limits: ResourceLimits = IMPORT_L
         BusinessRuleError: The file is empty, too large, neither CSV nor XLSX, password-protected or damaged,
             contains macros, or exceeds the resource limits.
     """
-    kind = EXTENSIONS.get(PurePath(file_name).suffix.lower())
+    kind = FORMAT_BY_EXTENSION.get(PurePath(file_name).suffix.lower())
     if len(content) > MAX_BYTES:
         raise BusinessRuleError(
             f"Ce fichier pèse {_format_megabytes(len(content))} Mo : le "
@@ -83,7 +83,7 @@ def check_file(file_name: str, content: bytes, limits: ResourceLimits = IMPORT_L
             "Ce classeur est protégé par un mot de passe, ou d’un ancien format (.xls) : "
             "enregistrez-le au format .xlsx, sans mot de passe."
         )
-    if WEB_PAGE.match(content.removeprefix(b"\xef\xbb\xbf")):
+    if WEB_PAGE_PATTERN.match(content.removeprefix(b"\xef\xbb\xbf")):
         raise BusinessRuleError(
             "Ce fichier est une page web ou du XML, malgré son nom : ouvrez-le dans votre tableur, puis "
             "enregistrez-le au format .xlsx."
@@ -150,7 +150,7 @@ def _check_archive(archive: zipfile.ZipFile, limits: ResourceLimits) -> bool:
     )
 
 
-def _check_extent(extent: Extent) -> None:
+def _check_extent(extent: WorkbookExtent) -> None:
     """Reject a workbook whose cell positions or texts would take too much memory to load."""
     if extent.rows > MAX_ROWS:
         raise too_many_rows_error(extent.rows)

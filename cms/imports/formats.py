@@ -18,9 +18,9 @@ from django.db.models import Model, QuerySet
 from django.utils.module_loading import autodiscover_modules
 
 from cms.core.errors import BusinessRuleError
-from cms.imports.cell_texts import GARBLED_CHARACTERS
+from cms.imports.cell_texts import GARBLED_CHARACTERS_PATTERN
 from cms.imports.columns import CLEAR_FIELD_MARKER, SKIP_CELL_MARKER, Column, match_headings, normalise_label
-from cms.imports.forms import UploadForm
+from cms.imports.forms import ImportUploadForm
 from cms.imports.models import ImportBatch, ImportEffect, ImportRow
 from cms.imports.stored_answers import get_answers_by_prefix
 from cms.imports.widgets import AmbiguousCellError
@@ -38,7 +38,7 @@ ERROR, QUESTION, WARNING, INFO = "error", "question", "warning", "info"
 #: Prefix of a row key that is only a name. Two lines that share such a key may be different records.
 NAMESAKE_KEY_PREFIX = "namesake"
 #: A long number that a spreadsheet displayed, then saved to CSV, in scientific notation: « 3,11E+08 ».
-SCIENTIFIC_NOTATION = re.compile(r"\d(?:[.,]\d+)?E\+\d\d")
+SCIENTIFIC_NOTATION_PATTERN = re.compile(r"\d(?:[.,]\d+)?E\+\d\d")
 #: CPU time allowed for cleaning one line, and the total by which slow lines may exceed it.
 MAX_SECONDS_PER_LINE, MAX_OVERRUN_SECONDS = 0.03, 5
 
@@ -123,7 +123,7 @@ class LineResult:
 
 
 @dataclass(frozen=True)
-class Question:
+class FileWarning:
     """A warning about a whole file, and the label of the checkbox with which the user accepts it."""
 
     text: str
@@ -161,7 +161,7 @@ class ImportFormat:
     resource_class: type[Resource]
     is_exportable = False
     is_streamed = False
-    upload_form_class = UploadForm
+    upload_form_class = ImportUploadForm
     can_export_as_of_date = False
     describe_conflict: Callable[[dict, dict, int], str] | None = None
     compare_namesakes: Callable[[LineResult, dict, int], None] | None = None
@@ -215,7 +215,7 @@ class ImportFormat:
     def apply_refused_rows(self, batch: ImportBatch) -> None:
         """Record what must count even though its row is refused, such as an opt-out."""
 
-    def get_confirmation_question(self, batch: ImportBatch) -> Question | None:
+    def get_confirmation_question(self, batch: ImportBatch) -> FileWarning | None:
         """Return a warning about the whole file that the user must accept before it is imported."""
         return None
 
@@ -293,7 +293,7 @@ class LineReader:
             cell = cells[column.column_name]
             if cell == CLEAR_FIELD_MARKER:
                 values[name] = None
-            elif SCIENTIFIC_NOTATION.fullmatch(cell):
+            elif SCIENTIFIC_NOTATION_PATTERN.fullmatch(cell):
                 line_result.add_error(
                     "Le tableur a abrégé ce numéro : donnez à la colonne le format Nombre, sans "
                     "décimale, puis enregistrez à nouveau.",
@@ -307,7 +307,7 @@ class LineReader:
                     values |= self.resolve_ambiguous_cell(name, cell, ambiguity, line_result)
                 except ValueError as error:
                     line_result.add_error(str(error), column.column_name, cell)
-                if not cell.isascii() and GARBLED_CHARACTERS.search(cell):
+                if not cell.isascii() and GARBLED_CHARACTERS_PATTERN.search(cell):
                     line_result.add_warning(
                         "Des caractères de cette cellule sont illisibles : corrigez-la.",
                         column.column_name,

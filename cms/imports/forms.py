@@ -3,7 +3,7 @@
 from django import forms
 
 
-class UploadForm(forms.Form):
+class ImportUploadForm(forms.Form):
     file = forms.FileField(
         label="Fichier",
         help_text="Fichier .xlsx ou .csv, 5 Mo maximum. Le séparateur et l’encodage sont détectés "

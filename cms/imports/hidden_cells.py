@@ -7,7 +7,7 @@ from zipfile import ZipFile
 
 from cms.core.french import format_list
 from cms.imports.file_validation import MAX_COLUMNS
-from cms.imports.workbook_size import WORKBOOK_RELATIONSHIPS_PATH, local_name, parse
+from cms.imports.workbook_size import WORKBOOK_RELATIONSHIPS_PATH, local_name, parse_xml_part
 
 #: The limit on the rows, columns or cells that a message lists.
 MAX_LISTED_POSITIONS = 10
@@ -36,7 +36,7 @@ def find_hidden_rows_and_columns(content: bytes, sheet_index: int) -> tuple[set[
             columns.update(range(max(first, 1), min(last, MAX_COLUMNS) + 1))
 
     if b"hidden" in xml:
-        parse(xml, note)
+        parse_xml_part(xml, note)
     return rows, columns
 
 
@@ -70,7 +70,9 @@ def read_sheet_xml(content: bytes, sheet_index: int) -> bytes:
 def _find_elements(xml: bytes, tag: str) -> list[dict[str, str]]:
     """Return the attributes of each element with this local name."""
     elements = []
-    parse(xml, lambda name, attributes: elements.append(attributes) if local_name(name) == tag else None)
+    parse_xml_part(
+        xml, lambda name, attributes: elements.append(attributes) if local_name(name) == tag else None
+    )
     return elements
 
 

@@ -8,7 +8,7 @@ from django.core.paginator import Page, Paginator
 from django.db.models import Count, Q, QuerySet
 from django.utils.functional import cached_property
 
-from cms.imports.formats import Question, get_format
+from cms.imports.formats import FileWarning, get_format
 from cms.imports.models import ImportBatch, ImportRow
 from cms.imports.summaries import describe_import_result, format_line_count, get_confirm_button_label
 
@@ -18,7 +18,7 @@ TO_WRITE = Q(state__in=(State.NEW, State.CHANGED))
 
 
 @dataclass(frozen=True)
-class Tab:
+class PreviewTab:
     key: str
     label: str
     count: int
@@ -72,8 +72,10 @@ class Preview:
         )
 
     @cached_property
-    def tabs(self) -> list[Tab]:
-        tabs = [Tab(key, label, self.counts[key or "all"], key == self.tab) for key, label, _ in self.TABS]
+    def tabs(self) -> list[PreviewTab]:
+        tabs = [
+            PreviewTab(key, label, self.counts[key or "all"], key == self.tab) for key, label, _ in self.TABS
+        ]
         return [tab for tab in tabs if tab.count or tab.is_current or not tab.key]
 
     @cached_property
@@ -122,7 +124,7 @@ class Preview:
         return self.batch.rows.filter(TO_WRITE, is_included=True).order_by()
 
     @cached_property
-    def confirmation_question(self) -> Question | None:
+    def confirmation_question(self) -> FileWarning | None:
         return self.format.get_confirmation_question(self.batch)
 
     @cached_property

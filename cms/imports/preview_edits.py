@@ -19,16 +19,16 @@ if TYPE_CHECKING:
     from cms.imports.models import ImportBatch
 
 
-EDITED = "backoffice.edit_import"
+EDIT_AUDIT_ACTION = "backoffice.edit_import"
 
 
 def record_preview_edit(*, batch: ImportBatch, user: User | None) -> None:
     """Record in the audit log that a user submitted a change to the rows or columns of a preview."""
-    audit.record(batch, EDITED, user=user)
+    audit.record(batch, EDIT_AUDIT_ACTION, user=user)
 
 
 def get_preview_edits(batch: ImportBatch) -> QuerySet[AuditEntry]:
-    return AuditEntry.objects.for_instance(batch).filter(action=EDITED)
+    return AuditEntry.objects.for_instance(batch).filter(action=EDIT_AUDIT_ACTION)
 
 
 def get_preview_editor_names(batch: ImportBatch) -> list[str]:

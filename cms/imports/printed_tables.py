@@ -5,10 +5,10 @@ from collections.abc import Collection, Iterable
 
 from cms.imports.columns import normalise_label
 
-TOTAL = re.compile(r"(?:sous[ -]?)?tota(?:l|ux)\b", re.IGNORECASE)
+TOTAL_LABEL_PATTERN = re.compile(r"(?:sous[ -]?)?tota(?:l|ux)\b", re.IGNORECASE)
 #: A number followed by a noun, such as « 62 adhérents ».
-COUNT = re.compile(r"\d[\d\s.,]*[^\W\d]+\.?")
-WORD = re.compile(r"[^\W\d_]{3}")
+COUNT_WITH_NOUN_PATTERN = re.compile(r"\d[\d\s.,]*[^\W\d]+\.?")
+WORD_PATTERN = re.compile(r"[^\W\d_]{3}")
 #: Only this many characters of a cell are compared with column names.
 MAX_COLUMN_NAME_LENGTH = 200
 
@@ -19,13 +19,15 @@ def is_title_or_total(cells: list[str]) -> bool:
     A title has words in its first cell and nothing else, in a table of more than two columns.
     """
     non_empty = list(filter(None, cells))
-    if non_empty and TOTAL.match(non_empty[0]):
-        return all(COUNT.fullmatch(cell) or not WORD.search(cell) for cell in non_empty[1:])
+    if non_empty and TOTAL_LABEL_PATTERN.match(non_empty[0]):
+        return all(
+            COUNT_WITH_NOUN_PATTERN.fullmatch(cell) or not WORD_PATTERN.search(cell) for cell in non_empty[1:]
+        )
     return (
         len(cells) > 2
         and non_empty == cells[:1]
         and "@" not in non_empty[0]
-        and bool(WORD.search(non_empty[0]))
+        and bool(WORD_PATTERN.search(non_empty[0]))
     )
 
 

@@ -42,7 +42,7 @@ class FileLine:
 
 
 @dataclass
-class Table:
+class ParsedTable:
     """A parsed table. `notes` are French sentences about the parts of the file that were skipped."""
 
     headings: list[str]
@@ -73,7 +73,7 @@ def read_table(
     limits: ResourceLimits = IMPORT_LIMITS,
     max_lines: float = inf,
     max_text: int = MAX_TABLE_TEXT_LENGTH,
-) -> Table:
+) -> ParsedTable:
     """Parse a validated file in a resource-limited child process.
 
     The heading row is the first of the top lines that contains several of the expected headings, or else the
@@ -132,7 +132,9 @@ def has_row(content: bytes, is_wanted: Callable[[list[str]], object]) -> bool:
     )
 
 
-def _parse_table(kind: str, content: bytes, names: Collection[str], max_lines: float, max_text: int) -> Table:
+def _parse_table(
+    kind: str, content: bytes, names: Collection[str], max_lines: float, max_text: int
+) -> ParsedTable:
     notes: list[str] = []
     sheet_name, rows = (
         ("", expand_ditto_marks(iter_csv_rows(content)))
@@ -164,7 +166,7 @@ def _parse_table(kind: str, content: bytes, names: Collection[str], max_lines: f
         raise BusinessRuleError(
             " ".join(["Ce fichier ne contient que des titres de colonnes : aucune ligne à importer.", *notes])
         )
-    return Table(headings, data_lines, notes, sheet_name)
+    return ParsedTable(headings, data_lines, notes, sheet_name)
 
 
 def _iter_non_empty_lines(

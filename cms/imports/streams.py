@@ -36,7 +36,7 @@ MAX_UNZIPPED_STREAM_BYTES = 6 * 1024 * MEGABYTE
 MAX_ENTRY_BYTES = 32 * MEGABYTE
 
 
-class Stream(Protocol):
+class StreamedFile(Protocol):
     """A streamed file that has been validated. `rows` is the number of lines that it yields."""
 
     headings: list[str]
@@ -53,7 +53,7 @@ class StreamedFormat(ImportFormat):
     is_streamed = True
     extensions: tuple[str, ...] = ()
 
-    def open_stream(self, file: File, options: dict) -> Stream:
+    def open_stream(self, file: File, options: dict) -> StreamedFile:
         """Read the whole file once to validate it and count its rows.
 
         Args:

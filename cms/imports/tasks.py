@@ -11,7 +11,7 @@ from cms.core.errors import BusinessRuleError
 from cms.imports import analysis
 from cms.imports.models import ImportBatch, ImportEffect
 from cms.imports.undo import ImportUndoBlockedError, prepare_undo, undo
-from cms.ops.jobs.recovery import Recovery, on_recovery, resumable
+from cms.ops.jobs.recovery import RecoveryOutcome, on_recovery, resumable
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -37,7 +37,7 @@ def analyse_import(batch_id: int, seconds: float | None = None) -> None:
 
 
 @on_recovery(analyse_import)
-def _analysis_recovered(recovery: Recovery, batch_id: int) -> None:
+def _analysis_recovered(recovery: RecoveryOutcome, batch_id: int) -> None:
     if not recovery.resumed:
         _mark_failed(batch_id, f"L’analyse a été interrompue. {recovery.message}")
 
@@ -82,7 +82,7 @@ def undo_import(batch_id: int) -> None:
 
 
 @on_recovery(undo_import)
-def _undoing_recovered(recovery: Recovery, batch_id: int) -> None:
+def _undoing_recovered(recovery: RecoveryOutcome, batch_id: int) -> None:
     if not recovery.resumed:
         _cancel_undo(batch_id, f"L’annulation a été interrompue : rien n’a changé. {recovery.message}")
 

@@ -23,20 +23,20 @@ from cms.imports.columns import normalise_label
 
 Value = TypeVar("Value")
 
-FRENCH_DATE = re.compile(r"(\d{1,2})/(\d{1,2})/(\d{4}|\d{2})")
-ISO_DATE = re.compile(r"(\d{4})-(\d{2})-(\d{2})")
+FRENCH_DATE_PATTERN = re.compile(r"(\d{1,2})/(\d{1,2})/(\d{4}|\d{2})")
+ISO_DATE_PATTERN = re.compile(r"(\d{4})-(\d{2})-(\d{2})")
 #: The time that a spreadsheet may append to a date.
-TIME_SUFFIX = re.compile(r"[T ]\d{1,2}:\d{2}(?::\d{2})?$")
+TIME_SUFFIX_PATTERN = re.compile(r"[T ]\d{1,2}:\d{2}(?::\d{2})?$")
 #: Hyphens next to a word, as in « 15-mars-16 ». They are read as spaces.
-HYPHENS = re.compile(r"-(?=[^\W\d])|(?<=[^\W\d]|\.)-")
-NUMBER = re.compile(r"[+-]?\d{1,12}(?:[.,]\d{1,20})?")
+HYPHENS_PATTERN = re.compile(r"-(?=[^\W\d])|(?<=[^\W\d]|\.)-")
+NUMBER_PATTERN = re.compile(r"[+-]?\d{1,12}(?:[.,]\d{1,20})?")
 #: The error for an unknown value lists the valid ones if there are no more than this.
 MAX_LISTED_LABELS = 12
 #: The longest text that is matched against known values, and how much of it is used to rank suggestions.
 MAX_MATCHED_LENGTH, SIMILARITY_PREFIX_LENGTH = 300, 60
-YES = frozenset({"oui", "o", "ok", "vrai", "x", "1", "true", "yes"})
+YES_WORDS = frozenset({"oui", "o", "ok", "vrai", "x", "1", "true", "yes"})
 CHECK_MARKS = frozenset("✓✔☑✅")
-NO = frozenset({"non", "n", "faux", "0", "false", "no"})
+NO_WORDS = frozenset({"non", "n", "faux", "0", "false", "no"})
 
 
 class AmbiguousCellError(ValueError):
@@ -229,9 +229,9 @@ class YesNoCellWidget(CellWidget):
         if not value:
             return None
         word = "x" if value in CHECK_MARKS else normalise_label(value)
-        if word not in YES | NO:
+        if word not in YES_WORDS | NO_WORDS:
             raise ValueError("Écrivez « oui » ou « non ».")
-        return word in YES
+        return word in YES_WORDS
 
     def render(self, value: bool | None, obj: object = None, **kwargs: object) -> str:
         return "" if value is None else "oui" if value else "non"
@@ -243,12 +243,12 @@ class DateCellWidget(CellWidget):
     def clean(self, value: str, row: object = None, **kwargs: object) -> date | None:
         if not value:
             return None
-        text = normalize_date_input(HYPHENS.sub(" ", TIME_SUFFIX.sub("", value)))
-        if match := FRENCH_DATE.fullmatch(text):
+        text = normalize_date_input(HYPHENS_PATTERN.sub(" ", TIME_SUFFIX_PATTERN.sub("", value)))
+        if match := FRENCH_DATE_PATTERN.fullmatch(text):
             day, month, year = (int(part) for part in match.groups())
             if len(match[3]) == 2:
                 year += 2000 if year < 69 else 1900
-        elif match := ISO_DATE.fullmatch(text):
+        elif match := ISO_DATE_PATTERN.fullmatch(text):
             year, month, day = (int(part) for part in match.groups())
         else:
             self._raise_if_day_missing(text)
@@ -267,7 +267,7 @@ class DateCellWidget(CellWidget):
             return
         for first, last in (("1 ", "1 "), ("1 janvier ", "1 décembre ")):
             ends = [normalize_date_input(f"{prefix}{text}") for prefix in (first, last)]
-            if all(map(FRENCH_DATE.fullmatch, ends)):
+            if all(map(FRENCH_DATE_PATTERN.fullmatch, ends)):
                 start, end = (cast(date, self.clean(cell)) for cell in ends)
                 days = [start, end.replace(day=monthrange(end.year, end.month)[1])]
                 raise AmbiguousCellError(
@@ -301,7 +301,7 @@ class DecimalCellWidget(CellWidget):
             return None
         text = value.replace("\u00a0", "").replace("\u202f", "").replace(" ", "")
         # Check the pattern first: Decimal would accept 1e1000000, a number with a million digits.
-        if not NUMBER.fullmatch(text):
+        if not NUMBER_PATTERN.fullmatch(text):
             raise ValueError("Ce n’est pas un nombre.")
         number = Decimal(text.replace(",", "."))
         if not self.minimum <= number <= self.maximum:

@@ -16,7 +16,7 @@ from typing import NoReturn
 from xml.parsers import expat
 from zipfile import ZipFile, ZipInfo
 
-CELL_REFERENCE = re.compile(r"([A-Za-z]{1,4})(\d{1,9})")
+CELL_REFERENCE_PATTERN = re.compile(r"([A-Za-z]{1,4})(\d{1,9})")
 #: The XML elements of a cell and of a shared string.
 TEXT_ELEMENTS = ("c", "si")
 WORKBOOK_RELATIONSHIPS_PATH = "xl/_rels/workbook.xml.rels"
@@ -26,7 +26,7 @@ XML_CHUNK_BYTES, MAX_XML_DEPTH, MAX_XML_NAMES, MAX_TAG_BYTES = 65_536, 100, 5_00
 
 
 @dataclass
-class Extent:
+class WorkbookExtent:
     """The size of a workbook: last row, last column, number of cells, and length of the longest text."""
 
     rows: int = 0
@@ -34,8 +34,8 @@ class Extent:
     cells: int = 0
     max_text_length: int = 0
 
-    def combined_with(self, other: Extent) -> Extent:
-        return Extent(
+    def combined_with(self, other: WorkbookExtent) -> WorkbookExtent:
+        return WorkbookExtent(
             max(self.rows, other.rows),
             max(self.columns, other.columns),
             self.cells + other.cells,
@@ -43,14 +43,14 @@ class Extent:
         )
 
 
-def measure_workbook(archive: ZipFile) -> Extent:
+def measure_workbook(archive: ZipFile) -> WorkbookExtent:
     """Return the combined extent of all the XML parts of an open zip archive.
 
     Raises:
         ValueError: A part is not well-formed UTF-8 XML, has a DOCTYPE or exceeds its declared size, or the
             workbook refers to a part that is not XML.
     """
-    extent = Extent()
+    extent = WorkbookExtent()
     for entry in _xml_parts(archive):
         measure = _ExtentReader(must_be_xml=entry.filename.lower() == WORKBOOK_RELATIONSHIPS_PATH)
         measure.read(_read_part(archive, entry))
@@ -88,7 +88,7 @@ def _read_part(archive: ZipFile, entry: ZipInfo) -> bytes:
     return xml
 
 
-def parse(
+def parse_xml_part(
     xml: bytes,
     start: Callable[[str, dict[str, str]], object],
     end: Callable[[str], object] | None = None,
@@ -149,7 +149,7 @@ class _ExtentReader:
     """The XML handlers that measure one part. Elements are matched by local name, whatever their prefix."""
 
     def __init__(self, must_be_xml: bool) -> None:
-        self.extent = Extent()
+        self.extent = WorkbookExtent()
         self._must_be_xml = must_be_xml
         self._row = self._column = 0
         self._empty_cell = 0  # The row of the current cell until content is found in it, then 0.
@@ -157,7 +157,7 @@ class _ExtentReader:
         self._open = 0
 
     def read(self, xml: bytes) -> None:
-        parse(xml, self._start, self._end, self._text)
+        parse_xml_part(xml, self._start, self._end, self._text)
 
     def _start(self, name: str, attributes: dict[str, str]) -> None:
         local = local_name(name)
@@ -177,7 +177,7 @@ class _ExtentReader:
         self._column += 1
         self._empty_cell = max(self._row, 1)
         if reference:
-            match = CELL_REFERENCE.fullmatch(reference)
+            match = CELL_REFERENCE_PATTERN.fullmatch(reference)
             if not match:
                 raise ValueError("a cell that is nowhere")
             self._column = _column_number(match[1])

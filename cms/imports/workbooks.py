@@ -9,7 +9,7 @@ from python_calamine import CalamineError, CalamineSheet, CalamineWorkbook, Shee
 
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_list
-from cms.core.rich_text import BASELINE_SUPERSCRIPT
+from cms.core.rich_text import BASELINE_SUPERSCRIPT_PATTERN
 from cms.imports.cell_texts import expand_ditto_marks
 from cms.imports.file_validation import MAX_COLUMNS, MAX_GRID_CELLS, too_many_columns_error
 from cms.imports.hidden_cells import (
@@ -19,7 +19,7 @@ from cms.imports.hidden_cells import (
     read_sheet_xml,
 )
 from cms.imports.spreadsheets import HELP_SHEET_NAME
-from cms.imports.workbook_size import keep_only_xml_parts, local_name, parse
+from cms.imports.workbook_size import keep_only_xml_parts, local_name, parse_xml_part
 
 #: The limit on visible worksheets, which are all opened to find the table. MAX_GRID_CELLS applies to their
 #: total size.
@@ -131,9 +131,9 @@ def _expand_merged_cells(worksheet: CalamineSheet) -> Iterator[list]:
 
 # The code below finds cells whose formatting changes their meaning, because the reader returns plain text.
 
-SYMBOL_FONT = re.compile(r"Symbol|Wingdings.*|Webdings")
+SYMBOL_FONT_PATTERN = re.compile(r"Symbol|Wingdings.*|Webdings")
 #: An XML part that contains none of these words does not need to be parsed.
-FORMATTING_WORDS = re.compile(rb"strike|vertAlign|Symbol|dings")
+FORMATTING_WORDS_PATTERN = re.compile(rb"strike|vertAlign|Symbol|dings")
 
 
 def describe_formatted_cells(content: bytes, sheet_index: int) -> list[str]:
@@ -146,10 +146,10 @@ def describe_formatted_cells(content: bytes, sheet_index: int) -> list[str]:
     reader = _FormatReader()
     with ZipFile(BytesIO(content)) as archive:
         for name in {"xl/styles.xml", "xl/sharedStrings.xml"} & set(archive.namelist()):
-            if FORMATTING_WORDS.search(xml := archive.read(name)):
+            if FORMATTING_WORDS_PATTERN.search(xml := archive.read(name)):
                 reader.read(xml)
     worksheet = read_sheet_xml(content, sheet_index)
-    if any(reader.styles) or any(reader.strings) or FORMATTING_WORDS.search(worksheet):
+    if any(reader.styles) or any(reader.strings) or FORMATTING_WORDS_PATTERN.search(worksheet):
         reader.read(worksheet)
     if not reader.cells:
         return []
@@ -168,7 +168,7 @@ def _is_meaningful(name: str, value: str | None) -> bool:
         return value not in ("0", "false")
     if name == "vertAlign":
         return value != "baseline"
-    return name in ("name", "rFont") and bool(SYMBOL_FONT.fullmatch(value or ""))
+    return name in ("name", "rFont") and bool(SYMBOL_FONT_PATTERN.fullmatch(value or ""))
 
 
 class _FormatReader:
@@ -186,7 +186,7 @@ class _FormatReader:
         self._text, self._has_formatted_run = "", False
 
     def read(self, xml: bytes) -> None:
-        parse(xml, self._start, self._end, self._add_text)
+        parse_xml_part(xml, self._start, self._end, self._add_text)
 
     def _start(self, name: str, attributes: dict[str, str]) -> None:
         name = local_name(name)
@@ -208,7 +208,7 @@ class _FormatReader:
         if name == "font" and self._path[-1:] == ["fonts"]:
             self.fonts.append(bool(self._properties))
         elif name == "r" and self._properties and text:
-            is_ordinal = self._properties == {"vertAlign"} and BASELINE_SUPERSCRIPT.fullmatch(text)
+            is_ordinal = self._properties == {"vertAlign"} and BASELINE_SUPERSCRIPT_PATTERN.fullmatch(text)
             self._has_formatted_run |= not is_ordinal
         elif name == "si":
             self.strings.append(self._has_formatted_run)

@@ -42,8 +42,8 @@ class PersonalLink(Generic[Target]):
     """A link that lets one recipient act on one record, its target.
 
     `SomeLink(target).url` makes a link, and `SomeLink.load(token)` verifies one. A link of any purpose ends
-    when it expires, when its recipient is erased or no longer acts for the target, and when the recipient's
-    record is recovered from somebody else. It survives the merge of its target or of its recipient.
+    when it expires, when its recipient is erased or no longer acts for the target, and when all of the
+    recipient's links are revoked (`links_revoked_at`). It survives the merge of its target or recipient.
 
     Attributes:
         purpose: A unique name that salts the signature, so that a token serves no other purpose.
@@ -180,14 +180,17 @@ class PersonalLink(Generic[Target]):
         raise LookupError(recipient_id)
 
     def _get_recovery_timestamp(self) -> float:
-        """Return when the person's record was last recovered from somebody else, or 0 if it never was."""
+        """Return the Unix time at which all of the person's links were last revoked, or 0 if they never were.
+
+        They are revoked when the person's record is taken back from somebody else who had control of it.
+        """
         links_revoked_at = self.person and self.person.links_revoked_at
         return links_revoked_at.timestamp() if links_revoked_at else 0
 
     def _is_valid_for_person(self, person: Person, email_hash: str, known_recovery: float) -> bool:
         if person.is_erased:
             return False
-        # A request that was under way during the recovery makes a link that is slightly newer than it.
+        # A request that began before the revocation can still issue a link just after it. Reject that too.
         if (
             known_recovery < self._get_recovery_timestamp()
             and self.issued_at < cast(datetime, person.links_revoked_at) + MAX_REQUEST_DURATION

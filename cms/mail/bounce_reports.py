@@ -27,30 +27,30 @@ class BounceKind(TextChoices):
 #: The number of consecutive soft bounces after which an address is treated as dead.
 MAX_SOFT_BOUNCES = 5
 #: An enhanced status code. The lookarounds exclude parts of IP addresses, which replies often quote.
-STATUS = re.compile(r"(?<![\d.])([245])\.(\d{1,3})\.(\d{1,3})(?!\.?\d)")
+ENHANCED_STATUS_PATTERN = re.compile(r"(?<![\d.])([245])\.(\d{1,3})\.(\d{1,3})(?!\.?\d)")
 #: Bad mailbox, bad system, bad syntax, moved, null MX, unknown domain; then two codes of Microsoft 365.
-DEAD_STATUS = re.compile(r"5\.(1\.(1|2|3|6|10)|4\.4|1\.351|4\.310)")
+HARD_BOUNCE_STATUS_PATTERN = re.compile(r"5\.(1\.(1|2|3|6|10)|4\.4|1\.351|4\.310)")
 #: The mailbox is disabled or full, or its server cannot be reached.
-UNAVAILABLE_STATUS = re.compile(r"[45]\.(2\.[12]|4\.[0-47])")
+UNAVAILABLE_STATUS_PATTERN = re.compile(r"[45]\.(2\.[12]|4\.[0-47])")
 #: Statuses that say too little, or that Microsoft gives to unknown addresses: the text decides.
-VAGUE_STATUS = re.compile(r"(5\.(0\.\d+|[125]\.0|4\.1))?")
-SENDER_TEXT = re.compile(
+VAGUE_STATUS_PATTERN = re.compile(r"(5\.(0\.\d+|[125]\.0|4\.1))?")
+SENDER_TEXT_PATTERN = re.compile(
     r"sender (address )?(rejected|verify failed|is not|does not)|domain of sender", re.IGNORECASE
 )
-POLICY_TEXT = re.compile(r"spam|b(lo|la)ck ?list|blocked|reputation|policy", re.IGNORECASE)
-DEAD_TEXT = re.compile(
+POLICY_TEXT_PATTERN = re.compile(r"spam|b(lo|la)ck ?list|blocked|reputation|policy", re.IGNORECASE)
+HARD_BOUNCE_TEXT_PATTERN = re.compile(
     r"(user|recipient) unknown|(unknown|invalid) (user|recipient)|mailbox not found"
     r"|no such (user|recipient|mailbox)|no mailbox here|unrouteable address"
     r"|mailbox unavailable|user doesn't have a|(account|reach|address|mailbox) does not exist"
     r"|host or domain name not found|5\.4\.1\s.{0,200}access denied",
     re.IGNORECASE,
 )
-FULL_TEXT = re.compile(r"quota|(mailbox|inbox) (is )?full", re.IGNORECASE)
+MAILBOX_FULL_TEXT_PATTERN = re.compile(r"quota|(mailbox|inbox) (is )?full", re.IGNORECASE)
 #: RFC 3464 and RFC 6533.
 STATUS_PARTS = ("message/delivery-status", "message/global-delivery-status")
-MAIL_SERVER = re.compile(r"mailer-daemon|postmaster", re.IGNORECASE)
+MAIL_SERVER_PATTERN = re.compile(r"mailer-daemon|postmaster", re.IGNORECASE)
 #: The separator between the server's explanation and its copy of the original e-mail.
-ORIGINAL_MESSAGE_SEPARATOR = re.compile(r"^---", re.MULTILINE)
+ORIGINAL_MESSAGE_SEPARATOR_PATTERN = re.compile(r"^---", re.MULTILINE)
 
 
 @dataclass(frozen=True)
@@ -63,7 +63,7 @@ class BounceReport:
 
 def find_status_code(reply: str) -> re.Match[str] | None:
     """Find the first specific status code (not x.0.x) in a reply, or else the first one, or else None."""
-    matches = list(STATUS.finditer(reply))
+    matches = list(ENHANCED_STATUS_PATTERN.finditer(reply))
     return next((match for match in matches if match[2] != "0"), matches[0] if matches else None)
 
 
@@ -71,19 +71,19 @@ def classify_failure(reply: str) -> BounceKind:
     """Return the cause of a failure from the reply of a server, such as "550 5.1.1 User unknown"."""
     reply = " ".join(reply.split())
     status = match[0] if (match := find_status_code(reply)) else ""
-    if SENDER_TEXT.search(reply):
+    if SENDER_TEXT_PATTERN.search(reply):
         return BounceKind.POLICY
-    if DEAD_STATUS.fullmatch(status):
+    if HARD_BOUNCE_STATUS_PATTERN.fullmatch(status):
         return BounceKind.HARD_BOUNCE
-    if VAGUE_STATUS.fullmatch(status):
+    if VAGUE_STATUS_PATTERN.fullmatch(status):
         for pattern, kind in (
-            (POLICY_TEXT, BounceKind.POLICY),
-            (FULL_TEXT, BounceKind.FULL),
-            (DEAD_TEXT, BounceKind.HARD_BOUNCE),
+            (POLICY_TEXT_PATTERN, BounceKind.POLICY),
+            (MAILBOX_FULL_TEXT_PATTERN, BounceKind.FULL),
+            (HARD_BOUNCE_TEXT_PATTERN, BounceKind.HARD_BOUNCE),
         ):
             if pattern.search(reply):
                 return kind
-    return BounceKind.FULL if UNAVAILABLE_STATUS.fullmatch(status) else BounceKind.POLICY
+    return BounceKind.FULL if UNAVAILABLE_STATUS_PATTERN.fullmatch(status) else BounceKind.POLICY
 
 
 def parse_bounce(message: Message) -> BounceReport | None:
@@ -92,7 +92,9 @@ def parse_bounce(message: Message) -> BounceReport | None:
     parts = {part.get_content_type(): part for part in reversed(outer_parts)}
     if "message/feedback-report" in parts:
         return BounceReport(BounceKind.COMPLAINT)
-    if message.get_content_type() != "multipart/report" and not MAIL_SERVER.search(str(message["From"])):
+    if message.get_content_type() != "multipart/report" and not MAIL_SERVER_PATTERN.search(
+        str(message["From"])
+    ):
         return None
     if not scan_message(message):
         return None
@@ -106,4 +108,4 @@ def parse_bounce(message: Message) -> BounceReport | None:
 def _get_explanation(part: Message | None) -> str:
     """Return the human-readable text of a bounce, without the copy of the original e-mail."""
     text = cast(bytes, part.get_payload(decode=True)).decode("latin-1") if part else ""
-    return ORIGINAL_MESSAGE_SEPARATOR.split(text)[0]
+    return ORIGINAL_MESSAGE_SEPARATOR_PATTERN.split(text)[0]

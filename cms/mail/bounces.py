@@ -24,7 +24,7 @@ from django.db import Error
 from django.dispatch import Signal
 
 from cms.mail.bounce_reports import parse_bounce
-from cms.mail.queues import QUEUES
+from cms.mail.queues import QUEUES_BY_NAME
 from cms.mail.rules import to_envelope_address
 from cms.security.keys import get_signing_keys, matches_any_signature
 
@@ -34,7 +34,7 @@ logger = logging.getLogger(__name__)
 MAX_HEADER_LENGTH = 2_000
 #: The limits of one reading, during which other jobs wait. The next reading takes what is left.
 MAX_MESSAGES, MAX_SECONDS = 500, 20
-RETURN_ADDRESS = re.compile(r"\+([a-z]{1,20})\.(\d{1,18})\.([0-9a-f]{12})@")
+RETURN_ADDRESS_PATTERN = re.compile(r"\+([a-z]{1,20})\.(\d{1,18})\.([0-9a-f]{12})@")
 #: The header whose value each relay (NEWSLETTER_RELAY) includes in its notifications.
 RELAY_HEADERS = {"brevo": "X-Mailin-custom", "mailjet": "X-MJ-EventPayload", "mailgun": "X-Mailgun-Variables"}
 
@@ -50,7 +50,7 @@ def make_return_address(queue_name: str, pk: int) -> str:
 
 def find_return_address(text: str) -> tuple[str, int] | None:
     """Return the queue name and primary key of the first return address in a text, if it is genuine."""
-    if match := RETURN_ADDRESS.search(text):
+    if match := RETURN_ADDRESS_PATTERN.search(text):
         queue_name, pk, signature = match.groups()
         if matches_any_signature(signature, _get_signatures(queue_name, pk)):
             return queue_name, int(pk)
@@ -112,7 +112,7 @@ def record_report(raw: bytes) -> bool:
     if not reference or not report:
         return False
     queue_name, pk = reference
-    QUEUES[queue_name].record_bounce(pk, report.kind, report.status)
+    QUEUES_BY_NAME[queue_name].record_bounce(pk, report.kind, report.status)
     return True
 
 

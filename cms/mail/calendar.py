@@ -72,5 +72,5 @@ def _make_organizer() -> vCalAddress:
     from icalendar import vCalAddress, vText
 
     organizer = vCalAddress(f"mailto:{parseaddr(settings.DEFAULT_FROM_EMAIL)[1]}")
-    organizer.params["cn"] = vText(identity.current().name)
+    organizer.params["cn"] = vText(identity.get_current_identity().name)
     return organizer

@@ -11,7 +11,7 @@ from django.conf import settings
 
 
 @dataclass(frozen=True)
-class Identity:
+class SenderIdentity:
     name: str
     email: str = ""
     phone: str = ""
@@ -25,27 +25,27 @@ class Identity:
 _providers: list[Callable] = []
 
 
-def register(function: Callable[[], Identity]) -> Callable[[], Identity]:
-    """Register the function that returns the Identity. cms.site.pages reads it from the site settings."""
+def register_identity_provider(function: Callable[[], SenderIdentity]) -> Callable[[], SenderIdentity]:
+    """Register the function that returns the SenderIdentity. cms.site.pages reads it from its settings."""
     _providers[:] = [function]
     return function
 
 
 #: The identity cached by cache_identity().
-_cached_identity: ContextVar[Identity | None] = ContextVar("identity", default=None)
+_cached_identity: ContextVar[SenderIdentity | None] = ContextVar("identity", default=None)
 
 
-def current() -> Identity:
+def get_current_identity() -> SenderIdentity:
     """Return the network's identity, or one with only the site name if no provider is registered."""
     if cached := _cached_identity.get():
         return cached
-    return _providers[0]() if _providers else Identity(settings.WAGTAIL_SITE_NAME)
+    return _providers[0]() if _providers else SenderIdentity(settings.WAGTAIL_SITE_NAME)
 
 
 @contextmanager
 def cache_identity() -> Iterator[None]:
     """Read the identity once and reuse it for every e-mail or document produced inside the block."""
-    token = _cached_identity.set(current())
+    token = _cached_identity.set(get_current_identity())
     try:
         yield
     finally:

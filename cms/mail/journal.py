@@ -35,7 +35,7 @@ def _get_boot_id() -> str:
     return BOOT_ID_PATH.read_text().strip() if BOOT_ID_PATH.exists() else ""
 
 
-class Journal:
+class SenderJournal:
     """The locked journal file of one sender, named after its lease owner identifier."""
 
     def __init__(self, queue_name: str, owner: str) -> None:

@@ -18,7 +18,7 @@ from cms.mail import preview
 from cms.mail.models import Attachment, Message
 
 MAX_LISTED_MESSAGES = 100
-LINK = re.compile(r"^https?://\S+$", re.MULTILINE)
+LINK_PATTERN = re.compile(r"^https?://\S+$", re.MULTILINE)
 
 
 @method_decorator(never_cache, name="dispatch")
@@ -48,7 +48,7 @@ class MessageListView(LocalMailboxView, ListView):
         }
 
 
-class MessageView(LocalMailboxView, DetailView):
+class MailboxMessageView(LocalMailboxView, DetailView):
     template_name = "outbox/message.html"
     context_object_name = "email"
     slug_field = slug_url_kwarg = "uuid"
@@ -63,7 +63,7 @@ class MessageView(LocalMailboxView, DetailView):
 
 def extract_links(message: Message) -> list[str]:
     """Return the distinct URLs that are alone on a line of the text body, except the site's home page."""
-    return [link for link in dict.fromkeys(LINK.findall(message.text)) if link != settings.SITE_URL]
+    return [link for link in dict.fromkeys(LINK_PATTERN.findall(message.text)) if link != settings.SITE_URL]
 
 
 class MessageHtmlView(LocalMailboxView):
@@ -71,7 +71,7 @@ class MessageHtmlView(LocalMailboxView):
         return preview.make_preview_response(get_object_or_404(Message, uuid=uuid))
 
 
-class AttachmentView(LocalMailboxView):
+class MailboxAttachmentView(LocalMailboxView):
     def get(self, request: HttpRequest, uuid: UUID, pk: int) -> HttpResponse:
         file = get_object_or_404(Attachment, message__uuid=uuid, pk=pk)
         response = HttpResponse(bytes(file.content), content_type="application/octet-stream")

@@ -28,14 +28,14 @@ COMMON_HEADERS = {
     "MIME-Version": "1.0",
 }
 TEXT_HEADERS = b"Content-Type: text/%s; charset=utf-8\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\n"
-BARE_LINE_FEED = re.compile(rb"(?<!\r)\n")
-LEADING_DOT = re.compile(rb"(?m)^\.")
+BARE_LINE_FEED_PATTERN = re.compile(rb"(?<!\r)\n")
+LEADING_DOT_PATTERN = re.compile(rb"(?m)^\.")
 
 
 def encode_text(text: str) -> bytes:
     """Encode a text in quoted-printable, with nothing that a mail server would change."""
-    data = BARE_LINE_FEED.sub(b"\r\n", b2a_qp(clean_body_text(text).encode(), istext=True))
-    return LEADING_DOT.sub(b"=2E", data)
+    data = BARE_LINE_FEED_PATTERN.sub(b"\r\n", b2a_qp(clean_body_text(text).encode(), istext=True))
+    return LEADING_DOT_PATTERN.sub(b"=2E", data)
 
 
 def encode_header(name: str, text: str) -> str:

@@ -7,7 +7,7 @@ from django.db.models import Model
 _finders: list[Callable[[Mapping[str, Model]], Iterable[str]]] = []
 
 
-def register(find: Callable[[Mapping[str, Model]], Iterable[str]]) -> Callable:
+def register_opt_out_finder(find: Callable[[Mapping[str, Model]], Iterable[str]]) -> Callable:
     """Register a function that takes {e-mail address: Person} and returns the addresses to exclude."""
     _finders.append(find)
     return find

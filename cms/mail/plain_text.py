@@ -11,9 +11,9 @@ CELL_TAGS = {"td", "th"}
 HIDDEN_TAGS = {"head", "style", "script", "title"}
 MAX_LINE_LENGTH = 76
 #: The whitespace that HTML collapses into one space. Non-breaking spaces are preserved.
-SPACES = re.compile(r"[ \t\n\r\f]+")
+SPACES_PATTERN = re.compile(r"[ \t\n\r\f]+")
 #: Punctuation that follows a URL is dropped, because it would be alone on the next line.
-END_OF_SENTENCE = re.compile(r"^[\s\u00a0\u202f]*[.;,!?)]+\s*$")
+END_OF_SENTENCE_PATTERN = re.compile(r"^[\s\u00a0\u202f]*[.;,!?)]+\s*$")
 
 
 class _TextExtractor(HTMLParser):
@@ -60,9 +60,9 @@ class _TextExtractor(HTMLParser):
     def handle_data(self, data: str) -> None:
         if self.hidden_depth or self.skipped_tag:
             return
-        if self.blocks[-1].endswith("\n") and END_OF_SENTENCE.match(data):
+        if self.blocks[-1].endswith("\n") and END_OF_SENTENCE_PATTERN.match(data):
             return
-        text = SPACES.sub(" ", data)
+        text = SPACES_PATTERN.sub(" ", data)
         self.blocks[-1] += text
         self.link_text += text
 
@@ -74,7 +74,7 @@ def html_to_plain_text(html: str) -> str:
     parser.close()
     paragraphs = []
     for block in parser.blocks:
-        lines = [SPACES.sub(" ", line).strip(" ") for line in block.split("\n")]
+        lines = [SPACES_PATTERN.sub(" ", line).strip(" ") for line in block.split("\n")]
         lines = [
             fill(line, MAX_LINE_LENGTH, break_long_words=False, break_on_hyphens=False)
             for line in lines

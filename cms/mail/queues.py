@@ -31,7 +31,7 @@ from cms.mail.rules import get_retry_delay, is_permanent_failure
 Row = TypeVar("Row", bound=QueuedEmail)
 
 #: The queues by name. Each app registers its own in tasks.py.
-QUEUES: dict[str, MailQueue] = {}
+QUEUES_BY_NAME: dict[str, MailQueue] = {}
 
 #: The (primary key, SMTP code, reply) of e-mails that the server has accepted.
 Accepted = Sequence[tuple[int, int, str]]

@@ -29,7 +29,7 @@ def render_email(template: str, context: Mapping[str, object]) -> RenderedEmail:
     name = f"emails/{template}.html"
     full_context = {
         **context,
-        "identity": identity.current(),
+        "identity": identity.get_current_identity(),
         "demo": settings.DEMO,
         "site_url": settings.SITE_URL,
     }

@@ -37,12 +37,12 @@ MAX_UNVERIFIED_EMAILS_PER_DAY = 6
 
 #: The limit of RFC 5321 §4.5.3.1.3, without the angle brackets.
 MAX_EMAIL_ADDRESS_LENGTH = 254
-LOCAL_PART = re.compile(r"[!-~]{1,64}")
-DOMAIN = re.compile(r"(?!-)[a-z0-9-]{1,63}(?:\.(?!-)[a-z0-9-]{1,63})*", re.IGNORECASE)
+LOCAL_PART_PATTERN = re.compile(r"[!-~]{1,64}")
+DOMAIN_PATTERN = re.compile(r"(?!-)[a-z0-9-]{1,63}(?:\.(?!-)[a-z0-9-]{1,63})*", re.IGNORECASE)
 
 #: Control characters (including NUL) other than tabs and line breaks, and lone surrogates, which cannot be
 #: encoded.
-CONTROL_CHARACTERS = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff]")
+CONTROL_CHARACTERS_PATTERN = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff]")
 
 
 def get_retry_delay(attempts: int, jitter: float) -> timedelta | None:
@@ -79,9 +79,9 @@ def to_envelope_address(address: str) -> str | None:
         return None
     ascii_email = f"{local_part}@{domain}"
     is_valid = (
-        LOCAL_PART.fullmatch(local_part)
+        LOCAL_PART_PATTERN.fullmatch(local_part)
         and not re.search(r'[<>@"]|=\?', local_part)
-        and DOMAIN.fullmatch(domain)
+        and DOMAIN_PATTERN.fullmatch(domain)
     )
     return ascii_email if at and is_valid and len(ascii_email) <= MAX_EMAIL_ADDRESS_LENGTH else None
 
@@ -92,9 +92,9 @@ def clean_header_text(text: str) -> str:
     The result cannot inject another header or make the database raise an error. Non-breaking spaces, which
     French puts before "?" and ":", are preserved.
     """
-    return re.sub(r"[^\S\u00a0\u202f]+", " ", CONTROL_CHARACTERS.sub("", text)).strip()
+    return re.sub(r"[^\S\u00a0\u202f]+", " ", CONTROL_CHARACTERS_PATTERN.sub("", text)).strip()
 
 
 def clean_body_text(text: str) -> str:
     """Normalise the line endings of a message body and remove its control characters."""
-    return CONTROL_CHARACTERS.sub("", text.replace("\r\n", "\n").replace("\r", "\n"))
+    return CONTROL_CHARACTERS_PATTERN.sub("", text.replace("\r\n", "\n").replace("\r", "\n"))

@@ -19,9 +19,9 @@ from typing import Self, cast
 from django.conf import settings
 from django.db import Error, close_old_connections, connection, reset_queries
 
-from cms.mail.journal import Journal
+from cms.mail.journal import SenderJournal
 from cms.mail.models import QueuedEmail
-from cms.mail.queues import QUEUES, Envelope, MailQueue
+from cms.mail.queues import QUEUES_BY_NAME, Envelope, MailQueue
 from cms.mail.transports import (
     ConnectionInterruptedError,
     MessageRefusedError,
@@ -41,7 +41,7 @@ HOUSEKEEPING_SECONDS = 60
 
 
 @dataclass
-class Email:
+class OutgoingEmail:
     """A queue row that is being sent over one SMTP connection."""
 
     row: QueuedEmail
@@ -50,7 +50,7 @@ class Email:
     content: bytes = b""
 
 
-class Sender:
+class QueueSender:
     """A sender for one queue, to be used as a context manager.
 
     Args:
@@ -70,7 +70,7 @@ class Sender:
         self.holds_rows = False
 
     def __enter__(self) -> Self:
-        self.journal = Journal(self.queue.name, self.owner)
+        self.journal = SenderJournal(self.queue.name, self.owner)
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -112,7 +112,7 @@ class Sender:
             for start in range(0, len(rows), connection_count):
                 if not self.stop.is_set():
                     self._send_round(
-                        list(map(Email, rows[start : start + connection_count], self.connections))
+                        list(map(OutgoingEmail, rows[start : start + connection_count], self.connections))
                     )
             self._save_accepted()
             self.queue.after_batch(rows)
@@ -123,7 +123,7 @@ class Sender:
                 last_housekeeping = time.monotonic()
         return total
 
-    def _send_round(self, emails: list[Email]) -> None:
+    def _send_round(self, emails: list[OutgoingEmail]) -> None:
         """Send one e-mail on each connection. Raise ServerUnreachableError if every connection fails."""
         emails = self._run_steps(emails, self._prepare_envelope)
         were_open = any(email.smtp.connection for email in emails)
@@ -147,13 +147,13 @@ class Sender:
         if emails and len(self.connection_errors) == len(emails):
             raise ServerUnreachableError(str(self.connection_errors[-1]))
 
-    def _prepare_envelope(self, email: Email) -> None:
+    def _prepare_envelope(self, email: OutgoingEmail) -> None:
         email.envelope = self.queue.get_envelope(email.row)
 
-    def _compose(self, email: Email) -> None:
+    def _compose(self, email: OutgoingEmail) -> None:
         email.content = self.queue.compose(email.row, cast(Envelope, email.envelope).recipient)
 
-    def _send_mail_from(self, emails: list[Email]) -> list[Email]:
+    def _send_mail_from(self, emails: list[OutgoingEmail]) -> list[OutgoingEmail]:
         self.connection_errors = []
         return self._run_steps(
             emails,
@@ -161,7 +161,7 @@ class Sender:
             lambda email: email.smtp.read_mail_from_reply(is_site_sender=email.envelope.is_site_sender),
         )
 
-    def _commit_intent(self, emails: list[Email]) -> list[Email]:
+    def _commit_intent(self, emails: list[OutgoingEmail]) -> list[OutgoingEmail]:
         """Commit the e-mails as "sending", and return those that this sender may still send."""
         allowed = self.queue.mark_sending(self.owner, [email.row.pk for email in emails], self.accepted)
         self.accepted = []
@@ -171,7 +171,7 @@ class Sender:
                 email.smtp.abandon()
         return [email for email in emails if email.row.pk in allowed]
 
-    def _send_final_dots(self, emails: list[Email], deadline: float) -> None:
+    def _send_final_dots(self, emails: list[OutgoingEmail], deadline: float) -> None:
         if time.monotonic() > deadline:  # Other senders may soon consider this one dead.
             for email in emails:
                 email.smtp.drop()
@@ -180,17 +180,17 @@ class Sender:
         self.journal.record_final_dots([email.row.pk for email in emails])
         self._run_steps(emails, lambda email: email.smtp.send_final_dot(), self._read_last_reply)
 
-    def _read_last_reply(self, email: Email) -> None:
+    def _read_last_reply(self, email: OutgoingEmail) -> None:
         self.accepted.append((email.row.pk, *email.smtp.read_final_reply()))
         self.journal.record_accepted(email.row.pk)
 
-    def _run_steps(self, emails: list[Email], *steps: Callable) -> list[Email]:
+    def _run_steps(self, emails: list[OutgoingEmail], *steps: Callable) -> list[OutgoingEmail]:
         """Run each step on all the e-mails before the next step, and return those that pass them all."""
         for step in steps:
             emails = [email for email in emails if self._run_step(email, step)]
         return emails
 
-    def _run_step(self, email: Email, step: Callable[[Email], object]) -> bool:
+    def _run_step(self, email: OutgoingEmail, step: Callable[[OutgoingEmail], object]) -> bool:
         """Run one step on an e-mail, record any failure, and return whether the step succeeded."""
         key = email.row.pk
         try:
@@ -237,7 +237,7 @@ def drain(queue: MailQueue, seconds: float | None = None) -> int:
     Raises:
         ServerUnreachableError: The mail server does not answer, or refuses the site's own address.
     """
-    with Sender(queue) as sender:
+    with QueueSender(queue) as sender:
         timer = threading.Timer(seconds or 0, sender.stop.set)
         if seconds:
             timer.start()
@@ -252,7 +252,7 @@ def send_until_stopped(queue: MailQueue, stop: threading.Event) -> None:
     pause = MIN_PAUSE_SECONDS
     while not stop.is_set():
         try:
-            with Sender(queue, stop) as sender:
+            with QueueSender(queue, stop) as sender:
                 while not stop.is_set():
                     close_old_connections()
                     if not sender.drain():
@@ -276,7 +276,7 @@ def sending_in_background() -> Iterator[None]:
     stop = threading.Event()
     threads = [
         threading.Thread(target=send_until_stopped, args=(queue, stop), name=f"{name}-sender")
-        for name, queue in QUEUES.items()
+        for name, queue in QUEUES_BY_NAME.items()
     ]
     for thread in threads:
         thread.start()

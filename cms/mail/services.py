@@ -30,10 +30,10 @@ if TYPE_CHECKING:
 
 
 #: The headers that are generated from the fields of the message or by the MIME encoding.
-RESERVED_HEADERS = re.compile(
+RESERVED_HEADERS_PATTERN = re.compile(
     r"(message-id|date|from|sender|to|cc|bcc|subject|reply-to|mime-version|content-.*)", re.IGNORECASE
 )
-HEADER_NAME = re.compile(r"[!-9;-~]+")  # RFC 5322 §3.6.8
+HEADER_NAME_PATTERN = re.compile(r"[!-9;-~]+")  # RFC 5322 §3.6.8
 MAX_SENDER_NAME_LENGTH = 100
 MAX_KEY_LENGTH = 200
 INVALID_ADDRESS_ERROR = "Cette adresse e-mail n’est pas valide."
@@ -214,7 +214,7 @@ def _format_sender(sender: str) -> str:
     """Return the From value, adding the network's name if DEFAULT_FROM_EMAIL is a bare address."""
     sender = rules.clean_header_text(sender or settings.DEFAULT_FROM_EMAIL)
     if sender == settings.DEFAULT_FROM_EMAIL and parseaddr(sender)[1] == sender:
-        name = rules.clean_header_text(identity.current().name)[:MAX_SENDER_NAME_LENGTH]
+        name = rules.clean_header_text(identity.get_current_identity().name)[:MAX_SENDER_NAME_LENGTH]
         # The name is stored unencoded. Accents are encoded when the MIME message is built.
         return '"{}" <{}>'.format(re.sub(r'["\\\\]', "’", name), sender)
     return sender[:254]
@@ -223,12 +223,12 @@ def _format_sender(sender: str) -> str:
 def _clean_headers(headers: Mapping[str, object]) -> dict[str, str]:
     """Return the extra headers with single-line values, leaving out the reserved ones."""
     for name in headers:
-        if not HEADER_NAME.fullmatch(name):
+        if not HEADER_NAME_PATTERN.fullmatch(name):
             raise ValueError(f"not the name of a header: {name!r}")
     return {
         name: rules.clean_header_text(str(value))
         for name, value in headers.items()
-        if not RESERVED_HEADERS.fullmatch(name)
+        if not RESERVED_HEADERS_PATTERN.fullmatch(name)
     }
 
 

@@ -6,7 +6,7 @@ from django.conf import settings
 
 from cms.mail import bounces
 from cms.mail.message_queue import expire_secrets, message_queue
-from cms.mail.queues import QUEUES
+from cms.mail.queues import QUEUES_BY_NAME
 from cms.mail.sender import drain
 from cms.mail.transports import ServerUnreachableError
 from cms.ops.jobs.models import Worker
@@ -17,7 +17,7 @@ logger = logging.getLogger(__name__)
 #: The time given to each queue, so that the other jobs of the minute can run.
 MAX_SECONDS_PER_QUEUE = 25
 
-QUEUES[message_queue.name] = message_queue
+QUEUES_BY_NAME[message_queue.name] = message_queue
 
 
 @periodic("send_messages", label="Envoi des e-mails (installation par cron)", cron="* * * * *")
@@ -25,7 +25,7 @@ def send_messages() -> None:
     """Send the mail of an installation that has cron instead of a permanent process."""
     if Worker.objects.alive().exclude(kind=Worker.Kind.CRON).exists():
         return
-    for queue in QUEUES.values():
+    for queue in QUEUES_BY_NAME.values():
         try:
             drain(queue, MAX_SECONDS_PER_QUEUE)
         except ServerUnreachableError as error:

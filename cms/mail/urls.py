@@ -2,11 +2,11 @@
 
 from django.urls import path
 
-from cms.mail.mailbox import AttachmentView, MessageHtmlView, MessageListView, MessageView
+from cms.mail.mailbox import MailboxAttachmentView, MailboxMessageView, MessageHtmlView, MessageListView
 
 urlpatterns = [
     path("", MessageListView.as_view(), name="local_mailbox"),
-    path("<uuid:uuid>/", MessageView.as_view(), name="local_message"),
+    path("<uuid:uuid>/", MailboxMessageView.as_view(), name="local_message"),
     path("<uuid:uuid>/mise-en-forme/", MessageHtmlView.as_view(), name="local_message_html"),
-    path("<uuid:uuid>/pieces/<int:pk>/", AttachmentView.as_view(), name="local_attachment"),
+    path("<uuid:uuid>/pieces/<int:pk>/", MailboxAttachmentView.as_view(), name="local_attachment"),
 ]

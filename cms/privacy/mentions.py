@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 logger = logging.getLogger(__name__)
 
-REDACTED = "[effacé]"
+REDACTED_PLACEHOLDER = "[effacé]"
 #: The maximum nesting of JSON that is parsed. JSON encoded inside a JSON string counts as several levels,
 #: because each such layer doubles the backslashes when it is serialised again.
 MAX_JSON_DEPTH, ENCODED_JSON_DEPTH_COST = 45, 12
@@ -42,18 +42,18 @@ ACCENTED_LETTERS, MAX_REGEX_LETTERS = (
     12,
 )
 #: The markup that may separate the words of a name: in rich text, one of them may be bold or a link.
-TAG = r"</?(?:a|b|i|em|strong|br)(?: [^<>]{0,200})?/?>"
-WORD_SEPARATOR = rf"(?:{TAG}|&nbsp;|&#x27;|&#39;|%20|[\W_])++"
+INLINE_TAG_PATTERN = r"</?(?:a|b|i|em|strong|br)(?: [^<>]{0,200})?/?>"
+WORD_SEPARATOR = rf"(?:{INLINE_TAG_PATTERN}|&nbsp;|&#x27;|&#39;|%20|[\W_])++"
 #: The markup that is kept when a name is redacted, since a match may start inside a tag and end outside it.
-MARKUP = rf'{TAG}|["<>]'
+MARKUP_PATTERN = rf'{INLINE_TAG_PATTERN}|["<>]'
 #: A shorter name is not searched for inside words, where it occurs by chance: "Li An" is in "reliant".
 MIN_EMBEDDED_NAME_LENGTH = 8
 #: How many parts of a compound last name are searched for separately. Each one adds a pattern, and a user
 #: could enter sixteen.
 MAX_LAST_NAME_PARTS = 4
 #: A JSON key written and read by the application. It is never redacted, even for somebody named "Last Name".
-FIELD_NAME = re.compile("[a-z_]+")
-SURROGATE = re.compile("[\ud800-\udfff]")
+FIELD_NAME_PATTERN = re.compile("[a-z_]+")
+SURROGATE_PATTERN = re.compile("[\ud800-\udfff]")
 
 
 class Mentions:
@@ -127,7 +127,9 @@ class Mentions:
     def redact_value(self, value: Any) -> Any:
         """Return a value with its mentions redacted, recursing into lists, dictionaries and JSON strings."""
         if isinstance(value, dict):
-            keys = [key if FIELD_NAME.fullmatch(str(key)) else self.redact_value(key) for key in value]
+            keys = [
+                key if FIELD_NAME_PATTERN.fullmatch(str(key)) else self.redact_value(key) for key in value
+            ]
             return dict(zip(keys, map(self.redact_value, value.values()), strict=True))
         if isinstance(value, list):
             return [self.redact_value(item) for item in value]
@@ -139,7 +141,11 @@ class Mentions:
     def _redact_text(self, text: str) -> str:
         pieces, position = [], 0
         for start, end in self.find_spans(text):
-            pieces += [text[position:start], REDACTED, *re.findall(MARKUP, text[start:end])]
+            pieces += [
+                text[position:start],
+                REDACTED_PLACEHOLDER,
+                *re.findall(MARKUP_PATTERN, text[start:end]),
+            ]
             position = end
         return "".join([*pieces, text[position:]])
 
@@ -277,7 +283,7 @@ def _is_safe_json(value: object, max_depth: int) -> bool:
     """Return whether a value has no lone surrogate and fits in a depth, counting JSON inside its strings."""
     if isinstance(value, str):
         parsed = _try_parse_json(value)
-        return not SURROGATE.search(value) and (
+        return not SURROGATE_PATTERN.search(value) and (
             parsed is None or _is_safe_json(parsed, max_depth - ENCODED_JSON_DEPTH_COST)
         )
     if not isinstance(value, (dict, list)):
@@ -294,7 +300,7 @@ def iter_strings(value: object) -> Iterator[str]:
         yield value
     elif isinstance(value, dict):
         for key, item in value.items():
-            if not FIELD_NAME.fullmatch(str(key)):
+            if not FIELD_NAME_PATTERN.fullmatch(str(key)):
                 yield from iter_strings(key)
             yield from iter_strings(item)
     elif isinstance(value, (list, tuple)):

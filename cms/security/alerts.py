@@ -10,7 +10,7 @@ from django.core.cache import cache
 from django.db.models import Q, QuerySet, Sum
 
 from cms.mail import services as outbox
-from cms.security.ip_networks import IPV6_SITE_PREFIX, get_ip_network
+from cms.security.ip_networks import IPV6_SITE_PREFIX_LENGTH, get_ip_network
 from cms.security.models import SecurityEvent
 
 if TYPE_CHECKING:
@@ -19,8 +19,8 @@ if TYPE_CHECKING:
 
 Kind = SecurityEvent.Kind
 
-HOUR = timedelta(hours=1)
-DAY = timedelta(days=1)
+ONE_HOUR = timedelta(hours=1)
+ONE_DAY = timedelta(days=1)
 FAILURE_KINDS = (Kind.ACCESS_REFUSED, Kind.LOCKED_OUT, Kind.FACTOR_REFUSED)
 #: The numbers of failures in an hour that can no longer be explained by a forgotten password.
 ACCOUNT_FAILURE_THRESHOLD, IP_FAILURE_THRESHOLD = 10, 100
@@ -45,7 +45,7 @@ def alert_if_burst(event: SecurityEvent) -> None:
 
 
 def alert_if_many_failures(event: SecurityEvent) -> None:
-    recent = SecurityEvent.objects.filter(kind__in=FAILURE_KINDS, created_at__gt=event.created_at - HOUR)
+    recent = SecurityEvent.objects.filter(kind__in=FAILURE_KINDS, created_at__gt=event.created_at - ONE_HOUR)
     # Anybody can sign up with any e-mail address, so an unverified account has nothing to protect.
     is_verified = event.user and event.user.emailaddress_set.filter(verified=True).exists()
     if is_verified and (number := recent.filter(user=event.user).count()) >= ACCOUNT_FAILURE_THRESHOLD:
@@ -54,7 +54,7 @@ def alert_if_many_failures(event: SecurityEvent) -> None:
         send_alert(
             "attack",
             event,
-            f"ip:{get_ip_network(event.ip, IPV6_SITE_PREFIX)}",
+            f"ip:{get_ip_network(event.ip, IPV6_SITE_PREFIX_LENGTH)}",
             {"number": number},
             notify_user=False,
         )
@@ -71,19 +71,19 @@ def count_from_network(events: QuerySet[SecurityEvent], ip: str) -> int:
     latest = (
         events.exclude(ip=None).order_by("-created_at").values_list("ip", flat=True)[:MAX_COMPARED_EVENTS]
     )
-    return [get_ip_network(other_ip, IPV6_SITE_PREFIX) for other_ip in latest].count(
-        get_ip_network(ip, IPV6_SITE_PREFIX)
+    return [get_ip_network(other_ip, IPV6_SITE_PREFIX_LENGTH) for other_ip in latest].count(
+        get_ip_network(ip, IPV6_SITE_PREFIX_LENGTH)
     )
 
 
 def alert_if_many_exports(event: SecurityEvent) -> None:
     exports = SecurityEvent.objects.filter(kind=Kind.EXPORTED, user=event.user).order_by()
-    last_day = exports.filter(created_at__gt=event.created_at - DAY)
+    last_day = exports.filter(created_at__gt=event.created_at - ONE_DAY)
     people = last_day.aggregate(people=Sum("person_count"))["people"]
     if people < EXPORT_THRESHOLD:
         return
     earlier = exports.filter(
-        created_at__lte=event.created_at - DAY, created_at__gt=event.created_at - BASELINE_PERIOD
+        created_at__lte=event.created_at - ONE_DAY, created_at__gt=event.created_at - BASELINE_PERIOD
     )
     # Only reported volumes raise the baseline. Otherwise a user could export slightly more each day
     # unnoticed.
@@ -104,7 +104,7 @@ def send_alert(
     Args:
         notify_user: Also e-mail the owner of the account that the event concerns.
     """
-    if not cache.add(f"security-alert:{throttle_key}", True, HOUR.total_seconds()):
+    if not cache.add(f"security-alert:{throttle_key}", True, ONE_HOUR.total_seconds()):
         return False
     emails = set(get_alert_recipients().values_list("email", flat=True))
     if notify_user:

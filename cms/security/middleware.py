@@ -44,10 +44,10 @@ class HeadMiddleware(MiddlewareMixin):
 
 
 class MalformedRequestMiddleware(MiddlewareMixin):
-    """Answer 400 to a malformed request before any view runs."""
+    """Middleware that returns HTTP 400, before the view runs, for a bad charset, query or Accept header."""
 
     def process_request(self, request):
-        """Accept UTF-8 only.
+        """Reject a request whose Content-Type header declares a charset other than UTF-8.
 
         Django decodes the query string in the charset that the client names, so the page cache would store
         the wrong page for that URL.
@@ -56,9 +56,10 @@ class MalformedRequestMiddleware(MiddlewareMixin):
             raise BadRequest("The charset is not UTF-8.")
 
     def process_view(self, request, *view):
-        """Parse the query string and the Accept header now.
+        """Reject a request whose query string or Accept header cannot be parsed.
 
-        Django parses them on first use, which could stop a view between a change and its security e-mail.
+        Django only parses them when they are first read. Without this early check, the error could be raised
+        in the middle of a view: after it has changed an account, but before it has sent the security alert.
         """
         try:
             _ = request.GET, request.accepted_types

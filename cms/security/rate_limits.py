@@ -5,7 +5,7 @@ from allauth.core import ratelimit
 from django.http import HttpRequest, HttpResponse
 from django.utils.crypto import salted_hmac
 
-from cms.security.ip_networks import IPV6_SITE_PREFIX, get_ip_network
+from cms.security.ip_networks import IPV6_SITE_PREFIX_LENGTH, get_ip_network
 
 
 def is_rate_limited(
@@ -30,7 +30,7 @@ def is_rate_limited(
 
 def get_ip_key(request: HttpRequest) -> str:
     """Return a keyed hash of the client's IP address, or IPv6 network, to keep it out of the cache."""
-    network = get_ip_network(get_adapter().get_client_ip(request), IPV6_SITE_PREFIX)
+    network = get_ip_network(get_adapter().get_client_ip(request), IPV6_SITE_PREFIX_LENGTH)
     return salted_hmac("cms.security.rate_limits", network, algorithm="sha256").hexdigest()
 
 

@@ -41,27 +41,31 @@ TOKEN_PATH_PREFIXES = (
     "votre-annee",
 )
 #: A URL may be percent-encoded inside another one: /compte/login/?next=%2Fseances%2F…
-SLASH = "(?:/|%(?:25)*2F)"
+SLASH_PATTERN = "(?:/|%(?:25)*2F)"
 #: Both Python and nginx use this pattern, ignoring case.
-TOKEN_PREFIX_PATTERN = f"{SLASH}(?:{'|'.join(TOKEN_PATH_PREFIXES).replace('/', SLASH)}){SLASH}"
+TOKEN_PREFIX_PATTERN = (
+    f"{SLASH_PATTERN}(?:{'|'.join(TOKEN_PATH_PREFIXES).replace('/', SLASH_PATTERN)}){SLASH_PATTERN}"
+)
 
-_TOKEN_PATH = re.compile(f"{TOKEN_PREFIX_PATTERN}.", re.IGNORECASE)
+_TOKEN_PATH_PATTERN = re.compile(f"{TOKEN_PREFIX_PATTERN}.", re.IGNORECASE)
 _URL_DELIMITERS = r"\s\"'<>"
 #: A mail client that wraps a link may insert a space or a quote before or inside its token.
-_PREFIX_AND_TOKEN = re.compile(
+_PREFIX_AND_TOKEN_PATTERN = re.compile(
     rf"({TOKEN_PREFIX_PATTERN})(?:[^{_URL_DELIMITERS}]|[{_URL_DELIMITERS}]{{1,3}}(?=[\w:-]{{20}}))+",
     re.IGNORECASE,
 )
-_SIGNATURE = re.compile(r":[\w-]{43}(?![\w-])")
+_SIGNATURE_PATTERN = re.compile(r":[\w-]{43}(?![\w-])")
 #: Every Fernet token starts with this prefix.
-_ENCRYPTED = re.compile(r"gAAAAA[\w=-]{20,}")
+_FERNET_TOKEN_PATTERN = re.compile(r"gAAAAA[\w=-]{20,}")
 
 
 def is_token_path(path: str) -> bool:
     """Return whether a URL path contains a secret token."""
-    return _TOKEN_PATH.match(path) is not None
+    return _TOKEN_PATH_PATTERN.match(path) is not None
 
 
 def redact_tokens(text: str) -> str:
     """Replace with "***" the rest of each token URL in a text, and any signature or Fernet token."""
-    return _SIGNATURE.sub(":***", _ENCRYPTED.sub("***", _PREFIX_AND_TOKEN.sub(r"\1***", text)))
+    return _SIGNATURE_PATTERN.sub(
+        ":***", _FERNET_TOKEN_PATTERN.sub("***", _PREFIX_AND_TOKEN_PATTERN.sub(r"\1***", text))
+    )

@@ -5,7 +5,7 @@ A limit is by account or by personal link wherever there is one. A limit by IP a
 300 people who share a hospital's address and all do the same thing at once (`make bench-crowd`).
 """
 
-ALLAUTH_RATE_LIMIT_IPV6_PREFIX = 48  # The same as cms.security.ip_networks.IPV6_SITE_PREFIX.
+ALLAUTH_RATE_LIMIT_IPV6_PREFIX = 48  # The same as cms.security.ip_networks.IPV6_SITE_PREFIX_LENGTH.
 MFA_RATE_LIMITS = {"webauthn_login": "1000/m/ip"}
 
 ACCOUNT_RATE_LIMITS = {

@@ -11,7 +11,7 @@ from cms.core.cleaners import fold_text, normalize_text
 from cms.site.pages.audiences import Audience
 from cms.site.pages.navigation import filter_public_pages
 from knowledge.drugs.models.drugs import Drug
-from knowledge.facets import Facets
+from knowledge.facets import FacetedFilter
 
 if TYPE_CHECKING:
     from knowledge.drugs.models.drug_sheets import DrugSheetPage, DrugSheetQuerySet
@@ -22,7 +22,7 @@ AUDIENCE_LABELS = {"patients": Audience.PATIENTS.label, "professionals": Audienc
 
 
 @dataclass
-class Row:
+class DrugSearchRow:
     """The searchable values of a drug.
 
     Attributes:
@@ -44,7 +44,7 @@ class DrugSearch:
         self.text = normalize_text(query.get("q", ""))[:100]
         rows, self._localisations = _load_rows(sheets)
         words = fold_text(self.text).split()
-        self._facets = Facets(
+        self._facets = FacetedFilter(
             [row for row in rows if all(word in row.search_text for word in words)],
             {
                 ROUTE: lambda row: (row.route,),
@@ -96,7 +96,7 @@ class DrugSearch:
         return [(by_drug[drug_id][0].drug, by_drug[drug_id]) for drug_id in drug_ids if drug_id in by_drug]
 
 
-def _load_rows(sheets: DrugSheetQuerySet) -> tuple[list[Row], dict[str, str]]:
+def _load_rows(sheets: DrugSheetQuerySet) -> tuple[list[DrugSearchRow], dict[str, str]]:
     """Return the drugs that have a public sheet, sorted by name, and their cancer sites as {slug: name}."""
     public_sheets = filter_public_pages(sheets).filter(drug__isnull=False)
     rows = {}
@@ -104,7 +104,7 @@ def _load_rows(sheets: DrugSheetQuerySet) -> tuple[list[Row], dict[str, str]]:
     for drug_id, text, route, variant in public_sheets.order_by("drug__search_text", "drug").values_list(
         *columns
     ):
-        rows.setdefault(drug_id, Row(drug_id, text, route)).audiences.add(variant)
+        rows.setdefault(drug_id, DrugSearchRow(drug_id, text, route)).audiences.add(variant)
     drug_localisations = Drug.localisations.through.objects.filter(
         drug__in=public_sheets.order_by().values("drug")
     )

@@ -44,7 +44,7 @@ class Version:
 
 
 NULL_DATE = Cast(Value(None), DateField())
-EMPTY = Value("", output_field=CharField())
+EMPTY_TEXT = Value("", output_field=CharField())
 
 
 def _as_text(name: str) -> Cast:
@@ -58,14 +58,18 @@ def _union_branch(rows, kind, order, first, last, code, note, more, day):
     )
 
 
-def for_current_version(
+def load_current_version_credits(
     page: GuidelinePage, number: int, group_id: int | None
 ) -> tuple[list[Author], list[Review], list[Version], GroupsPage | None]:
-    """Return the authors, reviews, versions and working groups page to show with the current version.
+    """Load who wrote and who reviewed the current version of a guideline, in one query.
 
     Args:
         number: The number of the current version.
         group_id: The working group that wrote the guideline.
+
+    Returns:
+        The authors; the reviews of this version that were answered; all versions, newest first; and the
+        public page that presents the working group, or None.
     """
     author_rows = _union_branch(
         GuidelineAuthor.objects.filter(page=page.pk),
@@ -81,10 +85,12 @@ def for_current_version(
     return _run_union_query(page, number, group_id, author_rows)[:4]
 
 
-def for_earlier_version(
+def load_earlier_version_credits(
     page: GuidelinePage, number: int, text: GuidelinePage
 ) -> tuple[list[Author], list[Review], list[Version], GroupsPage | None]:
-    """Return the same as for_current_version() for an earlier version.
+    """Load who wrote and who reviewed an earlier version of a guideline.
+
+    The result has the same shape as that of load_current_version_credits().
 
     Args:
         text: The page as it was in that version. The authors are read from it, because their rows may no
@@ -93,28 +99,44 @@ def for_earlier_version(
     author_rows = list(text.authors.all())
     people = apps.get_model("people.Person").objects.filter(pk__in={row.person_id for row in author_rows})
     person_rows = _union_branch(
-        people, "person", "pk", _as_text("first_name"), _as_text("last_name"), EMPTY, EMPTY, EMPTY, NULL_DATE
+        people,
+        "person",
+        "pk",
+        _as_text("first_name"),
+        _as_text("last_name"),
+        EMPTY_TEXT,
+        EMPTY_TEXT,
+        EMPTY_TEXT,
+        NULL_DATE,
     )
     _, reviews, versions, groups_page, names = _run_union_query(page, number, text.group_id, person_rows)
     return _build_authors(author_rows, names), reviews, versions, groups_page
 
 
-def _run_union_query(page, number, group, signed):
-    """Return (authors, reviews, versions, GroupsPage or None, {person id: name}) from a single query."""
+def _run_union_query(page, number, group, author_rows):
+    """Load the authors, reviews, versions and working group page of a guideline with one SQL UNION.
+
+    Args:
+        author_rows: The branch of the UNION that selects the authors, or only their names.
+
+    Returns:
+        (authors, reviews, versions, GroupsPage or None, {person id: name}).
+    """
     answered_reviews = GuidelineReview.objects.filter(page=page.pk, version=number).exclude(answered_on=None)
     rows = _union_branch(
         answered_reviews,
         "review", "pk", _as_text("person__first_name"), _as_text("person__last_name"), _as_text("stage"),
-        _as_text("answer"), EMPTY, Cast("answered_on", DateField()),
+        _as_text("answer"), EMPTY_TEXT, Cast("answered_on", DateField()),
     ).union(
-        signed,
+        author_rows,
         _union_branch(
             GuidelineVersion.objects.filter(page=page.pk),
-            "version", "number", EMPTY, EMPTY, EMPTY, EMPTY, EMPTY, Cast("validated_on", DateField()),
+            "version", "number", EMPTY_TEXT, EMPTY_TEXT, EMPTY_TEXT, EMPTY_TEXT, EMPTY_TEXT,
+            Cast("validated_on", DateField()),
         ),
         _union_branch(
             public_pages.get_pages_showing_group(group),
-            "groups", "pk", _as_text("url_path"), EMPTY, EMPTY, EMPTY, EMPTY, NULL_DATE,
+            "groups", "pk", _as_text("url_path"), EMPTY_TEXT, EMPTY_TEXT, EMPTY_TEXT, EMPTY_TEXT, NULL_DATE,
         ),
         all=True,
     ).order_by()  # fmt: skip
@@ -134,7 +156,7 @@ def _run_union_query(page, number, group, signed):
     return authors, reviews, versions[::-1], groups_page, names
 
 
-def for_draft(text: GuidelinePage) -> list[Author]:
+def load_draft_authors(text: GuidelinePage) -> list[Author]:
     """Return the authors of an unpublished draft."""
     rows = list(text.authors.all())
     people = apps.get_model("people.Person").objects.in_bulk({row.person_id for row in rows})

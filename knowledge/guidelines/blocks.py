@@ -86,10 +86,10 @@ class AttachmentBlock(blocks.StructBlock):
         icon = "doc-full"
 
 
-SOURCES = [("source", SourceBlock())]
-SITUATIONS = [("situation", SituationBlock())]
-TREES = [("tree", DecisionTreeBlock())]
-CRITERIA = [("criterion", CriterionBlock())]
-ATTACHMENTS = [("document", AttachmentBlock())]
+SOURCE_BLOCKS = [("source", SourceBlock())]
+SITUATION_BLOCKS = [("situation", SituationBlock())]
+DECISION_TREE_BLOCKS = [("tree", DecisionTreeBlock())]
+CRITERION_BLOCKS = [("criterion", CriterionBlock())]
+ATTACHMENT_BLOCKS = [("document", AttachmentBlock())]
 #: The rich text features of the fields that accompany the recommendations.
 TEXT_FEATURES = [*INLINE_FEATURES, "ul", "ol"]

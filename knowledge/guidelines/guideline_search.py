@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from cms.site.pages.audiences import Audience
 from cms.site.pages.navigation import filter_public_pages
-from knowledge.facets import Choice, Facet
+from knowledge.facets import Facet, FacetChoice
 from knowledge.guidelines.rules import PublicStatus
 
 if TYPE_CHECKING:
@@ -86,7 +86,7 @@ def build_facets(rows: list[GuidelinePage], filters: dict[str, str]) -> list[Fac
                 counts[value] = counts.get(value, 0) + 1
         chosen = filters.get(name, "")
         choices = [
-            Choice(value, text, counts.get(value, 0), value == chosen) for value, text in labels.items()
+            FacetChoice(value, text, counts.get(value, 0), value == chosen) for value, text in labels.items()
         ]
         if name in ("theme",):
             choices.sort(key=lambda choice: choice.label)

@@ -67,7 +67,7 @@ class FeedbackView(VisitorFormView):
         feedback.record_feedback(page=self.page, version=self.lifecycle.current_version.number, **values)
 
 
-class SentView(FeedbackView):
+class FeedbackSentView(FeedbackView):
     http_method_names = ["get", "head"]
     sent = True
 
@@ -76,7 +76,7 @@ class SentView(FeedbackView):
 
 MAX_COMMENT_LENGTH = 5000
 Answer = GuidelineReview.Answer
-CHOICES = [
+REVIEW_ANSWER_CHOICES = [
     (Answer.FAVOURABLE, "Oui, tel quel (favorable)"),
     (Answer.REMARKS, "Oui, avec les remarques ci-dessous (favorable)"),
     (Answer.UNFAVOURABLE, "Non, il doit être repris (défavorable)"),
@@ -86,7 +86,7 @@ CHOICES = [
 class ReviewerForm(forms.Form):
     answer = forms.ChoiceField(
         label="Ce texte peut-il être validé ?",
-        choices=CHOICES,
+        choices=REVIEW_ANSWER_CHOICES,
         widget=forms.RadioSelect,
         error_messages={"required": "Choisissez un avis.", "invalid_choice": "Choisissez l’un des avis."},
     )
@@ -110,7 +110,7 @@ class ReviewerForm(forms.Form):
         return data
 
 
-class ReviewingView(PersonalLinkMixin, TemplateView):
+class ReviewGuidelineView(PersonalLinkMixin, TemplateView):
     """The page where a reviewer reads the submitted text and answers.
 
     A GET request records nothing. The link is personal and expires when the review ends.

@@ -31,7 +31,7 @@ TREE_SPECS = (TREE_SPEC, FULL_TREE_SPEC)
 
 
 @dataclass(frozen=True)
-class Tree:
+class DecisionTree:
     title: str
     text: object
     rendition: object = None
@@ -46,7 +46,7 @@ class Attachment:
 
 
 @dataclass(frozen=True)
-class People:
+class AuthorsAndReviewers:
     """The authors and reviewers of a text."""
 
     authors: list
@@ -85,7 +85,7 @@ class DisplayedText:
     latest: object = None
     withdrawn_on: object = None
     withdrawal_reason: str = ""
-    people: People | None = None
+    people: AuthorsAndReviewers | None = None
     cases: list = field(default_factory=list)
     trees: list = field(default_factory=list)
     attachments: list = field(default_factory=list)
@@ -124,16 +124,18 @@ def page_context(page: GuidelinePage, *, preview: bool = False) -> dict[str, Dis
     """Return the template context of the published page, or of a previewed draft."""
     lifecycle = get_guideline_status(page)
     if preview or lifecycle is None or not lifecycle.is_published:
-        people = People(authors_and_reviewers.for_draft(page), [])
+        people = AuthorsAndReviewers(authors_and_reviewers.load_draft_authors(page), [])
         groups_page = public_pages.get_pages_showing_group(page.group_id).first()
         return {
             "displayed": DisplayedText(
                 text=page, people=people, groups_page=groups_page, **load_stream_fields(page)
             )
         }
-    details = authors_and_reviewers.for_current_version(page, lifecycle.current_version.number, page.group_id)
+    details = authors_and_reviewers.load_current_version_credits(
+        page, lifecycle.current_version.number, page.group_id
+    )
     authors, reviews, versions, groups_page = details
-    people = People(authors, reviews)
+    people = AuthorsAndReviewers(authors, reviews)
     return {
         "displayed": _build_displayed_text(
             page, lifecycle, lifecycle.current_version, people, versions, groups_page
@@ -147,10 +149,10 @@ def version_context(
     """Return the template context of an earlier version, which has its own URL."""
     version.page = page
     text = version.as_page()
-    authors, reviews, versions, groups_page = authors_and_reviewers.for_earlier_version(
+    authors, reviews, versions, groups_page = authors_and_reviewers.load_earlier_version_credits(
         page, version.number, text
     )
-    people = People(authors, reviews)
+    people = AuthorsAndReviewers(authors, reviews)
     return {"displayed": _build_displayed_text(text, lifecycle, version, people, versions, groups_page)}
 
 
@@ -187,7 +189,7 @@ def group_situations(text: GuidelinePage) -> list[tuple[CaseClass, list[StructVa
     return [(case_class, situations) for case_class, situations in grouped if situations]
 
 
-def get_decision_trees(text: GuidelinePage) -> list[Tree]:
+def get_decision_trees(text: GuidelinePage) -> list[DecisionTree]:
     """Return the decision trees, loading the existing renditions of all their images in one query.
 
     It reads the raw StreamField data, because the field would query the images and then their renditions.
@@ -205,7 +207,7 @@ def get_decision_trees(text: GuidelinePage) -> list[Tree]:
         for image in images.objects.filter(pk__in=missing):
             renditions |= {(image.pk, spec): image.get_rendition(spec) for spec in TREE_SPECS}
     return [
-        Tree(
+        DecisionTree(
             tree["title"],
             RichText(tree["text"] or ""),
             *(renditions.get((tree["image"], spec)) for spec in TREE_SPECS),

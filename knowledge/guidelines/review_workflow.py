@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from wagtail.models import WorkflowState
 
 
-def connect() -> None:
+def connect_signals() -> None:
     """Connect the workflow signal receivers, once at Django startup."""
     task_approved.connect(on_task_approved, dispatch_uid="knowledge.review_passed")
     task_rejected.connect(on_task_rejected, dispatch_uid="knowledge.review_stopped")

@@ -14,7 +14,7 @@ from django.db.models import TextChoices
 # Requirements that a guideline must meet before it can be validated (circulaire 2007/357).
 
 
-class Requirement(StrEnum):
+class ValidationRequirement(StrEnum):
     """A requirement that a guideline must meet before it can be validated."""
 
     LOCALISATION = "localisation"
@@ -37,7 +37,7 @@ class UnmetRequirement:
         subject: The title of the decision tree or the name of the author concerned, if any.
     """
 
-    requirement: Requirement
+    requirement: ValidationRequirement
     subject: str = ""
 
 
@@ -77,24 +77,26 @@ def get_unmet_requirements(content: ContentSummary) -> list[UnmetRequirement]:
     """Return the unmet requirements in page order. An empty list means the guideline can be validated."""
     unmet = []
     if not (content.localisation or content.procedure):
-        unmet.append(UnmetRequirement(Requirement.LOCALISATION))
+        unmet.append(UnmetRequirement(ValidationRequirement.LOCALISATION))
     if not content.derivation:
-        unmet.append(UnmetRequirement(Requirement.DERIVATION))
+        unmet.append(UnmetRequirement(ValidationRequirement.DERIVATION))
     elif content.derivation in DERIVATIONS_WITH_SOURCE and not content.source_text:
-        unmet.append(UnmetRequirement(Requirement.SOURCE_TEXT))
+        unmet.append(UnmetRequirement(ValidationRequirement.SOURCE_TEXT))
     if not content.text:
-        unmet.append(UnmetRequirement(Requirement.TEXT))
+        unmet.append(UnmetRequirement(ValidationRequirement.TEXT))
     unmet += [
-        UnmetRequirement(Requirement.TREE_TEXT, title) for title, text in content.trees if not text.strip()
+        UnmetRequirement(ValidationRequirement.TREE_TEXT, title)
+        for title, text in content.trees
+        if not text.strip()
     ]
     if not (COMPULSORY_LEVELS & set(content.levels) or content.procedure):
-        unmet.append(UnmetRequirement(Requirement.SOURCE))
+        unmet.append(UnmetRequirement(ValidationRequirement.SOURCE))
     if not content.method:
-        unmet.append(UnmetRequirement(Requirement.METHOD))
+        unmet.append(UnmetRequirement(ValidationRequirement.METHOD))
     if not content.declarations:
-        unmet.append(UnmetRequirement(Requirement.AUTHORS))
+        unmet.append(UnmetRequirement(ValidationRequirement.AUTHORS))
     return unmet + [
-        UnmetRequirement(Requirement.DECLARATION, name)
+        UnmetRequirement(ValidationRequirement.DECLARATION, name)
         for name, status in content.declarations
         if status not in VALID_DECLARATION_STATUSES
     ]
@@ -201,7 +203,7 @@ def get_public_status(
 # Representation of both hospitals and private practice among the authors (circulaire 2007/357).
 
 
-class Practice(StrEnum):
+class PracticeSetting(StrEnum):
     HOSPITAL = "hospital"
     PRIVATE = "private"
 
@@ -211,25 +213,25 @@ SELF_EMPLOYED = "L"
 #: The practice implied by a facility's sector. Non-profit hospitals (Espic) count with public hospitals, as
 #: they do in a guideline's list of authors.
 PRACTICE_BY_SECTOR = {
-    "public": Practice.HOSPITAL,
-    "non_profit": Practice.HOSPITAL,
-    "private": Practice.PRIVATE,
+    "public": PracticeSetting.HOSPITAL,
+    "non_profit": PracticeSetting.HOSPITAL,
+    "private": PracticeSetting.PRIVATE,
 }
 #: The practice implied by an organisation type code, used when the sector is unknown.
 PRACTICE_BY_ORGANISATION_TYPE = {
-    "chu": Practice.HOSPITAL,
-    "clcc": Practice.HOSPITAL,
-    "ch": Practice.HOSPITAL,
-    "hopital-proximite": Practice.HOSPITAL,
-    "hopital-militaire": Practice.HOSPITAL,
-    "espic": Practice.HOSPITAL,
-    "clinique": Practice.PRIVATE,
-    "radiotherapie": Practice.PRIVATE,
-    "association-professionnels": Practice.PRIVATE,
-    "urps-medecins": Practice.PRIVATE,
-    "urps-pharmaciens": Practice.PRIVATE,
-    "urps-infirmiers": Practice.PRIVATE,
-    "urps-autres": Practice.PRIVATE,
+    "chu": PracticeSetting.HOSPITAL,
+    "clcc": PracticeSetting.HOSPITAL,
+    "ch": PracticeSetting.HOSPITAL,
+    "hopital-proximite": PracticeSetting.HOSPITAL,
+    "hopital-militaire": PracticeSetting.HOSPITAL,
+    "espic": PracticeSetting.HOSPITAL,
+    "clinique": PracticeSetting.PRIVATE,
+    "radiotherapie": PracticeSetting.PRIVATE,
+    "association-professionnels": PracticeSetting.PRIVATE,
+    "urps-medecins": PracticeSetting.PRIVATE,
+    "urps-pharmaciens": PracticeSetting.PRIVATE,
+    "urps-infirmiers": PracticeSetting.PRIVATE,
+    "urps-autres": PracticeSetting.PRIVATE,
 }
 
 
@@ -248,10 +250,10 @@ class Workplace:
     type: str = ""
 
     @property
-    def practice(self) -> Practice | None:
+    def practice(self) -> PracticeSetting | None:
         """Return the practice that this workplace implies, or None if it is unknown."""
         if self.mode == SELF_EMPLOYED:
-            return Practice.PRIVATE
+            return PracticeSetting.PRIVATE
         return PRACTICE_BY_SECTOR.get(self.sector) or PRACTICE_BY_ORGANISATION_TYPE.get(self.type)
 
 
@@ -268,18 +270,20 @@ class Author:
     workplaces: tuple[Workplace, ...] = ()
 
     @property
-    def represented_practices(self) -> set[Practice]:
+    def represented_practices(self) -> set[PracticeSetting]:
         """Return the practices implied by the workplaces, or else the one entered in the guideline."""
         known = {post.practice for post in self.workplaces if post.practice}
         return known or (
-            {Practice(self.entered_practice)} if self.entered_practice in set(Practice) else set()
+            {PracticeSetting(self.entered_practice)}
+            if self.entered_practice in set(PracticeSetting)
+            else set()
         )
 
 
-def get_missing_practices(authors: Sequence[Author]) -> list[Practice]:
+def get_missing_practices(authors: Sequence[Author]) -> list[PracticeSetting]:
     """Return the practices that no author represents, hospital first, or [] if there are no authors."""
     represented = set().union(*(author.represented_practices for author in authors))
-    return [practice for practice in Practice if practice not in represented] if authors else []
+    return [practice for practice in PracticeSetting if practice not in represented] if authors else []
 
 
 # Review dates and reminders. A guideline is revised at least every two years (circulaire 2007/357).
@@ -287,7 +291,7 @@ def get_missing_practices(authors: Sequence[Author]) -> list[Practice]:
 #: The circulaire says « en tout état de cause, tous les deux ans ».
 MAX_REVIEW_INTERVAL_MONTHS = 24
 #: Offsets of the reminders from the review date, keyed by the number of months before it.
-REMINDERS = {months: relativedelta(months=-months) for months in (6, 3, 1)}
+REMINDER_OFFSETS = {months: relativedelta(months=-months) for months in (6, 3, 1)}
 
 
 def get_latest_review_date(validated_on: date) -> date:

@@ -9,7 +9,7 @@ from cms.site.pages.api import rights
 from knowledge.models import Resource
 
 
-def get_rights_by_document(document_ids: Iterable[int], network: str) -> dict[int, rights.Rights]:
+def get_rights_by_document(document_ids: Iterable[int], network: str) -> dict[int, rights.ReuseTerms]:
     """Return the credit and licence of each document that has a Resource, by document ID, in one query.
 
     The site's licence is the default only for documents published by the network itself. Other documents have
@@ -18,7 +18,7 @@ def get_rights_by_document(document_ids: Iterable[int], network: str) -> dict[in
     resources = Resource.objects.filter(document__in=document_ids)
     rows = resources.values_list("document", "publisher", "co_publishers", "licence")
     return {
-        document_id: rights.Rights(
+        document_id: rights.ReuseTerms(
             credit=", ".join(name for name in (publisher, co_publishers) if name),
             licence=licence or (settings.CONTENT_LICENCE if publisher == network else ""),
         )

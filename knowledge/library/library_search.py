@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from cms.core.cleaners import fold_text, normalize_text
 from cms.site.pages.audiences import Audience
-from knowledge.facets import Facets
+from knowledge.facets import FacetedFilter
 from knowledge.library.models.resources import Resource
 
 KIND, THEME, PUBLIC, PUBLISHER = "nature", "theme", "public", "editeur"
@@ -42,7 +42,7 @@ class LibrarySearch:
         rows, self._themes = _load_search_rows()
         self._rows = {row.pk: row for row in rows}
         words = fold_text(self.text).split()
-        self._facets = Facets(
+        self._facets = FacetedFilter(
             [row for row in rows if all(word in row.text for word in words)],
             {
                 KIND: lambda row: (row.kind,),

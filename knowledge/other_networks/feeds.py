@@ -10,15 +10,23 @@ from django.utils import timezone
 from feedparser.encodings import convert_to_utf8
 
 from knowledge.other_networks.html_cleaning import parse_html
-from knowledge.other_networks.items import Item, make_summary, parse_iso_date, resolve_http_url, to_plain_line
+from knowledge.other_networks.items import (
+    FetchedItem,
+    make_summary,
+    parse_iso_date,
+    resolve_http_url,
+    to_plain_line,
+)
 
 MAX_FEED_ITEMS = 50
 #: An entity or a long namespace is copied each time it is used, so a small document could fill the memory.
-EXPANDING_XML = re.compile(rb"""<!ENTITY|xmlns[^\s=]{0,120}+([^\s=]|\s*+=\s*+("[^"]{121}|'[^']{121}))""")
+EXPANDING_XML_PATTERN = re.compile(
+    rb"""<!ENTITY|xmlns[^\s=]{0,120}+([^\s=]|\s*+=\s*+("[^"]{121}|'[^']{121}))"""
+)
 FEED_TYPES = ("application/rss+xml", "application/atom+xml", "application/feed+json")
 
 
-def parse_feed(content: bytes, base_url: str) -> list[Item] | None:
+def parse_feed(content: bytes, base_url: str) -> list[FetchedItem] | None:
     """Return the items of a feed that have a URL and a title, or None if the content is not a feed."""
     entries = _parse_json_entries(content)
     if entries is None:
@@ -26,7 +34,7 @@ def parse_feed(content: bytes, base_url: str) -> list[Item] | None:
     if entries is None:
         return None
     items = [
-        Item(
+        FetchedItem(
             url=resolve_http_url(base_url, link),
             title=to_plain_line(title),
             summary=make_summary(text),
@@ -69,7 +77,7 @@ def _parse_xml_entries(content: bytes) -> list[tuple] | None:
     """Return [(link, title, text, date)] for an RSS or Atom feed, even malformed, and None otherwise."""
     try:
         content = convert_to_utf8({}, content.lstrip(), {})
-        if EXPANDING_XML.search(content):
+        if EXPANDING_XML_PATTERN.search(content):
             return None
         # Given bytes, feedparser would first try them as a file name. The HTML needs no sanitising because
         # only its plain text is kept.

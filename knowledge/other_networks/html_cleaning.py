@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 #: The tags that the rich text editor produces in a paragraph block.
 ALLOWED_TAGS = {"a", "p", "br", "h2", "h3", "b", "strong", "i", "em", "ol", "ul", "li", "sup", "sub"}
-HIDING_STYLE = re.compile(r"line-through|display: ?none", re.IGNORECASE)
+HIDING_STYLE_PATTERN = re.compile(r"line-through|display: ?none", re.IGNORECASE)
 #: Longer output is discarded. It can far exceed the input, because each link is expanded to an absolute URL.
 MAX_HTML_LENGTH = 500_000
 
@@ -65,7 +65,7 @@ def sanitize_imported_html(text: str, base_url: str) -> str:
 
 def _is_shown(element) -> bool:
     """Return whether an element's text is meant to be read: it is not code, struck out or hidden."""
-    is_hidden = element.get("hidden") is not None or HIDING_STYLE.search(element.get("style", ""))
+    is_hidden = element.get("hidden") is not None or HIDING_STYLE_PATTERN.search(element.get("style", ""))
     return element.tag not in {"script", "style", *STRUCK_TAGS} and not is_hidden
 
 

@@ -1,4 +1,4 @@
-"""The `Item` fetched from another site, and helpers that normalise its untrusted values."""
+"""The `FetchedItem` fetched from another site, and helpers that normalise its untrusted values."""
 
 import re
 from dataclasses import dataclass
@@ -19,7 +19,7 @@ ISO_DATE_PATTERN = re.compile(r"\d{4}-\d\d-\d\d")
 
 
 @dataclass(frozen=True)
-class Item:
+class FetchedItem:
     """A publication fetched from another site and not yet saved as a SharedItem.
 
     Attributes:

@@ -4,7 +4,13 @@ import json
 from html import escape
 from typing import Any
 
-from knowledge.other_networks.items import Item, make_summary, parse_iso_date, resolve_http_url, to_plain_line
+from knowledge.other_networks.items import (
+    FetchedItem,
+    make_summary,
+    parse_iso_date,
+    resolve_http_url,
+    to_plain_line,
+)
 from knowledge.other_networks.models import SharedItem
 
 Kind = SharedItem.Kind
@@ -22,7 +28,7 @@ LISTING_QUERIES = {
     Kind.DOCUMENT: ("documents/?order=-id", API_PAGE_SIZE),
 }
 #: Warnings for the guideline states in which a guideline must not be imported.
-WARNINGS = {
+WARNING_BY_STATE = {
     "withdrawn": "Ce réseau a retiré ce référentiel.",
     "overdue": "Ce référentiel aurait dû être révisé.",
 }
@@ -37,7 +43,7 @@ def get_listing_urls(kind: SharedItem.Kind) -> list[str]:
     ]
 
 
-def parse_api_response(kind: SharedItem.Kind, content: bytes, base_url: str) -> list[Item] | None:
+def parse_api_response(kind: SharedItem.Kind, content: bytes, base_url: str) -> list[FetchedItem] | None:
     """Return the items in a response body, or None if it is not a Maillage API response."""
     try:
         entries = json.loads(content)["items"][:API_PAGE_SIZE]
@@ -46,9 +52,9 @@ def parse_api_response(kind: SharedItem.Kind, content: bytes, base_url: str) -> 
         return None
 
 
-def _parse_item(kind: SharedItem.Kind, entry: dict, base_url: str) -> Item:
+def _parse_item(kind: SharedItem.Kind, entry: dict, base_url: str) -> FetchedItem:
     meta = entry["meta"]
-    return Item(
+    return FetchedItem(
         url=resolve_http_url(base_url, meta.get("html_url") or meta.get("download_url")),
         title=to_plain_line(entry["title"]),
         kind=kind,
@@ -59,7 +65,7 @@ def _parse_item(kind: SharedItem.Kind, entry: dict, base_url: str) -> Item:
         ),
         credit=to_plain_line(meta.get("credit")),
         licence=to_plain_line(meta.get("licence")),
-        warning=WARNINGS.get(entry.get("state"), ""),
+        warning=WARNING_BY_STATE.get(entry.get("state"), ""),
     )
 
 

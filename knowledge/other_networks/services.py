@@ -25,7 +25,7 @@ from knowledge.other_networks.models import OtherNetwork, SharedItem
 
 if TYPE_CHECKING:
     from association.people.models import User
-    from knowledge.other_networks.items import Item
+    from knowledge.other_networks.items import FetchedItem
 
 
 # Fetching the sites of the followed networks. Only the background worker does this.
@@ -73,7 +73,7 @@ def fetch_network(network: OtherNetwork) -> None:
     row.update(read_at=now, last_error="")
 
 
-def fetch_items(url: str) -> list[Item]:
+def fetch_items(url: str) -> list[FetchedItem]:
     """Return a site's items, trying the URL as a feed, then the Maillage API, then a declared feed.
 
     Raises:
@@ -91,7 +91,7 @@ def fetch_items(url: str) -> list[Item]:
     return items
 
 
-def _fetch_from_api(url: str) -> list[Item] | None:
+def _fetch_from_api(url: str) -> list[FetchedItem] | None:
     """Return all the items of another Maillage site, or None if the site does not have this API."""
     try:
         news = _fetch_api_listing(Kind.NEWS, url)
@@ -100,7 +100,7 @@ def _fetch_from_api(url: str) -> list[Item] | None:
     return [*news, *_fetch_api_listing(Kind.GUIDELINE, url), *_fetch_api_listing(Kind.DOCUMENT, url)]
 
 
-def _fetch_api_listing(kind: SharedItem.Kind, url: str) -> list[Item]:
+def _fetch_api_listing(kind: SharedItem.Kind, url: str) -> list[FetchedItem]:
     items = []
     for listing_url in maillage_api.get_listing_urls(kind):
         _, content = external_links.fetch_content(urljoin(url, listing_url), MAX_RESPONSE_BYTES)
@@ -113,7 +113,7 @@ def _fetch_api_listing(kind: SharedItem.Kind, url: str) -> list[Item]:
     return items
 
 
-def build_shared_items(network: OtherNetwork, items: Iterable[Item]) -> list[SharedItem]:
+def build_shared_items(network: OtherNetwork, items: Iterable[FetchedItem]) -> list[SharedItem]:
     """Return unsaved SharedItem instances for fetched items, with sanitised HTML and truncated fields."""
     return [
         SharedItem(

@@ -5,7 +5,7 @@ from import_export import resources
 from cms.core.cleaners import clean_email
 from cms.imports.columns import Column, FileLabels
 from cms.imports.widgets import (
-    NO,
+    NO_WORDS,
     AmbiguousCellError,
     CellWidget,
     ChoiceCellWidget,
@@ -15,40 +15,40 @@ from cms.imports.widgets import (
     ValidatedCellWidget,
 )
 from newsletter.audiences.models import Contact
-from newsletter.audiences.provider_exports import Status, get_file_status, is_flagged
+from newsletter.audiences.provider_exports import ExclusionReason, get_file_status, is_flagged
 from newsletter.issues.models import Newsletter
 
 EMAIL_HEADING = "Adresse e-mail"
 
 
-class Statuses:
+class ContactStatusChoices:
     """The choices of the status column, and their synonyms in the exports of other tools."""
 
     choices = [
         ("", "Actif"),
-        (Status.OPTED_OUT.value, "Désinscrit"),
-        (Status.BOUNCED.value, "NPAI"),
-        (Status.COMPLAINED.value, "Plainte"),
-        (Status.UNCONFIRMED.value, "Non confirmé"),
+        (ExclusionReason.OPTED_OUT.value, "Désinscrit"),
+        (ExclusionReason.BOUNCED.value, "NPAI"),
+        (ExclusionReason.COMPLAINED.value, "Plainte"),
+        (ExclusionReason.UNCONFIRMED.value, "Non confirmé"),
     ]
     synonyms = {
         **dict.fromkeys(("abonné", "inscrit", "valide", "ok", "oui", "vrai", "subscribed", "active"), ""),
         **dict.fromkeys(
-            ("désabonné", "désinscription", "désabonnement", "non abonné", "non inscrit", *NO,
+            ("désabonné", "désinscription", "désabonnement", "non abonné", "non inscrit", *NO_WORDS,
              "refus", "refusé", "opposition", "opposé", "stop", "ne plus contacter", "ne pas contacter",
              "liste noire", "unsubscribed", "opt out", "blacklisted", "blocklisted", "blacklisté",
              "blocklisté", "exclu", "excluded"),
-            Status.OPTED_OUT.value,
+            ExclusionReason.OPTED_OUT.value,
         ),
         **dict.fromkeys(
             ("invalide", "adresse invalide", "adresse inconnue", "inconnu", "erreur", "rejeté", "retour",
              "bounce", "bounced", "hard bounce", "rebond", "cleaned", "nettoyé", "blocked", "bloqué"),
-            Status.BOUNCED.value,
+            ExclusionReason.BOUNCED.value,
         ),
-        **dict.fromkeys(("spam", "indésirable", "complaint"), Status.COMPLAINED.value),
+        **dict.fromkeys(("spam", "indésirable", "complaint"), ExclusionReason.COMPLAINED.value),
         **dict.fromkeys(
             ("en attente", "à confirmer", "pending", "nonsubscribed", "non-subscribed", "transactional"),
-            Status.UNCONFIRMED.value,
+            ExclusionReason.UNCONFIRMED.value,
         ),
     }  # fmt: skip
 
@@ -66,7 +66,7 @@ class StatusChoice(ChoiceCellWidget):
 
 def suggest_status(labels: FileLabels) -> str:
     """Return the label of the status that the name of a Mailchimp file gives to all its rows, or ""."""
-    return dict(Statuses.choices).get(get_file_status(labels.file_name), "")
+    return dict(ContactStatusChoices.choices).get(get_file_status(labels.file_name), "")
 
 
 class FlagWidget(CellWidget):
@@ -143,7 +143,9 @@ class ContactResource(resources.ModelResource):
     status = Column(
         "Statut",
         "status",
-        widget=StatusChoice(Statuses, synonyms=Statuses.synonyms, ask_if_unknown=True),
+        widget=StatusChoice(
+            ContactStatusChoices, synonyms=ContactStatusChoices.synonyms, ask_if_unknown=True
+        ),
         suggest_value=suggest_status,
         help="Actif, Désinscrit, NPAI, Plainte ou Non confirmé. Seuls les contacts actifs sont abonnés.",
         example="Actif",

@@ -112,7 +112,7 @@ def _fixed_choices(choices: Iterable[tuple[str, str]]) -> Callable[..., list[tup
     return lambda chosen=(): list(choices)
 
 
-CRITERIA = {
+CRITERIA_BY_CODE = {
     criterion.code: criterion
     for criterion in (
         Criterion(
@@ -201,12 +201,12 @@ CRITERIA = {
 #: The criteria that only the network controls: people cannot use them to add themselves to a segment.
 STAFF_CONTROLLED_CRITERIA = frozenset({"group", "led_group", "group_role", "body", "course"})
 
-NOBODY = Q(pk__isnull=True)
+MATCH_NOBODY = Q(pk__isnull=True)
 
 
 def build_segment_filter(tree: dict) -> Q:
     """Return the Q object that selects the people matching a segment's condition tree."""
-    match_all, match_any = _make_combiner(and_, ~NOBODY), _make_combiner(or_, NOBODY)
+    match_all, match_any = _make_combiner(and_, ~MATCH_NOBODY), _make_combiner(or_, MATCH_NOBODY)
     return evaluate_tree(tree, _build_criterion_filter, match_all, match_any, negate=lambda q: ~q)
 
 
@@ -222,7 +222,7 @@ def _build_criterion_filter(code: str, values: Iterable[str]) -> Q:
     """
     subqueries = [
         rows.filter(**{f"{person}__isnull": False, f"{value}__in": list(values)}).order_by().values(person)
-        for rows, person, value in CRITERIA[code].rows()
+        for rows, person, value in CRITERIA_BY_CODE[code].rows()
     ]
     return reduce(or_, [Q(pk__in=people) for people in subqueries])
 
@@ -236,8 +236,8 @@ def get_criteria_values(
         codes: The criteria to load. None means all of them.
     """
     values_by_person = defaultdict(lambda: defaultdict(set))
-    for code in CRITERIA if codes is None else codes:
-        for rows, person, value in CRITERIA[code].rows():
+    for code in CRITERIA_BY_CODE if codes is None else codes:
+        for rows, person, value in CRITERIA_BY_CODE[code].rows():
             matching = rows.filter(**{f"{person}__in": people, f"{value}__isnull": False}).order_by()
             for person_id, person_value in matching.values_list(person, value):
                 values_by_person[person_id][code].add(str(person_value))
@@ -249,4 +249,4 @@ def get_criteria_labels(lines: Iterable[dict]) -> dict[str, dict[str, str]]:
     chosen = defaultdict(set)
     for line in lines:
         chosen[line["is"]].update(line["of"])
-    return {code: dict(CRITERIA[code].choices(values)) for code, values in chosen.items()}
+    return {code: dict(CRITERIA_BY_CODE[code].choices(values)) for code, values in chosen.items()}

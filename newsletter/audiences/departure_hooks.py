@@ -1,6 +1,6 @@
 """The opt-out recorded for a person who dies or leaves, which also stops newsletters being sent."""
 
-from association.people.departure_handlers import DepartureHandler, register
+from association.people.departure_handlers import DepartureHandler, register_departure_handler
 from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.services.preferences import record_preference
 
@@ -27,4 +27,4 @@ class NewslettersDepartureHandler(DepartureHandler):
         return []
 
 
-register(NewslettersDepartureHandler())
+register_departure_handler(NewslettersDepartureHandler())

@@ -11,12 +11,12 @@ from cms.core.cleaners import normalize_line
 from cms.core.french import format_count
 from cms.imports.columns import normalise_label
 from cms.imports.confirmation import get_rows_to_import
-from cms.imports.formats import INFO, Question, register
+from cms.imports.formats import INFO, FileWarning, register
 from cms.imports.keyed_records import KeyedFormat, KeyedReader
 from cms.imports.models import ImportRow
 from newsletter.audiences.contact_columns import EMAIL_HEADING, ContactResource
 from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression, address_hash
-from newsletter.audiences.provider_exports import STATUS_COLUMNS, Status, get_statuses
+from newsletter.audiences.provider_exports import STATUS_COLUMNS, ExclusionReason, get_statuses
 from newsletter.audiences.services.imported_subscriptions import (
     delete_imported_subscriptions,
     get_preferences_by_newsletter,
@@ -93,13 +93,13 @@ class ContactsFormat(KeyedFormat):
 
     def _apply_status(self, line, cells, line_result):
         """Drop a row's subscriptions if any column gives a reason to, and keep the most serious reason."""
-        flags = ("unsubscribed", Status.OPTED_OUT), ("bounced", Status.BOUNCED)
+        flags = ("unsubscribed", ExclusionReason.OPTED_OUT), ("bounced", ExclusionReason.BOUNCED)
         statuses = get_statuses(line.cells) | {cells.pop("status", "")}
         statuses |= {status for name, status in flags if cells.pop(name, False)}
-        status = next((status for status in Status if status in statuses), None)
+        status = next((status for status in ExclusionReason if status in statuses), None)
         if status:
             cells.pop("newsletters", None)
-        if status == Status.UNCONFIRMED:
+        if status == ExclusionReason.UNCONFIRMED:
             line_result.is_included = False
             line_result.add_message(
                 INFO, "Abonnement non confirmé, ou e-mails bloqués : la personne n’est pas abonnée."
@@ -175,10 +175,10 @@ class ContactsFormat(KeyedFormat):
 
     def get_confirmation_question(self, batch):
         subscribers = get_rows_to_import(batch).filter(values__newsletters__isnull=False).count()
-        opt_outs = batch.rows.filter(values__status=Status.OPTED_OUT.value)
+        opt_outs = batch.rows.filter(values__status=ExclusionReason.OPTED_OUT.value)
         if subscribers < MIN_SUBSCRIBERS_TO_ASK or opt_outs.exists():
             return None
-        return Question(
+        return FileWarning(
             f"Ce fichier abonne {subscribers} contacts et ne contient aucune désinscription. Où sont les "
             "personnes qui se sont désinscrites ? Si une colonne les signale, associez-la à "
             "« Désinscrit ». Si elles sont dans un autre fichier, comme chez Mailchimp, "

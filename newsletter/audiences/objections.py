@@ -18,7 +18,7 @@ def suppress_dead_address(address: str, **kwargs) -> None:
         suppress(address=address, reason=Suppression.Reason.HARD_BOUNCE, evidence="E-mail non distribué")
 
 
-@opt_outs.register
+@opt_outs.register_opt_out_finder
 def get_opted_out_addresses(people: Mapping[str, Person]) -> set[str]:
     """Return the addresses that are suppressed or whose person has opted out of all newsletters.
 

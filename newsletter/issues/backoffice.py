@@ -66,7 +66,7 @@ class IssueActionView(ActionView):
         ]
 
 
-PANELS = [
+NEWSLETTER_FORM_PANELS = [
     MultiFieldPanel(
         [
             NamePanel("name"),
@@ -170,7 +170,7 @@ class NewsletterViewSet(RecordViewSet):
     menu_label = "Lettres"
     menu_order = 100
     add_label = "Créer une newsletter"
-    panels = PANELS
+    panels = NEWSLETTER_FORM_PANELS
     inspect_view_class = NewsletterInspectView
     search_fields = ("name", "description")
     ordering = ("name",)

@@ -8,7 +8,7 @@ from wagtail.images.blocks import ImageChooserBlock
 from cms.site.pages.blocks import INLINE_FEATURES
 from cms.site.pages.blocks.figures import KeyFiguresBlock
 from cms.site.pages.blocks.files import DocumentsBlock
-from cms.site.pages.blocks.groups import FIGURES, LINKS, TEXT
+from cms.site.pages.blocks.groups import FIGURES_BLOCK_GROUP, LINKS_BLOCK_GROUP, TEXT_BLOCK_GROUP
 from cms.site.pages.blocks.links import ButtonBlock
 from cms.site.pages.blocks.people import PeopleBlock
 from training.catalogue.models import Course
@@ -30,7 +30,7 @@ class EditorialBlock(blocks.StructBlock):
     class Meta:
         label = "Texte"
         icon = "pilcrow"
-        group = TEXT
+        group = TEXT_BLOCK_GROUP
         description = "Un éditorial, une annonce, une conclusion."
 
 
@@ -124,7 +124,7 @@ class DividerBlock(blocks.StaticBlock):
     class Meta:
         label = "Séparation"
         icon = "horizontalrule"
-        group = TEXT
+        group = TEXT_BLOCK_GROUP
         admin_text = "Un trait."
         description = "Un trait entre deux blocs."
 
@@ -135,9 +135,9 @@ ISSUE_BLOCKS = [
     ("trainings", TrainingsBlock()),
     ("agenda", AgendaBlock()),
     ("directories", DirectoryNewsBlock()),
-    ("figures", KeyFiguresBlock(group=FIGURES)),
+    ("figures", KeyFiguresBlock(group=FIGURES_BLOCK_GROUP)),
     ("documents", DocumentsBlock()),
-    ("people", PeopleBlock(group=LINKS)),
+    ("people", PeopleBlock(group=LINKS_BLOCK_GROUP)),
     ("button", ButtonBlock()),
     ("divider", DividerBlock()),
 ]

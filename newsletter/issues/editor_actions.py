@@ -21,7 +21,7 @@ class EditorAction(NamedTuple):
     main: bool = False
 
 
-ACTIONS = (
+EDITOR_ACTIONS = (
     EditorAction("issue_new_content", "Ajouter des contenus", "plus"),
     EditorAction("issue_duplicate", "Dupliquer", "copy"),
     EditorAction(
@@ -42,7 +42,7 @@ class EditorActionsPanel(Panel):
             issue, user = self.instance, self.request.user
             actions = [
                 (action, reverse(action.url_name, args=[issue.pk]))
-                for action in ACTIONS
+                for action in EDITOR_ACTIONS
                 if issue.pk and (not action.permission or user.has_perm(action.permission))
             ]
             return super().get_context_data(parent_context) | {"actions": actions}

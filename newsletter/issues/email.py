@@ -53,7 +53,7 @@ def render_issue_email(issue: IssuePage, now: datetime | None = None) -> EmailCo
         "preheader": issue.preheader,
         "parts": [part for part in build_issue_sections(issue.body, now) if not part.is_empty],
         "address": absolute_url(issue.get_url() or "/") if issue.pk else settings.SITE_URL,
-        "identity": identity.current(),
+        "identity": identity.get_current_identity(),
         "logo": NetworkSettings.current().logo,
         "site": settings.SITE_URL,
         "demo": settings.DEMO,

@@ -2,7 +2,7 @@
 
 from django.http import HttpRequest
 
-from cms.site.pages.feed_items import FEEDS, MAX_FEED_ITEMS, FeedItem, clean_xml_text
+from cms.site.pages.feed_items import FEED_BUILDER_BY_PAGE_TYPE, MAX_FEED_ITEMS, FeedItem, clean_xml_text
 from newsletter.issues.models import NewsletterIndexPage
 
 
@@ -18,4 +18,4 @@ def _make_feed_item(request, issue):
     return FeedItem(url, url, title, text, issue.first_published_at, tags)
 
 
-FEEDS[NewsletterIndexPage] = get_issue_feed_items
+FEED_BUILDER_BY_PAGE_TYPE[NewsletterIndexPage] = get_issue_feed_items

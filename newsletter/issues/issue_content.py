@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 
 
 #: Matches the start of a root-relative URL in HTML.
-ROOT_RELATIVE_URL = re.compile(r'(href|src)="/(?!/)')
+ROOT_RELATIVE_URL_PATTERN = re.compile(r'(href|src)="/(?!/)')
 
 
 @dataclass(frozen=True)
@@ -92,7 +92,11 @@ class IssueSection:
 
 def _render_rich_text(value):
     """Return rich text as HTML with absolute URLs."""
-    return ROOT_RELATIVE_URL.sub(rf'\1="{settings.SITE_URL}/', expand_db_html(value.source)) if value else ""
+    return (
+        ROOT_RELATIVE_URL_PATTERN.sub(rf'\1="{settings.SITE_URL}/', expand_db_html(value.source))
+        if value
+        else ""
+    )
 
 
 def _build_text_section(value, now):

@@ -212,4 +212,4 @@ def get_crisis_campaigns(crisis: Crisis) -> QuerySet[Campaign]:
     return sent.defer("html", "text").order_by("-approved_at")
 
 
-crisis_kit.register(CrisisAlertPart())
+crisis_kit.register_kit_part(CrisisAlertPart())

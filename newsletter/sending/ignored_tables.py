@@ -3,5 +3,5 @@
 from cms.site.page_cache.sql_statements import register_ignored_tables
 from newsletter.sending.models import Bounce, Campaign, Delivery, RateLimit
 
-TABLES = (Campaign, Campaign.segments.through, Delivery, RateLimit, Bounce)
-register_ignored_tables(*(model._meta.db_table for model in TABLES))
+MODELS_IGNORED_BY_PAGE_CACHE = (Campaign, Campaign.segments.through, Delivery, RateLimit, Bounce)
+register_ignored_tables(*(model._meta.db_table for model in MODELS_IGNORED_BY_PAGE_CACHE))

@@ -55,7 +55,7 @@ class EncodedTemplate:
         return b"".join(chunks)
 
 
-class Composer:
+class CampaignEmailBuilder:
     """Builder of the e-mails of one campaign."""
 
     def __init__(self, campaign: Campaign) -> None:
@@ -102,7 +102,7 @@ class Composer:
     def headers(self):
         """Return the shared headers, including the mailing list headers (RFC 2919, 2369, 8058)."""
         newsletter = self.campaign.issue.newsletter
-        name = newsletter.sender_name or identity.current().name
+        name = newsletter.sender_name or identity.get_current_identity().name
         return {
             "From": formataddr((clean_header_text(name), self.sender)),
             "Reply-To": to_envelope_address(newsletter.reply_to),
@@ -116,9 +116,9 @@ class Composer:
 
 
 @lru_cache(maxsize=4)
-def get_composer(campaign_id: int) -> Composer:
-    """Return the cached Composer of a campaign."""
-    return Composer(Campaign.objects.select_related("issue__newsletter").get(pk=campaign_id))
+def get_composer(campaign_id: int) -> CampaignEmailBuilder:
+    """Return the cached CampaignEmailBuilder of a campaign."""
+    return CampaignEmailBuilder(Campaign.objects.select_related("issue__newsletter").get(pk=campaign_id))
 
 
 def _encode_list_name(name: str) -> str:

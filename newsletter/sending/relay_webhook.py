@@ -23,7 +23,7 @@ from django.views.generic import View
 
 from cms.core.primary_keys import parse_pk
 from cms.mail.bounce_reports import BounceKind, classify_failure
-from cms.mail.queues import QUEUES
+from cms.mail.queues import QUEUES_BY_NAME
 from cms.security import security_log
 from cms.security.models import SecurityEvent
 from cms.security.rate_limits import get_ip_key, is_rate_limited
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
 
 #: For each relay: its Anymail module, its webhook view, and the argument that takes the secret.
-RELAYS = {
+RELAY_WEBHOOKS = {
     "brevo": ("brevo", "BrevoTrackingWebhookView", "webhook_secret"),
     "mailjet": ("mailjet", "MailjetTrackingWebhookView", "webhook_secret"),
     "mailgun": ("mailgun", "MailgunTrackingWebhookView", "webhook_signing_key"),
@@ -54,9 +54,9 @@ PARSING_ERRORS = (
 
 def get_anymail_view() -> AnymailBaseWebhookView:
     """Return Anymail's webhook view for the configured relay, or raise Http404 if there is none."""
-    if settings.NEWSLETTER_RELAY not in RELAYS or not settings.NEWSLETTER_WEBHOOK_SECRET:
+    if settings.NEWSLETTER_RELAY not in RELAY_WEBHOOKS or not settings.NEWSLETTER_WEBHOOK_SECRET:
         raise Http404
-    module, name, secret_argument = RELAYS[settings.NEWSLETTER_RELAY]
+    module, name, secret_argument = RELAY_WEBHOOKS[settings.NEWSLETTER_RELAY]
     return getattr(import_module(f"anymail.webhooks.{module}"), name)(
         **{secret_argument: settings.NEWSLETTER_WEBHOOK_SECRET}
     )
@@ -127,7 +127,7 @@ def record_event(event: AnymailTrackingEvent) -> None:
     """Record a bounce or a complaint in the queue of its e-mail. A relay may carry other sites' mail too."""
     kind = classify_event(event)
     metadata = event.metadata if isinstance(event.metadata, dict) else {}
-    for name, queue in QUEUES.items():
+    for name, queue in QUEUES_BY_NAME.items():
         if kind and (pk := parse_pk(str(metadata.get(name, "")))):
             queue.record_bounce(pk, kind)
 

@@ -253,13 +253,13 @@ MIN_SIZE_FOR_FIRST_BATCH, FIRST_BATCH_STEP = 500, 100
 
 
 #: An enhanced status code of 4.7.x is a temporary rejection for policy reasons (RFC 3463).
-TEMPORARY_POLICY_STATUS = re.compile(r"\b4\.7\.\d{1,3}\b")
+TEMPORARY_POLICY_STATUS_PATTERN = re.compile(r"\b4\.7\.\d{1,3}\b")
 
 
 def is_throttling_reply(code: int | None, reply: str) -> bool:
     """Return whether an SMTP reply asks the sender to slow down, rather than reporting a bad address."""
     return code == 421 or (
-        code is not None and 400 <= code <= 499 and bool(TEMPORARY_POLICY_STATUS.search(reply))
+        code is not None and 400 <= code <= 499 and bool(TEMPORARY_POLICY_STATUS_PATTERN.search(reply))
     )
 
 

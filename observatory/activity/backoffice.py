@@ -26,14 +26,14 @@ from observatory.activity import charts, rules, services
 from observatory.activity.rules import format_figure
 from observatory.activity.series import (
     MEASURE_UNITS,
-    REGION,
+    REGION_SCOPE_KEY,
     SCOPE_KINDS,
-    Scope,
-    Series,
+    BoardScope,
+    FortnightlySeries,
     get_latest_submitted_fortnight,
 )
 from observatory.activity.services import explain_alert, raise_alerts
-from observatory.forwarding.backoffice import ForwardView, get_forwarding_sections
+from observatory.forwarding.backoffice import ForwardToAuthorityView, get_forwarding_sections
 from observatory.models import Alert, Bulletin, ExcludedPeriod, Extract, ObservatoryPage
 from observatory.texts import make_patient_free_text_field
 
@@ -44,7 +44,7 @@ if TYPE_CHECKING:
 # Alerts and excluded periods.
 
 
-class ExplainForm(forms.Form):
+class ExplainAlertForm(forms.Form):
     cause = forms.ChoiceField(label="Cause", choices=Alert.Cause, widget=forms.RadioSelect)
     explanation = make_patient_free_text_field(
         "Explication interne",
@@ -57,20 +57,20 @@ class ExplainForm(forms.Form):
     )  # fmt: skip
 
 
-class ExplainView(TransitionView):
+class ExplainAlertView(TransitionView):
     slug, label, icon, is_primary = "expliquer", "Expliquer", "edit", True
     button_label = "Enregistrer l’explication"
-    form_class = ExplainForm
+    form_class = ExplainAlertForm
     service, service_argument = staticmethod(explain_alert), "alert"
     consequences = [
         "L’alerte pourra ensuite être transmise à l’ARS ou à l’INCa. Rien n’est envoyé à cette étape."
     ]
 
     def get_initial(self):
-        return {name: getattr(self.object, name) for name in ExplainForm.base_fields}
+        return {name: getattr(self.object, name) for name in ExplainAlertForm.base_fields}
 
 
-class ForwardAlertView(ForwardView):
+class ForwardAlertView(ForwardToAuthorityView):
     service_argument = "alert"
 
     @classmethod
@@ -107,7 +107,7 @@ class AlertDetailView(RecordInspectView):
 
 def build_boards_to_call_section(alert: Alert) -> TableSection:
     """List 15 boards in an alert's scope, largest loss of cases first, according to the current counts."""
-    series, rows = Series(alert.fortnight), []
+    series, rows = FortnightlySeries(alert.fortnight), []
     if scope := series.scopes.get(alert.scope):
         now = series.get_counts(scope, alert.fortnight)
         before = series.get_counts(scope, rules.get_reference_fortnight(alert.fortnight, series.excluded))
@@ -132,7 +132,7 @@ class AlertViewSet(RecordViewSet):
     form_fields = ()
     list_filter = ("cause",)
     search_fields = ("label",)
-    transitions = (ExplainView, ForwardAlertView)
+    transitions = (ExplainAlertView, ForwardAlertView)
     list_display = [
         "label",
         Column("period", label="Quinzaine", accessor=lambda alert: capfirst(alert.period)),
@@ -183,7 +183,7 @@ alerts, excluded_periods = AlertViewSet(), ExcludedPeriodViewSet()
 # The activity dashboard (« Activité des RCP »).
 
 
-def render_level_badge(assessment: rules.Assessment) -> SafeString:
+def render_level_badge(assessment: rules.FortnightAssessment) -> SafeString:
     return format_html(
         '<span class="level level--{}">{}</span>', assessment.level.value, assessment.level.label
     )
@@ -203,20 +203,20 @@ class ActivityDashboardView(reports.ReportView):
     template_name = "backoffice/observatory/activity.html"
 
     @cached_property
-    def series(self) -> Series:
+    def series(self) -> FortnightlySeries:
         params, ended = self.request.GET, rules.get_last_ended_fortnight(today())
         day = parse_plausible_date(params.get("jour", ""))
         last = min(rules.get_fortnight(day), ended) if day else get_latest_submitted_fortnight(ended)
-        return Series(
+        return FortnightlySeries(
             ended if last is None else last,
             params.get("mesure") if params.get("mesure") in MEASURE_UNITS else "cases",
         )
 
     @cached_property
-    def scope(self) -> Scope:
-        return self.series.scopes.get(self.request.GET.get("perimetre"), self.series.scopes[REGION])
+    def scope(self) -> BoardScope:
+        return self.series.scopes.get(self.request.GET.get("perimetre"), self.series.scopes[REGION_SCOPE_KEY])
 
-    def address(self, scope: Scope, fortnight: int) -> str:
+    def address(self, scope: BoardScope, fortnight: int) -> str:
         """Return the URL of this dashboard for a scope and a fortnight."""
         query = {
             "perimetre": scope.key,
@@ -256,7 +256,7 @@ class ActivityDashboardView(reports.ReportView):
         ]
         return f"{self.page_title} {today():%Y-%m-%d}", [*headings, "Attendu", "État de l’activité"], rows
 
-    def cells(self, verdict: rules.Assessment) -> list[str]:
+    def cells(self, verdict: rules.FortnightAssessment) -> list[str]:
         """Return the table cells for a fortnight's total and its change over a year."""
         compared = verdict.comparison
         total = format_figure(compared.total) if compared.boards else "–"
@@ -325,7 +325,7 @@ class ActivityDashboardView(reports.ReportView):
 
     def get_context_data(self, **kwargs):
         series, context = self.series, super().get_context_data(**kwargs)
-        if not series.scopes[REGION].boards:
+        if not series.scopes[REGION_SCOPE_KEY].boards:
             return context | {
                 "verdict": None,
                 "has_counts": Extract.objects.filter(withdrawn_on=None).exists(),

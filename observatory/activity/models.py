@@ -12,7 +12,7 @@ from cms.core.dated import today
 from cms.core.french import french_date
 from observatory.activity import rules
 from observatory.activity.rules import describe_total, format_percent_change
-from observatory.indicators.rules import MIN_PUBLISHED_PATIENTS
+from observatory.indicators.small_counts import MIN_PUBLISHED_PATIENTS
 
 TOO_FEW_CASES_MESSAGE = f"Moins de {MIN_PUBLISHED_PATIENTS} dossiers."
 
@@ -42,7 +42,7 @@ class ExcludedPeriod(models.Model):
     @classmethod
     def with_lockdown(cls) -> list[Self]:
         """Return all excluded periods, plus an unsaved one for the first lockdown."""
-        first_on, last_on = rules.LOCKDOWN
+        first_on, last_on = rules.FIRST_LOCKDOWN_PERIOD
         return [*cls.objects.all(), cls(reason="Premier confinement", first_on=first_on, last_on=last_on)]
 
 

@@ -24,7 +24,7 @@ FORTNIGHT_DAYS = 14
 #: 26 fortnights make 364 days, so compared periods fall on the same weekdays.
 FORTNIGHTS_PER_YEAR = 26
 #: The first lockdown (decree 2020-260), both days included. It is never used as a reference period.
-LOCKDOWN = (date(2020, 3, 16), date(2020, 5, 10))
+FIRST_LOCKDOWN_PERIOD = (date(2020, 3, 16), date(2020, 5, 10))
 
 
 def get_fortnight(day: date) -> int:
@@ -150,7 +150,7 @@ MIN_COVERAGE, MIN_EXPECTED_COUNT = 0.9, 20
 MAD_SCALE = 1.4826
 
 
-class Level(TextChoices):
+class AlertLevel(TextChoices):
     NO_DATA = "no_data", "Aucune donnée"
     NO_REFERENCE = "no_reference", "Sans comparaison"
     MISSING = "missing", "Données manquantes"
@@ -162,14 +162,14 @@ class Level(TextChoices):
 
 
 @dataclass(frozen=True)
-class Thresholds:
+class AlertThresholds:
     """The drops that trigger each level, as fractions of the expected count."""
 
     watch: float = 0.10
     alert: float = 0.20
 
 
-DEFAULT_THRESHOLDS = Thresholds()
+DEFAULT_THRESHOLDS = AlertThresholds()
 
 
 @dataclass(frozen=True)
@@ -184,7 +184,7 @@ class Deviation:
     expected: float
     share: float
     z: float
-    level: Level
+    level: AlertLevel
 
 
 def compute_deviation(
@@ -193,7 +193,7 @@ def compute_deviation(
     days: int,
     reference_days: int,
     ratios: Sequence[float],
-    thresholds: Thresholds = DEFAULT_THRESHOLDS,
+    thresholds: AlertThresholds = DEFAULT_THRESHOLDS,
 ) -> Deviation:
     """Compute how far a count is from the count expected from its reference fortnight.
 
@@ -212,18 +212,18 @@ def compute_deviation(
     share = observed / expected - 1
     z = log(observed / expected) / spread if observed else -inf
     if expected < MIN_EXPECTED_COUNT:
-        level = Level.TOO_FEW
+        level = AlertLevel.TOO_FEW
     elif share <= -thresholds.alert and z <= -3:
-        level = Level.ALERT
+        level = AlertLevel.ALERT
     elif share <= -thresholds.watch and z <= -2:
-        level = Level.WATCH
+        level = AlertLevel.WATCH
     else:
-        level = Level.NORMAL
+        level = AlertLevel.NORMAL
     return Deviation(expected, share, z, level)
 
 
 @dataclass(frozen=True)
-class Comparison:
+class FortnightComparison:
     """The counts of a fortnight and of its reference fortnight.
 
     Attributes:
@@ -271,7 +271,7 @@ def compare_fortnights(
     before: Mapping[int, int],
     closed: Collection[int] = (),
     departments: Mapping[int, str | None] | None = None,
-) -> Comparison:
+) -> FortnightComparison:
     """Compare the counts of a fortnight with those of its reference.
 
     Args:
@@ -282,7 +282,7 @@ def compare_fortnights(
     """
     both = now.keys() & before.keys()
     missing = sorted(board for board in before.keys() - both if board not in closed and before[board])
-    return Comparison(
+    return FortnightComparison(
         fortnight, reference, tuple(now), sum(now.values()), sum(before.values()),
         sum(now[board] for board in both), sum(before[board] for board in both),
         tuple(missing), sum(before[board] for board in missing), len(both),
@@ -291,7 +291,7 @@ def compare_fortnights(
 
 
 @dataclass(frozen=True)
-class Assessment:
+class FortnightAssessment:
     """The alert level of a fortnight, with the figures behind it.
 
     Attributes:
@@ -299,17 +299,17 @@ class Assessment:
             ALERT.
     """
 
-    comparison: Comparison
-    level: Level
+    comparison: FortnightComparison
+    level: AlertLevel
     gap: Deviation | None
 
 
 def assess_fortnights(
-    comparisons: Iterable[Comparison],
+    comparisons: Iterable[FortnightComparison],
     settled_until: int,
     excluded: Collection[int] = (),
-    thresholds: Thresholds = DEFAULT_THRESHOLDS,
-) -> list[Assessment]:
+    thresholds: AlertThresholds = DEFAULT_THRESHOLDS,
+) -> list[FortnightAssessment]:
     """Assess consecutive fortnights, oldest first.
 
     The growth expected of each comes from the normal fortnights of the preceding year. A WATCH that follows a
@@ -319,7 +319,7 @@ def assess_fortnights(
         settled_until: The last fortnight that is not provisional.
         excluded: The fortnights that are not used to measure growth.
     """
-    assessments: list[Assessment] = []
+    assessments: list[FortnightAssessment] = []
     history: list[tuple[int, float]] = []
     for comparison in comparisons:
         days = comparison.working_days
@@ -334,33 +334,37 @@ def assess_fortnights(
             else None
         )
         level = _get_level(comparison, gap, settled_until)
-        if level == Level.WATCH and assessments and assessments[-1].level in (Level.WATCH, Level.ALERT):
-            level = Level.ALERT
-        if level == Level.NORMAL and comparison.common_total and comparison.fortnight not in excluded:
+        if (
+            level == AlertLevel.WATCH
+            and assessments
+            and assessments[-1].level in (AlertLevel.WATCH, AlertLevel.ALERT)
+        ):
+            level = AlertLevel.ALERT
+        if level == AlertLevel.NORMAL and comparison.common_total and comparison.fortnight not in excluded:
             history.append(
                 (
                     comparison.fortnight,
                     comparison.common_total / days[0] / (comparison.common_total_before / days[1]),
                 )
             )
-        assessments.append(Assessment(comparison, level, gap))
+        assessments.append(FortnightAssessment(comparison, level, gap))
     return assessments
 
 
-def _get_level(comparison: Comparison, gap: Deviation | None, settled_until: int) -> Level:
+def _get_level(comparison: FortnightComparison, gap: Deviation | None, settled_until: int) -> AlertLevel:
     if not comparison.boards:
-        return Level.NO_DATA
+        return AlertLevel.NO_DATA
     if comparison.coverage < MIN_COVERAGE:
-        return Level.MISSING
+        return AlertLevel.MISSING
     if comparison.fortnight > settled_until:
-        return Level.PROVISIONAL
-    return gap.level if gap else Level.NO_REFERENCE
+        return AlertLevel.PROVISIONAL
+    return gap.level if gap else AlertLevel.NO_REFERENCE
 
 
 # French descriptions of totals, changes and assessments.
 
 
-class Evolution(NamedTuple):
+class PercentChange(NamedTuple):
     """A percentage and the two counts it comes from: « +2,1 % », « 2 557 contre 2 504 en 2025 »."""
 
     change: str
@@ -391,7 +395,7 @@ def describe_same_boards(count: int) -> str:
     return f"pour les {count} mêmes RCP" if count > 1 else "pour la même RCP"
 
 
-def describe_evolution(comparison: Comparison, estimate: int | None = None) -> Evolution | None:
+def describe_evolution(comparison: FortnightComparison, estimate: int | None = None) -> PercentChange | None:
     """Compare the boards counted at both dates, or return None if they had nothing to compare with.
 
     Args:
@@ -407,12 +411,12 @@ def describe_evolution(comparison: Comparison, estimate: int | None = None) -> E
         comparison.common_total_before,
     ):
         compared += f", {describe_same_boards(comparison.common_board_count)}"
-    return Evolution(
+    return PercentChange(
         format_percent_change(estimate or comparison.common_total, comparison.common_total_before), compared
     )
 
 
-def describe_working_days(comparison: Comparison) -> str:
+def describe_working_days(comparison: FortnightComparison) -> str:
     """Return a sentence on the difference in working days, or "" if there is none or no reference count."""
     now, before = comparison.working_days
     if now == before or not comparison.common_total_before:
@@ -420,10 +424,10 @@ def describe_working_days(comparison: Comparison) -> str:
     return f"Cette quinzaine compte {now} jours ouvrés, celle de référence {before}."
 
 
-def describe_assessment(assessment: Assessment) -> str:
+def describe_assessment(assessment: FortnightAssessment) -> str:
     """Describe for staff the deviation from the expected count, or why the fortnight is not assessed."""
     gap, comparison = assessment.gap, assessment.comparison
-    if gap and assessment.level in (Level.NORMAL, Level.WATCH, Level.ALERT):
+    if gap and assessment.level in (AlertLevel.NORMAL, AlertLevel.WATCH, AlertLevel.ALERT):
         message = (
             f"{assessment.level.label} : {format_figure(comparison.common_total)} "
             f"pour {format_figure(gap.expected)} attendus "
@@ -438,14 +442,14 @@ def describe_assessment(assessment: Assessment) -> str:
             if comparison.common_total
             else " Vérifiez si les séances ont eu lieu et si leurs chiffres ont été transmis."
         )
-    if assessment.level == Level.MISSING:
+    if assessment.level == AlertLevel.MISSING:
         return (
             "Analyse impossible : à la quinzaine de référence, les RCP qui ont transmis leurs chiffres "
             f"comptaient pour {format_figure(comparison.common_total_before)} sur "
             f"{format_figure(comparison.common_total_before + comparison.missing_total_before)}."
         )
     return {
-        Level.PROVISIONAL: "Données en cours de consolidation.",
-        Level.TOO_FEW: "Analyse impossible : les effectifs sont trop faibles pour que l’écart soit "
+        AlertLevel.PROVISIONAL: "Données en cours de consolidation.",
+        AlertLevel.TOO_FEW: "Analyse impossible : les effectifs sont trop faibles pour que l’écart soit "
         "significatif.",
     }.get(assessment.level, "")

@@ -15,7 +15,7 @@ from care.models import TumorBoard
 from cms.core.dated import today
 from observatory.activity import rules
 from observatory.activity.models import ExcludedPeriod
-from observatory.activity.rules import FORTNIGHTS_PER_YEAR, Comparison
+from observatory.activity.rules import FORTNIGHTS_PER_YEAR, FortnightComparison
 from observatory.configuration import ObservatorySettings
 from observatory.uploads.models import FortnightTotal
 
@@ -31,13 +31,13 @@ MEASURE_UNITS = {
     "meetings": "séances",
 }
 #: The number of fortnights that screens and bulletins list individually.
-RECENT_FORTNIGHTS = 6
-REGION = "region"
+RECENT_FORTNIGHT_COUNT = 6
+REGION_SCOPE_KEY = "region"
 SCOPE_KINDS = {"3c": "Par 3C", "localisation": "Par localisation", "departement": "Par département"}
 
 
 @dataclass(frozen=True)
-class Scope:
+class BoardScope:
     """A group of boards, according to the current directory.
 
     Attributes:
@@ -65,7 +65,7 @@ def get_submitter(board: TumorBoard) -> Organisation:
     return board.centre or board.organisation
 
 
-class Series:
+class FortnightlySeries:
     """The fortnightly counts of one measure, up to the fortnight `last`.
 
     The number of queries does not depend on the number of boards or of years stored.
@@ -80,7 +80,7 @@ class Series:
             for period in ExcludedPeriod.with_lockdown()
             for number in rules.get_overlapping_fortnights(period.first_on, period.last_on)
         }
-        self.assessed_fortnights = range(last - FORTNIGHTS_PER_YEAR - RECENT_FORTNIGHTS, last + 1)
+        self.assessed_fortnights = range(last - FORTNIGHTS_PER_YEAR - RECENT_FORTNIGHT_COUNT, last + 1)
         self._verdicts = {}
 
     @cached_property
@@ -105,7 +105,7 @@ class Series:
         return counts
 
     @cached_property
-    def scopes(self) -> dict[str, Scope]:
+    def scopes(self) -> dict[str, BoardScope]:
         """Scopes by key: the region first, then those that have counts, sorted by label."""
         counted = set().union(*self.counts.values())
         parts = defaultdict(set)
@@ -121,11 +121,11 @@ class Series:
             if board in counted:
                 parts[f"localisation-{code}", label].add(board)
         named = sorted(parts.items(), key=lambda part: part[0][1])
-        return {REGION: Scope(REGION, "Toutes les RCP suivies", frozenset(counted))} | {
-            key: Scope(key, label, frozenset(boards)) for (key, label), boards in named
-        }
+        return {
+            REGION_SCOPE_KEY: BoardScope(REGION_SCOPE_KEY, "Toutes les RCP suivies", frozenset(counted))
+        } | {key: BoardScope(key, label, frozenset(boards)) for (key, label), boards in named}
 
-    def get_counts(self, scope: Scope, fortnight: int) -> dict[int, int]:
+    def get_counts(self, scope: BoardScope, fortnight: int) -> dict[int, int]:
         """Return the count of each board (by id) of a scope that submitted a fortnight."""
         counts = self.counts[fortnight]
         return {board: counts[board] for board in scope.boards if board in counts}
@@ -150,16 +150,16 @@ class Series:
     def _departments(self) -> dict[int, str | None]:
         return {key: board.organisation.department_id for key, board in self.boards.items()}
 
-    def compare(self, scope: Scope, fortnight: int, reference: int) -> Comparison:
+    def compare(self, scope: BoardScope, fortnight: int, reference: int) -> FortnightComparison:
         now, before = self.get_counts(scope, fortnight), self.get_counts(scope, reference)
         return rules.compare_fortnights(
             fortnight, reference, now, before, self.get_closed_board_ids(fortnight), self._departments
         )
 
-    def get_assessments(self, scope: Scope) -> list[rules.Assessment]:
+    def get_assessments(self, scope: BoardScope) -> list[rules.FortnightAssessment]:
         """Return the assessments of a scope's recent fortnights, latest first."""
         if scope.key not in self._verdicts:
-            thresholds = rules.Thresholds(
+            thresholds = rules.AlertThresholds(
                 self.settings.watch_percent / 100, self.settings.alert_percent / 100
             )
             comparisons = [
@@ -167,7 +167,7 @@ class Series:
                 for fortnight in self.assessed_fortnights
             ]
             assessments = rules.assess_fortnights(comparisons, self.settled_until, self.excluded, thresholds)
-            self._verdicts[scope.key] = assessments[: -RECENT_FORTNIGHTS - 1 : -1]
+            self._verdicts[scope.key] = assessments[: -RECENT_FORTNIGHT_COUNT - 1 : -1]
         return self._verdicts[scope.key]
 
     def get_submitter_names(self, board_ids: Iterable[int]) -> list[str]:
@@ -192,7 +192,7 @@ class Series:
             snapshots[board, fortnight].append(((day - rules.last_day(fortnight)).days, count))
         return snapshots
 
-    def estimate(self, comparison: Comparison) -> int | None:
+    def estimate(self, comparison: FortnightComparison) -> int | None:
         """Estimate the final total of the boards present in both fortnights, once late entries are in.
 
         Returns:
@@ -217,14 +217,18 @@ class Series:
         day = rules.last_day(fortnight)
         return len({key for key, board in self.boards.items() if not board.is_paused(day)} | set(counted))
 
-    def headline(self, scope: Scope, comparison: Comparison) -> str:
+    def headline(self, scope: BoardScope, comparison: FortnightComparison) -> str:
         """Return the sentence that states the total of a fortnight and the number of boards it covers."""
         if not comparison.boards:
             return "Aucun chiffre n’a été transmis."
-        listed = self.count_listed(comparison.fortnight, comparison.boards) if scope.key == REGION else None
+        listed = (
+            self.count_listed(comparison.fortnight, comparison.boards)
+            if scope.key == REGION_SCOPE_KEY
+            else None
+        )
         return rules.describe_total(comparison.total, self.unit, len(comparison.boards), listed)
 
-    def remarks(self, comparison: Comparison) -> list[str]:
+    def remarks(self, comparison: FortnightComparison) -> list[str]:
         """Return the remarks shown to staff under the headline. They name the organisations that are late."""
         evolution = self.get_evolution(comparison)
         remarks = [f"Évolution : {evolution}." if evolution else "", rules.describe_working_days(comparison)]
@@ -238,14 +242,14 @@ class Series:
             )
         return [remark for remark in remarks if remark]
 
-    def get_evolution(self, comparison: Comparison) -> rules.Evolution | None:
+    def get_evolution(self, comparison: FortnightComparison) -> rules.PercentChange | None:
         """Return the evolution that staff read, which includes an estimate of late entries."""
         return rules.describe_evolution(comparison, self.estimate(comparison))
 
-    def compare_with_two_years_earlier(self, scope: Scope, fortnight: int) -> Comparison:
+    def compare_with_two_years_earlier(self, scope: BoardScope, fortnight: int) -> FortnightComparison:
         return self.compare(scope, fortnight, fortnight - 2 * FORTNIGHTS_PER_YEAR)
 
-    def totals(self, scope: Scope) -> dict[int, int]:
+    def totals(self, scope: BoardScope) -> dict[int, int]:
         """Return a scope's total for each fortnight of the last three years that has a submission."""
         fortnights = range(self.last - 3 * FORTNIGHTS_PER_YEAR + 1, self.last + 1)
         return {

@@ -17,16 +17,16 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.services import queue_email
 from observatory.activity import rules
-from observatory.activity.rules import MIN_COVERAGE, Comparison, Level
+from observatory.activity.rules import MIN_COVERAGE, AlertLevel, FortnightComparison
 from observatory.activity.series import (
     MEASURE_UNITS,
-    RECENT_FORTNIGHTS,
-    REGION,
-    Series,
+    RECENT_FORTNIGHT_COUNT,
+    REGION_SCOPE_KEY,
+    FortnightlySeries,
     get_latest_submitted_fortnight,
     get_submitter,
 )
-from observatory.indicators.rules import is_too_small_to_publish
+from observatory.indicators.small_counts import is_too_small_to_publish
 from observatory.models import Alert, Bulletin, FortnightTotal, ObservatorySettings
 from observatory.notifications import notify_observatory_team
 
@@ -50,9 +50,14 @@ def raise_alerts(on: date | None = None) -> None:
     When the whole region drops, its parts raise no alert of their own.
     """
     on = on or today()
-    series = Series(rules.get_last_ended_fortnight(on, ObservatorySettings.locked().settling_days + 1), on=on)
+    series = FortnightlySeries(
+        rules.get_last_ended_fortnight(on, ObservatorySettings.locked().settling_days + 1), on=on
+    )
     drops = _find_drops(series)
-    recent = [assessment.comparison.fortnight for assessment in series.get_assessments(series.scopes[REGION])]
+    recent = [
+        assessment.comparison.fortnight
+        for assessment in series.get_assessments(series.scopes[REGION_SCOPE_KEY])
+    ]
     for alert in Alert.objects.filter(fortnight__in=recent):
         figures = drops.pop((alert.scope, alert.fortnight), None)
         if alert.cause:
@@ -73,18 +78,18 @@ def raise_alerts(on: date | None = None) -> None:
         )
 
 
-def _find_drops(series: Series) -> dict[tuple[str, int], dict]:
+def _find_drops(series: FortnightlySeries) -> dict[tuple[str, int], dict]:
     """Return the field values of each alert to raise, by (scope key, fortnight), the region first."""
     drops = {}
     for scope in series.scopes.values():
-        if scope.kind not in (REGION, *ALERT_SCOPE_KINDS):
+        if scope.kind not in (REGION_SCOPE_KEY, *ALERT_SCOPE_KINDS):
             continue
         for assessment in series.get_assessments(scope):
             comparison = assessment.comparison
             if (
                 assessment.gap
-                and assessment.level == Level.ALERT
-                and (REGION, comparison.fortnight) not in drops
+                and assessment.level == AlertLevel.ALERT
+                and (REGION_SCOPE_KEY, comparison.fortnight) not in drops
             ):
                 figures = {"observed": comparison.common_total, "expected": round(assessment.gap.expected)}
                 drops[scope.key, comparison.fortnight] = figures | {"label": scope.label}
@@ -113,12 +118,14 @@ NO_DATA_MESSAGE = "Aucune quinzaine complète n’a encore été transmise."
 UNCHANGED_MESSAGE = "Ces chiffres sont déjà publiés."
 
 
-def build_bulletin_figures(series: Series) -> dict:
+def build_bulletin_figures(series: FortnightlySeries) -> dict:
     """Build the JSON content of a bulletin from a series of cases.
 
     The key `thin` is true when the coverage of the last fortnight is below MIN_COVERAGE.
     """
-    comparisons = [assessment.comparison for assessment in series.get_assessments(series.scopes[REGION])]
+    comparisons = [
+        assessment.comparison for assessment in series.get_assessments(series.scopes[REGION_SCOPE_KEY])
+    ]
     listed = _count_listed(series)
     return {
         "recent": [
@@ -130,10 +137,13 @@ def build_bulletin_figures(series: Series) -> dict:
     }
 
 
-def _describe_fortnight(series: Series, compared: Comparison) -> dict:
+def _describe_fortnight(series: FortnightlySeries, compared: FortnightComparison) -> dict:
     """Return what the public reads beside the counts of a fortnight: no name and no estimate."""
     is_settled = compared.fortnight <= series.settled_until
-    comparisons = compared, series.compare_with_two_years_earlier(series.scopes[REGION], compared.fortnight)
+    comparisons = (
+        compared,
+        series.compare_with_two_years_earlier(series.scopes[REGION_SCOPE_KEY], compared.fortnight),
+    )
     evolutions = [
         _describe_public_evolution(comparison) if is_settled else None for comparison in comparisons
     ]
@@ -145,7 +155,7 @@ def _describe_fortnight(series: Series, compared: Comparison) -> dict:
     }
 
 
-def _describe_public_evolution(compared: Comparison) -> dict | None:
+def _describe_public_evolution(compared: FortnightComparison) -> dict | None:
     now, before = compared.common_total, compared.common_total_before
     if any(
         is_too_small_to_publish(count)
@@ -156,7 +166,7 @@ def _describe_public_evolution(compared: Comparison) -> dict | None:
     return evolution and evolution._asdict()
 
 
-def _count_listed(series: Series) -> dict[int, int]:
+def _count_listed(series: FortnightlySeries) -> dict[int, int]:
     """Map each submitted fortnight to the number of boards that the directory lists for it."""
     delivered = defaultdict(list)
     for fortnight, board in FortnightTotal.objects.delivered().values_list("fortnight", "board"):
@@ -220,7 +230,9 @@ def build_next_bulletin(on: date | None = None) -> Bulletin:
     last = get_latest_submitted_fortnight(rules.get_last_ended_fortnight(on))
     if last is None:
         raise BusinessRuleError(NO_DATA_MESSAGE)
-    bulletin = Bulletin(fortnight=last, published_on=on, figures=build_bulletin_figures(Series(last, on=on)))
+    bulletin = Bulletin(
+        fortnight=last, published_on=on, figures=build_bulletin_figures(FortnightlySeries(last, on=on))
+    )
     if not bulletin.figures["recent"]:
         raise BusinessRuleError(NO_DATA_MESSAGE)
     if (previous := Bulletin.objects.first()) and previous.figures == bulletin.figures:
@@ -268,7 +280,7 @@ def publish_when_due(on: date | None = None) -> None:
     previous = last is not None and Bulletin.objects.filter(fortnight__gte=last).first()
     if last is None or (previous and not (previous.fortnight == last and previous.figures["thin"])):
         return
-    figures = build_bulletin_figures(Series(last, on=on))
+    figures = build_bulletin_figures(FortnightlySeries(last, on=on))
     if figures["recent"] and not (previous and figures["thin"]):
         Bulletin.objects.create(fortnight=last, published_on=on, figures=figures)
 
@@ -319,7 +331,7 @@ def send_submission_reminders(on: date | None = None) -> None:
         return
     period = rules.format_fortnight(fortnight)
     self_submitted = FortnightTotal.objects.filter(
-        fortnight__gte=fortnight - RECENT_FORTNIGHTS, extract__by_directory_contact=True
+        fortnight__gte=fortnight - RECENT_FORTNIGHT_COUNT, extract__by_directory_contact=True
     )
     self_submitting_ids = set(self_submitted.values_list("board", flat=True))
     recipients = group_entries_by_contact([board for board in late if board.pk in self_submitting_ids])

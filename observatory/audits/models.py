@@ -12,15 +12,11 @@ from wagtail.models import Orderable
 
 from cms.backoffice.fields import validate_plausible_date
 from knowledge.models import GuidelinePage
-from observatory.indicators.rules import (
-    MIN_PUBLISHED_PATIENTS,
-    Unit,
-    format_indicator_value,
-    is_too_small_to_publish,
-)
+from observatory.indicators.rules import Unit, format_indicator_value
+from observatory.indicators.small_counts import MIN_PUBLISHED_PATIENTS, is_too_small_to_publish
 from observatory.texts import validate_no_patient_data
 
-RATE = re.compile(r"\s*(?:≥|>=?|au moins)?\s*(\d{1,3}(?:[.,]\d+)?)\s*%\s*")
+RATE_PATTERN = re.compile(r"\s*(?:≥|>=?|au moins)?\s*(\d{1,3}(?:[.,]\d+)?)\s*%\s*")
 
 
 class PracticeAudit(ClusterableModel):
@@ -105,7 +101,7 @@ class PracticeMeasure(Orderable):
     @property
     def is_missed(self) -> bool:
         """Whether the result is below a percentage target. Other targets are left to human judgement."""
-        rate = RATE.fullmatch(self.target)
+        rate = RATE_PATTERN.fullmatch(self.target)
         return (
             bool(rate and self.sample)
             and 100 * self.compliant_count < Decimal(rate[1].replace(",", ".")) * self.sample

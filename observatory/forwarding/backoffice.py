@@ -13,7 +13,7 @@ from observatory.models import Forwarding
 from observatory.texts import make_patient_free_text_field
 
 
-class ForwardForm(forms.Form):
+class ForwardToAuthorityForm(forms.Form):
     authority = forms.ChoiceField(label="À", choices=Forwarding.Authority, widget=forms.RadioSelect)
     address = forms.EmailField(
         label="Adresse e-mail",
@@ -35,12 +35,12 @@ class ForwardForm(forms.Form):
             )
 
 
-class ForwardView(TransitionView):
+class ForwardToAuthorityView(TransitionView):
     """Base view that forwards a record to an authority. Subclasses define `subject` and `proposed_text()`."""
 
     slug, label, icon = "transmettre", "Transmettre à l’ARS ou à l’INCa", "mail"
     button_label = "Transmettre"
-    form_class = ForwardForm
+    form_class = ForwardToAuthorityForm
     service = staticmethod(forward)
     success_message = "la transmission est enregistrée."
     consequences = [

@@ -15,16 +15,16 @@ from observatory.indicators import rules
 from observatory.indicators.models import Indicator, IndicatorValue, Target
 from observatory.indicators.rules import (
     WHOLE_YEAR,
-    Comparison,
     Coverage,
     ExpectedResponse,
     Parts,
     Value,
+    YearOnYearComparison,
     compare_parts,
     describe_response_rate,
 )
-from observatory.indicators.sources import SOURCES, boards
-from observatory.indicators.sources.year import Year
+from observatory.indicators.sources import INDICATOR_SOURCES, boards
+from observatory.indicators.sources.year import ReportingYear
 from observatory.submissions.models import Submission
 
 Status = IndicatorValue.Status
@@ -90,7 +90,7 @@ class YearMeasurements:
     """
 
     def __init__(self, year: int) -> None:
-        self.year = Year(year)
+        self.year = ReportingYear(year)
         self._read = {}
 
     @cached_property
@@ -104,9 +104,9 @@ class YearMeasurements:
         return rows
 
     @cached_property
-    def year_earlier(self) -> Year:
+    def year_earlier(self) -> ReportingYear:
         """The year before, stopped on the same date as this one."""
-        return Year(self.year.number - 1, until=self.year.day - relativedelta(years=1))
+        return ReportingYear(self.year.number - 1, until=self.year.day - relativedelta(years=1))
 
     @cached_property
     def _asked(self) -> dict[int, dict[int, Submission]]:
@@ -122,7 +122,7 @@ class YearMeasurements:
 
     def by_organisation(self, indicator: Indicator) -> dict[int, Measurement]:
         """Map each organisation id to its recorded value, or else to the value computed for it."""
-        source = SOURCES.get(indicator.code)
+        source = INDICATOR_SOURCES.get(indicator.code)
         totals = source.by_centre(self.year) if source and source.by_centre else {}
         readings = {
             key: Measurement(as_value(total), coverage=self.year.cached(boards.get_coverage_by_centre)[key])
@@ -147,7 +147,7 @@ class YearMeasurements:
         source_name = definition.source if definition else ""
         if lines.get(None):
             return build_reading(lines[None])
-        source = SOURCES.get(indicator.code)
+        source = INDICATOR_SOURCES.get(indicator.code)
         value = as_value(source.read(self.year)) if source else None
         if value is None:
             return self._pool_submissions(indicator, lines, "Données transmises" if source else source_name)
@@ -197,7 +197,7 @@ class YearMeasurements:
 
 
 @dataclass(frozen=True)
-class Figure:
+class IndicatorFigure:
     """An indicator's value for one year, compared with the previous year."""
 
     indicator: Indicator
@@ -241,7 +241,7 @@ class Figure:
         return rules.format_terms(self.reading.value, self.indicator.unit)
 
     @cached_property
-    def comparison(self) -> Comparison | None:
+    def comparison(self) -> YearOnYearComparison | None:
         """The two values to compare, or None if the years have no period and perimeter in common."""
         now, before, year = self.reading, self.earlier, self.current.year
         if self.has_series_break or None in (self._number(now), self._number(before)):
@@ -251,14 +251,14 @@ class Figure:
             return compare_parts(now.parts, before.parts, ended)
         has_gaps = not year.is_over or now.coverage.has_gaps or before.coverage.has_gaps
         if not has_gaps and now.coverage.perimeter == before.coverage.perimeter:
-            return Comparison(now.value, before.value)
+            return YearOnYearComparison(now.value, before.value)
         if not (now.is_counted and before.is_counted):
             return None
-        source = SOURCES[self.indicator.code]
+        source = INDICATOR_SOURCES[self.indicator.code]
         if source.compare:
             return source.compare(year, self.previous.year)
         if source.is_dated and (earlier := as_value(source.read(self.current.year_earlier))):
-            return Comparison(now.value, earlier, "à la même date")
+            return YearOnYearComparison(now.value, earlier, "à la même date")
         return None
 
     @property
@@ -309,7 +309,7 @@ class Figure:
         )
 
 
-class Figures:
+class YearlyFigures:
     """The figures of all indicators in use, for a year and the previous one."""
 
     def __init__(self, year: int) -> None:
@@ -319,8 +319,8 @@ class Figures:
     def indicators(self) -> list[Indicator]:
         return list(Indicator.objects.filter(in_use=True).prefetch_related("definitions", "targets"))
 
-    def for_indicator(self, indicator: Indicator) -> Figure:
-        return Figure(indicator, self.now, self.before)
+    def for_indicator(self, indicator: Indicator) -> IndicatorFigure:
+        return IndicatorFigure(indicator, self.now, self.before)
 
-    def all(self) -> list[Figure]:
+    def all(self) -> list[IndicatorFigure]:
         return [self.for_indicator(indicator) for indicator in self.indicators]

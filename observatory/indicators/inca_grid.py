@@ -24,10 +24,10 @@ if TYPE_CHECKING:
     from django.core.files.uploadedfile import UploadedFile
 
     from association.people.models import User
-    from observatory.indicators.figures import Figures
+    from observatory.indicators.figures import YearlyFigures
 
 
-COLUMNS = (
+GRID_COLUMNS = (
     "code",
     "libelle",
     "definition",
@@ -39,13 +39,17 @@ COLUMNS = (
     "cible",
 )
 VALUE_COLUMNS = ("annee", "valeur", "valeur_numerateur", "valeur_denominateur", "couverture", "provisoire")
-UNITS = {"": Unit.COUNT, "n": Unit.COUNT, "nb": Unit.COUNT, "taux": Unit.PERCENT, "j": Unit.DAYS} | {
-    unit.value: unit for unit in Unit
-}
+UNIT_BY_CELL_VALUE = {
+    "": Unit.COUNT,
+    "n": Unit.COUNT,
+    "nb": Unit.COUNT,
+    "taux": Unit.PERCENT,
+    "j": Unit.DAYS,
+} | {unit.value: unit for unit in Unit}
 MAX_GRID_ROWS = 300
 
 
-def get_export_rows(figures: Figures) -> list[list]:
+def get_export_rows(figures: YearlyFigures) -> list[list]:
     """Return one row per indicator of the grid, or per indicator in use if none is in the grid."""
     chosen = [figure for figure in figures.all() if figure.indicator.in_grid] or figures.all()
     rows = []
@@ -89,11 +93,11 @@ def parse_grid(file: UploadedFile) -> list[dict]:
     ):
         raise BusinessRuleError(
             f"La grille doit comporter au plus {MAX_GRID_ROWS} lignes et les colonnes suivantes : "
-            f"{', '.join(COLUMNS)}."
+            f"{', '.join(GRID_COLUMNS)}."
         )
     rows_by_code = {}
     for line in table.lines:
-        cells = dict.fromkeys(COLUMNS, "") | {
+        cells = dict.fromkeys(GRID_COLUMNS, "") | {
             normalize_for_search(name): text for name, text in line.cells.items()
         }
         try:
@@ -107,7 +111,7 @@ def parse_grid(file: UploadedFile) -> list[dict]:
 
 def _parse_row(cells: Mapping[str, str]) -> dict:
     code = re.sub(r"[^a-z0-9_.]+", "_", cells["code"].lower())
-    unit = {"%": Unit.PERCENT, "€": Unit.EUROS}.get(cells["unite"]) or UNITS.get(
+    unit = {"%": Unit.PERCENT, "€": Unit.EUROS}.get(cells["unite"]) or UNIT_BY_CELL_VALUE.get(
         normalize_for_search(cells["unite"])
     )
     if unit is None:

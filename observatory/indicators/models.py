@@ -133,7 +133,7 @@ class Definition(models.Model):
         related_name="+",
         verbose_name="accord avec cette source",
     )
-    adopted_at = adoption_meeting_field("adoptée à la réunion")
+    adoption_meeting = adoption_meeting_field("adoptée à la réunion")
     adopted_by = models.CharField(
         "ou adoptée par", max_length=120, blank=True, help_text="Une instance, l’INCa…"
     )
@@ -222,7 +222,7 @@ class Target(models.Model):
     )
     year = year_field()
     number = amount_field("cible")
-    adopted_at = adoption_meeting_field("adoptée à la réunion")
+    adoption_meeting = adoption_meeting_field("adoptée à la réunion")
     ars_on = models.DateField(
         "validée par l’ARS le", null=True, blank=True, validators=[validate_plausible_date]
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from decimal import ROUND_HALF_UP, Decimal
 from statistics import median
 from typing import NamedTuple
@@ -11,8 +11,8 @@ from django.db.models import TextChoices
 
 # Values and their formatting. A ratio keeps its numerator and denominator, so that ratios can be pooled.
 
-#: Counts of patients or cases below this are not published, and a median needs at least this many values.
-MIN_PUBLISHED_PATIENTS = MIN_MEDIAN_VALUES = 5
+#: A median of fewer values would let a contributor deduce the others.
+MIN_MEDIAN_VALUES = 5
 #: A larger relative change since last year requires an explanation.
 LARGE_CHANGE_RATIO = Decimal("0.3")
 
@@ -104,11 +104,6 @@ def format_indicator_change(change: Decimal | None, unit: str) -> str:
     return f"{change:+f}".replace("-", "−").replace(".", ",") + suffix
 
 
-def is_too_small_to_publish(count: Decimal | int) -> bool:
-    """Return whether a count of patients or cases could identify somebody. Zero can be published."""
-    return 0 < count < MIN_PUBLISHED_PATIENTS
-
-
 def is_large_change(now: Decimal | None, before: Decimal | None) -> bool:
     """Return whether a number differs from last year's by more than 30%."""
     return now is not None and before is not None and abs(now - before) > LARGE_CHANGE_RATIO * abs(before)
@@ -119,23 +114,6 @@ def anonymous_median(numbers: Collection[Decimal]) -> Decimal | None:
     return median(numbers) if len(numbers) >= MIN_MEDIAN_VALUES else None
 
 
-def get_suppressed_cells(counts: Mapping[int | None, int]) -> set[int | None]:
-    """Return the keys of the counts that must be masked when they are published with their total.
-
-    Counts from 1 to 4 are masked. So that they cannot be deduced from the total, the next smallest are masked
-    too, until at least two are masked and they add up to at least five.
-    """
-    hidden = {key for key, count in counts.items() if is_too_small_to_publish(count)}
-    others = sorted(
-        (key for key in counts if key not in hidden), key=lambda key: (not counts[key], counts[key])
-    )
-    while (
-        hidden and others and (len(hidden) < 2 or sum(counts[key] for key in hidden) < MIN_PUBLISHED_PATIENTS)
-    ):
-        hidden.add(others.pop(0))
-    return hidden
-
-
 # The two values that a year-on-year change is computed from.
 
 WHOLE_YEAR = 0
@@ -143,7 +121,7 @@ WHOLE_YEAR = 0
 Parts = dict[int | None, dict[int, Value]]
 
 
-class Comparison(NamedTuple):
+class YearOnYearComparison(NamedTuple):
     """Two values that cover equal periods and the same boards or organisations.
 
     Attributes:
@@ -155,7 +133,7 @@ class Comparison(NamedTuple):
     basis: str = ""
 
 
-def compare_parts(now: Parts, before: Parts, ended: Collection[int]) -> Comparison | None:
+def compare_parts(now: Parts, before: Parts, ended: Collection[int]) -> YearOnYearComparison | None:
     """Compare what the same organisations recorded for the same periods of two years.
 
     Args:
@@ -178,7 +156,7 @@ def compare_parts(now: Parts, before: Parts, ended: Collection[int]) -> Comparis
         )
     if any(WHOLE_YEAR not in periods for periods in matched.values()):
         basis.append("sur les mêmes trimestres")
-    return Comparison(total_now, total_before, ", ".join(basis))
+    return YearOnYearComparison(total_now, total_before, ", ".join(basis))
 
 
 # Coverage: how much of the expected data a total is based on.

@@ -15,8 +15,8 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from observatory.indicators.figures import as_value
 from observatory.indicators.rules import RATIO_UNITS, Value
-from observatory.indicators.sources import SNAPSHOT_CODES, SOURCES
-from observatory.indicators.sources.year import Year
+from observatory.indicators.sources import INDICATOR_SOURCES, SNAPSHOT_CODES
+from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Definition, Indicator, IndicatorValue, ObservatorySettings, Target
 
 if TYPE_CHECKING:
@@ -138,10 +138,10 @@ def snapshot_year_end_values() -> None:
     """In the first week of January, record for the past year the figures that cannot be computed later."""
     if today().month > 1 or today().day > 7:
         return
-    now, year = Year(today().year), today().year - 1
+    now, year = ReportingYear(today().year), today().year - 1
     for indicator in Indicator.objects.filter(code__in=SNAPSHOT_CODES):
         if not indicator.values.filter(year=year, organisation=None).exists():
-            value = as_value(SOURCES[indicator.code].read(now))
+            value = as_value(INDICATOR_SOURCES[indicator.code].read(now))
             record_value(
                 indicator=indicator,
                 year=year,

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from observatory.indicators.models import Indicator
 
 
-CENT = Decimal("0.01")
+ONE_HUNDREDTH = Decimal("0.01")
 
 
 class NumberField(forms.DecimalField):
@@ -39,7 +39,11 @@ class NumberField(forms.DecimalField):
 
 def format_plain_number(number: Decimal | None) -> str:
     """Format a number with a decimal comma, without thousands separators or trailing zeros."""
-    return "" if number is None else f"{number.quantize(CENT):f}".rstrip("0").rstrip(".").replace(".", ",")
+    return (
+        ""
+        if number is None
+        else f"{number.quantize(ONE_HUNDREDTH):f}".rstrip("0").rstrip(".").replace(".", ",")
+    )
 
 
 def is_mean(indicator: Indicator) -> bool:
@@ -86,4 +90,4 @@ def clean_indicator_value(
         raise ValidationError("Indiquez les deux nombres. Le second doit être supérieur à zéro.")
     if indicator.unit == Unit.PERCENT and first > second:
         raise ValidationError("Le premier nombre ne peut pas dépasser le second.")
-    return Value((first * second).quantize(CENT) if is_mean(indicator) else first, second)
+    return Value((first * second).quantize(ONE_HUNDREDTH) if is_mean(indicator) else first, second)

@@ -511,7 +511,7 @@ class Migration(migrations.Migration):
                 ('source', models.CharField(max_length=200, verbose_name='source')),
                 ('adopted_by', models.CharField(blank=True, help_text='Une instance, l’INCa…', max_length=120, verbose_name='ou adoptée par')),
                 ('comparable', models.BooleanField(default=False, verbose_name='comparable aux années précédentes')),
-                ('adopted_at', models.ForeignKey(blank=True, limit_choices_to={'state': 'held'}, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='groups.groupmeeting', verbose_name='adoptée à la réunion')),
+                ('adoption_meeting', models.ForeignKey(blank=True, limit_choices_to={'state': 'held'}, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='groups.groupmeeting', verbose_name='adoptée à la réunion')),
                 ('partnership', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='organisations.partnership', verbose_name='accord avec cette source')),
             ],
             options={

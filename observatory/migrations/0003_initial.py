@@ -112,7 +112,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddField(
             model_name='target',
-            name='adopted_at',
+            name='adoption_meeting',
             field=models.ForeignKey(blank=True, limit_choices_to={'state': 'held'}, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='groups.groupmeeting', verbose_name='adoptée à la réunion'),
         ),
         migrations.AddField(

@@ -11,9 +11,10 @@ from association.organisations.models import Organisation
 from cms.core.dated import today
 from cms.core.french import french_date
 from observatory.indicators import rules
-from observatory.indicators.figures import Figure, Figures
+from observatory.indicators.figures import IndicatorFigure, YearlyFigures
 from observatory.indicators.models import Indicator, Topic
-from observatory.indicators.rules import Unit, Value, is_too_small_to_publish
+from observatory.indicators.rules import Unit, Value
+from observatory.indicators.small_counts import get_suppressed_cells, is_too_small_to_publish
 from observatory.indicators.sources import CHAPTER_TABLES
 from observatory.indicators.value_fields import format_plain_number, is_mean
 from observatory.models import Edition, Highlight, Lesson, Report
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
     from observatory.reports.models import Chapter
 
 
-MASKED = "masqué"
+MASKED_LABEL = "masqué"
 MAX_HEADLINES = 10
 #: The fields of a published figure that are checked for changes, each with the suffix added to its label.
 COMPARED_FIELDS = {"value": "", "before": ", année précédente", "change": ", évolution", "target": ", cible"}
@@ -44,7 +45,7 @@ def _subtract(total: Value, part: Value) -> Value:
     return Value(*(None if term is None else term - other for term, other in zip(total, part, strict=True)))
 
 
-def _is_evolution_hidden(figure: Figure) -> bool:
+def _is_evolution_hidden(figure: IndicatorFigure) -> bool:
     """Tell whether a compared value, or its difference from the total, would reveal a small patient count."""
     revealed = [figure.reading.value, figure.earlier.value]
     if figure.comparison:
@@ -53,7 +54,7 @@ def _is_evolution_hidden(figure: Figure) -> bool:
     return any(is_small_patient_count(figure.indicator, value) for value in revealed)
 
 
-def _are_terms_hidden(figure: Figure) -> bool:
+def _are_terms_hidden(figure: IndicatorFigure) -> bool:
     """Tell whether the terms of a ratio would reveal a few patients, as « 38 sur 40 » does."""
     value = figure.reading.value
     is_rate = figure.indicator.unit == Unit.PERCENT and value and value.denominator
@@ -62,7 +63,7 @@ def _are_terms_hidden(figure: Figure) -> bool:
     )
 
 
-def serialize_figure(figure: Figure) -> dict:
+def serialize_figure(figure: IndicatorFigure) -> dict:
     """Return a figure as an edition stores it, with small patient counts masked."""
     indicator, reading = figure.indicator, figure.reading
     is_masked, is_previous_masked = (
@@ -75,10 +76,10 @@ def serialize_figure(figure: Figure) -> dict:
     return {
         "code": indicator.code,
         "label": indicator.label,
-        "value": MASKED if is_masked else figure.text,
+        "value": MASKED_LABEL if is_masked else figure.text,
         "number": format_plain_number(rules.round_value(figure.number, indicator.unit)) if known else "",
         "unit": indicator.unit,
-        "before": MASKED if is_previous_masked else figure.before,
+        "before": MASKED_LABEL if is_previous_masked else figure.before,
         "move": None if move is None else str(move),
         "change": "" if hides_evolution else figure.change,
         "compared": "" if hides_evolution else figure.compared,
@@ -106,10 +107,10 @@ class EditionContent:
     """The content that a year's report or dashboard would have if it were frozen now."""
 
     def __init__(self, kind: str, year: int) -> None:
-        self.kind, self.year, self.figures = kind, year, Figures(year)
+        self.kind, self.year, self.figures = kind, year, YearlyFigures(year)
 
     @cached_property
-    def public(self) -> list[Figure]:
+    def public(self) -> list[IndicatorFigure]:
         return [figure for figure in self.figures.all() if figure.indicator.public]
 
     @cached_property
@@ -119,7 +120,7 @@ class EditionContent:
     def get_topic_figures(self, topic: str) -> list[dict]:
         return self._known(figure for figure in self.public if figure.indicator.topic == topic)
 
-    def _known(self, figures: Iterable[Figure]) -> list[dict]:
+    def _known(self, figures: Iterable[IndicatorFigure]) -> list[dict]:
         """Return the serialised form of the figures that have a value."""
         return [self.by_code[figure.indicator.code] for figure in figures if figure.number is not None]
 
@@ -231,7 +232,7 @@ class EditionContent:
             )
         return parts
 
-    def _build_centre_table(self, figure: Figure) -> dict | None:
+    def _build_centre_table(self, figure: IndicatorFigure) -> dict | None:
         """List the 3Cs whose count is complete, then the remainder of the total."""
         indicator = figure.indicator
         if (indicator.requested_from, indicator.unit) != (
@@ -249,8 +250,8 @@ class EditionContent:
             return None
         if others:
             counts[None], names[None] = others, "Autres structures"
-        hidden = rules.get_suppressed_cells(counts)
-        rows = [(name, MASKED if key in hidden else counts[key]) for key, name in names.items()]
+        hidden = get_suppressed_cells(counts)
+        rows = [(name, MASKED_LABEL if key in hidden else counts[key]) for key, name in names.items()]
         return serialize_table(f"{indicator}, par 3C", ["3C", str(self.year)], rows)
 
     def get_chapter_problems(self, chapter: Chapter) -> list[reports_rules.TextProblem]:

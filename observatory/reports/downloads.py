@@ -23,7 +23,7 @@ def download_edition_file(edition: Edition, file_key: str) -> HttpResponseBase:
         return stored_file_response(edition.file, f"{name}.pdf", "application/pdf")
     if file_key == "csv":
         return exports.spreadsheet_response(
-            "csv", name, rendering.HEADINGS, rendering.get_figure_rows(edition.content), in_memory=True
+            "csv", name, rendering.COLUMN_HEADINGS, rendering.get_figure_rows(edition.content), in_memory=True
         )
     annexes = {
         f"annexe-{rank}": annex["key"] for rank, annex in enumerate(edition.content["annexes"], start=1)

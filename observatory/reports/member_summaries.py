@@ -8,10 +8,11 @@ from association.groups.figures import composition, participation
 from association.groups.models import Invitee
 from association.organisations.models import Organisation
 from care.models import CentreAttachment
-from observatory.indicators.rules import Unit, format_indicator_value, get_suppressed_cells
+from observatory.indicators.rules import Unit, format_indicator_value
+from observatory.indicators.small_counts import get_suppressed_cells
 from observatory.indicators.sources import association_life, boards
-from observatory.indicators.sources.year import Year
-from observatory.reports.content import MASKED, serialize_table
+from observatory.indicators.sources.year import ReportingYear
+from observatory.reports.content import MASKED_LABEL, serialize_table
 from training.quality.yearly_figures import get_trainee_rows
 
 EMPTY_TEXT_BY_TABLE_TITLE = {
@@ -29,7 +30,7 @@ class MemberSummaries:
     """
 
     def __init__(self, year: int) -> None:
-        self.year = Year(year)
+        self.year = ReportingYear(year)
         self.parents = dict(Organisation.objects.exclude(parent=None).values_list("pk", "parent"))
         self.tables = (
             (["Groupe", "Personnes", "Présences en réunion"], self._get_group_rows()),
@@ -125,7 +126,7 @@ class MemberSummaries:
                 (
                     board,
                     meetings.get(board.pk, "–"),
-                    MASKED if board in hidden else counts.get(board, "–"),
+                    MASKED_LABEL if board in hidden else counts.get(board, "–"),
                     "{} sur {}".format(*deliveries[board]),
                 )
                 for board in centre_boards

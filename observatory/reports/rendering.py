@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     from observatory.reports.models import EditionDelivery
 
 
-HEADINGS = [
+COLUMN_HEADINGS = [
     "Code",
     "Indicateur",
     "Année",
@@ -47,7 +47,7 @@ def render_edition_pdf(content: dict, reference: str) -> bytes:
 
 
 def get_figure_rows(content: dict) -> list[list]:
-    """Return one spreadsheet row per figure, in the column order of HEADINGS."""
+    """Return one spreadsheet row per figure, in the column order of COLUMN_HEADINGS."""
     return [
         [
             figure["code"],

@@ -16,7 +16,7 @@ FIGURE_KEY_BY_SUFFIX = {"evolution": "change", "avant": "before", "cible": "targ
 #: For each quoted value, the key of the figure that describes its partial coverage.
 COVERAGE_KEYS = {"value": "limit", "before": "limit_before"}
 SENTENCE_PATTERN = re.compile(r"[^\n]+?(?:[.!?](?=\s)|$)", re.MULTILINE)
-CLAUSE_SEPARATOR = re.compile(r";|\b(?:mais|tandis qu|alors qu|contre|après|malgré)", re.IGNORECASE)
+CLAUSE_SEPARATOR_PATTERN = re.compile(r";|\b(?:mais|tandis qu|alors qu|contre|après|malgré)", re.IGNORECASE)
 TYPED_CHANGE_PATTERN = re.compile(r"(?<![\w,])([+−–-])\s?(\d+(?:,\d+)?)\s?(?:%|points?)")
 TREND_WORDS = {
     1: r"hausse|augment\w+|progress(?:ion|ent|e|é)|croissance|cro[iî]t|croissent|allong\w+",
@@ -120,7 +120,7 @@ def find_text_problems(text: str, figures: dict[str, dict]) -> list[TextProblem]
     if re.search(r"\[\[|\]\]", PLACEHOLDER_PATTERN.sub("", text)):
         problems.append(TextProblem("Des crochets [[ ]] ne sont pas refermés.", True))
     for sentence in SENTENCE_PATTERN.findall(text):
-        for clause in CLAUSE_SEPARATOR.split(sentence):
+        for clause in CLAUSE_SEPARATOR_PATTERN.split(sentence):
             problems += _find_contradictions(clause, figures)
     return problems
 

@@ -46,4 +46,4 @@ class SentinelsPart(crisis_kit.CrisisPart):
         return [f"Les sentinelles reprennent leur rythme habituel : {cadence}."]
 
 
-crisis_kit.register(SentinelsPart())
+crisis_kit.register_kit_part(SentinelsPart())

@@ -10,7 +10,7 @@ Severity = Difficulty.Severity
 NOTHING_TO_REPORT = "rien"
 
 
-class AnswerForm(forms.Form):
+class SurveyAnswerForm(forms.Form):
     """The survey form: unresolved difficulties from the last answer first, then the other themes, collapsed.
 
     If the data contains the key NOTHING_TO_REPORT, every other value is ignored.

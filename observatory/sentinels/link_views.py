@@ -11,7 +11,7 @@ from cms.links.views import PersonalLinkMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 from observatory.models import Answer, Cycle, ObservatoryPage
 from observatory.sentinels import services
-from observatory.sentinels.forms import AnswerForm, HandOverForm
+from observatory.sentinels.forms import HandOverForm, SurveyAnswerForm
 from observatory.sentinels.services import SentinelLink
 
 
@@ -33,7 +33,7 @@ class SentinelAnswerView(BaseSentinelLinkView):
         return Cycle.objects.current()
 
     def get_form(self):
-        return self.cycle and AnswerForm(
+        return self.cycle and SurveyAnswerForm(
             cycle=self.cycle, organisation=self.sentinel.organisation, **self.get_form_kwargs()
         )
 

@@ -14,7 +14,7 @@ from cms.core.french import format_count, format_list
 # The schedule of a cycle, counted from its opening: reminder, telephone calls and deadline.
 
 REMINDER, CALLS, CLOSING = timedelta(days=4), timedelta(days=7), timedelta(days=9)
-INTERVALS: dict[str, timedelta | relativedelta] = {
+INTERVAL_BY_FREQUENCY: dict[str, timedelta | relativedelta] = {
     "fortnightly": timedelta(days=15),
     "monthly": relativedelta(months=1),
 }
@@ -26,9 +26,9 @@ def compute_next_opening_date(last_on: date | None, cadence: str, today: date) -
     Args:
         last_on: The opening date of the latest cycle, or None if there has been none.
     """
-    if cadence not in INTERVALS:
+    if cadence not in INTERVAL_BY_FREQUENCY:
         return None
-    return max(last_on + INTERVALS[cadence], today) if last_on else today
+    return max(last_on + INTERVAL_BY_FREQUENCY[cadence], today) if last_on else today
 
 
 # Aggregation of the answers of a cycle, so that no facility can be identified.

@@ -104,7 +104,7 @@ class OpenCollectionView(ActionView):
         return services.open_collection(user=self.request.user, **data)
 
 
-class CloseView(TransitionView):
+class CloseCollectionView(TransitionView):
     slug, label, icon = "clore", "Clore la collecte", "lock"
     consequences = [
         "Les réponses et les relances sont arrêtées. Les totaux deviennent définitifs.",
@@ -122,7 +122,7 @@ class CloseView(TransitionView):
         return self.object
 
 
-class ReopenView(CloseView):
+class ReopenCollectionView(CloseCollectionView):
     slug, label, icon = "rouvrir", "Rouvrir la collecte", "lock-open"
     consequences = ["Les liens déjà envoyés permettent à nouveau de répondre. Personne n’est prévenu."]
 
@@ -261,7 +261,13 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
         submission, rows = self.submission, []
         if submission.state not in Submission.OPEN_STATES:
             rows = [
-                [line.indicator, line.text_with_counts, line.before, line.median_text, line.reason_text]
+                [
+                    line.indicator,
+                    line.value_display_with_ratio_terms,
+                    line.before,
+                    line.median_text,
+                    line.reason_text,
+                ]
                 for line in get_submission_lines(submission)
             ]
         year = submission.collection.year
@@ -311,7 +317,7 @@ class CollectionViewSet(RecordViewSet):
     index_view_class = CollectionIndexView
     edit_enabled = False
     form_fields = ()
-    transitions = (CloseView, ReopenView)
+    transitions = (CloseCollectionView, ReopenCollectionView)
     list_display = [
         "__str__",
         Column(
@@ -332,7 +338,7 @@ class CollectionViewSet(RecordViewSet):
         return Collection.objects.annotate(**counts).order_by("-year", "-pk")
 
 
-@sections.register
+@sections.register_section
 def get_submissions_section(organisation: Organisation, user: User) -> TableSection | None:
     """List an organisation's submissions on its detail page."""
     if not user.has_perm("observatory.change_collection"):

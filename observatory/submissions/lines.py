@@ -90,7 +90,7 @@ class SubmissionLine:
         return self.format_counts(self.earlier)
 
     @property
-    def text_with_counts(self) -> str:
+    def value_display_with_ratio_terms(self) -> str:
         return f"{self.text} ({counts})" if (counts := self.format_counts(self.value)) else self.text
 
     @property

@@ -25,8 +25,8 @@ from cms.links.tokens import RevocableLink
 from cms.mail.services import queue_email
 from cms.reminders import get_due_reminder
 from observatory.indicators.services import record_value
-from observatory.indicators.sources import SOURCES, boards
-from observatory.indicators.sources.year import Year
+from observatory.indicators.sources import INDICATOR_SOURCES, boards
+from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Collection, Indicator, IndicatorValue, ObservatorySettings, Submission
 from observatory.submissions.lines import get_submission_lines
 
@@ -116,7 +116,7 @@ def send_submission_emails(submissions: Sequence[Submission], occasion: str, onc
 # Collections: opening, reminders and closing.
 
 #: Each reminder is named by its number of days after the due date.
-REMINDERS = {days: timedelta(days=days) for days in (-15, 0, 7)}
+REMINDER_OFFSETS = {days: timedelta(days=days) for days in (-15, 0, 7)}
 
 
 def get_expected_organisations(kind: str) -> QuerySet[Organisation]:
@@ -146,7 +146,7 @@ def open_collection(
         raise BusinessRuleError("Une collecte de ce nom existe déjà pour cette année.")
     collection, previous_year, submissions = (
         Collection.objects.create(title=title, year=year, due_on=due_on),
-        Year(year - 1),
+        ReportingYear(year - 1),
         [],
     )
     for kind, group_by in (
@@ -180,7 +180,11 @@ def send_reminders(on: date | None = None) -> None:
     on = on or today()
     for collection in Collection.objects.filter(closed_on=None):
         reminder = get_due_reminder(
-            REMINDERS, collection.due_on, on, last_sent=collection.opened_on, max_delay=timedelta(weeks=1)
+            REMINDER_OFFSETS,
+            collection.due_on,
+            on,
+            last_sent=collection.opened_on,
+            max_delay=timedelta(weeks=1),
         )
         if reminder is not None:
             awaited = collection.submissions.pending().select_related("organisation", "collection")
@@ -267,7 +271,7 @@ def validate_submission(*, submission: Submission, revision: int, user: User | N
     if (submission.state, submission.revision) != (State.SUBMITTED, revision):
         raise BusinessRuleError("Ces données ont été modifiées ou déjà vérifiées. Actualisez la page.")
     for line in get_submission_lines(submission):
-        if line.indicator.code in SOURCES and line.value and line.value == line.known:
+        if line.indicator.code in INDICATOR_SOURCES and line.value and line.value == line.known:
             # No value is stored, so that the computed value keeps following the uploaded tumour board data.
             continue
         record_value(

@@ -29,7 +29,7 @@ from observatory.submissions.forms import (
 )
 from observatory.submissions.lines import NO_VALUE_REASONS, SubmissionLine, get_submission_lines
 from observatory.submissions.services import SubmissionLink
-from observatory.uploads.upload import FIELD, MAX_UPLOAD_BYTES
+from observatory.uploads.upload import FILE_FIELD_NAME, MAX_UPLOAD_BYTES
 
 if TYPE_CHECKING:
     from django.core.files.uploadedfile import UploadedFile
@@ -50,7 +50,7 @@ class BaseSubmissionFormView(TemplateView):
     def get(self, request, **kwargs):
         if "tableur" in request.GET:
             name = f"donnees-{self.submission.collection.year}"
-            return exports.spreadsheet_response("xlsx", name, HEADINGS, get_workbook_rows(self.lines))
+            return exports.spreadsheet_response("xlsx", name, COLUMN_HEADINGS, get_workbook_rows(self.lines))
         return self.show(
             SubmissionForm(submission=self.submission, lines=self.lines) if self.submission.is_open else None
         )
@@ -108,7 +108,7 @@ class BaseSubmissionFormView(TemplateView):
             data = (
                 fill_from_previous_year(data, self.lines)
                 if action == "an-passe"
-                else fill_from_workbook(data, self.lines, request.FILES.get(FIELD))
+                else fill_from_workbook(data, self.lines, request.FILES.get(FILE_FIELD_NAME))
             )
         except BusinessRuleError as error:
             message = str(error)
@@ -126,7 +126,7 @@ class SubmissionLinkView(PersonalLinkMixin, BaseSubmissionFormView):
 # and only the expected cells are used.
 
 INPUT_HEADINGS = ("Nombre ou moyenne", "Sur combien", "Non concerné ou non disponible", "Explication")
-HEADINGS = ["Code", "Indicateur", "Donnée attendue", "Année précédente", *INPUT_HEADINGS]
+COLUMN_HEADINGS = ["Code", "Indicateur", "Donnée attendue", "Année précédente", *INPUT_HEADINGS]
 #: The limits are low because a submission has one row per indicator and is parsed during the request.
 MAX_ROWS, MAX_TEXT_LENGTH = 500, 500_000
 
@@ -137,7 +137,9 @@ def get_workbook_rows(lines: list[SubmissionLine]) -> list[list]:
         field_labels = " ; sur : ".join(
             field.label for field in value_fields.make_value_fields(line.indicator, line.year) if field
         )
-        numbers = [None if number is None else number.quantize(value_fields.CENT) for number in line.typed]
+        numbers = [
+            None if number is None else number.quantize(value_fields.ONE_HUNDREDTH) for number in line.typed
+        ]
         rows.append(
             [
                 line.indicator.code,

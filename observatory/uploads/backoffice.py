@@ -20,7 +20,7 @@ from cms.core.dated import today
 from cms.core.french import french_date
 from observatory.activity import rules
 from observatory.activity.backoffice import PublishBulletinView
-from observatory.activity.series import RECENT_FORTNIGHTS, get_submitter
+from observatory.activity.series import RECENT_FORTNIGHT_COUNT, get_submitter
 from observatory.activity.services import get_due_fortnight, get_submission_status
 from observatory.models import Extract, RejectedUpload
 from observatory.uploads import quality, services, views
@@ -50,19 +50,19 @@ class UploadCountsView(StaffUploadPageMixin, views.UploadCountsView):
     template_name = "backoffice/observatory/upload.html"
 
 
-class AliasesView(StaffUploadPageMixin, views.AliasesView):
+class BoardAliasesView(StaffUploadPageMixin, views.BaseBoardAliasesView):
     page_title = "Autres noms des RCP"
     template_name = "backoffice/observatory/aliases.html"
 
 
-class CounterView(StaffUploadMixin, views.CounterView):
+class OfflineCounterView(StaffUploadMixin, views.BaseOfflineCounterView):
     pass
 
 
-class WithdrawView(TransitionView):
+class WithdrawExtractView(TransitionView):
     slug, label, icon, is_destructive = "annuler", "Annuler cet import", "rotate", True
     permission_required = "add"
-    service, service_argument = staticmethod(services.withdraw), "extract"
+    service, service_argument = staticmethod(services.withdraw_extract), "extract"
     success_message = "l’import est annulé."
     consequences = [
         "Les chiffres de cet import sont supprimés et les précédents sont restaurés.",
@@ -108,7 +108,7 @@ class ExtractViewSet(RecordViewSet):
     add_enabled = edit_enabled = False
     index_view_class, inspect_view_class = ExtractIndexView, ExtractDetailView
     form_fields = ()
-    transitions = (WithdrawView,)
+    transitions = (WithdrawExtractView,)
     list_display = [
         "__str__",
         Column("board_count", label="RCP"),
@@ -120,8 +120,8 @@ class ExtractViewSet(RecordViewSet):
     sections = [("Import", ["meetings", "cases", "received_on", "received_by", "sha256", "withdrawn_on"])]
     extra_views = (
         ("deposer/", UploadCountsView, "deposit"),
-        ("noms/", AliasesView, "aliases"),
-        ("compteur/", CounterView, "counter"),
+        ("noms/", BoardAliasesView, "aliases"),
+        ("compteur/", OfflineCounterView, "counter"),
         ("publier/", PublishBulletinView, "publish"),
     )
 
@@ -153,11 +153,11 @@ class QualityReport(reports.ReportView):
             ]
             for submitter, statistics in quality.get_submission_quality(boards, due).items()
         ]
-        return f"{self.page_title} {today():%Y-%m-%d}", ["3C", "RCP à jour", *quality.HEADINGS], rows
+        return f"{self.page_title} {today():%Y-%m-%d}", ["3C", "RCP à jour", *quality.COLUMN_HEADINGS], rows
 
     def get_context_data(self, **kwargs):
         last = get_due_fortnight()
-        period = rules.format_period(rules.first_day(last - RECENT_FORTNIGHTS + 1), rules.last_day(last))
+        period = rules.format_period(rules.first_day(last - RECENT_FORTNIGHT_COUNT + 1), rules.last_day(last))
         refused = [
             [french_date(rejection.at, "j F Y à H:i"), rejection.sent_by or "", str(rejection)]
             for rejection in RejectedUpload.objects.select_related("sent_by")[:30]

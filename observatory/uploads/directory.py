@@ -14,15 +14,15 @@ from association.records.names import normalize_for_search
 from care.models import TumorBoard
 from observatory.models import BoardAlias
 from observatory.uploads.rules.allowed_words import WordAllowList
-from observatory.uploads.rules.patient_data_words import ARTICLES
+from observatory.uploads.rules.patient_data_words import FRENCH_ARTICLES
 
 if TYPE_CHECKING:
     from association.people.models import User
 
 
-REFERENCE = re.compile(r"\br(\d{5,9})\b")
+BOARD_REFERENCE_PATTERN = re.compile(r"\br(\d{5,9})\b")
 #: These words do not distinguish one board from another.
-STOP_WORDS = {*ARTICLES, "rcp", "reunion", "et"}
+STOP_WORDS = {*FRENCH_ARTICLES, "rcp", "reunion", "et"}
 
 
 def format_board_label(board: TumorBoard) -> str:
@@ -106,7 +106,7 @@ class BoardDirectory:
     def match_board(self, label: str) -> tuple[int | None, bool]:
         """Return the id of the board that a label refers to (or None), and whether the match is certain."""
         name = normalize_for_search(label)
-        if reference := REFERENCE.search(name):
+        if reference := BOARD_REFERENCE_PATTERN.search(name):
             board_id = int(reference[1])
             return (board_id, True) if board_id in self.boards else (None, False)
         aliases = self._by_alias.get(name, ())

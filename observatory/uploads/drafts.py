@@ -12,7 +12,7 @@ from django.utils.functional import cached_property
 
 from association.records.names import normalize_for_search
 from cms.security.keys import load_signed_value
-from observatory.uploads.rules.tables import Line, Table
+from observatory.uploads.rules.tables import CountsRow, CountsTable
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -22,8 +22,8 @@ DRAFT_MAX_AGE = timedelta(hours=4)
 
 
 @dataclass
-class Draft:
-    table: Table
+class UploadDraft:
+    table: CountsTable
     sha256: str
 
     @cached_property
@@ -62,12 +62,12 @@ class Draft:
             return None
         sha256, columns, totals, labels, rows = content
         lines = [
-            Line(
+            CountsRow(
                 number, date.fromordinal(day), until and date.fromordinal(until), labels[label], tuple(values)
             )
             for number, day, until, label, *values in rows
         ]
-        return cls(Table([tuple(column) for column in columns], lines, totals), sha256)
+        return cls(CountsTable([tuple(column) for column in columns], lines, totals), sha256)
 
 
 def _salt(user: User) -> str:

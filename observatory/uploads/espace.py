@@ -35,7 +35,7 @@ class BoardContactPage(PersonalAreaMixin):
         return super().dispatch(request, *args, **kwargs)
 
 
-class ActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
+class UploadActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
     title = "Activité de mes RCP"
     template_name = "observatory/espace/activity.html"
 
@@ -57,7 +57,7 @@ class ActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
             "due": rules.format_fortnight(due),
             "expected": len(status),
             "missing": [board for board, is_delivered in status.items() if not is_delivered],
-            "headings": quality.HEADINGS,
+            "headings": quality.COLUMN_HEADINGS,
             "rows": [
                 (board, item.cells())
                 for board, item in quality.get_submission_quality(boards, due, lambda board: board).items()
@@ -69,7 +69,7 @@ class ActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
     def post(self, request):
         extract = get_object_or_404(self.extracts(), pk=parse_pk(request.POST.get("annuler", "")))
         try:
-            services.withdraw(extract=extract, user=request.user)
+            services.withdraw_extract(extract=extract, user=request.user)
         except BusinessRuleError as error:
             messages.warning(request, str(error))
         else:
@@ -82,18 +82,18 @@ class UploadCountsView(BoardContactPage, views.UploadCountsView):
     template_name = "observatory/espace/upload.html"
 
 
-class AliasesView(BoardContactPage, views.AliasesView):
+class BoardAliasesView(BoardContactPage, views.BaseBoardAliasesView):
     title = "Autres noms des RCP"
     template_name = "observatory/espace/aliases.html"
 
 
-class CounterView(BoardContactPage, views.CounterView):
+class OfflineCounterView(BoardContactPage, views.BaseOfflineCounterView):
     pass
 
 
 urlpatterns = [
-    path("", ActivityView.as_view(), name="espace_activity"),
+    path("", UploadActivityView.as_view(), name="espace_activity"),
     path("deposer/", UploadCountsView.as_view(), name="espace_deposit"),
-    path("noms/", AliasesView.as_view(), name="espace_aliases"),
-    path("compteur/", CounterView.as_view(), name="espace_counter"),
+    path("noms/", BoardAliasesView.as_view(), name="espace_aliases"),
+    path("compteur/", OfflineCounterView.as_view(), name="espace_counter"),
 ]

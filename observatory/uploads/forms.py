@@ -13,17 +13,17 @@ from django.utils.functional import cached_property
 from cms.backoffice.fields import DateField
 from cms.core.dated import today
 from observatory.activity import rules
-from observatory.activity.series import RECENT_FORTNIGHTS, get_submitter
+from observatory.activity.series import RECENT_FORTNIGHT_COUNT, get_submitter
 from observatory.models import Extract, FortnightTotal, MeetingCount
 from observatory.uploads.plans import ImportOptions
 from observatory.uploads.rules.allowed_words import is_test_board
-from observatory.uploads.rules.headings import Measure
+from observatory.uploads.rules.headings import ColumnMeasure
 from observatory.uploads.rules.identifiers import FIRST_YEAR, find_cell_identifier
 
 if TYPE_CHECKING:
     from care.models import TumorBoard
     from observatory.uploads.directory import BoardDirectory
-    from observatory.uploads.drafts import Draft
+    from observatory.uploads.drafts import UploadDraft
 
 
 IGNORE_CHOICE = "aucune"
@@ -31,8 +31,8 @@ IGNORE_CHOICE = "aucune"
 MAX_BOARD_QUESTIONS = 120
 
 
-class FileForm(forms.Form):
-    counts_file = forms.FileField(  # The name must equal upload.FIELD.
+class CountsFileForm(forms.Form):
+    counts_file = forms.FileField(  # The name must equal upload.FILE_FIELD_NAME.
         label="Fichier d’activité",
         help_text="CSV ou XLSX, une ligne par séance. N’envoyez jamais l’export brut : il contient des "
         "données de patients.",
@@ -57,7 +57,7 @@ class ImportOptionsForm(forms.Form):
     When it is unbound, `choices()` returns the proposed defaults.
     """
 
-    def __init__(self, data: Mapping | None = None, *, draft: Draft, directory: BoardDirectory) -> None:
+    def __init__(self, data: Mapping | None = None, *, draft: UploadDraft, directory: BoardDirectory) -> None:
         super().__init__(data)
         self.draft, self.directory = draft, directory
         self.matches_by_label = {
@@ -83,10 +83,10 @@ class ImportOptionsForm(forms.Form):
         ).first()
         for index, meaning in enumerate(self._default_column_types):
             heading, recognised = draft.table.columns[index]
-            if recognised in Measure.values and heading:
+            if recognised in ColumnMeasure.values and heading:
                 self.fields[f"column_{index}"] = forms.ChoiceField(
                     label=f"« {heading} »",
-                    choices=[*Measure.choices, (IGNORE_CHOICE, "Ne pas compter")],
+                    choices=[*ColumnMeasure.choices, (IGNORE_CHOICE, "Ne pas compter")],
                     initial=meaning or IGNORE_CHOICE,
                 )
         first_on, last_on = self._get_default_period()
@@ -194,7 +194,7 @@ class ImportOptionsForm(forms.Form):
         first_on, last_on = self._get_submitted_value("first_on"), self._get_submitted_value("last_on")
         span = rules.get_overlapping_fortnights(first_on, last_on)
         totals = FortnightTotal.objects.current()
-        usual = totals.filter(fortnight__range=(span[0] - RECENT_FORTNIGHTS, span[0]))
+        usual = totals.filter(fortnight__range=(span[0] - RECENT_FORTNIGHT_COUNT, span[0]))
         known = MeetingCount.objects.current().filter(on__range=(first_on, last_on))
         usual = usual.exclude(board__in=known.values("board")).values_list("board", flat=True)
         absent = [boards[key] for key in set(usual) - present if key in boards]
@@ -217,7 +217,7 @@ class ImportOptionsForm(forms.Form):
         )
 
 
-class AliasForm(forms.Form):
+class BoardAliasForm(forms.Form):
     name = forms.CharField(
         label="Nom dans votre fichier", max_length=200, help_text="N’indiquez jamais le nom d’une personne."
     )

@@ -14,7 +14,7 @@ from cms.core.account_field import account_field
 from cms.core.dated import today
 from observatory.activity.rules import format_period
 from observatory.uploads.rules.counts import Counts
-from observatory.uploads.rules.rejections import Rule
+from observatory.uploads.rules.rejections import RejectionRule
 
 
 class Extract(models.Model):
@@ -162,7 +162,7 @@ class RejectedUpload(models.Model):
 
     at = models.DateTimeField("le", auto_now_add=True)
     sent_by = account_field("envoyé par")
-    rule = models.CharField("motif", max_length=20, choices=Rule)
+    rule = models.CharField("motif", max_length=20, choices=RejectionRule)
 
     class Meta:
         verbose_name = "fichier refusé"

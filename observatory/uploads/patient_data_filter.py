@@ -12,8 +12,8 @@ from cms.imports.cell_texts import cell_to_text
 from cms.imports.csv_files import iter_csv_rows
 from cms.imports.file_validation import check_file
 from observatory.uploads import workbooks
-from observatory.uploads.rules.rejections import FileRejectedError, Rule
-from observatory.uploads.rules.tables import MAX_TITLE_ROWS, Table, check_granularity, parse_worksheet
+from observatory.uploads.rules.rejections import FileRejectedError, RejectionRule
+from observatory.uploads.rules.tables import MAX_TITLE_ROWS, CountsTable, check_granularity, parse_worksheet
 from observatory.uploads.upload import MAX_UPLOAD_BYTES
 
 if TYPE_CHECKING:
@@ -26,7 +26,7 @@ TOO_LARGE_MESSAGE = "plus de 2 Mo : vérifiez qu’il ne s’agit pas de l’e
 MAX_FILE_CHARACTERS = 300_000
 
 
-def parse_counts_file(file_name: str, content: bytes, allow_list: WordAllowList, today: date) -> Table:
+def parse_counts_file(file_name: str, content: bytes, allow_list: WordAllowList, today: date) -> CountsTable:
     """Parse a CSV or XLSX file that must contain counts and nothing else.
 
     No other exception than these two is raised, because a parser's error could quote a cell.
@@ -36,7 +36,7 @@ def parse_counts_file(file_name: str, content: bytes, allow_list: WordAllowList,
         Busy: The server cannot read another file at the moment.
     """
     if len(content) > MAX_UPLOAD_BYTES:
-        raise FileRejectedError(Rule.UNREADABLE, TOO_LARGE_MESSAGE)
+        raise FileRejectedError(RejectionRule.UNREADABLE, TOO_LARGE_MESSAGE)
     try:
         is_workbook = check_file(file_name, content, PUBLIC_UPLOAD_LIMITS).kind == "xlsx"
         return read_with_limits(PUBLIC_UPLOAD_LIMITS, lambda: _parse(is_workbook, content, allow_list, today))
@@ -45,13 +45,13 @@ def parse_counts_file(file_name: str, content: bytes, allow_list: WordAllowList,
     except ReaderBusyError:
         raise
     except BusinessRuleError as error:
-        rejection = FileRejectedError(Rule.UNREADABLE, str(error).rstrip("."))
+        rejection = FileRejectedError(RejectionRule.UNREADABLE, str(error).rstrip("."))
     except Exception:  # noqa: BLE001 - an error of a reader may quote a cell, and would be logged
-        rejection = FileRejectedError(Rule.UNREADABLE, "enregistrez-le à nouveau, en CSV")
+        rejection = FileRejectedError(RejectionRule.UNREADABLE, "enregistrez-le à nouveau, en CSV")
     raise rejection
 
 
-def _parse(is_workbook: bool, content: bytes, allow_list: WordAllowList, today: date) -> Table:
+def _parse(is_workbook: bool, content: bytes, allow_list: WordAllowList, today: date) -> CountsTable:
     sheets = (
         workbooks.read_worksheets(content) if is_workbook else [("", iter_csv_rows(content, MAX_TITLE_ROWS))]
     )
@@ -60,11 +60,11 @@ def _parse(is_workbook: bool, content: bytes, allow_list: WordAllowList, today: 
         allow_list.check(name, f"nom de la feuille {sheet_number}")
         values = list(values)
         if len(values) * max(map(len, values), default=0) > workbooks.MAX_CELLS:
-            raise FileRejectedError(Rule.UNREADABLE, "trop de cellules")
+            raise FileRejectedError(RejectionRule.UNREADABLE, "trop de cellules")
         cells = set().union(*values)
         characters += sum(len(cell) for cell in cells if isinstance(cell, str))
         if characters > MAX_FILE_CHARACTERS:
-            raise FileRejectedError(Rule.FREE_TEXT, "trop de texte pour un fichier d’activité")
+            raise FileRejectedError(RejectionRule.FREE_TEXT, "trop de texte pour un fichier d’activité")
         texts = {cell: normalize_date_input(cell_to_text(cell)) for cell in cells}
         rows = [[texts[cell] for cell in row] for row in values]
         in_cells.update(texts)
@@ -78,15 +78,15 @@ def _parse(is_workbook: bool, content: bytes, allow_list: WordAllowList, today: 
     return _merge_tables([table for table in tables if table and table.lines])
 
 
-def _merge_tables(tables: list[Table]) -> Table:
+def _merge_tables(tables: list[CountsTable]) -> CountsTable:
     """Merge worksheets that have the same columns (one per month or per board) and check the result."""
     if not tables:
-        raise FileRejectedError(Rule.NO_TABLE)
+        raise FileRejectedError(RejectionRule.NO_TABLE)
     table, *others = tables
     for other in others:
         if other.columns != table.columns:
             raise FileRejectedError(
-                Rule.UNREADABLE, "ses feuilles n’ont pas les mêmes colonnes : importez-les une à une"
+                RejectionRule.UNREADABLE, "ses feuilles n’ont pas les mêmes colonnes : importez-les une à une"
             )
         table.lines += other.lines
         table.totals += other.totals

@@ -1,4 +1,4 @@
-"""The changes that importing a file would make, shown in the preview and applied by `services.record`."""
+"""The changes that importing a file would make, shown in the preview and applied by `import_draft`."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from observatory.uploads.rules.counts import Counts, build_counts, sum_counts
 from observatory.uploads.rules.tables import MAX_TABLE_ROWS
 
 if TYPE_CHECKING:
-    from observatory.uploads.drafts import Draft
+    from observatory.uploads.drafts import UploadDraft
 
 
 #: The number of row numbers, or of unusual meetings, that a warning lists.
@@ -61,7 +61,7 @@ class ImportPlan:
     meetings.
     """
 
-    def __init__(self, draft: Draft, choices: ImportOptions) -> None:
+    def __init__(self, draft: UploadDraft, choices: ImportOptions) -> None:
         self.draft, self.choices = draft, choices
         self.row_warnings = defaultdict(list)
         #: Maps (board id, day, rank within the day) to Counts.

@@ -10,11 +10,15 @@ from django.db.models import Count, Min, Model, QuerySet
 
 from care.models import BoardSession, TumorBoard
 from observatory.activity import rules
-from observatory.activity.series import RECENT_FORTNIGHTS, get_submitter
+from observatory.activity.series import RECENT_FORTNIGHT_COUNT, get_submitter
 from observatory.models import FortnightTotal, ObservatorySettings
 
-DETAILS = {"first_presentations": "premières présentations", "physicians": "médecins", "quorums": "quorum"}
-HEADINGS = [
+DETAIL_COUNT_LABELS = {
+    "first_presentations": "premières présentations",
+    "physicians": "médecins",
+    "quorums": "quorum",
+}
+COLUMN_HEADINGS = [
     "Quinzaines transmises",
     "Dont à temps",
     "Séances tenues sur prévues",
@@ -51,12 +55,12 @@ class SubmissionQuality:
     totals: list = field(default_factory=list)
 
     def cells(self) -> list[str]:
-        """Return one table cell per item of HEADINGS."""
+        """Return one table cell per item of COLUMN_HEADINGS."""
         with_meetings = [total for total in self.totals if total.meetings]
         with_quorum = [total for total in with_meetings if total.quorums is not None]
         blank = [
             label
-            for name, label in DETAILS.items()
+            for name, label in DETAIL_COUNT_LABELS.items()
             if 2 * sum(getattr(total, name) is None for total in with_meetings) > len(with_meetings)
         ]
         return [
@@ -77,7 +81,7 @@ def get_submission_quality(
 
     A board counts from the first fortnight that it submitted.
     """
-    fortnights = range(last - RECENT_FORTNIGHTS + 1, last + 1)
+    fortnights = range(last - RECENT_FORTNIGHT_COUNT + 1, last + 1)
     seen = FortnightTotal.objects.filter(board__in=boards, is_complete=True)
     since = dict(seen.values_list("board").annotate(Min("fortnight")))
     recent = seen.filter(fortnight__in=fortnights)

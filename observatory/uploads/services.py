@@ -24,7 +24,7 @@ from observatory.models import (
     RejectedUpload,
 )
 from observatory.uploads import patient_data_filter
-from observatory.uploads.drafts import Draft
+from observatory.uploads.drafts import UploadDraft
 from observatory.uploads.plans import ImportOptions, ImportPlan
 from observatory.uploads.rules.rejections import FileRejectedError
 
@@ -33,11 +33,11 @@ if TYPE_CHECKING:
     from observatory.uploads.directory import BoardDirectory
 
 
-BATCH = 900
+BATCH_SIZE = 900
 STALE_PREVIEW_MESSAGE = "Un autre import vient de modifier ces chiffres : vérifiez à nouveau l’aperçu."
 
 
-def validate_upload(*, file_name: str, content: bytes, directory: BoardDirectory) -> Draft:
+def validate_upload(*, file_name: str, content: bytes, directory: BoardDirectory) -> UploadDraft:
     """Run a file through the patient-data filter and return it as a draft, without storing it.
 
     Raises:
@@ -48,15 +48,15 @@ def validate_upload(*, file_name: str, content: bytes, directory: BoardDirectory
     except FileRejectedError as rejected:
         rule, message = rejected.rule, str(rejected)
     else:
-        return Draft(table, hashlib.sha256(content).hexdigest())
+        return UploadDraft(table, hashlib.sha256(content).hexdigest())
     RejectedUpload.objects.create(sent_by=directory.user, rule=rule)
     raise BusinessRuleError(message)
 
 
 @transaction.atomic
-def record(
+def import_draft(
     *,
-    draft: Draft,
+    draft: UploadDraft,
     choices: ImportOptions,
     displayed_version: str | None = None,
     user: User | None = None,
@@ -110,8 +110,8 @@ def record(
 
 
 def _mark_replaced(model: type[MeetingCount | FortnightTotal], keys: list[int], extract: Extract) -> None:
-    for start in range(0, len(keys), BATCH):
-        model.objects.filter(pk__in=keys[start : start + BATCH]).update(replaced_by=extract)
+    for start in range(0, len(keys), BATCH_SIZE):
+        model.objects.filter(pk__in=keys[start : start + BATCH_SIZE]).update(replaced_by=extract)
 
 
 def get_withdrawal_error(extract: Extract) -> str:
@@ -135,7 +135,7 @@ def get_withdrawal_error(extract: Extract) -> str:
 
 
 @transaction.atomic
-def withdraw(*, extract: Extract, user: User | None = None) -> None:
+def withdraw_extract(*, extract: Extract, user: User | None = None) -> None:
     """Withdraw an extract: delete its counts and aliases, and restore the counts that it replaced.
 
     Raises:

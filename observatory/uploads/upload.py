@@ -5,12 +5,12 @@ from io import BytesIO
 from django.core.files.uploadedfile import InMemoryUploadedFile
 from django.core.files.uploadhandler import FileUploadHandler, StopFutureHandlers
 
-FIELD = "counts_file"
+FILE_FIELD_NAME = "counts_file"
 MAX_UPLOAD_BYTES = 2 * 1024 * 1024
 
 
 class InMemoryCountsUploadHandler(FileUploadHandler):
-    """An upload handler that holds the file of the field named FIELD in memory.
+    """An upload handler that holds the file of the field named FILE_FIELD_NAME in memory.
 
     It comes first in FILE_UPLOAD_HANDLERS, so it applies to every user and URL. It keeps one byte more than
     the limit, so that an oversized file can be detected. Other fields are left to Django's handlers.
@@ -20,7 +20,7 @@ class InMemoryCountsUploadHandler(FileUploadHandler):
 
     def new_file(self, field_name, *args, **kwargs):
         super().new_file(field_name, *args, **kwargs)
-        if field_name != FIELD:
+        if field_name != FILE_FIELD_NAME:
             return
         self.content = self.content or BytesIO()
         self.content.seek(0)
@@ -28,16 +28,16 @@ class InMemoryCountsUploadHandler(FileUploadHandler):
         raise StopFutureHandlers
 
     def receive_data_chunk(self, raw_data, start):
-        if self.field_name != FIELD:
+        if self.field_name != FILE_FIELD_NAME:
             return raw_data
         self.content.write(raw_data[: max(MAX_UPLOAD_BYTES + 1 - start, 0)])
         return None
 
     def file_complete(self, file_size):
-        if self.field_name != FIELD:
+        if self.field_name != FILE_FIELD_NAME:
             return None
         size = self.content.tell()
         self.content.seek(0)
         return InMemoryUploadedFile(
-            self.content, FIELD, self.file_name, self.content_type, size, self.charset
+            self.content, FILE_FIELD_NAME, self.file_name, self.content_type, size, self.charset
         )

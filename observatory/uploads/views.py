@@ -36,10 +36,10 @@ from observatory.activity.services import (
 from observatory.models import BoardAlias, Extract
 from observatory.uploads import services
 from observatory.uploads.directory import STOP_WORDS, BoardDirectory, format_board_label
-from observatory.uploads.drafts import Draft
+from observatory.uploads.drafts import UploadDraft
 from observatory.uploads.forms import (
-    AliasForm,
-    FileForm,
+    BoardAliasForm,
+    CountsFileForm,
     ImportOptionsForm,
     get_board_choices,
     make_date_field,
@@ -47,11 +47,11 @@ from observatory.uploads.forms import (
 from observatory.uploads.patient_data_filter import TOO_LARGE_MESSAGE
 from observatory.uploads.plans import ImportPlan
 from observatory.uploads.rules.cells import MAX_CELL_VALUE
-from observatory.uploads.rules.headings import Measure
+from observatory.uploads.rules.headings import ColumnMeasure
 from observatory.uploads.rules.identifiers import FIRST_YEAR
-from observatory.uploads.rules.rejections import FileRejectedError, Rule
-from observatory.uploads.rules.tables import Line, Table
-from observatory.uploads.upload import FIELD
+from observatory.uploads.rules.rejections import FileRejectedError, RejectionRule
+from observatory.uploads.rules.tables import CountsRow, CountsTable
+from observatory.uploads.upload import FILE_FIELD_NAME
 
 TEMPLATE_HEADINGS = [
     "Date", "RCP", "Tenue", "Nombre de dossiers", "Premières présentations", "Nouveaux patients",
@@ -98,17 +98,19 @@ class UploadCountsView(UploadViewMixin, TemplateView):
             )
         # The web server rejects an oversized file itself and redirects here with `trop-lourd`.
         return self.render_upload_form(
-            str(FileRejectedError(Rule.UNREADABLE, TOO_LARGE_MESSAGE)) if "trop-lourd" in request.GET else ""
+            str(FileRejectedError(RejectionRule.UNREADABLE, TOO_LARGE_MESSAGE))
+            if "trop-lourd" in request.GET
+            else ""
         )
 
     def render_upload_form(
-        self, error: str = "", form: FileForm | None = None, typed: "ManualEntryForm | None" = None
+        self, error: str = "", form: CountsFileForm | None = None, typed: "ManualEntryForm | None" = None
     ) -> HttpResponse:
         due = get_due_fortnight()
         late = get_late_boards(due, self.directory.allowed())
         context = {
             "packed": "",
-            "form": form or FileForm(),
+            "form": form or CountsFileForm(),
             "typed": typed or ManualEntryForm(directory=self.directory, proposed=late),
             "refusal": error,
             "due": rules.format_fortnight(due),
@@ -140,10 +142,10 @@ class UploadCountsView(UploadViewMixin, TemplateView):
             return self.render_upload_form(str(error))
 
     def handle_file_upload(self, request: HttpRequest) -> HttpResponse:
-        form = FileForm(request.POST, request.FILES)
+        form = CountsFileForm(request.POST, request.FILES)
         if not form.is_valid():
             return self.render_upload_form(form=form)
-        file = form.cleaned_data[FIELD]
+        file = form.cleaned_data[FILE_FIELD_NAME]
         draft = services.validate_upload(file_name=file.name, content=file.read(), directory=self.directory)
         return self.preview(
             ImportOptionsForm(draft=draft, directory=self.directory), draft.to_token(request.user)
@@ -167,7 +169,7 @@ class UploadCountsView(UploadViewMixin, TemplateView):
 
     def confirm(self, request: HttpRequest) -> HttpResponse:
         token = request.POST["draft"]
-        draft = Draft.from_token(token, request.user)
+        draft = UploadDraft.from_token(token, request.user)
         if draft is None:
             messages.warning(
                 request,
@@ -190,7 +192,7 @@ class UploadCountsView(UploadViewMixin, TemplateView):
     def record(self, form: ImportOptionsForm) -> Extract:
         user = self.request.user
         fingerprint = self.request.POST.get("displayed_version", "")
-        extract = services.record(
+        extract = services.import_draft(
             draft=form.draft,
             choices=form.choices(),
             displayed_version=fingerprint,
@@ -205,9 +207,9 @@ class UploadCountsView(UploadViewMixin, TemplateView):
         return extract
 
 
-class AliasesView(UploadViewMixin, TemplateView):
+class BaseBoardAliasesView(UploadViewMixin, TemplateView):
     def get_context_data(self, form=None, **kwargs):
-        form = form or AliasForm(directory=self.directory)
+        form = form or BoardAliasForm(directory=self.directory)
         return super().get_context_data(form=form, aliases=self.directory.aliases, **kwargs)
 
     def post(self, request):
@@ -216,7 +218,7 @@ class AliasesView(UploadViewMixin, TemplateView):
             aliases.filter(pk=parse_pk(request.POST["oublier"])).delete()
             messages.success(request, "Ce nom est supprimé. Les chiffres déjà transmis ne changent pas.")
             return redirect(request.path)
-        form = AliasForm(request.POST, directory=self.directory)
+        form = BoardAliasForm(request.POST, directory=self.directory)
         if form.is_valid() and len(self.directory.aliases) >= MAX_ALIASES:
             form.add_error(
                 None, "Le nombre maximal de noms est atteint : supprimez ceux qui ne servent plus."
@@ -230,7 +232,7 @@ class AliasesView(UploadViewMixin, TemplateView):
         return redirect(request.path)
 
 
-class CounterView(UploadViewMixin, View):
+class BaseOfflineCounterView(UploadViewMixin, View):
     def get(self, request):
         return generated_file_response(
             render_counter(self.directory), "compteur-rcp.html", "text/html; charset=utf-8"
@@ -240,13 +242,13 @@ class CounterView(UploadViewMixin, View):
 # The counter is a single HTML file that users open from their own disk. Its Content Security Policy forbids
 # all network access.
 
-SCRIPTS = ("js/counter/reading.js", "js/counter/counting.js", "js/counter/page.js")
-STYLES = ("css/tokens.css", "css/counter.css")
+COUNTER_SCRIPTS = ("js/counter/reading.js", "js/counter/counting.js", "js/counter/page.js")
+COUNTER_STYLESHEETS = ("css/tokens.css", "css/counter.css")
 
 
 def render_counter(directory: BoardDirectory) -> str:
     """Render the offline counter's HTML, with the directory's boards embedded."""
-    script, style = _read_static_files(SCRIPTS), _read_static_files(STYLES)
+    script, style = _read_static_files(COUNTER_SCRIPTS), _read_static_files(COUNTER_STYLESHEETS)
     boards = [
         {
             "reference": board.reference,
@@ -340,10 +342,10 @@ class ManualEntryForm(forms.Form):
             elif day > today() or day.year < FIRST_YEAR:
                 self.add_error(f"day_{rank}", "Indiquez la date d’une séance passée.")
 
-    def draft(self) -> Draft:
+    def draft(self) -> UploadDraft:
         lines = [
-            Line(rank + 1, day, None, format_board_label(self.boards[board]), (cases, first))
+            CountsRow(rank + 1, day, None, format_board_label(self.boards[board]), (cases, first))
             for rank, board, day, cases, first in self._filled()
         ]
-        columns = [("", Measure.CASES.value), ("", Measure.FIRST.value)]
-        return Draft(Table(columns, lines), hashlib.sha256(repr(lines).encode()).hexdigest())
+        columns = [("", ColumnMeasure.CASES.value), ("", ColumnMeasure.FIRST.value)]
+        return UploadDraft(CountsTable(columns, lines), hashlib.sha256(repr(lines).encode()).hexdigest())

@@ -4,28 +4,30 @@ import re
 from io import BytesIO
 from zipfile import ZipFile
 
-from cms.imports.workbook_size import keep_only_xml_parts, local_name, parse
-from observatory.uploads.rules.rejections import FileRejectedError, Rule
+from cms.imports.workbook_size import keep_only_xml_parts, local_name, parse_xml_part
+from observatory.uploads.rules.rejections import FileRejectedError, RejectionRule
 
 #: The ZIP entries of a plain workbook. Any other entry could contain patient data.
-ALLOWED_PARTS = re.compile(
+ALLOWED_PARTS_PATTERN = re.compile(
     r".*/|\[content_types\]\.xml|(?:.*/)?_rels/[^/]*\.rels|(?:docprops|docmetadata|customxml)/[^/]+\.xml"
     r"|xl/(?:workbook|styles|sharedstrings|calcchain|metadata)\.xml|xl/printersettings/[^/]+\.bin"
     r"|xl/(?:worksheets|theme|tables|persons|featurepropertybag)/[^/]+\.xml"
 )
 #: XML elements with user-typed text that is outside the cells, or left over from a deleted cell.
-TEXT_ELEMENTS = re.compile(r"si|title|subject|description|keywords|(?:odd|even|first)(?:Header|Footer)")
+TEXT_ELEMENTS_PATTERN = re.compile(
+    r"si|title|subject|description|keywords|(?:odd|even|first)(?:Header|Footer)"
+)
 #: XML elements in which user-typed text appears between quotes.
-FORMULAS = re.compile(r"f|formula\d?|definedName")
+FORMULA_ELEMENTS_PATTERN = re.compile(r"f|formula\d?|definedName")
 #: XML attributes with user-typed text: a defined name, a cell's help text, filter values, link labels.
-ATTRIBUTES = {
+USER_TEXT_ATTRIBUTES = {
     "definedName": ["name"],
     "dataValidation": ["prompt", "promptTitle", "error"],
     "filter": ["val"],
     "hyperlink": ["display", "tooltip"],
 }
 #: The formatting codes of a print header, such as its font and page number.
-PRINT_CODES = re.compile(r'&"[^"]*"|&K\w{6}|&\d+|&[A-Z]')
+PRINT_CODES_PATTERN = re.compile(r'&"[^"]*"|&K\w{6}|&\d+|&[A-Z]')
 MAX_WORKSHEETS, MAX_CELLS = 40, 1_000_000
 
 
@@ -40,24 +42,24 @@ def read_worksheets(content: bytes) -> list[tuple[str, list[list]]]:
 
     with ZipFile(BytesIO(content)) as archive:
         for name in map(str.lower, archive.namelist()):
-            if not ALLOWED_PARTS.fullmatch(name):
+            if not ALLOWED_PARTS_PATTERN.fullmatch(name):
                 raise FileRejectedError(
-                    Rule.PIVOT_CACHE
+                    RejectionRule.PIVOT_CACHE
                     if any("pivot" in item for item in archive.namelist())
-                    else Rule.EXTRA_PART
+                    else RejectionRule.EXTRA_PART
                 )
     workbook, cell_count, worksheets = CalamineWorkbook.from_filelike(keep_only_xml_parts(content)), 0, []
     for index, metadata in enumerate(workbook.sheets_metadata):
         sheet = workbook.get_sheet_by_index(index)
         cell_count += (sheet.total_height + 1) * (sheet.total_width + 1)
         if index >= MAX_WORKSHEETS or cell_count > MAX_CELLS:
-            raise FileRejectedError(Rule.UNREADABLE, "trop de feuilles ou de cellules")
+            raise FileRejectedError(RejectionRule.UNREADABLE, "trop de feuilles ou de cellules")
         rows = [
             [int(item) if isinstance(item, bool) else item for item in row]
             for row in sheet.to_python(skip_empty_area=False)
         ]
         if metadata.visible != SheetVisibleEnum.Visible and any(cell != "" for row in rows for cell in row):
-            raise FileRejectedError(Rule.HIDDEN_SHEET)
+            raise FileRejectedError(RejectionRule.HIDDEN_SHEET)
         worksheets.append((metadata.name, rows))
     _reject_unlisted_worksheets(content, len(worksheets))
     return worksheets
@@ -69,7 +71,7 @@ def _reject_unlisted_worksheets(content: bytes, listed: int) -> None:
             name for name in archive.namelist() if re.fullmatch(r"xl/worksheets/[^/]+\.xml", name.lower())
         ]
     if len(parts) > listed:
-        raise FileRejectedError(Rule.HIDDEN_SHEET)
+        raise FileRejectedError(RejectionRule.HIDDEN_SHEET)
 
 
 def extract_non_cell_texts(content: bytes) -> set[str]:
@@ -80,7 +82,7 @@ def extract_non_cell_texts(content: bytes) -> set[str]:
             if re.match(
                 r"xl/(?:worksheets/[^/]+|workbook|sharedstrings)\.xml|docprops/core\.xml", name.lower()
             ):
-                parse(archive.read(name), collector.start, collector.end, collector.text)
+                parse_xml_part(archive.read(name), collector.start, collector.end, collector.text)
     return collector.found
 
 
@@ -92,10 +94,10 @@ class _TextCollector:
 
     def start(self, name, attributes):
         local = local_name(name)
-        if local in ATTRIBUTES:
-            typed = (attributes.get(attribute, "") for attribute in ATTRIBUTES[local])
+        if local in USER_TEXT_ATTRIBUTES:
+            typed = (attributes.get(attribute, "") for attribute in USER_TEXT_ATTRIBUTES[local])
             self.found.update(text for text in typed if not text.startswith("_xlnm"))
-        if TEXT_ELEMENTS.fullmatch(local) or FORMULAS.fullmatch(local):
+        if TEXT_ELEMENTS_PATTERN.fullmatch(local) or FORMULA_ELEMENTS_PATTERN.fullmatch(local):
             self.pieces = []
 
     def text(self, text):
@@ -106,10 +108,10 @@ class _TextCollector:
         if self.pieces is None:
             return
         local, text = local_name(name), "".join(self.pieces[:1000])
-        if FORMULAS.fullmatch(local):
+        if FORMULA_ELEMENTS_PATTERN.fullmatch(local):
             self.found.update(text.split('"')[1::2])
-        elif TEXT_ELEMENTS.fullmatch(local):
-            self.found.add(text if local == "si" else PRINT_CODES.sub(" ", text))
+        elif TEXT_ELEMENTS_PATTERN.fullmatch(local):
+            self.found.add(text if local == "si" else PRINT_CODES_PATTERN.sub(" ", text))
         else:
             return
         self.pieces = None

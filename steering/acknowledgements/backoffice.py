@@ -137,7 +137,7 @@ class RecordAcknowledgementsView(OpenRoundTransitionView):
         return self.object
 
 
-class CloseView(OpenRoundTransitionView):
+class CloseReadingRoundView(OpenRoundTransitionView):
     slug, label, icon = "clore", "Clore", "lock"
     service = staticmethod(services.close_reading_round)
     consequences = ["Les confirmations et les relances sont arrêtées. La liste est conservée."]
@@ -190,7 +190,7 @@ class RoundViewSet(RecordViewSet):
     form_fields = []
     search_fields = ("version__page__title", "founding_text__version", "group__name")
     ordering = ("-pk",)
-    transitions = (AskNewcomersView, RecordAcknowledgementsView, CloseView)
+    transitions = (AskNewcomersView, RecordAcknowledgementsView, CloseReadingRoundView)
     list_display = [
         "__str__",
         Column("readers", label="Destinataires"),

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 
 Audience = AcknowledgementRound.Audience
-REMINDERS = {"late0": timedelta(0), "late1": timedelta(weeks=1)}
+REMINDER_OFFSETS = {"late0": timedelta(0), "late1": timedelta(weeks=1)}
 
 
 class AcknowledgementLink(PersonalLink):
@@ -77,7 +77,11 @@ def get_pending_acknowledgements(round: AcknowledgementRound) -> QuerySet[Acknow
 
 
 def _email_pending_readers(round: AcknowledgementRound, occasion: str = "") -> None:
-    """E-mail the readers who have not confirmed. `occasion` is a key of REMINDERS, or "" for the request."""
+    """E-mail the readers who have not confirmed.
+
+    Args:
+        occasion: A key of REMINDER_OFFSETS, or "" for the first request.
+    """
     column, audience_ids = get_round_audience(round)
     deadline = f" avant le {french_date(round.due_on)}" if round.due_on >= today() else ""
     for acknowledgement in get_pending_acknowledgements(round):
@@ -170,6 +174,6 @@ def close_reading_round(*, round: AcknowledgementRound, user: User | None = None
 def send_acknowledgement_reminders() -> None:
     """Remind the readers who have not confirmed, on the due date and a week later."""
     for round in AcknowledgementRound.objects.with_texts().filter(closed_on=None, due_on__lte=today()):
-        reminder = get_due_reminder(REMINDERS, round.due_on, today(), max_delay=timedelta(weeks=1))
+        reminder = get_due_reminder(REMINDER_OFFSETS, round.due_on, today(), max_delay=timedelta(weeks=1))
         if reminder and round.is_open:
             _email_pending_readers(round, reminder)

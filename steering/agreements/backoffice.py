@@ -23,7 +23,7 @@ from cms.core.primary_keys import parse_pk
 from observatory.reports.backoffice.editions import ResolutionChoiceField
 from steering.agreements import services
 from steering.backoffice import child_tables
-from steering.backoffice.kinds import KindCreateView, KindForm
+from steering.backoffice.kinds import KindCreateView, KindDependentForm
 from steering.models import Agreement
 
 Kind = Agreement.Kind
@@ -40,7 +40,7 @@ def decision_field() -> ResolutionChoiceField:
     )
 
 
-class AgreementForm(KindForm):
+class AgreementForm(KindDependentForm):
     KINDS_SHOWING_FIELD = {
         **dict.fromkeys(("organisation", "other_parties", "signed_on", "renews_tacitly"), SIGNED_KINDS),
         **dict.fromkeys(("amount", "project"), KINDS_WITH_AMOUNT),
@@ -61,7 +61,7 @@ class AgreementCreateView(KindCreateView):
         return {"project": parse_pk(self.request.GET.get("projet"))}
 
 
-class RenewForm(forms.Form):
+class RenewAgreementForm(forms.Form):
     start_on = DatePickerField("Date d’effet du renouvellement")
     last_on = DatePickerField(
         "Jusqu’au", required=False, help_text="Date incluse. Laissez vide pour une durée indéterminée."
@@ -71,10 +71,10 @@ class RenewForm(forms.Form):
     decided_by = Agreement._meta.get_field("decided_by").formfield()
 
 
-class RenewView(TransitionView):
+class RenewAgreementView(TransitionView):
     slug, label, icon = "renouveler", "Renouveler", "rotate"
     is_primary = True
-    form_class = RenewForm
+    form_class = RenewAgreementForm
     success_message = "le renouvellement est enregistré. Joignez le nouveau texte."
     consequences = [
         "Une nouvelle fiche est créée avec ces dates. L’ancienne conserve ses documents et prend fin au "
@@ -104,14 +104,14 @@ class RenewView(TransitionView):
         return services.renew_agreement(agreement=self.object, user=self.request.user, **data)
 
 
-class EndForm(forms.Form):
+class EndAgreementForm(forms.Form):
     last_on = DatePickerField("Date de fin")
 
 
-class EndView(TransitionView):
+class EndAgreementView(TransitionView):
     slug, label, icon = "finir", "Mettre fin sans renouveler", "cross"
     service, service_argument = staticmethod(services.end_agreement), "agreement"
-    form_class = EndForm
+    form_class = EndAgreementForm
     consequences = [
         "Plus aucun rappel ne sera envoyé.",
         "Les autres signataires ne sont pas prévenus automatiquement : pensez à les informer.",
@@ -180,8 +180,8 @@ class AgreementViewSet(RecordViewSet):
     filterset_class = AgreementFilterSet
     select_related = ("organisation", "person", "renewal")
     search_fields = ("title", "other_parties", "organisation__search_text", "person__search_text")
-    transitions = (RenewView, EndView)
-    extra_views = child_tables.SCREENS
+    transitions = (RenewAgreementView, EndAgreementView)
+    extra_views = child_tables.CHILD_ROW_ROUTES
     edit_handler = ObjectList(
         [
             FieldPanel("title"),

@@ -173,7 +173,7 @@ class AttachmentDownloadView(PermissionCheckedMixin, View):
         return document_response(attachment.file, attachment.title)
 
 
-SCREENS = (
+CHILD_ROW_ROUTES = (
     ("ligne/<slug:what>/<int:pk>/", ChildRowView, "line"),
     ("piece/<int:pk>/", AttachmentDownloadView, "attachment"),
 )

@@ -8,7 +8,7 @@ from wagtail.admin.forms import WagtailAdminModelForm
 from cms.backoffice.views.editing import RecordCreateView
 
 
-class OwnedForm(WagtailAdminModelForm):
+class OwnedRecordForm(WagtailAdminModelForm):
     """A form whose `owner` choices are the users allowed to view the record. It defaults to the creator."""
 
     def __init__(self, *args, **kwargs):
@@ -22,7 +22,7 @@ class OwnedForm(WagtailAdminModelForm):
                 self.initial["owner"] = self.for_user.pk
 
 
-class KindForm(OwnedForm):
+class KindDependentForm(OwnedRecordForm):
     """A form that removes, requires and relabels fields according to the kind of its instance."""
 
     #: Each of these is keyed by field name.

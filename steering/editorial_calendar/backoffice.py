@@ -18,7 +18,7 @@ from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
 from newsletter.issues.models import IssuePage
-from steering.backoffice.kinds import KindCreateView, KindForm
+from steering.backoffice.kinds import KindCreateView, KindDependentForm
 from steering.editorial_calendar import services
 from steering.models import PublicationSchedule, WatchItem
 
@@ -35,7 +35,7 @@ def format_page_edit_link(page: Page | None) -> str | None:
     return link(page.draft_title, url) if url else page and page.draft_title
 
 
-class PublicationScheduleForm(KindForm):
+class PublicationScheduleForm(KindDependentForm):
     KINDS_SHOWING_FIELD = {
         "page": [Kind.PAGE],
         "newsletter": [Kind.NEWSLETTER],
@@ -101,7 +101,7 @@ class PublicationScheduleViewSet(RecordViewSet):
         return PublicationSchedule.objects.with_last()
 
 
-class ReuseForm(forms.Form):
+class ReuseMonitoredItemForm(forms.Form):
     issue = forms.ModelChoiceField(
         IssuePage.objects.filter(first_published_at=None),
         label="Destination",
@@ -110,14 +110,14 @@ class ReuseForm(forms.Form):
     )
 
 
-class ReuseView(TransitionView):
+class ReuseMonitoredItemView(TransitionView):
     """The action that copies a monitored item into a draft news page or newsletter issue.
 
     The buttons on the detail page post without a confirmation step, because only a draft is changed.
     """
 
     label = "Reprendre dans un brouillon"
-    form_class = ReuseForm
+    form_class = ReuseMonitoredItemForm
     success_message = "la note est ajoutée au brouillon."
     news = None
 
@@ -176,7 +176,7 @@ class WatchViewSet(RecordViewSet):
     list_filter = ("theme",)
     search_fields = ("title", "source", "summary")
     panels = ["title", "source", "url", FieldPanel("theme", widget=forms.Select), "published_on", "summary"]
-    extra_views = (("reprendre/<int:pk>/", ReuseView, "reuse"),)
+    extra_views = (("reprendre/<int:pk>/", ReuseMonitoredItemView, "reuse"),)
     list_display = [
         "title",
         Column("source", label="Source", sort_key="source"),

@@ -17,11 +17,11 @@ from cms.core.account_field import account_field
 from cms.core.dated import today
 from cms.site.pages.models import Theme
 from newsletter.issues.models import IssuePage, Newsletter
-from observatory.indicators.sources import SOURCES
+from observatory.indicators.sources import INDICATOR_SOURCES
 from observatory.models import Indicator, IndicatorValue
 from steering.fields import optional_foreign_key
 
-PERIODS = {
+INTERVAL_BY_FREQUENCY = {
     "weekly": relativedelta(weeks=1),
     "fortnightly": relativedelta(weeks=2),
     "monthly": relativedelta(months=1),
@@ -32,7 +32,7 @@ PERIODS = {
 
 def typed_by_hand() -> models.Q:
     """Return a filter for the indicators that are entered by hand rather than computed."""
-    return ~models.Q(code__in=list(SOURCES))
+    return ~models.Q(code__in=list(INDICATOR_SOURCES))
 
 
 def latest_value_subquery(queryset: models.QuerySet, column: str) -> Subquery:
@@ -106,7 +106,7 @@ class PublicationSchedule(models.Model):
         return str(self.page or self.newsletter or self.indicator)
 
     def clean(self):
-        if self.newsletter_id and self.newsletter.cadence not in PERIODS:
+        if self.newsletter_id and self.newsletter.cadence not in INTERVAL_BY_FREQUENCY:
             raise ValidationError(
                 {
                     "newsletter": "Cette newsletter n’a pas de fréquence régulière : définissez-la d’abord "
@@ -124,7 +124,7 @@ class PublicationSchedule(models.Model):
 
     def get_next_due_dates(self, count: int) -> list[date]:
         """Return the next due dates, assuming each is met. An unused newsletter or indicator has none."""
-        period = PERIODS.get(self.newsletter.cadence if self.newsletter else self.frequency)
+        period = INTERVAL_BY_FREQUENCY.get(self.newsletter.cadence if self.newsletter else self.frequency)
         if not period or not getattr(self.newsletter or self.indicator, "in_use", True):
             return []
         return [(self.last_on or self.start_on) + period * rank for rank in range(1, count + 1)]

@@ -15,22 +15,22 @@ from cms.backoffice.views.inspection import Notice
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import euros
 from steering.backoffice import child_tables
-from steering.backoffice.kinds import KindCreateView, KindForm, OwnedForm
+from steering.backoffice.kinds import KindCreateView, KindDependentForm, OwnedRecordForm
 from steering.models import Call, Project, ProjectsPage
 
 Kind = Project.Kind
 PERSON_CHOOSER = person_chooser.widget_class
 
-PHASES = child_tables.ChildTable(
+PHASES_TABLE = child_tables.ChildTable(
     "phases", "Phases", "Ajouter une phase", dict.fromkeys(["name", "on"]),
     {"Phase": lambda phase: f"{phase} (prévue)" if phase.is_planned else str(phase), "À partir du": "on"},
 )  # fmt: skip
-PARTNERS = child_tables.ChildTable(
+PARTNERS_TABLE = child_tables.ChildTable(
     "partners", "Partenaires et membres engagés", "Ajouter un partenaire", dict.fromkeys(["organisation",
     "contribution"]),
     {"Organisation": "organisation", "Rôle et moyens": "contribution"}, related=("organisation",),
 )  # fmt: skip
-PARTICIPANTS = child_tables.ChildTable(
+PARTICIPANTS_TABLE = child_tables.ChildTable(
     "participants", "Médecins participants", "Ajouter un médecin", dict.fromkeys(["person", "start_on",
     "last_on"]),
     {"Médecin": "person", "Depuis le": "start_on", "Jusqu’au": "last_on"},
@@ -69,7 +69,7 @@ def build_steps_table(kind: str) -> child_tables.ChildTable:
     )
 
 
-class ProjectForm(KindForm):
+class ProjectForm(KindDependentForm):
     KINDS_SHOWING_FIELD = {
         "evaluator": (Kind.EVALUATION,),
         "legal_frame": (Kind.STUDY,),
@@ -127,7 +127,7 @@ class ProjectViewSet(RecordViewSet):
     select_related = ("lead",)
     search_fields = ("title", "summary", "evaluator")
     ordering = ("-pk",)
-    extra_views = child_tables.SCREENS
+    extra_views = child_tables.CHILD_ROW_ROUTES
     edit_handler = ObjectList(
         [
             *map(FieldPanel, ("title", "summary", "evaluator", "method", "legal_frame")),
@@ -181,10 +181,10 @@ class ProjectViewSet(RecordViewSet):
     def parse_licences(self, project):
         kind = project.kind
         return [
-            *([PARTICIPANTS] if kind == Kind.FOLLOW_UP else []),
+            *([PARTICIPANTS_TABLE] if kind == Kind.FOLLOW_UP else []),
             build_steps_table(kind),
-            PHASES,
-            *([] if kind in (Kind.EVALUATION, Kind.REVIEW) else [PARTNERS]),
+            PHASES_TABLE,
+            *([] if kind in (Kind.EVALUATION, Kind.REVIEW) else [PARTNERS_TABLE]),
             child_tables.build_attachments_table(ATTACHMENT_HEADINGS.get(kind, "Documents"), public=True),
         ]
 
@@ -206,7 +206,7 @@ class CallViewSet(RecordViewSet):
     delete_enabled = True
     select_related = ("project",)
     search_fields = ("title", "funder")
-    extra_views = child_tables.SCREENS
+    extra_views = child_tables.CHILD_ROW_ROUTES
     edit_handler = ObjectList(
         [
             *map(FieldPanel, ("title", "funder", "url", "closes_on", "project", "owner", "is_dropped")),
@@ -218,7 +218,7 @@ class CallViewSet(RecordViewSet):
             ),
             FieldPanel("agreement"),
         ],
-        base_form_class=OwnedForm,
+        base_form_class=OwnedRecordForm,
     )
     list_display = [
         "title",

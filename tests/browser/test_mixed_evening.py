@@ -148,7 +148,7 @@ def get_docx_lines(content):
 
 def assert_pdf_lines(content, lines):
     """Assert that a PDF contains exactly these lines, apart from page headers and footers."""
-    name = identity.current().name
+    name = identity.get_current_identity().name
     text = re.sub(rf"{name} · .*? Page \d sur \d", "", normalise_dates(read(content).text))
     title, reference, *others = lines
     remaining = strip_separators(text)

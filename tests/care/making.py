@@ -140,10 +140,12 @@ def _published(entry):
     return entry
 
 
-def validate(refusal_reasons=()):
+def validate(refusal_reasons_by_change_id=()):
     """Record the health authority's answer to the pending changes."""
     return batches.record_answer(
-        batch=batches.make_batch(), refusal_reasons=dict(refusal_reasons), signatory="A. Durand, ARS"
+        batch=batches.make_batch(),
+        refusal_reasons_by_change_id=dict(refusal_reasons_by_change_id),
+        signatory="A. Durand, ARS",
     )
 
 

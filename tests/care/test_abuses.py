@@ -98,7 +98,7 @@ def test_rejecting_one_suspension_date_rejects_both():
     )
     lines = list(board.changes.all())
     form = ChangeReviewForm({f"line_{lines[1].pk}": "Trop long"}, lines=lines)
-    assert form.is_valid() and len(form.refusal_reasons()) == 2
+    assert form.is_valid() and len(form.refusal_reasons_by_change_id()) == 2
 
 
 def test_3c_loses_boards_of_facility_that_left():

@@ -15,7 +15,7 @@ from association.organisations.models import Organisation, TreatmentLicence
 from association.privacy.services.former_contacts import get_former_contacts
 from care.boards.rules.schedule import clean_schedule
 from care.entries.services import batches, changes, confirmations
-from care.gaps import Gaps
+from care.gaps import DirectoryGaps
 from care.models import BoardCode, CentreAttachment, DirectoryContact, TumorBoard
 from care.tasks import remind_directory_contacts
 from cms.backoffice.roles import Role
@@ -52,7 +52,7 @@ def titles(gap):
 
 
 def find_gap(beginning):
-    return next(candidate for candidate in Gaps().all() if candidate.title.startswith(beginning))
+    return next(candidate for candidate in DirectoryGaps().all() if candidate.title.startswith(beginning))
 
 
 def test_secretary_declares_board_owned_by_3c_and_checked_by_network(maryse, board, staff_client):
@@ -175,11 +175,14 @@ def test_contact_is_reminded_at_11_and_12_months_then_listed_to_call(board, cloc
         clock.move_to(at(2028, *day, 6).timestamp())
         remind_directory_contacts()
         counts.append(
-            (Message.objects.filter(kind="care.reminder").count(), len(Gaps().get_boards_to_call().rows))
+            (
+                Message.objects.filter(kind="care.reminder").count(),
+                len(DirectoryGaps().get_boards_to_call().rows),
+            )
         )
     assert counts == [(0, 0), (1, 0), (1, 0), (2, 0), (2, 1)]
     confirmations.confirm_entries(entries=[board], method="told")
-    assert Gaps().get_boards_to_call().rows == []
+    assert DirectoryGaps().get_boards_to_call().rows == []
 
 
 def test_annual_review_is_requested_and_submitted(board, clock, client, staff):

@@ -10,8 +10,8 @@ from care.entries import batch_documents
 from care.entries.services import batches, changes
 from care.entries.services.confirmations import get_unconfirmed_entries
 from care.entries.status import get_entry_status
-from care.facilities.directory import Search
-from care.gaps import Gaps
+from care.facilities.directory import FacilitySearch
+from care.gaps import DirectoryGaps
 from care.models import AssociatedSite, CareService, TumorBoard
 from care.sharing import open_data
 from care.sharing.news import changes_since
@@ -140,16 +140,16 @@ def test_inactive_facility_needs_no_confirmation_and_is_in_change_feed(hospital,
 def test_closed_facility_boards_leave_yearly_confirmation_and_gap_report(hospital, update):
     making.board(organisation=hospital)
     update(hospital, **CLOSED)
-    assert confirmed_parts.describe_boards(hospital) == Gaps().boards == []
+    assert confirmed_parts.describe_boards(hospital) == DirectoryGaps().boards == []
 
 
 @pytest.mark.parametrize("state", [CLOSED, SUSPENDED])
 def test_associated_site_is_not_listed_while_its_partner_is_inactive(
     hospital, associated_site, update, state
 ):
-    assert any(facility.partners for facility in Search({}).facilities())
+    assert any(facility.partners for facility in FacilitySearch({}).facilities())
     update(hospital, **state)
-    assert not any(facility.partners for facility in Search({}).facilities())
+    assert not any(facility.partners for facility in FacilitySearch({}).facilities())
 
 
 def test_associated_site_closes_when_the_drug_licence_of_its_partner_ends(hospital, associated_site):
@@ -192,7 +192,7 @@ def test_batch_sent_before_the_closure_warns_the_authority_and_publishes_nothing
         "ne sera pas publiée"
         in batch_documents.get_table_rows(batch, batch_documents.get_batch_lines(batch))[0][0]
     )
-    batches.record_answer(batch=batch, refusal_reasons={}, signatory="A. Durand, ARS")
+    batches.record_answer(batch=batch, refusal_reasons_by_change_id={}, signatory="A. Durand, ARS")
     assert not TumorBoard.objects.public() and not Message.objects.filter(kind="care.published")
 
 

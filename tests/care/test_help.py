@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from care.care_services.needs import NEEDS
+from care.care_services.needs import NEEDS_BY_CODE
 from care.entries.services import changes
 from care.models import DirectorySettings, LeafletPrint
 from care.sharing import leaflets
@@ -256,7 +256,7 @@ def test_poster_fits_one_page_and_adds_services_facility_lacks(client):
     making.service("Notre psychologue", hospital, open_to_all=False)
     other = making.facility(long_name[1:150], **MARVEJOLS, phone="04 65 71 00 02")
     care_ids = making.care_types(
-        *{code for need in NEEDS.values() for code in need.care_types} - {"soins-palliatifs"}
+        *{code for need in NEEDS_BY_CODE.values() for code in need.care_types} - {"soins-palliatifs"}
     )
     for care in care_ids:
         making.service(f"{care} {long_name}"[:120], other, care_types=[care], price="rembourse")
@@ -276,7 +276,7 @@ def test_poster_fits_one_page_and_adds_services_facility_lacks(client):
 def test_documents_list_current_members_and_groups(client):
     add_member("Clinique des Essais")
     factories.working_group(name="Groupe sein", is_published=True)
-    users, professionals = (read_leaflet(client, name).words for name in leaflets.DOCUMENTS)
+    users, professionals = (read_leaflet(client, name).words for name in leaflets.LEAFLET_TITLES)
     assert "Clinique des Essais" in users and "second avis" in users
     assert "Groupe sein" in professionals and "Groupe sein" not in users
 

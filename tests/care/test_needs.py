@@ -6,8 +6,8 @@ from hypothesis import strategies as st
 
 from association.organisations.models import SupportiveCare
 from care.care_services.areas import clean_area, get_area_departments
-from care.care_services.kinds import KINDS
-from care.care_services.needs import NEEDS, detect_needs
+from care.care_services.kinds import SERVICE_KINDS_BY_CODE
+from care.care_services.needs import NEEDS_BY_CODE, detect_needs
 from care.coverage.rules import count_unreached, find_towns_within
 from care.facilities.rules import distance_km
 from care.models import CareService
@@ -68,14 +68,14 @@ def test_two_needs_are_detected_in_one_sentence():
 
 @given(st.text(max_size=120))
 def test_need_parser_accepts_any_text(text):
-    assert set(detect_needs(text)) <= set(NEEDS.values())
+    assert set(detect_needs(text)) <= set(NEEDS_BY_CODE.values())
 
 
 def test_needs_and_kinds_have_valid_references(db):
     care_types = set(SupportiveCare.objects.values_list("code", flat=True))
-    assert {code for need in NEEDS.values() for code in need.care_types} == care_types
-    assert {code for need in NEEDS.values() for code in need.kinds} <= set(KINDS)
-    field_names = {name for kind in KINDS.values() for name in (*kind.fields, *kind.required)}
+    assert {code for need in NEEDS_BY_CODE.values() for code in need.care_types} == care_types
+    assert {code for need in NEEDS_BY_CODE.values() for code in need.kinds} <= set(SERVICE_KINDS_BY_CODE)
+    field_names = {name for kind in SERVICE_KINDS_BY_CODE.values() for name in (*kind.fields, *kind.required)}
     assert field_names <= {*CareService.SUPPLY_FIELDS, *CareService.PRACTICAL_FIELDS}
 
 

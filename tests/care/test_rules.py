@@ -17,7 +17,7 @@ from care.boards.rules.schedule import (
 )
 from care.boards.rules.sessions import ExistingSession, reconcile_sessions
 from care.entries import rules
-from care.facilities.rules import Age, Organ, Treatment, distance_km, is_matching_licence
+from care.facilities.rules import AgeGroup, Organ, Treatment, distance_km, is_matching_licence
 
 
 def normalize_spaces(text):
@@ -209,10 +209,10 @@ def test_confirmation_is_due_again_on_its_anniversary():
         ("ME031", {"organ": Organ.BREAST}, False),
         ("ME042", {"organ": Organ.BREAST}, False),
         ("ME042", {"treatment": Treatment.DRUGS, "organ": Organ.BREAST}, True),
-        ("ME030", {"age": Age.CHILDREN}, False),
-        ("ME037", {"age": Age.CHILDREN, "organ": Organ.DIGESTIVE}, True),
-        ("ME044", {"age": Age.ADULTS}, False),
-        ("ME040", {"age": Age.ADULTS, "treatment": Treatment.RADIOTHERAPY}, True),
+        ("ME030", {"age": AgeGroup.CHILDREN}, False),
+        ("ME037", {"age": AgeGroup.CHILDREN, "organ": Organ.DIGESTIVE}, True),
+        ("ME044", {"age": AgeGroup.ADULTS}, False),
+        ("ME040", {"age": AgeGroup.ADULTS, "treatment": Treatment.RADIOTHERAPY}, True),
     ],
 )
 def test_licences_match_care_queries(code, asked, expected):

@@ -14,10 +14,10 @@ from association.merging.services.merging import merge
 from association.organisations.models import Organisation
 from association.privacy.services.erasure import erase_person
 from care.care_services.imports import ServicesFormat
-from care.care_services.kinds import KINDS
+from care.care_services.kinds import SERVICE_KINDS_BY_CODE
 from care.care_services.services import links, service_contacts
 from care.care_services.services.links import DirectoryContactLink
-from care.coverage.measures import Coverage
+from care.coverage.measures import RegionalCoverage
 from care.entries.services import batches, changes
 from care.entries.services.error_reports import report_error
 from care.entries.values import get_entry_values
@@ -192,7 +192,9 @@ def test_rejected_request_is_purged_after_three_months(client, clock):
     service = CareService.objects.get()
     service_contacts.verify_listing_request(service=service)
     opening = service.changes.get().pk
-    changes.check_proposals(entry=service, read=[opening], refusal_reasons={opening: "Pas de diplôme"})
+    changes.check_proposals(
+        entry=service, read=[opening], refusal_reasons_by_change_id={opening: "Pas de diplôme"}
+    )
     for days, is_purged in ((89, False), (2, True)):
         clock.shift(timedelta(days=days))
         service_contacts.purge_old_listing_requests()
@@ -234,7 +236,7 @@ def test_email_without_entries_receives_no_message(client):
     assert not Message.objects.exists()
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", SERVICE_KINDS_BY_CODE)
 def test_each_service_kind_round_trips_through_validation(kind, office, client):
     sample_values = {
         "care_types": making.care_types("douleur"), "price": "gratuit", "towns_served": "48",
@@ -243,7 +245,7 @@ def test_each_service_kind_round_trips_through_validation(kind, office, client):
         "recourse_type": "avis", "access": "Appeler", "review_on": "2028-01-01",
     }  # fmt: skip
     url = f"{reverse('careservice:add')}?nature={kind}"
-    required_values = {name: sample_values[name] for name in KINDS[kind].required}
+    required_values = {name: sample_values[name] for name in SERVICE_KINDS_BY_CODE[kind].required}
     office.post(
         url, edit_data(office, url, title="Offre", organisation=making.facility().pk, **required_values)
     )
@@ -315,7 +317,7 @@ def test_crisis_directory_opens_at_once_and_is_still_reviewed(office, client, si
 def test_need_is_unmet_when_most_of_department_lives_far_away():
     making.service(kind="fertilite", organisation=making.facility(**MENDE))
     making.service(kind="domicile", towns_served="48", chemo_trained_on="2026-01-05")
-    coverage = Coverage()
+    coverage = RegionalCoverage()
     fertility, home, chemo = (
         next(measure for measure in coverage.measures if measure.code == code)
         for code in ("fertilite", "domicile", "chimio-domicile")

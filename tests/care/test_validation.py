@@ -32,10 +32,12 @@ def ask(board, **values):
     changes.propose(entry=board, values=values, checked=False)
 
 
-def check(board, **refusal_reasons):
+def check(board, **reasons_by_field):
     lines = {line.field: line.pk for line in board.changes.filter(state="proposed")}
-    refusal_reasons = {lines[name]: reason for name, reason in refusal_reasons.items()}
-    changes.check_proposals(entry=board, read=lines.values(), refusal_reasons=refusal_reasons)
+    refusal_reasons_by_change_id = {lines[name]: reason for name, reason in reasons_by_field.items()}
+    changes.check_proposals(
+        entry=board, read=lines.values(), refusal_reasons_by_change_id=refusal_reasons_by_change_id
+    )
 
 
 def get_batch_link(batch):
@@ -84,7 +86,7 @@ def test_validation_excludes_later_edits():
     board = making.draft()
     batch = batches.make_batch()
     ask(board, kind="recours")
-    batches.record_answer(batch=batch, refusal_reasons={}, signatory="ARS")
+    batches.record_answer(batch=batch, refusal_reasons_by_change_id={}, signatory="ARS")
     assert fresh(board).kind == "standard"
     assert board.changes.get(field="kind").state == "proposed"
 
@@ -112,7 +114,7 @@ def test_network_approves_only_reviewed_values():
     reviewed_ids = [board.changes.get().pk]
     ask(board, place="Tout autre chose")
     with pytest.raises(BusinessRuleError, match="relisez"):
-        changes.check_proposals(entry=board, read=reviewed_ids, refusal_reasons={})
+        changes.check_proposals(entry=board, read=reviewed_ids, refusal_reasons_by_change_id={})
 
 
 def test_partly_approved_batch_matches_on_page_export_and_pdf(site, client):
@@ -207,7 +209,7 @@ def test_concurrent_link_and_staff_answers_record_one_answer():
         batch = batches.make_batch()
         answers = [
             lambda signatory=signatory: batches.record_answer(
-                batch=batch, refusal_reasons={}, signatory=signatory
+                batch=batch, refusal_reasons_by_change_id={}, signatory=signatory
             )
             for signatory in "AB"
         ]
@@ -225,7 +227,7 @@ def test_link_replaced_during_submission_records_no_answer():
     stale_batch = fresh(batch)
     get_batch_link(batch)
     with pytest.raises(BusinessRuleError, match="remplacé"):
-        batches.record_answer(batch=stale_batch, refusal_reasons={}, signatory="ARS")
+        batches.record_answer(batch=stale_batch, refusal_reasons_by_change_id={}, signatory="ARS")
     assert AuditEntry.objects.filter(values__sent_to=["moi@exemple.invalid", "ars@exemple.invalid"]).exists()
 
 

@@ -29,14 +29,14 @@ from association.membership.rules.lifecycle import (
 from association.membership.services.memberships import refresh_status
 from association.organisations.models import Organisation, OrganisationContact, Partnership
 from association.people.models import User
-from care.care_services.kinds import KINDS
+from care.care_services.kinds import SERVICE_KINDS_BY_CODE
 from care.models import CareService, Entry, TumorBoard
 from cms.backoffice.first_steps import get_steps
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings, NewsPage
 from demo.staff import ACCOUNTS, DEMO_PASSWORD, TEAM
 from observatory.activity import rules
-from observatory.activity.series import REGION, Series
+from observatory.activity.series import REGION_SCOPE_KEY, FortnightlySeries
 from observatory.models import Alert, Bulletin, Cycle, Sentinel
 from tests.demo.loaded import DemoTestCase
 from tests.factories import OrganisationFactory, UserFactory
@@ -152,12 +152,12 @@ class TestHistories(DemoTestCase):
 class TestRealAndInvented(DemoTestCase):
     def test_tumor_boards_and_every_kind_of_care_service_are_loaded(self):
         assert (TumorBoard.objects.count(), CareService.objects.count()) == (230, 650)
-        assert set(CareService.objects.values_list("kind", flat=True)) == set(KINDS)
+        assert set(CareService.objects.values_list("kind", flat=True)) == set(SERVICE_KINDS_BY_CODE)
 
     def test_the_observatory_shows_two_lockdowns_a_late_centre_and_one_alert(self):
         for day in (date(2020, 4, 20), date(2020, 11, 23)):
-            series = Series(rules.get_fortnight(day))
-            assert series.get_assessments(series.scopes[REGION])[0].level == "alert"
+            series = FortnightlySeries(rules.get_fortnight(day))
+            assert series.get_assessments(series.scopes[REGION_SCOPE_KEY])[0].level == "alert"
         bulletin = Bulletin.objects.first()
         assert bulletin.recent[0]["boards"] < bulletin.headline["boards"]
         # On some dates, the invented counts of a cancer site happen to raise an alert too.

@@ -5,7 +5,7 @@ from django.core.management import call_command
 from association.people.models import User
 from cms.core.dated import today
 from observatory.indicators.figures import YearMeasurements
-from observatory.indicators.sources import SOURCES
+from observatory.indicators.sources import INDICATOR_SOURCES
 from observatory.models import Edition, Indicator, Report, Submission
 from tests.demo.loaded import DemoTestCase
 from tests.demo.screen_figures import OF_ALL_YEARS, OF_THIS_YEAR, Screens, of_all_fortnights
@@ -24,7 +24,7 @@ class TestReports(DemoTestCase):
         call_command("verify_editions")
 
     def test_every_indicator_source_has_a_cross_check(self):
-        assert SOURCES.keys() == OF_THIS_YEAR.keys() | OF_ALL_YEARS.keys()
+        assert INDICATOR_SOURCES.keys() == OF_THIS_YEAR.keys() | OF_ALL_YEARS.keys()
 
 
 def counted(code, year):
@@ -50,5 +50,5 @@ def same_as_its_screen(code):
     return test
 
 
-for code in SOURCES:
+for code in INDICATOR_SOURCES:
     setattr(TestReports, f"test_{code.replace('.', '_')}_is_that_of_its_screen", same_as_its_screen(code))

@@ -10,8 +10,8 @@ from knowledge.guidelines.rules import (
     ContentSummary,
     GuidelineAction,
     PublicStatus,
-    Requirement,
     State,
+    ValidationRequirement,
     get_latest_review_date,
     get_public_status,
     get_unmet_requirements,
@@ -145,11 +145,13 @@ CONTENTS = st.builds(
 def test_each_missing_item_is_reported_once_per_occurrence(content):
     unmet = [item.requirement for item in get_unmet_requirements(content)]
     valid_count = sum(status in ("valid", "expiring") for _, status in content.declarations)
-    assert unmet.count(Requirement.DECLARATION) == len(content.declarations) - valid_count
-    assert unmet.count(Requirement.TREE_TEXT) == sum(not text.strip() for _, text in content.trees)
-    assert (Requirement.AUTHORS in unmet) == (not content.declarations)
-    assert (Requirement.SOURCE in unmet) == (not {"national", "international"} & set(content.levels))
-    assert (Requirement.METHOD in unmet) == (not content.method)
-    assert (Requirement.SOURCE_TEXT in unmet) == (
+    assert unmet.count(ValidationRequirement.DECLARATION) == len(content.declarations) - valid_count
+    assert unmet.count(ValidationRequirement.TREE_TEXT) == sum(not text.strip() for _, text in content.trees)
+    assert (ValidationRequirement.AUTHORS in unmet) == (not content.declarations)
+    assert (ValidationRequirement.SOURCE in unmet) == (
+        not {"national", "international"} & set(content.levels)
+    )
+    assert (ValidationRequirement.METHOD in unmet) == (not content.method)
+    assert (ValidationRequirement.SOURCE_TEXT in unmet) == (
         content.derivation not in ("", "regional") and not content.source_text
     )

@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from association.organisations.models import OrganisationType
-from knowledge.guidelines.rules import Author, Practice, Workplace, get_missing_practices
+from knowledge.guidelines.rules import Author, PracticeSetting, Workplace, get_missing_practices
 from knowledge.models import GuidelineAuthor
 from tests import factories
 from tests.knowledge import making
@@ -36,7 +36,7 @@ AUTHORS = st.lists(
 def test_practice_represented_by_an_author_is_never_missing(authors):
     missing = set(get_missing_practices(authors))
     assert not any(author.represented_practices & missing for author in authors)
-    assert missing <= set(Practice)
+    assert missing <= set(PracticeSetting)
     assert authors or not missing
 
 
@@ -47,7 +47,7 @@ def test_adding_author_never_removes_a_represented_practice(authors, more):
 
 @given(st.builds(Workplace, mode=st.just("L"), sector=st.sampled_from(["", "public", "private"])))
 def test_self_employed_author_always_counts_as_private_practice(post):
-    assert post.practice == Practice.PRIVATE
+    assert post.practice == PracticeSetting.PRIVATE
 
 
 def written_by(site, *practices):

@@ -4,7 +4,7 @@ from email import message_from_bytes, policy
 
 import pytest
 
-from newsletter.sending.mime import Composer
+from newsletter.sending.mime import CampaignEmailBuilder
 from newsletter.sending.models import Delivery
 from newsletter.sending.services.preparing import prepare_campaign
 from tests.newsletter.conftest import approved, journalists
@@ -14,7 +14,8 @@ pytestmark = pytest.mark.django_db
 
 def read(newsletter):
     return message_from_bytes(
-        Composer(newsletter.campaign).message(newsletter, newsletter.address), policy=policy.default
+        CampaignEmailBuilder(newsletter.campaign).message(newsletter, newsletter.address),
+        policy=policy.default,
     )
 
 

@@ -13,7 +13,7 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from observatory.activity import rules
 from observatory.activity import services as activity_services
-from observatory.activity.series import REGION, Series
+from observatory.activity.series import REGION_SCOPE_KEY, FortnightlySeries
 from observatory.forwarding.services import forward
 from observatory.models import Alert, Bulletin, ExcludedPeriod, FortnightTotal, Forwarding, MeetingCount
 from observatory.tasks import monitor_activity
@@ -89,7 +89,7 @@ def test_regional_drop_raises_one_alert_cleared_by_corrected_file(site):
     a, b, c = making.three_centres()
     making.deliver({NOW: {a: 500, b: 350, c: 210}})
     activity_services.raise_alerts()
-    assert Alert.objects.get().scope == REGION
+    assert Alert.objects.get().scope == REGION_SCOPE_KEY
     making.deliver({NOW: {a: 1000, b: 700, c: 420}})
     activity_services.raise_alerts()
     assert not Alert.objects.exists()
@@ -118,7 +118,9 @@ def test_estimate_uses_last_upload_of_each_day(site):
     board = making.board()
     for count in (5, 9, 7):
         making.deliver({NOW: {board: count}}, on=rules.last_day(NOW) + timedelta(2))
-    assert Series(NOW, on=rules.last_day(NOW) + timedelta(3))._snapshots == {(board.pk, NOW): [(2, 7)]}
+    assert FortnightlySeries(NOW, on=rules.last_day(NOW) + timedelta(3))._snapshots == {
+        (board.pk, NOW): [(2, 7)]
+    }
 
 
 def test_bulletin_is_published_once_a_fortnight_and_is_immutable(manager):
@@ -204,18 +206,18 @@ def test_results_of_2020_study_are_reproduced_at_scale(site):
     directory = BoardDirectory(factories.UserFactory())
     name, content = as_csv([["Date", "RCP", "Dossiers", "Premières présentations"], *rows])
     draft = services.validate_upload(file_name=name, content=content, directory=directory)
-    services.record(draft=draft, choices=ImportOptionsForm(draft=draft, directory=directory).choices())
+    services.import_draft(draft=draft, choices=ImportOptionsForm(draft=draft, directory=directory).choices())
     sums = MeetingCount.objects.aggregate(Sum("meetings"), Sum("cases"), Sum("first_presentations"))
     assert list(sums.values()) == [3943, 72_070, 30_127]
 
     def verdicts(measure):
-        series = Series(33, measure)
+        series = FortnightlySeries(33, measure)
         return [
             (
                 item.level,
                 round(item.comparison.common_total / item.comparison.common_total_before * 100) - 100,
             )
-            for item in series.get_assessments(series.scopes[REGION])
+            for item in series.get_assessments(series.scopes[REGION_SCOPE_KEY])
         ]
 
     assert verdicts("cases") == [("alert", -33), ("alert", -23), ("alert", -23), *[("normal", 0)] * 3]
@@ -229,8 +231,8 @@ def test_working_days_leave_out_the_local_holidays_of_most_boards(site, departme
     fortnight = rules.get_fortnight(date(2026, 4, 3))  # Good Friday
     boards = [making.board(organisation=care.facility(department_id=code)) for code in departments]
     making.deliver({number: dict.fromkeys(boards, 90) for number in (fortnight - 26, fortnight)})
-    series = Series(fortnight)
-    assert series.get_assessments(series.scopes[REGION])[0].comparison.working_days == working_days
+    series = FortnightlySeries(fortnight)
+    assert series.get_assessments(series.scopes[REGION_SCOPE_KEY])[0].comparison.working_days == working_days
 
 
 @pytest.mark.parametrize(("department", "is_whole"), [("68", True), ("31", False)])

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from observatory.activity import rules
-from observatory.activity.rules import Level, assess_fortnights, compare_fortnights, compute_deviation
+from observatory.activity.rules import AlertLevel, assess_fortnights, compare_fortnights, compute_deviation
 
 GROWING, FLAT = [1.04, 1.06, 1.03, 1.07, 1.05, 1.02, 1.05, 1.08], [1] * 8
 days = st.dates(date(2006, 1, 1), date(2100, 1, 1))
@@ -20,13 +20,13 @@ def plain(text):
 @pytest.mark.parametrize(
     ("files", "reference", "working", "ratios", "raw", "expected", "gap", "z", "level"),
     [
-        (1570, 2120, 9, GROWING, "−25,9 %", 2003.4, -21.6, -7.8, Level.ALERT),
-        (1750, 2120, 9, GROWING, "−17,5 %", 2003.4, -12.6, -4.3, Level.WATCH),
-        (1900, 2120, 9, GROWING, "−10,4 %", 2003.4, -5.2, -1.7, Level.NORMAL),
-        (1632, 2120, 10, GROWING, "−23,0 %", 2226.0, -26.7, -10.2, Level.ALERT),
-        (2120, 2120, 10, GROWING, "stable", 2226.0, -4.8, -1.6, Level.NORMAL),
-        (107, 116, 10, FLAT, "−7,8 %", 116.0, -7.8, -0.6, Level.NORMAL),
-        (18, 25, 10, FLAT, "−28,0 %", 25.0, -28.0, -1.2, Level.NORMAL),
+        (1570, 2120, 9, GROWING, "−25,9 %", 2003.4, -21.6, -7.8, AlertLevel.ALERT),
+        (1750, 2120, 9, GROWING, "−17,5 %", 2003.4, -12.6, -4.3, AlertLevel.WATCH),
+        (1900, 2120, 9, GROWING, "−10,4 %", 2003.4, -5.2, -1.7, AlertLevel.NORMAL),
+        (1632, 2120, 10, GROWING, "−23,0 %", 2226.0, -26.7, -10.2, AlertLevel.ALERT),
+        (2120, 2120, 10, GROWING, "stable", 2226.0, -4.8, -1.6, AlertLevel.NORMAL),
+        (107, 116, 10, FLAT, "−7,8 %", 116.0, -7.8, -0.6, AlertLevel.NORMAL),
+        (18, 25, 10, FLAT, "−28,0 %", 25.0, -28.0, -1.2, AlertLevel.NORMAL),
     ],
 )
 def test_verdicts_match_seven_worked_examples(
@@ -44,7 +44,7 @@ def test_verdicts_match_seven_worked_examples(
 
 def test_lockdown_starts_a_fortnight_and_is_excluded_from_baseline():
     assert rules.first_day(31) == date(2020, 3, 16)
-    excluded = set(rules.get_overlapping_fortnights(*rules.LOCKDOWN))
+    excluded = set(rules.get_overlapping_fortnights(*rules.FIRST_LOCKDOWN_PERIOD))
     reference = rules.get_reference_fortnight(rules.get_fortnight(date(2021, 3, 15)), excluded)
     assert plain(rules.format_fortnight(reference)) == "du 18 au 31 mars 2019"
 
@@ -76,7 +76,7 @@ def test_unreported_centre_is_missing_data_not_an_alert():
     compared = compare_fortnights(209, 183, {"A": 980, "B": 690}, {"A": 1000, "B": 700, "C": 420})
     evolution = plain(str(rules.describe_evolution(compared)))
     assert evolution == "−1,8 % (1 670 contre 1 700 en 2026, pour les 2 mêmes RCP)"
-    assert assess_fortnights([compared], 209)[0].level == Level.MISSING
+    assert assess_fortnights([compared], 209)[0].level == AlertLevel.MISSING
 
 
 def test_new_or_closed_board_does_not_affect_verdict():
@@ -84,7 +84,7 @@ def test_new_or_closed_board_does_not_affect_verdict():
         209, 183, {"A": 1000, "new": 300}, {"A": 1000, "closed": 420}, closed={"closed"}
     )
     assert rules.describe_evolution(compared).change == "stable"
-    assert assess_fortnights([compared], 209)[0].level == Level.NORMAL
+    assert assess_fortnights([compared], 209)[0].level == AlertLevel.NORMAL
 
 
 def levels(files, reference=2000, settled=999):
@@ -115,7 +115,7 @@ def test_slow_decline_lowers_expected_count_by_at_most_five_percent():
     files=st.integers(0, 5000), reference=st.integers(1, 5000), ratios=st.lists(st.floats(0.2, 5), max_size=8)
 )
 def test_fewer_cases_never_give_a_milder_verdict(files, reference, ratios):
-    order = [Level.TOO_FEW, Level.NORMAL, Level.WATCH, Level.ALERT]
+    order = [AlertLevel.TOO_FEW, AlertLevel.NORMAL, AlertLevel.WATCH, AlertLevel.ALERT]
     more, fewer = (compute_deviation(count, reference, 9, 10, ratios) for count in (files + 1, files))
     assert order.index(fewer.level) >= order.index(more.level)
 

@@ -12,9 +12,10 @@ from hypothesis import strategies as st
 from care.models import CentreAttachment, TumorBoard
 from knowledge.guidelines.services import publication
 from observatory.indicators import rules, services
-from observatory.indicators.figures import Figures, YearMeasurements
+from observatory.indicators.figures import YearlyFigures, YearMeasurements
 from observatory.indicators.rules import ExpectedResponse, Unit, Value, describe_response_rate
-from observatory.indicators.sources import SOURCES
+from observatory.indicators.small_counts import get_suppressed_cells
+from observatory.indicators.sources import INDICATOR_SOURCES
 from observatory.models import Indicator, IndicatorValue, Lesson, PracticeAudit, Target
 from observatory.reports.content import EditionContent
 from observatory.reports.member_summaries import MemberSummaries
@@ -34,7 +35,7 @@ def usual(manager):
 
 
 def figure(code, year=2026):
-    return Figures(year).for_indicator(Indicator.objects.get(code=code))
+    return YearlyFigures(year).for_indicator(Indicator.objects.get(code=code))
 
 
 def test_ratios_are_pooled_not_averaged():
@@ -74,19 +75,19 @@ def test_changes_are_described_in_text():
 
 
 def test_small_cell_is_masked_with_a_complementary_cell():
-    assert rules.get_suppressed_cells({"a": 95, "b": 22, "c": 3}) == {"b", "c"}
+    assert get_suppressed_cells({"a": 95, "b": 22, "c": 3}) == {"b", "c"}
 
 
 @given(st.lists(st.integers(0, 12), min_size=2, max_size=8))
 def test_no_small_cell_can_be_computed_back_from_the_total(counts):
-    hidden = rules.get_suppressed_cells(dict(enumerate(counts)))
+    hidden = get_suppressed_cells(dict(enumerate(counts)))
     assert all(key in hidden for key, count in enumerate(counts) if 0 < count < 5)
     assert len(hidden) != 1
     assert not hidden or sum(counts[key] for key in hidden) >= 5 or len(hidden) == len(counts)
 
 
 def test_computed_indicators_have_labels_and_handle_empty_year(manager, usual):
-    assert SOURCES.keys() <= usual.keys()
+    assert INDICATOR_SOURCES.keys() <= usual.keys()
     assert "Inconnu" in read(manager, reverse("observatory_dashboard"))
     services.install_default_indicators()
     assert Indicator.objects.count() == len(usual)
@@ -141,7 +142,7 @@ def test_meetings_count_for_the_centre_of_their_year(usual):
     board = making.board(centre=now, organisation=place)
     meetings = [(board, date(2026, 12, 30), 12_100, 12_100), (board, date(2027, 1, 4), 4, 1)]
     making.deposit(meetings, date(2026, 12, 28), date(2027, 1, 10), ("cases", "new_patients"))
-    by_centre = [Figures(year).now.by_organisation(usual["rcp.dossiers"]) for year in (2026, 2027)]
+    by_centre = [YearlyFigures(year).now.by_organisation(usual["rcp.dossiers"]) for year in (2026, 2027)]
     by_centre = [{key: reading.value for key, reading in readings.items()} for readings in by_centre]
     assert by_centre == [{before.pk: (12_100, None)}, {now.pk: (4, None)}]
 

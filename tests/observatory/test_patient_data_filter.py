@@ -15,7 +15,7 @@ from observatory.uploads.rules.allowed_words import WordAllowList
 from observatory.uploads.rules.headings import detect_column_type
 from observatory.uploads.rules.identifiers import contains_nir, find_patient_identifier
 from observatory.uploads.rules.patient_data_words import find_forbidden_word
-from observatory.uploads.rules.rejections import FileRejectedError, Rule
+from observatory.uploads.rules.rejections import FileRejectedError, RejectionRule
 from tests.cms.backoffice.forms import shown
 from tests.observatory import drill, files
 
@@ -44,7 +44,7 @@ def test_patient_files_are_rejected_without_quoting_patient_data(read_here):
     assert len(results) >= 300
     assert [place for place, error in results if error is None] == []
     assert drill.find_patient_traces((place, str(error)) for place, error in results) == []
-    assert {place for place, error in results if error.rule == Rule.UNREADABLE} == {
+    assert {place for place, error in results if error.rule == RejectionRule.UNREADABLE} == {
         "a whole export",
         "a damaged workbook",
     }
@@ -64,21 +64,22 @@ def test_hundred_valid_files_are_read_with_correct_total(read_here):
 @pytest.mark.parametrize(
     ("file", "rule"),
     [
-        (files.as_csv([[*SHEET[0], "IPP"], [*SHEET[1], 12]]), Rule.FORBIDDEN_WORD),
-        (files.as_xlsx(SHEET, parts={files.PARTS[0]: "<records/>"}), Rule.PIVOT_CACHE),
-        (files.as_csv(files.NAMELESS["age and sex"](SHEET[0], SHEET[1:])), Rule.FORBIDDEN_WORD),
-        (files.as_csv(files.NAMELESS["typed one a line"](SHEET[0], SHEET[1:])), Rule.LINE_PER_FILE),
-        (files.as_xlsx([["Date", "RCP", "dossiers " + '"' * 32_700], SHEET[1][:3]]), Rule.FREE_TEXT),
-        (files.as_csv([["Date", "RCP", *["dossiers"] * 197], SHEET[1][:3]]), Rule.UNREADABLE),
-        (files.as_csv([SHEET[0], [*SHEET[1][:2], 501]]), Rule.WRONG_VALUE),
+        (files.as_csv([[*SHEET[0], "IPP"], [*SHEET[1], 12]]), RejectionRule.FORBIDDEN_WORD),
+        (files.as_xlsx(SHEET, parts={files.PARTS[0]: "<records/>"}), RejectionRule.PIVOT_CACHE),
+        (files.as_csv(files.NAMELESS["age and sex"](SHEET[0], SHEET[1:])), RejectionRule.FORBIDDEN_WORD),
+        (files.as_csv(files.NAMELESS["typed one a line"](SHEET[0], SHEET[1:])), RejectionRule.LINE_PER_FILE),
+        (files.as_xlsx([["Date", "RCP", "dossiers " + '"' * 32_700], SHEET[1][:3]]), RejectionRule.FREE_TEXT),
+        (files.as_csv([["Date", "RCP", *["dossiers"] * 197], SHEET[1][:3]]), RejectionRule.UNREADABLE),
+        (files.as_csv([SHEET[0], [*SHEET[1][:2], 501]]), RejectionRule.WRONG_VALUE),
         (files.as_csv([["Du", "Au", "RCP", "Dossiers"], ["01/10/2026", "31/10/2026", "RCP sein", 80]]),
-        Rule.LONG_PERIODS),
-        (files.as_csv([["RCP", "01/09/2026", "01/10/2026"], ["RCP sein", 80, 75]]), Rule.LONG_PERIODS),
+        RejectionRule.LONG_PERIODS),
+        (files.as_csv([["RCP", "01/09/2026", "01/10/2026"], ["RCP sein", 80, 75]]),
+         RejectionRule.LONG_PERIODS),
         (files.as_csv([SHEET[0], *([f"01/{month}/2026", "RCP sein", 80] for month in (9, 10))]),
-        Rule.LONG_PERIODS),
-        (files.as_csv([SHEET[0]]), Rule.NO_TABLE),
+        RejectionRule.LONG_PERIODS),
+        (files.as_csv([SHEET[0]]), RejectionRule.NO_TABLE),
     ],
-    ids=lambda value: value if isinstance(value, Rule) else "",
+    ids=lambda value: value if isinstance(value, RejectionRule) else "",
 )  # fmt: skip
 def test_each_rejection_names_its_rule(file, rule):
     assert get_rejection(file).rule == rule
@@ -152,8 +153,8 @@ def test_rejected_raw_export_logs_its_rule_and_leaves_no_patient_data(manager, m
         assert "Fichier refusé" in page
     assert not spooled
     assert [rejection.rule for rejection in RejectedUpload.objects.all()] == [
-        Rule.UNREADABLE,
-        Rule.FORBIDDEN_WORD,
+        RejectionRule.UNREADABLE,
+        RejectionRule.FORBIDDEN_WORD,
     ]
     assert drill.find_patient_traces([*drill.dump_tables(), ("page", page)]) == []
     assert "Information sur des patients" in shown(manager.get(reverse("observatory_quality")))
@@ -169,15 +170,15 @@ def test_parser_error_becomes_rejection_without_leaking_details(monkeypatch):
         "observatory.uploads.patient_data_filter.parse_worksheet", lambda *_: int(files.NAMES[0])
     )
     error = get_rejection(files.as_csv(SHEET))
-    assert (error.rule, error.__context__) == (Rule.UNREADABLE, None)
+    assert (error.rule, error.__context__) == (RejectionRule.UNREADABLE, None)
 
 
 def test_saint_names_of_clinics_do_not_let_patient_name_pass():
     vocabulary = WordAllowList([["Clinique Saint-Martin"], ["Clinique Sainte-Marie"]])
-    vocabulary.check("RCP sein St Martin", "", Rule.UNKNOWN_BOARD)
+    vocabulary.check("RCP sein St Martin", "", RejectionRule.UNKNOWN_BOARD)
     for label in ("RCP digestive (MARTIN Marie)", "RCP sein Martin 54"):
         with pytest.raises(FileRejectedError):
-            vocabulary.check(label, "", Rule.UNKNOWN_BOARD)
+            vocabulary.check(label, "", RejectionRule.UNKNOWN_BOARD)
 
 
 def test_unlabelled_sum_is_a_total_but_department_row_is_not():
@@ -198,7 +199,7 @@ def test_short_rows_under_very_wide_header_are_not_read():
 
 def test_label_joined_from_name_columns_is_bounded():
     rows = [["Date", *["RCP"] * 60, "Dossiers"], ["03/11/2026", *["RCP sein"] * 60, 18]]
-    assert get_rejection(files.as_csv(rows)).rule == Rule.FREE_TEXT
+    assert get_rejection(files.as_csv(rows)).rule == RejectionRule.FREE_TEXT
 
 
 def test_file_unread_for_lack_of_capacity_is_not_treated_as_invalid(monkeypatch):

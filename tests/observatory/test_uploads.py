@@ -77,7 +77,7 @@ def test_new_extract_replaces_its_days_and_boards_and_can_be_rolled_back(manager
     assert [total.cases for total in totals] == [18, 26]
     last, first = Extract.objects.all()
     with pytest.raises(BusinessRuleError, match="plus récent"):
-        services.withdraw(extract=first)
+        services.withdraw_extract(extract=first)
     manager.post(reverse("extract:annuler", args=[last.pk]))
     assert known() == [(12, 18), (13, 9), (21, 0), (27, 5)]
     assert FortnightTotal.objects.delivered().get(board=other).cases == 9
@@ -107,7 +107,7 @@ def test_ambiguous_board_name_is_confirmed_once(manager, board):
     deposit(manager, ["02/02/2027", "rcp DIGESTIVE", 4, 5])
     assert {count.board for count in MeetingCount.objects.all()} == {twin}
     for extract in Extract.objects.all():
-        services.withdraw(extract=extract)
+        services.withdraw_extract(extract=extract)
     assert not BoardAlias.objects.exists()
 
 

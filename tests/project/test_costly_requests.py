@@ -89,7 +89,7 @@ def test_file_type_detection_of_crafted_files_uses_little_memory():
 )
 def test_oversized_workbook_part_is_not_fully_parsed(xml):
     with pytest.raises(ValueError, match="beyond measure"):
-        workbook_size.parse(xml.encode(), lambda name, attributes: None)
+        workbook_size.parse_xml_part(xml.encode(), lambda name, attributes: None)
 
 
 def test_repeated_subscription_confirmations_store_at_most_five_rows(client, site):

@@ -8,7 +8,7 @@ from cms.core.french import euros, format_list, french_date, french_time
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.templatetags.figures import figure, plural
 from training.billing.models import BillingSettings, Fee
-from training.billing.rules import VAT_LEGAL_NOTICES, VAT_RATES, Vat
+from training.billing.rules import VAT_LEGAL_NOTICES, VAT_RATES, VatRegime
 from training.catalogue.rules import as_text
 from training.catalogue.timetable import get_attended_timetable
 
@@ -32,8 +32,8 @@ def build_document_content(session: CourseSession, payer: Payer, settings: Billi
         "payer_kind": payer.kind,
         "employer": payer.employer,
         "order_number": payer.order_number,
-        "vat_mention": VAT_LEGAL_NOTICES[Vat(settings.vat)],
-        "taxed": VAT_RATES[Vat(settings.vat)] > 0,
+        "vat_mention": VAT_LEGAL_NOTICES[VatRegime(settings.vat)],
+        "taxed": VAT_RATES[VatRegime(settings.vat)] > 0,
         "how_to_pay": settings.get_payment_instructions(),
         "course": _get_course_details(session.course) | {"hours": figure(session.hours)},
         "session": {

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 #: An agreement has its own template. The other kinds share the tabular "training_bill" template.
-TEMPLATES = {BillingDocumentKind.AGREEMENT: "training_agreement"}
+TEMPLATE_BY_KIND = {BillingDocumentKind.AGREEMENT: "training_agreement"}
 
 
 def render_billing_pdf(document: BillingDocument) -> bytes:
@@ -21,7 +21,7 @@ def render_billing_pdf(document: BillingDocument) -> bytes:
     is_self_funded = document.content["payer_kind"] == "person"
     lines, attendance = list(document.lines.all()), document.content.get("attendance", {})
     return pdf.compile(
-        TEMPLATES.get(document.kind, "training_bill"),
+        TEMPLATE_BY_KIND.get(document.kind, "training_bill"),
         document.content
         | {
             "title": f"{_get_document_title(document, is_self_funded)} n° {document.full_number}",

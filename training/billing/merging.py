@@ -4,10 +4,12 @@ The text of the documents stays as it was issued.
 """
 
 from association.merging import registry
-from association.merging.registry import Relation
+from association.merging.registry import MergeRelation
 
 RELATION_LABELS = {"singular": "devis ou facture de formation", "plural": "devis et factures de formation"}
-registry.register_relations("people.Person", Relation("billing.BillingDocument", "person", **RELATION_LABELS))
 registry.register_relations(
-    "organisations.Organisation", Relation("billing.BillingDocument", "organisation", **RELATION_LABELS)
+    "people.Person", MergeRelation("billing.BillingDocument", "person", **RELATION_LABELS)
+)
+registry.register_relations(
+    "organisations.Organisation", MergeRelation("billing.BillingDocument", "organisation", **RELATION_LABELS)
 )

@@ -23,7 +23,14 @@ from cms.core.french import round_to_cents
 from cms.security.bank_details import BankDetailsAlertMixin
 from cms.storage.private_storage import private_storage
 from training.billing.querysets import BillingDocumentQuerySet
-from training.billing.rules import NUMBER_PREFIXES, Balance, BillingDocumentKind, InvoiceState, Vat, prorate
+from training.billing.rules import (
+    NUMBER_PREFIXES,
+    BillingDocumentKind,
+    InvoiceBalance,
+    InvoiceState,
+    VatRegime,
+    prorate,
+)
 from training.catalogue.models import CourseSession
 from training.catalogue.timetable import count_hours
 from training.registration.rules.lifecycle import State
@@ -213,9 +220,9 @@ class BillingDocument(models.Model):
         return self.payer.splitlines()[0]
 
     @property
-    def balance(self) -> Balance:
+    def balance(self) -> InvoiceBalance:
         """Return the balance of an invoice. The instance must be loaded with `with_balance()`."""
-        return Balance(
+        return InvoiceBalance(
             round_to_cents(self.total),
             round_to_cents(self.credited_sum),
             round_to_cents(self.paid_sum),
@@ -332,8 +339,8 @@ class BillingSettings(BankDetailsAlertMixin, BaseGenericSetting):
     vat = models.CharField(
         "régime de TVA des formations",
         max_length=6,
-        choices=Vat,
-        default=Vat.EXEMPT,
+        choices=VatRegime,
+        default=VatRegime.EXEMPT,
         help_text="L’exonération suppose l’attestation n° 3511 de l’administration.",
     )
     vat_number = models.CharField("n° de TVA", max_length=20, blank=True)
@@ -363,7 +370,7 @@ class BillingSettings(BankDetailsAlertMixin, BaseGenericSetting):
 
     def clean(self):
         super().clean()
-        if self.vat == Vat.FULL and not self.vat_number.strip():
+        if self.vat == VatRegime.FULL and not self.vat_number.strip():
             raise ValidationError(
                 {"vat_number": "Le numéro de TVA du réseau est obligatoire pour facturer avec TVA."}
             )

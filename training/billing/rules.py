@@ -9,13 +9,13 @@ from decimal import Decimal
 
 from django.db.models import TextChoices
 
-from cms.core.french import CENT, ZERO, round_to_cents
+from cms.core.french import ONE_CENT, ZERO_EUROS, round_to_cents
 from training.registration.rules.lifecycle import State
 
 # Amounts and VAT. In every line and every sum, net + VAT = total, to the cent.
 
 
-class Vat(TextChoices):
+class VatRegime(TextChoices):
     """The VAT regime of the network's training courses, which its invoices must state."""
 
     EXEMPT = "exempt", "Exonérée : formation professionnelle (CGI, art. 261-4-4° a)"
@@ -23,38 +23,38 @@ class Vat(TextChoices):
     FULL = "full", "20 %"
 
 
-VAT_RATES = {Vat.EXEMPT: Decimal(0), Vat.SMALL: Decimal(0), Vat.FULL: Decimal("0.20")}
+VAT_RATES = {VatRegime.EXEMPT: Decimal(0), VatRegime.SMALL: Decimal(0), VatRegime.FULL: Decimal("0.20")}
 VAT_LEGAL_NOTICES = {
-    Vat.EXEMPT: "TVA non applicable : formation professionnelle exonérée, art. 261-4-4° a du CGI.",
-    Vat.SMALL: "TVA non applicable, art. 293 B du CGI.",
-    Vat.FULL: "",
+    VatRegime.EXEMPT: "TVA non applicable : formation professionnelle exonérée, art. 261-4-4° a du CGI.",
+    VatRegime.SMALL: "TVA non applicable, art. 293 B du CGI.",
+    VatRegime.FULL: "",
 }
 
 
 @dataclass(frozen=True)
-class Amount:
+class TaxedAmount:
     """An amount split into net and VAT, in euros, to the cent."""
 
-    net: Decimal = ZERO
-    vat: Decimal = ZERO
+    net: Decimal = ZERO_EUROS
+    vat: Decimal = ZERO_EUROS
 
     @property
     def total(self) -> Decimal:
         return self.net + self.vat
 
-    def __add__(self, other: Amount) -> Amount:
-        return Amount(self.net + other.net, self.vat + other.vat)
+    def __add__(self, other: TaxedAmount) -> TaxedAmount:
+        return TaxedAmount(self.net + other.net, self.vat + other.vat)
 
 
-def split_vat(price: Decimal, vat: Vat) -> Amount:
+def split_vat(price: Decimal, vat: VatRegime) -> TaxedAmount:
     """Split a price into its net amount and its VAT. Prices are always displayed and paid VAT included."""
     net = round_to_cents(price / (1 + VAT_RATES[vat]))
-    return Amount(net, round_to_cents(price) - net)
+    return TaxedAmount(net, round_to_cents(price) - net)
 
 
-def sum_amounts(amounts: Iterable[Amount]) -> Amount:
+def sum_amounts(amounts: Iterable[TaxedAmount]) -> TaxedAmount:
     """Add up the net amounts and the VAT separately. VAT is never recomputed from the total."""
-    return sum(amounts, Amount())
+    return sum(amounts, TaxedAmount())
 
 
 def prorate(price: Decimal, attended_hours: Decimal, session_hours: Decimal) -> Decimal:
@@ -80,12 +80,12 @@ class InvoiceState(TextChoices):
 
 
 @dataclass(frozen=True)
-class Balance:
+class InvoiceBalance:
     """The balance of an invoice. Amounts are in euros, to the cent, and `due_on` is the last day to pay."""
 
     total: Decimal
-    credited: Decimal = ZERO
-    paid: Decimal = ZERO
+    credited: Decimal = ZERO_EUROS
+    paid: Decimal = ZERO_EUROS
     due_on: date | None = None
 
     @property
@@ -103,9 +103,9 @@ class Balance:
         return InvoiceState.PARTLY if self.paid else InvoiceState.TO_PAY
 
 
-def is_valid_payment_amount(balance: Balance, amount: Decimal) -> bool:
+def is_valid_payment_amount(balance: InvoiceBalance, amount: Decimal) -> bool:
     """Return whether a payment is in whole cents, greater than zero and at most the outstanding amount."""
-    return amount == amount.quantize(CENT) and 0 < amount <= balance.outstanding
+    return amount == amount.quantize(ONE_CENT) and 0 < amount <= balance.outstanding
 
 
 # The kinds of billing document and the registrations that each one can list.

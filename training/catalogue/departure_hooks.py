@@ -2,7 +2,7 @@
 
 from django.utils import timezone
 
-from association.people.departure_handlers import DepartureHandler, register
+from association.people.departure_handlers import DepartureHandler, register_departure_handler
 from training.catalogue.models import Course, CourseSession, Trainer
 
 
@@ -22,4 +22,4 @@ class TrainerDepartureHandler(DepartureHandler):
         return []
 
 
-register(TrainerDepartureHandler())
+register_departure_handler(TrainerDepartureHandler())

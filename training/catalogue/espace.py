@@ -14,7 +14,7 @@ from training.catalogue import services
 from training.catalogue.models import TrainingNeed
 
 
-class NeedForm(forms.ModelForm):
+class TrainingNeedForm(forms.ModelForm):
     class Meta:
         model = TrainingNeed
         fields = ["subject", "details", "theme", "people", "organisation"]
@@ -36,18 +36,18 @@ class NeedForm(forms.ModelForm):
         return normalize_multiline(self.cleaned_data["details"])
 
 
-class NeedsView(PersonalAreaMixin, TemplateView):
+class TrainingNeedsView(PersonalAreaMixin, TemplateView):
     title = "Besoins de formation"
     template_name = "espace/training_needs.html"
     needs_person = True
 
     def get_context_data(self, **kwargs):
         needs = TrainingNeed.objects.filter(person=self.person).select_related("course", "organisation")
-        form = kwargs.pop("form", None) or NeedForm(user=self.request.user)
+        form = kwargs.pop("form", None) or TrainingNeedForm(user=self.request.user)
         return super().get_context_data(**kwargs) | {"form": form, "needs": needs}
 
     def post(self, request):
-        form = NeedForm(request.POST, user=request.user)
+        form = TrainingNeedForm(request.POST, user=request.user)
         if not form.is_valid():
             return self.render_to_response(self.get_context_data(form=form))
         if is_rate_limited(request, "training_need"):
@@ -59,4 +59,4 @@ class NeedsView(PersonalAreaMixin, TemplateView):
         return redirect("espace_training_needs")
 
 
-urlpatterns = [path("besoins/", NeedsView.as_view(), name="espace_training_needs")]
+urlpatterns = [path("besoins/", TrainingNeedsView.as_view(), name="espace_training_needs")]

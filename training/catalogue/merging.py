@@ -3,12 +3,12 @@
 from django.db.models import Model
 
 from association.merging import registry
-from association.merging.registry import Relation
-from association.merging.steps import Change, ConflictNotice, Drop, MergeSides, Move
+from association.merging.registry import MergeRelation
+from association.merging.steps import ChangeStep, ConflictNotice, DropStep, MergeSides, MoveStep
 from training.catalogue.models import CourseTrainer, SessionSlot, Trainer
 
 
-def plan_trainer_merge(sides: MergeSides) -> list[Move | Change | Drop | ConflictNotice]:
+def plan_trainer_merge(sides: MergeSides) -> list[MoveStep | ChangeStep | DropStep | ConflictNotice]:
     """Return the steps that leave the merged person with a single Trainer row.
 
     If both people are trainers, the surviving one takes over the other's courses, half-days and documents.
@@ -16,7 +16,7 @@ def plan_trainer_merge(sides: MergeSides) -> list[Move | Change | Drop | Conflic
     if not sides.absorbed_rows:
         return []
     if not sides.survivor_rows:
-        return [Move(sides.absorbed_rows)]
+        return [MoveStep(sides.absorbed_rows)]
     survivor_trainer, absorbed_trainer = sides.survivor_rows[0], sides.absorbed_rows[0]
     survivor_roles = {
         (row.course_id, row.role): row for row in CourseTrainer.objects.filter(trainer=survivor_trainer)
@@ -31,41 +31,45 @@ def plan_trainer_merge(sides: MergeSides) -> list[Move | Change | Drop | Conflic
         _reassign(survivor_trainer, row, survivor_assignments.get(row.sessionslot_id))
         for row in assignments.filter(trainer=absorbed_trainer)
     ]
-    steps += [Change.only(row, trainer_id=survivor_trainer.pk) for row in absorbed_trainer.documents.all()]
+    steps += [
+        ChangeStep.only(row, trainer_id=survivor_trainer.pk) for row in absorbed_trainer.documents.all()
+    ]
     notice = ConflictNotice(
         f"Les deux personnes ont une fiche d’intervenant : « {survivor_trainer.qualifications} » "
         "est conservé."
     )
-    return [*steps, Drop(absorbed_trainer), notice]
+    return [*steps, DropStep(absorbed_trainer), notice]
 
 
-def _reassign(trainer: Trainer, row: Model, duplicate: Model | None) -> Drop | Change:
+def _reassign(trainer: Trainer, row: Model, duplicate: Model | None) -> DropStep | ChangeStep:
     """Return the step that gives a row to a trainer, or drops it if the trainer has a duplicate of it."""
-    return Drop(row, covered_by=(duplicate,)) if duplicate else Change.only(row, trainer_id=trainer.pk)
+    return (
+        DropStep(row, covered_by=(duplicate,)) if duplicate else ChangeStep.only(row, trainer_id=trainer.pk)
+    )
 
 
 registry.register_relations(
     "people.Person",
-    Relation(
+    MergeRelation(
         "catalogue.Trainer",
         "person",
         plan_trainer_merge,
         singular="fiche d’intervenant",
         plural="fiches d’intervenant",
     ),
-    Relation(
+    MergeRelation(
         "catalogue.TrainingNeed", "person", singular="besoin de formation", plural="besoins de formation"
     ),
 )
 registry.register_relations(
     "organisations.Organisation",
-    Relation(
+    MergeRelation(
         "catalogue.TrainingNeed",
         "organisation",
         singular="besoin de formation",
         plural="besoins de formation",
     ),
-    Relation(
+    MergeRelation(
         "catalogue.TrainingProvider",
         "organisation",
         singular="organisme de formation",

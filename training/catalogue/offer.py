@@ -17,7 +17,7 @@ from django.utils import timezone
 from django.utils.dates import MONTHS
 
 from cms.core.cleaners import fold_text, normalize_text
-from knowledge.facets import Facets
+from knowledge.facets import FacetedFilter
 from training.catalogue.models.courses import Course
 from training.catalogue.models.sessions import CourseSession
 from training.catalogue.models.slots import SessionSlot
@@ -34,10 +34,10 @@ from training.catalogue.timetable import (
 
 THEME, PROFESSION, PROVIDER = "theme", "profession", "organisme"
 DEPARTMENT, MODALITY, MONTH = "departement", "modalite", "mois"
-FACETS = (THEME, PROFESSION, DEPARTMENT, MODALITY, MONTH, PROVIDER)
+CATALOGUE_FACETS = (THEME, PROFESSION, DEPARTMENT, MODALITY, MONTH, PROVIDER)
 #: How long a course page goes on showing past sessions.
 PAST_SESSIONS_WINDOW = timedelta(days=365)
-MODALITIES = dict(CourseSession.Modality.choices)
+MODALITY_LABELS = dict(CourseSession.Modality.choices)
 
 
 class ListedSession(NamedTuple):
@@ -87,7 +87,7 @@ class ListedSession(NamedTuple):
         return format_towns(self.sittings)
 
 
-COLUMNS = (
+SESSION_COLUMNS = (
     "pk", "course", "starts_at", "ends_at", "modality", "registration_url", "cancellation_reason",
     "opens_at", "closes_at", "capacity", "external_seats_taken",
 )  # fmt: skip
@@ -99,7 +99,7 @@ def get_listed_sessions(
     """Yield the sessions that end after `since` (by default `now`), in chronological order."""
     rows = sessions.filter(ends_at__gt=since or now).order_by("starts_at", "pk")
     for row in rows.values_list(
-        *COLUMNS, "registered_seats", "cancelled_on", "department", "department__name"
+        *SESSION_COLUMNS, "registered_seats", "cancelled_on", "department", "department__name"
     ):
         *row, registered, cancelled_on, code, name = row
         row[-1] += registered
@@ -233,7 +233,7 @@ class CourseSearch:
             if all(word in self._get_search_text(offered) for word in words)
             for date in (offered.scheduled_sessions or [None])
         ]
-        self._facets = Facets(
+        self._facets = FacetedFilter(
             rows,
             {
                 THEME: lambda row: row.offered.signed.themes,
@@ -243,7 +243,7 @@ class CourseSearch:
                 MONTH: lambda row: (row.date.month,) if row.date else (),
                 PROVIDER: lambda row: (str(row.offered.course.provider_id),),
             },
-            {name: query.get(name, "") for name in FACETS},
+            {name: query.get(name, "") for name in CATALOGUE_FACETS},
         )
         self.courses = self._get_results()
 
@@ -285,7 +285,7 @@ class CourseSearch:
             self._facets.facet(THEME, "Thème", "Tous", _sort_by_label(self._themes)),
             self._facets.facet(PROFESSION, "Profession", "Toutes", _sort_by_label(professions)),
             self._facets.facet(DEPARTMENT, "Département", "Tous", _sort_by_label(departments)),
-            self._facets.facet(MODALITY, "Modalité", "Toutes", MODALITIES),
+            self._facets.facet(MODALITY, "Modalité", "Toutes", MODALITY_LABELS),
             self._facets.facet(MONTH, "Mois", "Tous", dict(sorted(months.items()))),
             self._facets.facet(PROVIDER, "Organisme", "Tous", _sort_by_label(providers)),
         ]

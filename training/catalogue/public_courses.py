@@ -11,7 +11,7 @@ from typing import Self
 from django.db.models import Q
 
 from cms.core.dated import today
-from training.charter.rules.lifecycle import State
+from training.charter.rules.lifecycle import CharterState
 
 
 def charter_in_force(on: date | None = None, prefix: str = "") -> Q:
@@ -20,7 +20,7 @@ def charter_in_force(on: date | None = None, prefix: str = "") -> Q:
     Args:
         prefix: The lookup path from the filtered model to its charters, such as "charters__" for courses.
     """
-    return Q(**{f"{prefix}state": State.PUBLISHED, f"{prefix}valid_until__gt": on or today()})
+    return Q(**{f"{prefix}state": CharterState.PUBLISHED, f"{prefix}valid_until__gt": on or today()})
 
 
 @dataclass(frozen=True)

@@ -83,14 +83,14 @@ def get_slots_error(slots: Sequence[Slot]) -> str:
 # content is always escaped. Headings, lists and links, which a cell cannot hold, are lost only if the text
 # itself is changed.
 
-PARAGRAPHS = re.compile(r"\n[^\S\n]*\n\s*")
+PARAGRAPH_BREAK_PATTERN = re.compile(r"\n[^\S\n]*\n\s*")
 #: Matches any tag that text_to_html() does not produce, and that therefore comes from the rich text editor.
-FORMATTED = re.compile(r"<(?!/?(?:p|br)\b)", re.IGNORECASE)
+FORMATTING_TAG_PATTERN = re.compile(r"<(?!/?(?:p|br)\b)", re.IGNORECASE)
 
 
 def text_to_html(text: str) -> str:
     """Convert plain text to HTML. A blank line separates paragraphs, and line breaks are preserved."""
-    paragraphs = PARAGRAPHS.split(text.strip()) if text.strip() else []
+    paragraphs = PARAGRAPH_BREAK_PATTERN.split(text.strip()) if text.strip() else []
     return "".join(f"<p>{'<br/>'.join(map(escape, paragraph.splitlines()))}</p>" for paragraph in paragraphs)
 
 
@@ -105,7 +105,7 @@ def as_text(html: str) -> str:
 
 def is_formatted(html: str) -> bool:
     """Return whether rich text contains markup other than paragraphs and line breaks."""
-    return bool(FORMATTED.search(html))
+    return bool(FORMATTING_TAG_PATTERN.search(html))
 
 
 class _TextExtractor(HTMLParser):

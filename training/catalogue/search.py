@@ -12,7 +12,7 @@ from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.models import CataloguePage, Course
 from training.charter.models import FundingCharter
 
-COURSES = SearchKind("formations", "Formations", order=45, icon="calendar")
+COURSE_SEARCH_KIND = SearchKind("formations", "Formations", order=45, icon="calendar")
 
 
 def get_course_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
@@ -26,7 +26,7 @@ def get_course_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
         programme = signed[course.pk]
         yield registry.Entry(
             course.pk,
-            COURSES,
+            COURSE_SEARCH_KIND,
             title=programme.title,
             url=f"{catalogue_url}{course.slug}/",
             text=f"{course.summary}\n{course.objectives}",
@@ -45,7 +45,7 @@ registry.register(
     registry.Source(
         "courses",
         model=Course,
-        kinds=(COURSES,),
+        kinds=(COURSE_SEARCH_KIND,),
         entries=get_course_entries,
         dependencies=((ImportBatch, get_ids_for_import), (FundingCharter, get_charter_course_ids)),
         page_type=CataloguePage,

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from training.catalogue.timetable import Sitting
 
 
-MODES = {
+COURSE_MODE_BY_MODALITY = {
     CourseSession.Modality.ON_SITE: "Onsite",
     CourseSession.Modality.REMOTE: "Online",
     CourseSession.Modality.HYBRID: "Blended",
@@ -49,7 +49,7 @@ def _build_instance(offered: OfferedCourse, session: ListedSession, page_url: st
     instance = {
         "@type": ["CourseInstance", "EducationEvent"],
         "name": offered.title,
-        "courseMode": MODES[session.modality],
+        "courseMode": COURSE_MODE_BY_MODALITY[session.modality],
         "courseWorkload": f"PT{int(offered.course.hours * 60)}M",
         "startDate": session.starts_at.isoformat(),
         "endDate": session.ends_at.isoformat(),

@@ -2,7 +2,7 @@
 
 from cms.core import audit
 
-ACTIONS = {
+AUDIT_ACTION_LABELS = {
     "charter.open": "Version du dossier de financement créée",
     "charter.abandon": "Version du dossier de financement abandonnée",
     "charter.change_funding": "Budget et engagements modifiés",
@@ -32,4 +32,4 @@ ACTIONS = {
     "charter.adopt_text": "Texte de la charte adopté",
 }
 
-audit.register(ACTIONS)
+audit.register(AUDIT_ACTION_LABELS)

@@ -1,13 +1,13 @@
 """How ProgrammeInterest rows are updated when two people are merged."""
 
 from association.merging import registry
-from association.merging.registry import Relation
+from association.merging.registry import MergeRelation
 from association.merging.steps import drop_duplicates
 
 # Signed content is not updated: it keeps the names that people had on the day of signing.
 registry.register_relations(
     "people.Person",
-    Relation(
+    MergeRelation(
         "charter.ProgrammeInterest",
         "person",
         drop_duplicates(

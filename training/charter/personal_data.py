@@ -2,7 +2,7 @@
 
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
 
-PURPOSE = "Prouver l’indépendance des formations"
+PROCESSING_PURPOSE = "Prouver l’indépendance des formations"
 RETENTION_REASON = (
     "Les dossiers signés prouvent l’indépendance de la formation. La loi impose de rendre ces liens "
     "publics (Code de la santé publique, articles L1453-1 et L4113-13)."
@@ -11,7 +11,7 @@ RETENTION_REASON = (
 declare_table(
     "charter.FundingCharter",
     "Dossiers de financement préparés, relus ou signés par la personne, ou qui la citent",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Sans limite : registre public des financements",
     erasure=Erasure.KEEP,
     reason=RETENTION_REASON,
@@ -22,7 +22,7 @@ declare_table(
 declare_table(
     "charter.ProgrammeInterest",
     "Mesures prises pour les liens d’intérêts de la personne, par formation",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Aussi longtemps que le dossier de financement ; l’adresse e-mail est supprimée en "
     "cas d’effacement",
     erasure=Erasure.ANONYMISE,
@@ -40,7 +40,7 @@ declare_table(
 declare_table(
     "charter.FunderSignature",
     "Signature de la charte au nom d’un financeur",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Sans limite, avec la charte signée",
     erasure=Erasure.KEEP,
     reason=RETENTION_REASON,

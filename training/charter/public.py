@@ -30,12 +30,12 @@ from training.charter.services import interests
 # The register as open data. The columns are those of the French subsidy schema (SCDL « subventions »,
 # https://schema.data.gouv.fr/scdl/subventions/), followed by our own.
 
-COLUMNS = (
+OPEN_DATA_COLUMNS = (
     "nomAttribuant", "idAttribuant", "dateConvention", "referenceDecision", "nomBeneficiaire",
     "idBeneficiaire", "objet", "montant", "nature", "conditionsVersement", "datesPeriodeVersement", "idRAE",
     "notificationUE", "pourcentageSubvention", "natureAttribuant", "retire",
 )  # fmt: skip
-QUERY = (register.YEAR, register.PAYER)
+QUERY_PARAMETERS = (register.YEAR, register.PAYER)
 
 
 def get_open_data_rows(query: Mapping[str, str]) -> list[dict[str, str]]:
@@ -77,13 +77,13 @@ def _format_share(amount: Decimal, budget: Decimal) -> str:
     return f"{amount / budget:.4f}" if budget else ""
 
 
-@cacheable(query=QUERY)
+@cacheable(query=QUERY_PARAMETERS)
 def export_funding_csv(request: HttpRequest, index: str) -> HttpResponse:
     """Serve <register>/financements.csv, with the same filters as the register page."""
     get_public_page_or_404(request, index, FundingRegisterPage)
     response = HttpResponse(content_type="text/csv; charset=utf-8")
     response["Content-Disposition"] = 'attachment; filename="financements-formations.csv"'
-    writer = csv.DictWriter(response, COLUMNS)
+    writer = csv.DictWriter(response, OPEN_DATA_COLUMNS)
     writer.writeheader()
     writer.writerows(
         {name: escape_formula(value) for name, value in row.items()}
@@ -92,7 +92,7 @@ def export_funding_csv(request: HttpRequest, index: str) -> HttpResponse:
     return response
 
 
-@cacheable(query=QUERY)
+@cacheable(query=QUERY_PARAMETERS)
 def export_funding_json(request: HttpRequest, index: str) -> JsonResponse:
     """Serve <register>/financements.json, with the same filters as the register page."""
     get_public_page_or_404(request, index, FundingRegisterPage)
@@ -122,7 +122,7 @@ def download_signed_charter(request: HttpRequest, index: str, pk: int) -> HttpRe
 FIVE_YEARS = timedelta(days=5 * 365)
 
 
-class InterestsView(BaseDeclarationLinkView):
+class DeclareInterestsView(BaseDeclarationLinkView):
     """The declaration form, reached by a personal link that expires when the charter is signed.
 
     A GET declares nothing.
@@ -168,7 +168,7 @@ class InterestsView(BaseDeclarationLinkView):
 
 
 urlpatterns = [
-    path("interets/<str:token>/", InterestsView.as_view(), name="programme_interests"),
+    path("interets/<str:token>/", DeclareInterestsView.as_view(), name="programme_interests"),
     path("<path:index>/financements.csv", export_funding_csv, name="funding_csv"),
     path("<path:index>/financements.json", export_funding_json, name="funding_json"),
     path("<path:index>/charte-<int:pk>.pdf", download_signed_charter, name="signed_charter"),

@@ -11,7 +11,7 @@ from django.db.models import Exists, OuterRef
 
 from cms.core.dated import DatedQuerySet, today
 from training.catalogue.public_courses import charter_in_force
-from training.charter.rules.lifecycle import State
+from training.charter.rules.lifecycle import CharterState
 
 if TYPE_CHECKING:
     from training.charter.models.limits import IndependenceThresholds
@@ -41,7 +41,7 @@ class FundingCharterQuerySet(models.QuerySet):
 
     def in_public_register(self) -> Self:
         """Filter to the charters in the public register: those that are or were published."""
-        return self.filter(state__in=State.public_states(), published_at__isnull=False)
+        return self.filter(state__in=CharterState.public_states(), published_at__isnull=False)
 
 
 class ThresholdsQuerySet(models.QuerySet):

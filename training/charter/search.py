@@ -12,7 +12,7 @@ from cms.site.search import registry
 from training.charter import register
 from training.charter.models import Funder, FundingCharter, FundingLine, FundingRegisterPage
 
-PAYERS = SearchKind("financeurs", "Financeurs des formations", order=78)
+PAYER_SEARCH_KIND = SearchKind("financeurs", "Financeurs des formations", order=78)
 
 
 def get_funder_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
@@ -31,7 +31,7 @@ def get_funder_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
         last, courses = lines[0], sorted({line.course for line in lines})
         yield registry.Entry(
             payer,
-            PAYERS,
+            PAYER_SEARCH_KIND,
             title=last.payer,
             url=f"{register_url}?{urlencode({register.PAYER: last.payer})}",
             text=f"{last.kind}. {euros(sum(line.counted for line in lines))} pour {format_list(courses)}.",
@@ -48,7 +48,7 @@ registry.register(
     registry.Source(
         "payers",
         model=Funder,
-        kinds=(PAYERS,),
+        kinds=(PAYER_SEARCH_KIND,),
         entries=get_funder_entries,
         dependencies=((FundingCharter, get_charter_funder_ids),),
         page_type=FundingRegisterPage,

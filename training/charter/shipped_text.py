@@ -4,7 +4,7 @@ Its ten articles restate what circulaire 2007/357 requires of the charter, and w
 independence have in common. A lawyer should review it before it is adopted.
 """
 
-ARTICLES = [
+DEFAULT_ARTICLES = [
     ("Indépendance", "Le réseau choisit seul les thèmes, les intervenants, le public et les documents de "
         "ses formations. Qui finance n’a aucune part à ces choix."),
     ("Aucune promotion", "Aucune formation ne fait la promotion d’un produit de santé. Les médicaments y "
@@ -24,7 +24,7 @@ ARTICLES = [
         "de la loi."),
     ("Bilan", "Le réseau publie chaque année ce qu’il a reçu et la part que cela représente."),
 ]  # fmt: skip
-COMMITMENTS = [
+DEFAULT_COMMITMENTS = [
     "Le réseau a choisi seul les thèmes et le contenu de cette formation.",
     "Il en a choisi seul les intervenants.",
     "Aucun produit de santé n’y est promu ; les médicaments y sont désignés par leur dénomination commune.",
@@ -42,10 +42,11 @@ def ship(apps, schema_editor):
     if CharterText.objects.exists():
         return
     body = "".join(
-        f"<h2>{number}. {title}</h2><p>{text}</p>" for number, (title, text) in enumerate(ARTICLES, start=1)
+        f"<h2>{number}. {title}</h2><p>{text}</p>"
+        for number, (title, text) in enumerate(DEFAULT_ARTICLES, start=1)
     )
     text = CharterText.objects.create(version=1, body=body)
     Commitment.objects.bulk_create(
         Commitment(text=text, sentence=sentence, sort_order=index)
-        for index, sentence in enumerate(COMMITMENTS)
+        for index, sentence in enumerate(DEFAULT_COMMITMENTS)
     )

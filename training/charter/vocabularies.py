@@ -5,6 +5,6 @@ from pathlib import Path
 from association.reference.loading import Vocabulary
 from training.charter.models import LegalFigure
 
-FOLDER = Path(__file__).resolve().parent / "reference"
+REFERENCE_DATA_FOLDER = Path(__file__).resolve().parent / "reference"
 
-VOCABULARIES = [Vocabulary(LegalFigure, FOLDER / "legal_figures.csv")]
+VOCABULARIES = [Vocabulary(LegalFigure, REFERENCE_DATA_FOLDER / "legal_figures.csv")]

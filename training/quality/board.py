@@ -13,8 +13,8 @@ from cms.core.french import format_count
 from training.quality import evidence  # noqa: F401 (importing it registers the evidence functions)
 from training.quality.evidence import EVIDENCE_FUNCTIONS, Evidence
 from training.quality.models import AddedProof
-from training.quality.national_reference import CRITERIA, Indicator, indicators
-from training.quality.rules import IndicatorStatus, Proof, get_indicator_status
+from training.quality.national_reference import CRITERION_TITLES, QualiopiIndicator, get_indicators
+from training.quality.rules import IndicatorStatus, ProofKind, get_indicator_status
 
 if TYPE_CHECKING:
     from training.quality.session_proofs import SessionProofs
@@ -22,12 +22,12 @@ if TYPE_CHECKING:
 
 #: {indicator number: the evidence that every session must have}
 SESSION_PROOFS_BY_INDICATOR = {
-    8: [Proof.LEVELS],
-    9: [Proof.CONVOCATIONS, Proof.AGREEMENT],
-    11: [Proof.LEVELS],
-    12: [Proof.ATTENDANCE],
-    21: [Proof.TRAINERS],
-    30: [Proof.OPINIONS],
+    8: [ProofKind.LEVELS],
+    9: [ProofKind.CONVOCATIONS, ProofKind.AGREEMENT],
+    11: [ProofKind.LEVELS],
+    12: [ProofKind.ATTENDANCE],
+    21: [ProofKind.TRAINERS],
+    30: [ProofKind.OPINIONS],
 }
 
 
@@ -40,7 +40,7 @@ class IndicatorRow:
         sessions: The SessionProofs of the sessions of the past year.
     """
 
-    indicator: Indicator
+    indicator: QualiopiIndicator
     evidence: Evidence = field(default_factory=Evidence)
     added: list = field(default_factory=list)
     sessions: list = field(default_factory=list)
@@ -102,7 +102,7 @@ def get_indicator_rows(held: list[SessionProofs]) -> list[IndicatorRow]:
             added[number],
             held,
         )
-        for number, indicator in indicators().items()
+        for number, indicator in get_indicators().items()
     ]
 
 
@@ -112,5 +112,7 @@ def group_by_criterion(rows: Iterable[IndicatorRow]) -> list[tuple[str, list[Ind
     for row in rows:
         grouped[row.indicator.criterion].append(row)
     return [
-        (f"Critère {number} · {CRITERIA[number]}", grouped[number]) for number in CRITERIA if grouped[number]
+        (f"Critère {number} · {CRITERION_TITLES[number]}", grouped[number])
+        for number in CRITERION_TITLES
+        if grouped[number]
     ]

@@ -54,7 +54,7 @@ class Evidence:
 EVIDENCE_FUNCTIONS = {}
 
 
-def proves(number: int) -> Callable:
+def evidence_for_indicator(number: int) -> Callable:
     """Register the decorated function as the source of the Evidence for an indicator."""
 
     def add(function):
@@ -126,7 +126,7 @@ EVIDENCE_FUNCTIONS.update(
 # Criteria 1, 2 and 5: course information and trainers.
 
 
-@proves(1)
+@evidence_for_indicator(1)
 def public_information() -> Evidence:
     courses = get_published_network_courses()
     catalogue = get_catalogue_url()
@@ -144,8 +144,8 @@ def public_information() -> Evidence:
     )
 
 
-@proves(4)
-def needs() -> Evidence:
+@evidence_for_indicator(4)
+def get_needs_evidence() -> Evidence:
     total = TrainingNeed.objects.count()
     waiting = TrainingNeed.objects.filter(state=TrainingNeed.State.NEW).count()
     index = reverse("trainingneed:index")
@@ -158,22 +158,22 @@ def needs() -> Evidence:
     )
 
 
-@proves(5)
-def objectives() -> Evidence:
+@evidence_for_indicator(5)
+def get_objectives_evidence() -> Evidence:
     """Report no gaps: objectives are signed in the charter, so every published course has them."""
     return Evidence([get_courses_link()] if get_published_network_courses().exists() else [])
 
 
-@proves(6)
-def contents() -> Evidence:
+@evidence_for_indicator(6)
+def get_contents_evidence() -> Evidence:
     gaps = list_course_gaps(
         get_published_network_courses().filter(programme=""), "n’a pas de programme", "programme"
     )
     return Evidence([get_courses_link()] if get_published_network_courses().exists() else [], gaps)
 
 
-@proves(18)
-def coordination() -> Evidence:
+@evidence_for_indicator(18)
+def get_coordination_evidence() -> Evidence:
     leads = CourseTrainer.objects.filter(course=OuterRef("pk"), role=CourseTrainer.Role.LEAD)
     gaps = list_course_gaps(
         get_published_network_courses().exclude(Exists(leads)), "n’a pas de responsable scientifique", "team"
@@ -181,8 +181,8 @@ def coordination() -> Evidence:
     return Evidence([("Intervenants et formations", reverse("trainer:index"))], gaps)
 
 
-@proves(21)
-def trainers() -> Evidence:
+@evidence_for_indicator(21)
+def get_trainers_evidence() -> Evidence:
     teaching = (
         Trainer.objects.filter(courses__course__in=get_published_network_courses())
         .exclude(courses__role="reviewer")
@@ -212,8 +212,8 @@ def trainers() -> Evidence:
 # Criterion 7: feedback, complaints and improvements.
 
 
-@proves(30)
-def opinions() -> Evidence:
+@evidence_for_indicator(30)
+def get_feedback_evidence() -> Evidence:
     """Count the feedback from participants' questionnaires, and from trainers and employers."""
     partner_count = PartnerOpinion.objects.exclude(answered_on=None).count()
     partners = (
@@ -228,8 +228,8 @@ def opinions() -> Evidence:
     return Evidence([participants, partners], gaps)
 
 
-@proves(31)
-def complaints() -> Evidence:
+@evidence_for_indicator(31)
+def get_complaints_evidence() -> Evidence:
     late = [complaint for complaint in Complaint.objects.filter(answered_on=None) if complaint.is_late]
     index = reverse("complaint:index")
     return Evidence(
@@ -238,8 +238,8 @@ def complaints() -> Evidence:
     )
 
 
-@proves(32)
-def improvements() -> Evidence:
+@evidence_for_indicator(32)
+def get_improvements_evidence() -> Evidence:
     index = reverse("improvement:index")
     number = Improvement.objects.count()
     if not number:
@@ -257,7 +257,7 @@ def get_results_link(label: str = "Résultats de chaque formation") -> tuple[str
     return (label, reverse("training_results"))
 
 
-@proves(2)
+@evidence_for_indicator(2)
 def published_results() -> Evidence:
     published_count = sum(results.is_published for results in results_by_course().values())
     if not published_count:
@@ -267,7 +267,7 @@ def published_results() -> Evidence:
     return Evidence([get_results_link(f"Formations dont la page publie les résultats ({published_count})")])
 
 
-@proves(8)
+@evidence_for_indicator(8)
 def level_before() -> Evidence:
     """Accept the self-assessments made before a session, or a course's own registration questions."""
     course_count = SignUpTerms.objects.filter(questions__isnull=False).distinct().count()
@@ -284,7 +284,7 @@ def level_before() -> Evidence:
     )
 
 
-@proves(11)
+@evidence_for_indicator(11)
 def level_after() -> Evidence:
     measured = any(results.progress for results in results_by_course().values())
     gap = get_results_link("Aucune formation n’a encore assez de réponses avant et après")
@@ -307,8 +307,8 @@ def get_sessions_link() -> tuple[str, str]:
     return (f"Sessions de l’année ({get_past_year_sessions().count()})", reverse("coursesession:index"))
 
 
-@proves(9)
-def conditions() -> Evidence:
+@evidence_for_indicator(9)
+def get_conditions_evidence() -> Evidence:
     """Check that the house rules and a welcome booklet go out with the convocations."""
     kinds_in_use = set(WelcomeDocument.objects.filter(in_use=True).values_list("kind", flat=True))
     return Evidence(
@@ -324,8 +324,8 @@ def conditions() -> Evidence:
     )
 
 
-@proves(10)
-def adaptations() -> Evidence:
+@evidence_for_indicator(10)
+def get_adaptations_evidence() -> Evidence:
     answer_count = NeedsAnswer.objects.count()
     report_link = (f"Demandes d’aménagement et réponses ({answer_count})", reverse("training_needs"))
     gaps = list_gaps(
@@ -338,8 +338,8 @@ def adaptations() -> Evidence:
     return Evidence([report_link], gaps)
 
 
-@proves(12)
-def engagement() -> Evidence:
+@evidence_for_indicator(12)
+def get_engagement_evidence() -> Evidence:
     """Count the past year's attendances, absences and cancellations. Reminders are sent automatically."""
     registrations = Registration.objects.filter(session__in=get_past_year_sessions())
     count = registrations.aggregate(
@@ -353,24 +353,24 @@ def engagement() -> Evidence:
     )
 
 
-@proves(17)
-def places() -> Evidence:
+@evidence_for_indicator(17)
+def get_places_evidence() -> Evidence:
     return Evidence(
         [get_sessions_link()],
         prompt="Ajoutez les documents décrivant vos salles : convention, registre d’accessibilité, matériel.",
     )
 
 
-@proves(19)
-def materials() -> Evidence:
+@evidence_for_indicator(19)
+def get_materials_evidence() -> Evidence:
     return Evidence(
         [("Formations et référentiels utilisés", reverse("course:index"))],
         prompt="Ajoutez un exemple des supports remis aux participants et précisez comment ils y accèdent.",
     )
 
 
-@proves(26)
-def disability() -> Evidence:
+@evidence_for_indicator(26)
+def get_disability_evidence() -> Evidence:
     """Report no gaps: the accessibility contact is a required field of every course."""
     return Evidence(
         [("Demandes d’aménagement et réponses", reverse("training_needs"))],

@@ -17,7 +17,7 @@ from cms.core.dated import today
 from cms.core.french import french_date
 from cms.storage.private_storage import private_storage
 from training.catalogue.models import Course, CourseSession, Trainer
-from training.quality.national_reference import indicators
+from training.quality.national_reference import get_indicators
 from training.quality.rules import TraineeCategory, get_answer_deadline
 from training.registration.models import Registration
 
@@ -225,7 +225,7 @@ class AddedProof(models.Model):
     """Evidence for a Qualiopi indicator that staff add by hand: a note, a URL or a file."""
 
     indicator = models.PositiveSmallIntegerField(
-        "indicateur", validators=[MinValueValidator(1), MaxValueValidator(len(indicators()))]
+        "indicateur", validators=[MinValueValidator(1), MaxValueValidator(len(get_indicators()))]
     )
     title = models.CharField(
         "preuve", max_length=160, help_text="Exemple : « Compte rendu de veille, mars »."
@@ -266,7 +266,7 @@ class AddedProof(models.Model):
     @property
     def indicator_details(self):
         """The Indicator that this evidence supports."""
-        return indicators()[self.indicator]
+        return get_indicators()[self.indicator]
 
     @property
     def is_outdated(self) -> bool:

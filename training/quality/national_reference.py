@@ -2,7 +2,7 @@
 
 The wording is that of the annex to decree 2019-565 of 6 June 2019, as replaced by decree 2026-728 of 1 August
 2026, in force since 1 November 2026. Before that there were 32 indicators (reading guide V9, 8 January 2024).
-For a new version, update reference/indicators.csv, VERSION and this paragraph.
+For a new version, update reference/indicators.csv, REFERENCE_VERSION_LABEL and this paragraph.
 """
 
 from __future__ import annotations
@@ -12,9 +12,11 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
-FILE = Path(__file__).resolve().parent / "reference" / "indicators.csv"
-VERSION = "Référentiel national qualité, décret n° 2026-728, en vigueur depuis le 1er novembre 2026"
-CRITERIA = {
+INDICATORS_FILE = Path(__file__).resolve().parent / "reference" / "indicators.csv"
+REFERENCE_VERSION_LABEL = (
+    "Référentiel national qualité, décret n° 2026-728, en vigueur depuis le 1er novembre 2026"
+)
+CRITERION_TITLES = {
     1: "L’information du public",
     2: "Les objectifs et l’adaptation aux participants",
     3: "L’accueil, l’accompagnement, le suivi et l’évaluation",
@@ -32,7 +34,7 @@ NOT_APPLICABLE_REASONS = {
 
 
 @dataclass(frozen=True)
-class Indicator:
+class QualiopiIndicator:
     """A Qualiopi indicator. `title` is our own short name and `wording` is the text of the decree."""
 
     number: int
@@ -51,11 +53,11 @@ class Indicator:
 
 
 @cache
-def indicators() -> dict[int, Indicator]:
+def get_indicators() -> dict[int, QualiopiIndicator]:
     """Return the indicators by number, in order."""
-    with FILE.open(encoding="utf-8", newline="") as file:
+    with INDICATORS_FILE.open(encoding="utf-8", newline="") as file:
         rows = [
-            Indicator(**row | {"number": int(row["number"]), "criterion": int(row["criterion"])})
+            QualiopiIndicator(**row | {"number": int(row["number"]), "criterion": int(row["criterion"])})
             for row in csv.DictReader(file, delimiter=";")
         ]
     return {row.number: row for row in rows}

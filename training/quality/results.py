@@ -11,7 +11,7 @@ from cms.core.dated import today
 from training.registration.models import FeedbackAnswer
 from training.registration.models.feedback import QuestionnaireStage
 from training.registration.rules import feedback as rules
-from training.registration.services.feedback import QUESTIONS
+from training.registration.services.feedback import QUESTIONS_BY_STAGE
 
 if TYPE_CHECKING:
     from training.catalogue.models import Course
@@ -40,7 +40,7 @@ class CourseResults:
     @property
     def averages(self) -> dict:
         """The average rating for each question, by FeedbackAnswer field name."""
-        questions = QUESTIONS[QuestionnaireStage.HOT]
+        questions = QUESTIONS_BY_STAGE[QuestionnaireStage.HOT]
         return rules.compute_average_ratings([{name: row[name] for name in questions} for row in self.after])
 
     @property
@@ -63,7 +63,7 @@ def results_by_course(**filters) -> defaultdict[int, CourseResults]:
     )
     by_course = defaultdict(CourseResults)
     for row in rows.values(
-        "session__course", "stage", "objective_ratings", *QUESTIONS[QuestionnaireStage.HOT]
+        "session__course", "stage", "objective_ratings", *QUESTIONS_BY_STAGE[QuestionnaireStage.HOT]
     ):
         results = by_course[row["session__course"]]
         (results.before if row["stage"] == QuestionnaireStage.BEFORE else results.after).append(row)

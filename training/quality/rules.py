@@ -28,7 +28,7 @@ def get_answer_deadline(received_on: date, *, at_once: bool) -> date:
 # The evidence required for a past session.
 
 
-class Proof(TextChoices):
+class ProofKind(TextChoices):
     """A kind of evidence that an auditor requires for every session.
 
     A signed document uploaded as that evidence has the same value as its kind
@@ -88,38 +88,39 @@ class SessionEvidence:
 
 
 #: The evidence that does not depend on knowing the participants.
-INDEPENDENT_OF_PARTICIPANTS = (Proof.TRAINERS, Proof.COMPLAINTS)
+INDEPENDENT_OF_PARTICIPANTS = (ProofKind.TRAINERS, ProofKind.COMPLAINTS)
 
 
-def find_missing_proofs(evidence: SessionEvidence) -> dict[Proof, str]:
+def find_missing_proofs(evidence: SessionEvidence) -> dict[ProofKind, str]:
     """Return each missing kind of evidence with a short French message that says what to do.
 
     If no participant is named, all the evidence about participants is missing. Only NAMES then has a message,
     because it must be fixed first.
     """
     messages = {
-        Proof.NAMES: evidence.unnamed_seats and f"{format_count(evidence.unnamed_seats, 'place')} sans nom",
-        Proof.CONVOCATIONS: _check_convocations(evidence),
-        Proof.AGREEMENT: _check_agreement(evidence),
-        Proof.ATTENDANCE: _check_attendance(evidence),
-        Proof.INVOICES: evidence.not_invoiced
+        ProofKind.NAMES: evidence.unnamed_seats
+        and f"{format_count(evidence.unnamed_seats, 'place')} sans nom",
+        ProofKind.CONVOCATIONS: _check_convocations(evidence),
+        ProofKind.AGREEMENT: _check_agreement(evidence),
+        ProofKind.ATTENDANCE: _check_attendance(evidence),
+        ProofKind.INVOICES: evidence.not_invoiced
         and f"{format_count(evidence.not_invoiced, 'place')} à facturer",
-        Proof.LEVELS: not (evidence.assessments_before and evidence.assessments_after)
+        ProofKind.LEVELS: not (evidence.assessments_before and evidence.assessments_after)
         and "Acquis non évalués, avant ou après",
-        Proof.OPINIONS: not evidence.feedback_answers and "Aucun avis de participant",
-        Proof.TRAINERS: evidence.trainers_without_documents
+        ProofKind.OPINIONS: not evidence.feedback_answers and "Aucun avis de participant",
+        ProofKind.TRAINERS: evidence.trainers_without_documents
         and f"CV ou diplôme à joindre pour {format_list(evidence.trainers_without_documents)}",
-        Proof.COMPLAINTS: evidence.unanswered_complaints
+        ProofKind.COMPLAINTS: evidence.unanswered_complaints
         and f"{format_count(evidence.unanswered_complaints, 'réclamation')} sans réponse",
     }
     uploaded = evidence.uploaded_kinds - {
-        Proof.ATTENDANCE
+        ProofKind.ATTENDANCE
     }  # An uploaded attendance sheet is not enough: it records neither who attended nor who signed.
     missing = {proof: message for proof, message in messages.items() if message and proof not in uploaded}
     if not evidence.named_participants:
-        missing |= {proof: "" for proof in Proof if proof not in INDEPENDENT_OF_PARTICIPANTS}
-        missing[Proof.NAMES] = "Aucun nom de participant n’est renseigné"
-    return {proof: missing[proof] for proof in Proof if proof in missing}
+        missing |= {proof: "" for proof in ProofKind if proof not in INDEPENDENT_OF_PARTICIPANTS}
+        missing[ProofKind.NAMES] = "Aucun nom de participant n’est renseigné"
+    return {proof: missing[proof] for proof in ProofKind if proof in missing}
 
 
 def _check_convocations(evidence: SessionEvidence) -> str:
@@ -141,7 +142,7 @@ def _check_attendance(evidence: SessionEvidence) -> str:
         return f"Présences à signer pour {format_count(evidence.unsigned_slots, 'demi-journée')}"
     if evidence.open_attendances:
         return f"Présences à clôturer pour {format_count(evidence.open_attendances, 'personne')}"
-    is_upload_missing = evidence.transcribed_slots and Proof.ATTENDANCE not in evidence.uploaded_kinds
+    is_upload_missing = evidence.transcribed_slots and ProofKind.ATTENDANCE not in evidence.uploaded_kinds
     return "Feuille de présence signée à joindre" if is_upload_missing else ""
 
 

@@ -27,7 +27,7 @@ from training.catalogue.models import CourseSession, Trainer
 from training.catalogue.rules import as_text
 from training.charter.models import FundingCharter
 from training.quality.models import Complaint, PartnerOpinion, WelcomeDocument
-from training.quality.rules import Proof
+from training.quality.rules import ProofKind
 from training.quality.session_proofs import get_session_proofs
 from training.registration.documents import attendance_pdf, certificate_pdf
 from training.registration.models import AttendanceMark, Certificate, SlotSignature
@@ -42,7 +42,7 @@ if TYPE_CHECKING:
     from django.db.models.fields.files import FieldFile
 
 
-MANIFEST = "MANIFESTE.txt"
+MANIFEST_FILE_NAME = "MANIFESTE.txt"
 ATTENDANCE_HEADINGS = ["Personne", "Demi-journée", "Présence", "Preuve", "Saisie"]
 NO_ANSWERS_MESSAGE = "Aucune réponse sur le site."
 
@@ -58,7 +58,7 @@ def build_session_zip(session: CourseSession) -> bytes:
         for name, data in files.items():
             archive.writestr(name, data)
         lines = [f"{hashlib.sha256(data).hexdigest()}  {name}\n" for name, data in files.items()]
-        archive.writestr(MANIFEST, "".join(lines))
+        archive.writestr(MANIFEST_FILE_NAME, "".join(lines))
     return content.getvalue()
 
 
@@ -74,7 +74,7 @@ def make_unique_name(name: str, taken: Collection[str]) -> str:
 
 def _iter_files(session: CourseSession) -> Iterator[tuple[str, bytes]]:
     """Yield the path and content of each file of the archive."""
-    for name in DOCUMENTS:
+    for name in GENERATED_DOCUMENTS:
         yield render_session_document(session, name)
     yield "Feuille de présence.pdf", attendance_pdf(session)
     if charter := _get_charter_in_force(session):
@@ -115,8 +115,8 @@ def _read_stored_file(name: str, file: FieldFile) -> tuple[str, bytes]:
 
 
 def render_session_document(session: CourseSession, name: str) -> tuple[str, bytes]:
-    """Return the file name and PDF content of one of DOCUMENTS."""
-    title, parts = DOCUMENTS[name]
+    """Return the file name and PDF content of one of GENERATED_DOCUMENTS."""
+    title, parts = GENERATED_DOCUMENTS[name]
     content = {"title": title, "about": str(session), "parts": list(parts(session))}
     return f"{title}.pdf", pdf.compile("tables", content)
 
@@ -134,7 +134,7 @@ def _summary(session: CourseSession) -> Iterator[dict]:
     [proofs] = get_session_proofs([session])
     rows = [
         [capfirst(proof.label), proofs.gaps.get(proof, "Aucun") or "En attente des noms des participants"]
-        for proof in Proof
+        for proof in ProofKind
     ]
     text = "Ce dossier est incomplet." if proofs.gaps else "Ce dossier est complet."
     text += (
@@ -347,7 +347,7 @@ def _complaints(session: CourseSession) -> Iterator[dict]:
 
 
 #: The generated documents: {name in the URL: (title, function that yields the sections)}.
-DOCUMENTS = {
+GENERATED_DOCUMENTS = {
     "sommaire": ("Sommaire", _summary),
     "programme": ("Programme", _programme),
     "convocations": ("Convocations", _convocations),

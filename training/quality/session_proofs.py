@@ -15,16 +15,16 @@ from training.billing.services.fees import fees_to_invoice
 from training.catalogue.models import CourseSession, CourseTrainer, SessionSlot, Trainer
 from training.quality.evidence import get_past_year_sessions
 from training.quality.models import Complaint, TrainerDocument
-from training.quality.rules import Proof, SessionEvidence, find_missing_proofs
+from training.quality.rules import ProofKind, SessionEvidence, find_missing_proofs
 from training.registration.models import FeedbackAnswer, Registration, SessionDocument
 from training.registration.models.feedback import QuestionnaireStage
 from training.registration.rules.lifecycle import State
 from training.registration.services.attendance import EXPECTED_STATES
 
 URL_NAME_BY_PROOF = {
-    Proof.NAMES: "registration:walk_in",
-    Proof.AGREEMENT: "billingdocument:session",
-    Proof.INVOICES: "billingdocument:session",
+    ProofKind.NAMES: "registration:walk_in",
+    ProofKind.AGREEMENT: "billingdocument:session",
+    ProofKind.INVOICES: "billingdocument:session",
 }
 
 
@@ -47,17 +47,17 @@ class SessionProofs:
         """The missing evidence as (message, URL) pairs."""
         return [(message, self.get_fix_url(proof)) for proof, message in self.gaps.items() if message]
 
-    def get_fix_url(self, proof: Proof) -> str:
+    def get_fix_url(self, proof: ProofKind) -> str:
         """Return the URL of the page where missing evidence is produced or, failing that, uploaded."""
-        if proof == Proof.TRAINERS:
+        if proof == ProofKind.TRAINERS:
             first = next(trainer for trainer in self.trainers if not trainer.has_documents)
             return reverse("trainerdocument:add", query={"intervenant": first.pk})
-        if proof == Proof.COMPLAINTS:
+        if proof == ProofKind.COMPLAINTS:
             return reverse("complaint:index", query={"session": self.session.pk})
         url_name = URL_NAME_BY_PROOF.get(proof)
-        if proof == Proof.ATTENDANCE and self.evidence.unsigned_slots:
+        if proof == ProofKind.ATTENDANCE and self.evidence.unsigned_slots:
             url_name = "registration:roll"
-        elif proof == Proof.ATTENDANCE and self.evidence.open_attendances:
+        elif proof == ProofKind.ATTENDANCE and self.evidence.open_attendances:
             url_name = "registration:close"
         if url_name:
             return reverse(url_name, args=[self.session.pk])

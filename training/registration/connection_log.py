@@ -8,7 +8,7 @@ from django.core.files.uploadedfile import UploadedFile
 from django.utils import timezone
 
 from association.people.models import PersonEmail
-from association.people.rules.names import TITLE
+from association.people.rules.names import TITLE_PATTERN
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date, french_time
 from cms.imports.bounded_reading import PUBLIC_UPLOAD_LIMITS
@@ -19,14 +19,14 @@ from training.catalogue.models import SessionSlot
 from training.registration.models import Registration
 from training.registration.rules import connection_reports
 from training.registration.rules.attendance import has_connected_long_enough
-from training.registration.rules.connection_durations import MINUTE, Connection, count_minutes
+from training.registration.rules.connection_durations import ONE_MINUTE, Connection, count_minutes
 
 #: This allows for five hundred people who each connect ten times.
 MAX_LOG_ROWS = 5_000
 MAX_NAME_LENGTH = 200
 #: The log of the next or previous half-day may overlap this one a little, but not by this share of it.
-MIN_COVERAGE = 0.25
-BRACKETS = re.compile(r"[(\[]([^()\[\]]*)[)\]]")
+MIN_COVERAGE_RATIO = 0.25
+BRACKETS_PATTERN = re.compile(r"[(\[]([^()\[\]]*)[)\]]")
 
 
 @dataclass(frozen=True)
@@ -69,8 +69,8 @@ def read_log(file: UploadedFile, registrations: list[Registration], slot: Sessio
     is_dated = any(map(connection_reports.has_date, moments))
     period = _describe_period(connections, is_dated) if moments and connections else ""
     covered = count_minutes(connections, slot.starts_at, slot.ends_at)[1]
-    length = (slot.ends_at - slot.starts_at) // MINUTE
-    if period and covered < length * MIN_COVERAGE:
+    length = (slot.ends_at - slot.starts_at) // ONE_MINUTE
+    if period and covered < length * MIN_COVERAGE_RATIO:
         raise BusinessRuleError(
             f"Ce relevé n’est pas celui de cette demi-journée. Ses connexions ont eu lieu {period}."
         )
@@ -137,7 +137,10 @@ def _group_by_registration(lines: list, connections: dict, registrations: list) 
     grouped, unmatched_names = {}, []
     for line in lines:
         name = line.name[:MAX_NAME_LENGTH]
-        names = [_get_name_words(text) for text in (name, BRACKETS.sub(" ", name), *BRACKETS.findall(name))]
+        names = [
+            _get_name_words(text)
+            for text in (name, BRACKETS_PATTERN.sub(" ", name), *BRACKETS_PATTERN.findall(name))
+        ]
         registration = by_email.get(line.email) or next(filter(None, map(by_name.get, names)), None)
         if registration is None:
             unmatched_names.append(name or line.email)
@@ -168,4 +171,4 @@ def _index_registrations(
 
 def _get_name_words(name: str) -> frozenset[str]:
     """Return the words of a name, in any order and without titles such as « Dr »."""
-    return frozenset(word for word in normalise_label(name).split() if not TITLE.match(f"{word} "))
+    return frozenset(word for word in normalise_label(name).split() if not TITLE_PATTERN.match(f"{word} "))

@@ -1,6 +1,6 @@
 """Cancellation of the registrations of a person who dies or leaves, which frees their seats."""
 
-from association.people.departure_handlers import DepartureHandler, register
+from association.people.departure_handlers import DepartureHandler, register_departure_handler
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
 from training.registration.services.cancelling import withdraw_registrations
@@ -20,4 +20,4 @@ class RegistrationsDepartureHandler(DepartureHandler):
         withdraw_registrations(self.held_by(person), user=user)
 
 
-register(RegistrationsDepartureHandler())
+register_departure_handler(RegistrationsDepartureHandler())

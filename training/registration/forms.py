@@ -14,7 +14,7 @@ Kind = Question.Kind
 NO_PATIENT_DATA_HELP = "N’indiquez aucune donnée concernant un patient."
 
 
-class WelcomeForm(forms.Form):
+class ParticipantNeedsForm(forms.Form):
     """A participant's accessibility needs, diet and name-sharing choice, which they can change later."""
 
     needs = forms.CharField(
@@ -100,7 +100,7 @@ class ColleagueOrKnownForm(ColleagueForm):
         return data
 
 
-class SignUpForm(PayerFields, WelcomeForm):
+class SignUpForm(PayerFields, ParticipantNeedsForm):
     """The registration form for one person, with their employers as choices and the course's questions."""
 
     profession = forms.ModelChoiceField(

@@ -49,13 +49,13 @@ class RegistrationsFormat(RecordFormat):
         return [[(label, "", value) for label, value in row.values.get("shown", ())] for row in rows]
 
     def write(self, rows, audit_builder):
-        return registration_import.write(rows, audit_builder)
+        return registration_import.register_rows(rows, audit_builder)
 
     def get_undo_blockers(self, effects):
-        return registration_import.blockers(effects)
+        return registration_import.get_undo_blockers(effects)
 
     def restore(self, effects, audit_builder):
-        return registration_import.restore(effects, audit_builder)
+        return registration_import.cancel_imported_registrations(effects, audit_builder)
 
 
 class RegistrationReader(LineReader):

@@ -2,7 +2,7 @@
 
 from cms.mail import kinds
 
-KINDS = {
+MAIL_KIND_LABELS = {
     "pending": "Demande d’inscription à une formation, reçue",
     "confirmed": "Inscription à une formation",
     "waiting": "Liste d’attente d’une formation",
@@ -20,7 +20,7 @@ KINDS = {
     "cancelled": "Inscription à une formation, annulée",
 }
 
-for name, label in KINDS.items():
+for name, label in MAIL_KIND_LABELS.items():
     kinds.register(
         f"registration.{name}",
         label,

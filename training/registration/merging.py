@@ -1,8 +1,8 @@
 """The handling of registrations when two people or two organisations are merged."""
 
 from association.merging import registry
-from association.merging.registry import Relation
-from association.merging.steps import Change, ConflictNotice, Move
+from association.merging.registry import MergeRelation
+from association.merging.steps import ChangeStep, ConflictNotice, MoveStep
 from training.registration.rules.lifecycle import State
 
 #: When a person has two registrations for a session, the one whose state comes first here is kept.
@@ -38,17 +38,17 @@ def merge_registrations(sides):
             ),
         )
         steps += [
-            Change(to_cancel, {"state": State.CANCELLED.value, **dict.fromkeys(SEAT_FIELDS)}),
+            ChangeStep(to_cancel, {"state": State.CANCELLED.value, **dict.fromkeys(SEAT_FIELDS)}),
             ConflictNotice(f"Deux inscriptions à « {row.session} » : une seule est conservée."),
         ]
         moved.append(row)
-    return steps + ([Move(moved)] if moved else [])
+    return steps + ([MoveStep(moved)] if moved else [])
 
 
 labels = {"singular": "inscription à une formation", "plural": "inscriptions à des formations"}
 registry.register_relations(
     "people.Person",
-    Relation(
+    MergeRelation(
         "registration.Registration",
         "person",
         merge_registrations,
@@ -57,5 +57,5 @@ registry.register_relations(
     ),
 )
 registry.register_relations(
-    "organisations.Organisation", Relation("registration.Registration", "organisation", **labels)
+    "organisations.Organisation", MergeRelation("registration.Registration", "organisation", **labels)
 )

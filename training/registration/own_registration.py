@@ -13,7 +13,7 @@ from django.urls import reverse
 from cms.core.errors import BusinessRuleError
 from cms.documents.qr_codes import qr_code_data_url
 from training.catalogue.agenda_source import get_catalogue_url
-from training.registration.forms import ColleagueForm, WelcomeForm
+from training.registration.forms import ColleagueForm, ParticipantNeedsForm
 from training.registration.models import Registration, SignUpTerms
 from training.registration.rules.lifecycle import State
 from training.registration.services import cancelling, registering, replacing, seats, waiting_list
@@ -42,7 +42,7 @@ SUCCESS_MESSAGES = {
 }
 
 
-class CancelForm(forms.Form):
+class CancelRegistrationForm(forms.Form):
     reason = forms.ChoiceField(
         label="Pourquoi ?", choices=[(reason.value, reason.label) for reason in PARTICIPANT_REASONS]
     )
@@ -87,7 +87,7 @@ class RegistrationActionsMixin:
             "refused": self.refused,
         }
         context |= {
-            "form": kwargs.get("form") or CancelForm(),
+            "form": kwargs.get("form") or CancelRegistrationForm(),
             "welcome": kwargs.get("welcome") or self._get_preferences_form(registration, terms),
             "colleague": kwargs.get("colleague") or self._get_replacement_form(registration),
         }
@@ -96,12 +96,12 @@ class RegistrationActionsMixin:
     @staticmethod
     def _get_preferences_form(
         registration: Registration, terms: SignUpTerms, data: QueryDict | None = None
-    ) -> WelcomeForm | None:
+    ) -> ParticipantNeedsForm | None:
         """Return the form for needs, diet and name sharing, or None if the registration has ended."""
         if registration.state not in State.upcoming():
             return None
         initial = {name: getattr(registration, name) for name in ("needs", "diet", "shares_name")}
-        return WelcomeForm(data, terms=terms, initial=initial)
+        return ParticipantNeedsForm(data, terms=terms, initial=initial)
 
     @staticmethod
     def _get_replacement_form(registration: Registration) -> ColleagueForm | None:
@@ -131,7 +131,7 @@ class RegistrationActionsMixin:
         return f"{get_catalogue_url()}{session.course.slug}/" if seats.is_online(session) else ""
 
     def post(self, request, *args, **kwargs):
-        action, form = request.POST.get("act", ""), CancelForm(request.POST)
+        action, form = request.POST.get("act", ""), CancelRegistrationForm(request.POST)
         if action == "say":
             return self.save_preferences(request.POST)
         if action == "replace":
@@ -181,7 +181,7 @@ class RegistrationActionsMixin:
         """The logged-in user, or None for an anonymous visitor who followed an e-mailed link."""
         return self.request.user if self.request.user.is_authenticated else None
 
-    def perform(self, action: str, form: CancelForm) -> Registration:
+    def perform(self, action: str, form: CancelRegistrationForm) -> Registration:
         user = self.account
         if action == "cancel":
             return cancelling.cancel(

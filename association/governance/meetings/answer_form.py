@@ -16,17 +16,17 @@ from cms.core.errors import BusinessRuleError
 
 Kind = Answer.Kind
 #: The value of the holder field for a blank proxy, which goes to the attendee who holds the fewest.
-BLANK = "blank"
+BLANK_PROXY_VALUE = "blank"
 
 
 class HolderField(forms.ModelChoiceField):
-    """A choice field for the proxy holder: a participant of the meeting, or BLANK."""
+    """A choice field for the proxy holder: a participant of the meeting, or BLANK_PROXY_VALUE."""
 
     def clean(self, value):
-        return BLANK if value == BLANK else super().clean(value)
+        return BLANK_PROXY_VALUE if value == BLANK_PROXY_VALUE else super().clean(value)
 
 
-class AnswerForm(forms.Form):
+class ConvocationAnswerForm(forms.Form):
     """A participant's answer, with the deputy or the proxy holder that it requires.
 
     Any convened member is accepted as a holder, so that the proxy rules can explain a refusal. The deputy
@@ -76,7 +76,7 @@ class AnswerForm(forms.Form):
             raise BusinessRuleError(next(iter(self.errors.values()))[0])
         data = self.cleaned_data
         kind = data["kind"]
-        holder = data["holder"] if kind == Kind.PROXY and data["holder"] != BLANK else None
+        holder = data["holder"] if kind == Kind.PROXY and data["holder"] != BLANK_PROXY_VALUE else None
         if kind == Kind.PROXY and self.participant.meeting.state == Meeting.State.OPEN:
             return give_proxy(
                 giver=self.participant,

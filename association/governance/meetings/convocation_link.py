@@ -43,7 +43,7 @@ class ConvocationView(ConvocationLinkMixin, BaseConvocationView):
         return super().get_context_data(**kwargs) | {"person": self.person}
 
 
-class DocumentView(ConvocationLinkMixin, BaseDocumentView):
+class ConvocationDocumentView(ConvocationLinkMixin, BaseDocumentView):
     pass
 
 
@@ -51,13 +51,13 @@ class MergedDocumentsView(ConvocationLinkMixin, BaseMergedDocumentsView):
     pass
 
 
-class CalendarView(ConvocationLinkMixin, BaseCalendarView):
+class ConvocationCalendarView(ConvocationLinkMixin, BaseCalendarView):
     pass
 
 
 urlpatterns = [
     path("<str:token>/", ConvocationView.as_view(), name="governance_convocation"),
     path("<str:token>/documents/", MergedDocumentsView.as_view(), name="governance_papers"),
-    path("<str:token>/documents/<int:pk>/", DocumentView.as_view(), name="governance_paper"),
-    path("<str:token>/rendez-vous/", CalendarView.as_view(), name="governance_calendar"),
+    path("<str:token>/documents/<int:pk>/", ConvocationDocumentView.as_view(), name="governance_paper"),
+    path("<str:token>/rendez-vous/", ConvocationCalendarView.as_view(), name="governance_calendar"),
 ]

@@ -16,7 +16,7 @@ from django.utils.text import slugify
 from django.views.generic import TemplateView
 
 from association.governance.meetings.agenda_materials import get_agenda_materials, get_readable_documents
-from association.governance.meetings.answer_form import AnswerForm
+from association.governance.meetings.answer_form import ConvocationAnswerForm
 from association.governance.meetings.convocation import MEETING_DAY_PASSED_MESSAGE, Convocation
 from association.governance.meetings.services import answers, arrival_code, attendance, proxies
 from association.governance.meetings.services.document_bundles import get_bundle_path
@@ -84,7 +84,9 @@ class BaseConvocationView(TemplateView):
         convocation = Convocation(self.participant, self.person)
         if not convocation.can_answer:
             raise BusinessRuleError(f"C’est à {convocation.representatives.holder.formal_name} de répondre.")
-        AnswerForm(data, participant=self.participant).send(via=self.via, by=self.person, user=self.user)
+        ConvocationAnswerForm(data, participant=self.participant).send(
+            via=self.via, by=self.person, user=self.user
+        )
 
     def withdraw(self, data: QueryDict) -> str:
         answers.withdraw_deputy(

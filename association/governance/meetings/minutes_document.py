@@ -13,7 +13,7 @@ from association.governance.meetings.convocation_document import (
     get_agenda_parts,
     get_meeting_header_data,
 )
-from association.governance.meetings.rules.proxies import GivenProxy, Member
+from association.governance.meetings.rules.proxies import GivenProxy, RollMember
 from association.governance.meetings.rules.proxy_history import TimedValue, get_proxy_history
 from association.governance.meetings.services.officers import describe_assessors, describe_chairs
 from association.governance.meetings.services.quorum import describe_quorum
@@ -133,7 +133,7 @@ class AttendanceSummary:
         #: By giver: who held each proxy and when, and the proxies that never counted.
         self.proxy_holders, self.uncounted_proxies = get_proxy_history(
             {
-                participant.pk: Member(
+                participant.pk: RollMember(
                     participant.pk, participant.college_id, participant.vote_weight * participant.has_vote
                 )
                 for participant in self.lines

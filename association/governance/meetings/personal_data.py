@@ -15,16 +15,22 @@ if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
 
-PURPOSE = "Réunir les instances de l’association, et pouvoir prouver que leurs décisions sont régulières"
+PROCESSING_PURPOSE = (
+    "Réunir les instances de l’association, et pouvoir prouver que leurs décisions sont régulières"
+)
 #: The retention policy for the records of a body's decisions.
-MINUTES = {
-    "purpose": PURPOSE,
+MINUTES_RETENTION_POLICY = {
+    "purpose": PROCESSING_PURPOSE,
     "retention": "Sans limite : archives de l’association",
     "erasure": Erasure.KEEP,
     "reason": "Le procès-verbal prouve ce qu’une instance a décidé et qui y siégeait : c’est une "
     "archive de l’association. S’il cite la personne à tort, il est corrigé à la main.",
 }
-TEXTS = {"purpose": PURPOSE, "retention": "Aussi longtemps que l’instance", "erasure": Erasure.ANONYMISE}
+TEXTS_RETENTION_POLICY = {
+    "purpose": PROCESSING_PURPOSE,
+    "retention": "Aussi longtemps que l’instance",
+    "erasure": Erasure.ANONYMISE,
+}
 
 
 def get_subject_meetings(subject: Subject) -> QuerySet[Meeting]:
@@ -44,7 +50,7 @@ def get_subject_meetings(subject: Subject) -> QuerySet[Meeting]:
 declare_table(
     "governance.Meeting",
     "Séances préparées par la personne, ou dont le procès-verbal la nomme",
-    **MINUTES,
+    **MINUTES_RETENTION_POLICY,
     rows=get_subject_meetings,
     is_staff_work=True,
     export_columns={
@@ -60,7 +66,7 @@ declare_table(
 declare_table(
     "governance.Officer",
     "Présidence, secrétariat ou dépouillement d’une séance, au nom de la personne",
-    **MINUTES,
+    **MINUTES_RETENTION_POLICY,
     texts=("name",),
     export_columns={
         "Séance": "meeting",
@@ -73,14 +79,14 @@ declare_table(
 declare_table(
     "governance.AgendaItem",
     "Points d’un ordre du jour, ou d’un procès-verbal, qui citent la personne",
-    **MINUTES,
+    **MINUTES_RETENTION_POLICY,
     texts=("title", "notes"),
     export_columns={"Séance": "meeting", "Point": "title", "Résumé des débats": "notes"},
 )
 declare_table(
     "governance.AgendaDocument",
     "Documents de séance déposés par la personne, ou dont le titre la cite",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Aussi longtemps que la séance",
     erasure=Erasure.ANONYMISE,
     account=("uploaded_by",),
@@ -88,13 +94,18 @@ declare_table(
     export_columns={"Séance": "item__meeting", "Titre": "title", "Joint le": "uploaded_at"},
 )
 declare_table(
-    "governance.Body", "Présentation d’une instance qui cite la personne", **TEXTS, texts=("mission",)
+    "governance.Body",
+    "Présentation d’une instance qui cite la personne",
+    **TEXTS_RETENTION_POLICY,
+    texts=("mission",),
 )
-declare_table("governance.Seat", "Intitulé d’un siège qui cite la personne", **TEXTS, texts=("label",))
+declare_table(
+    "governance.Seat", "Intitulé d’un siège qui cite la personne", **TEXTS_RETENTION_POLICY, texts=("label",)
+)
 declare_table(
     "governance.UsualItem",
     "Ordre du jour habituel d’une instance qui cite la personne",
-    **TEXTS,
+    **TEXTS_RETENTION_POLICY,
     texts=("title",),
 )
 declare_no_personal_data(

@@ -12,7 +12,7 @@ from association.governance.votes.services import counting
 from cms.core.errors import BusinessRuleError
 
 #: A larger number is assumed to be a typing mistake.
-MAX_COUNT = 100_000
+MAX_VOTE_COUNT = 100_000
 
 
 class CountEntry:
@@ -115,7 +115,7 @@ class CountEntry:
         typed = self.data.get(name, "").strip()
         if not typed:
             return default
-        if not (typed.isascii() and typed.isdecimal()) or len(typed) > 6 or int(typed) > MAX_COUNT:
+        if not (typed.isascii() and typed.isdecimal()) or len(typed) > 6 or int(typed) > MAX_VOTE_COUNT:
             raise BusinessRuleError("Saisissez des nombres entiers.")
         return int(typed)
 

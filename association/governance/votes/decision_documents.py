@@ -14,7 +14,7 @@ from association.governance.votes.result_wording import (
     rank_options,
     redact_candidate_names,
 )
-from association.governance.votes.rules.decisions import Outcome
+from association.governance.votes.rules.decisions import BallotOutcome
 from cms.core.french import format_count, french_date
 from cms.documents import pdf
 
@@ -61,7 +61,7 @@ def render_result_sheet_pdf(sheet: dict) -> bytes:
             "title": sheet["question"],
             "about": f"{sheet['body']}, {sheet['meeting']}",
             "on": sheet["day"],
-            "outcome": Outcome(sheet["outcome"]).label,
+            "outcome": BallotOutcome(sheet["outcome"]).label,
             "votes": "" if election or are_figures_withheld(sheet) else describe_vote_totals(sheet),
             "ranking": [
                 [label, "" if are_figures_withheld(sheet) else str(number), chosen]

@@ -12,7 +12,7 @@ from association.governance.bodies.models.bodies import Seat
 from association.governance.meetings.models.meetings import AgendaItem
 from association.governance.meetings.models.participants import Participant
 from association.governance.querysets import BallotQuerySet, ResolutionQuerySet
-from association.governance.votes.rules.decisions import Outcome
+from association.governance.votes.rules.decisions import BallotOutcome
 from association.governance.votes.rules.tallies import BallotBox
 from association.membership.models import College
 from association.organisations.models import Organisation
@@ -197,7 +197,7 @@ class Ballot(models.Model):
     options = models.JSONField("choix", default=list)
     max_choices = models.PositiveSmallIntegerField("choix par bulletin", default=1)
     quorum = models.TextField("quorum à l’ouverture", blank=True)
-    outcome = models.CharField("résultat", max_length=8, choices=Outcome, blank=True)
+    outcome = models.CharField("résultat", max_length=8, choices=BallotOutcome, blank=True)
     #: The result sheet: all the data needed for a recount (result_sheet.py). Empty until the ballot is
     #: closed.
     result_sheet = models.JSONField("feuille de résultat", default=dict)

@@ -6,7 +6,11 @@ from typing import TYPE_CHECKING
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
-from association.governance.meetings.personal_data import MINUTES, PURPOSE, get_subject_meetings
+from association.governance.meetings.personal_data import (
+    MINUTES_RETENTION_POLICY,
+    PROCESSING_PURPOSE,
+    get_subject_meetings,
+)
 from association.governance.models import Ballot, Candidate, Interest, Presence, RegisterEntry, VotingCode
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
@@ -16,7 +20,11 @@ if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
 
-ARCHIVE_OPTIONS = {"purpose": PURPOSE, "retention": MINUTES["retention"], "erasure": Erasure.ANONYMISE}
+ARCHIVE_OPTIONS = {
+    "purpose": PROCESSING_PURPOSE,
+    "retention": MINUTES_RETENTION_POLICY["retention"],
+    "erasure": Erasure.ANONYMISE,
+}
 
 
 def get_resolution_label(row: Candidate | Ballot) -> str:
@@ -99,7 +107,7 @@ declare_table(
 declare_table(
     "governance.Resolution",
     "Décisions que la personne exécute, ou dont le texte la cite",
-    **MINUTES,
+    **MINUTES_RETENTION_POLICY,
     person=("owner",),
     texts=("text",),
     export_columns={
@@ -111,7 +119,7 @@ declare_table(
 declare_table(
     "governance.Ballot",
     "Feuilles de résultat où la personne est nommée",
-    **MINUTES,
+    **MINUTES_RETENTION_POLICY,
     person=("electors__participant__person", "resolution__candidates__person"),
     account=("opened_by",),
     export_columns={"Vote": get_resolution_label, "Ouvert le": "opened_at", "Résultat": "outcome"},
@@ -120,7 +128,7 @@ declare_table(
 declare_table(
     "governance.RegisterEntry",
     "Procès-verbaux du registre où la personne est nommée",
-    **MINUTES,
+    **MINUTES_RETENTION_POLICY,
     rows=lambda subject: RegisterEntry.objects.filter(meeting__in=get_subject_meetings(subject)),
     export_columns={"Numéro": str, "Séance": "meeting", "Inscrit le": "entered_at"},
     related=("body",),
@@ -128,7 +136,7 @@ declare_table(
 declare_table(
     "governance.VotingCode",
     "Codes remis pour voter en séance",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Un mois après la séance",
     erasure=Erasure.DELETE,
     person=("participant__person",),
@@ -138,7 +146,7 @@ declare_table(
 declare_table(
     "governance.TellerCount",
     "Dépouillements saisis par la personne",
-    purpose=PURPOSE,
+    purpose=PROCESSING_PURPOSE,
     retention="Jusqu’au résultat du vote",
     erasure=Erasure.DELETE,
     account=("entered_by",),

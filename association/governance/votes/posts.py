@@ -17,7 +17,7 @@ from association.membership.models import College
 from cms.core.errors import BusinessRuleError
 
 
-class Voters(TextChoices):
+class ElectorateChoice(TextChoices):
     """The answers to « Qui vote ? » when an election is prepared."""
 
     STATUTES = "statutes", "Selon les statuts"
@@ -26,7 +26,7 @@ class Voters(TextChoices):
 
 
 @dataclass(frozen=True)
-class Post:
+class ElectedPost:
     """Interchangeable seats of one election, in their order, and the name that voters read."""
 
     name: str
@@ -50,11 +50,11 @@ def get_voting_college(seats: Sequence[Seat], voters: str, rule_set: RuleSet) ->
             seats different voters.
     """
     colleges = {seat.college for seat in seats}
-    if voters == Voters.BODY:
+    if voters == ElectorateChoice.BODY:
         return None
-    if voters == Voters.STATUTES and colleges == {None}:
+    if voters == ElectorateChoice.STATUTES and colleges == {None}:
         return None
-    if voters == Voters.STATUTES and not rule_set.college_elects_officers:
+    if voters == ElectorateChoice.STATUTES and not rule_set.college_elects_officers:
         if are_offices(seats):
             return None
         if any(seat.is_officer_seat for seat in seats):
@@ -70,7 +70,7 @@ def get_voting_college(seats: Sequence[Seat], voters: str, rule_set: RuleSet) ->
     return colleges.pop()
 
 
-def group_seats(seats: Iterable[Seat]) -> list[Post]:
+def group_seats(seats: Iterable[Seat]) -> list[ElectedPost]:
     """Group seats by who may hold them and, for officers, by office and unnumbered label."""
     seats = sorted(seats, key=lambda seat: (seat.order, seat.pk))
     groups = {}
@@ -81,20 +81,22 @@ def group_seats(seats: Iterable[Seat]) -> list[Post]:
     posts = []
     for (title, _, college), group in groups.items():
         suffix = f" du collège « {college} »" if college and titles[title] > 1 else ""
-        posts.append(Post(f"{title or 'Siège'}{suffix}", tuple(group)))
+        posts.append(ElectedPost(f"{title or 'Siège'}{suffix}", tuple(group)))
     return posts
 
 
-def get_posts(resolution: Resolution) -> list[Post]:
+def get_posts(resolution: Resolution) -> list[ElectedPost]:
     """Return the posts of an election. It has only one if a candidate stands for no seat in particular."""
     seats = list(resolution.seats.select_related("body", "college").order_by("order", "pk"))
     posts = group_seats(seats)
     if len(posts) > 1 and resolution.candidates.filter(withdrawn=False, seat=None).exists():
-        return [Post("", tuple(seats))]
+        return [ElectedPost("", tuple(seats))]
     return posts
 
 
-def group_by_post(resolution: Resolution, candidates: Sequence[Candidate]) -> dict[Post, list[Candidate]]:
+def group_by_post(
+    resolution: Resolution, candidates: Sequence[Candidate]
+) -> dict[ElectedPost, list[Candidate]]:
     """Return every post of an election with those of the candidates who stand for it, in the same order."""
     posts = get_posts(resolution)
     if len(posts) == 1:
@@ -105,7 +107,7 @@ def group_by_post(resolution: Resolution, candidates: Sequence[Candidate]) -> di
     }
 
 
-def count_open_seats(resolution: Resolution) -> dict[Post, int]:
+def count_open_seats(resolution: Resolution) -> dict[ElectedPost, int]:
     """Return, for every post of an election, the number of seats to which nobody is elected yet."""
     elected = group_by_post(resolution, list(resolution.candidates.filter(elected=True)))
     return {post: max(len(post.seats) - len(candidates), 0) for post, candidates in elected.items()}

@@ -5,14 +5,18 @@ from datetime import timedelta
 
 from django.utils.text import capfirst
 
-from association.governance.bodies.rules.shares import Share
+from association.governance.bodies.rules.shares import RequiredFraction
 from association.governance.votes.models import Ballot, Resolution
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
-from association.governance.votes.rules.decisions import Outcome, explain_majority, get_majority_threshold
+from association.governance.votes.rules.decisions import (
+    BallotOutcome,
+    explain_majority,
+    get_majority_threshold,
+)
 from association.governance.votes.rules.majorities import MajorityRule
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from cms.core.french import format_count, format_list, french_date
-from cms.privacy.mentions import REDACTED
+from cms.privacy.mentions import REDACTED_PLACEHOLDER
 
 #: Displayed instead of the figures when they would reveal a secret vote.
 FIGURES_WITHHELD_MESSAGE = "les voix ne sont pas publiées, car leur total révélerait le vote d’un membre"
@@ -38,7 +42,10 @@ def describe_ballot(ballot: Ballot, *, names_counters: bool = True) -> str:
     if not ballot.result_sheet:
         return f"{method} : vote en cours."
     method += _describe_turnout(ballot.result_sheet)
-    decides = ballot.state == Ballot.State.CLOSED and ballot.outcome in (Outcome.ADOPTED, Outcome.REJECTED)
+    decides = ballot.state == Ballot.State.CLOSED and ballot.outcome in (
+        BallotOutcome.ADOPTED,
+        BallotOutcome.REJECTED,
+    )
     sentences = [
         f"{method} : {_describe_count(ballot)}."
         if decides
@@ -107,7 +114,7 @@ def describe_ballot_result(ballot: Ballot) -> str:
     if ballot.resolution.is_election:
         return _describe_election_result(ballot.result_sheet)
     mark = ";" if are_figures_withheld(ballot.result_sheet) else ":"
-    return f"{Outcome(ballot.outcome).label} {mark} {_describe_count(ballot)}"
+    return f"{BallotOutcome(ballot.outcome).label} {mark} {_describe_count(ballot)}"
 
 
 def _describe_count(ballot: Ballot) -> str:
@@ -121,7 +128,7 @@ def _describe_count(ballot: Ballot) -> str:
             if casting == "nobody"
             else "avec la voix prépondérante de la présidence"
         )
-    if ballot.outcome == Outcome.TIED:
+    if ballot.outcome == BallotOutcome.TIED:
         return votes
     rule = _get_majority_rule(ballot.result_sheet)
     needed, whole = get_majority_threshold(
@@ -153,14 +160,14 @@ def describe_terms(resolution: Resolution) -> list[str]:
 def redact_candidate_names(names: Iterable[str], text: str) -> str:
     """Replace each of the names in a text with « [effacé] »."""
     for name in names:
-        text = text.replace(name, REDACTED)
+        text = text.replace(name, REDACTED_PLACEHOLDER)
     return text
 
 
 def describe_vote_totals(sheet: dict) -> str:
     """Describe the weighted votes: « 102 voix pour, 51 contre » or « 156 voix pour, à l’unanimité »."""
     tally = get_weighted_totals(sheet)
-    if sheet["outcome"] == Outcome.ADOPTED and tally.get_votes(FOR) == tally.ballots:
+    if sheet["outcome"] == BallotOutcome.ADOPTED and tally.get_votes(FOR) == tally.ballots:
         return f"{tally.get_votes(FOR)} voix pour, à l’unanimité"
     return ", ".join(
         [
@@ -193,7 +200,9 @@ def describe_count_steps(sheet: dict) -> list[str]:
 
 def _get_majority_rule(sheet: dict) -> MajorityRule:
     rule = sheet["rule"]
-    return MajorityRule(Share(rule["numerator"], rule["denominator"], rule["strict"]), rule["base"])
+    return MajorityRule(
+        RequiredFraction(rule["numerator"], rule["denominator"], rule["strict"]), rule["base"]
+    )
 
 
 def rank_options(sheet: dict) -> list[tuple[str, int, bool]]:

@@ -14,11 +14,13 @@ from association.people.models import Affiliation
 from cms.backoffice.filters import AsOfDateFilterSet, DateFilter, RelatedRecordsFilter
 from cms.core.dated import active_on_q, today
 
-CHECKBOXES = forms.CheckboxSelectMultiple
+CHECKBOXES_WIDGET = forms.CheckboxSelectMultiple
 
 
 class GroupFilterSet(AsOfDateFilterSet):
-    kind = django_filters.MultipleChoiceFilter(label="Nature", choices=WorkingGroup.Kind, widget=CHECKBOXES)
+    kind = django_filters.MultipleChoiceFilter(
+        label="Nature", choices=WorkingGroup.Kind, widget=CHECKBOXES_WIDGET
+    )
     status = django_filters.ChoiceFilter(
         label="Statut",
         method="filter_status",
@@ -67,7 +69,7 @@ class RoleFilterSet(AsOfDateFilterSet):
     )
     on = DateFilter(label="En cours le", method="filter_on", widget=AdminDateInput)
     group = RelatedRecordsFilter(label="Groupe", queryset=lambda request: WorkingGroup.objects.all())
-    role = django_filters.MultipleChoiceFilter(label="Rôle", choices=GroupRole.Role, widget=CHECKBOXES)
+    role = django_filters.MultipleChoiceFilter(label="Rôle", choices=GroupRole.Role, widget=CHECKBOXES_WIDGET)
     organisation = django_filters.ModelChoiceFilter(
         label="Organisation",
         queryset=get_represented_organisations,

@@ -22,7 +22,7 @@ from cms.core.dated import today
 DECISION_HELP = "Instance, date et numéro. Exemple : « Conseil d’administration du 12 mars 2026 »."
 
 
-class CreateForm(forms.ModelForm):
+class CreateGroupForm(forms.ModelForm):
     start_on = DatePickerField(
         "Actif à partir du",
         initial=today,
@@ -49,7 +49,7 @@ class GroupTransitionForm(forms.Form):
     reason = forms.CharField(label="Motif", required=False, widget=forms.Textarea(attrs={"rows": 3}))
 
 
-class SuspendForm(GroupTransitionForm):
+class SuspendGroupForm(GroupTransitionForm):
     cancel_meetings = forms.BooleanField(
         label="Annuler les réunions déjà convoquées pour ce jour ou après",
         help_text="Les invités sont prévenus par e-mail.",
@@ -57,11 +57,11 @@ class SuspendForm(GroupTransitionForm):
     )
 
 
-class CloseForm(GroupTransitionForm):
+class CloseGroupForm(GroupTransitionForm):
     on = DatePickerField("Clos le", initial=today, help_text="Premier jour où le groupe n’existe plus.")
 
 
-class HistoryForm(forms.Form):
+class GroupStatusHistoryForm(forms.Form):
     """A form to correct or remove each status period of a group, with the reason for the correction."""
 
     reason = forms.CharField(
@@ -104,7 +104,7 @@ class HistoryForm(forms.Form):
         return {"periods": corrected, "reason": data["reason"]}
 
 
-class ProposeForm(forms.Form):
+class CreateSuggestedGroupsForm(forms.Form):
     start_on = DatePickerField(
         "Actifs à partir du",
         initial=today,
@@ -112,13 +112,13 @@ class ProposeForm(forms.Form):
     )
 
 
-class CreateView(ActionView):
+class CreateGroupView(ActionView):
     """The action that creates a group."""
 
     model = WorkingGroup
     label = "Créer un groupe"
     permission_required = "add"
-    form_class = CreateForm
+    form_class = CreateGroupForm
     success_message = "le groupe est créé."
 
     def get_consequences(self):
@@ -131,13 +131,13 @@ class CreateView(ActionView):
         return groups.create_group(user=self.request.user, **data)
 
 
-class ProposeView(ActionView):
+class CreateSuggestedGroupsView(ActionView):
     """The action that creates the groups that most networks have, on a site that has none yet."""
 
     model = WorkingGroup
     label = "Créer les groupes proposés"
     permission_required = "add"
-    form_class = ProposeForm
+    form_class = CreateSuggestedGroupsForm
     success_message = "le premier des groupes proposés est créé, avec les autres."
 
     def get_consequences(self):
@@ -186,10 +186,10 @@ class BaseStopGroupView(GroupTransitionView):
         ]
 
 
-class SuspendView(BaseStopGroupView):
+class SuspendGroupView(BaseStopGroupView):
     slug, label, icon = "suspendre", "Suspendre", "no-view"
     transition = StatusAction.SUSPEND
-    form_class = SuspendForm
+    form_class = SuspendGroupForm
     service = staticmethod(groups.suspend)
     success_message = "le groupe est suspendu."
 
@@ -201,7 +201,7 @@ class SuspendView(BaseStopGroupView):
         ]
 
 
-class ResumeView(GroupTransitionView):
+class ResumeGroupView(GroupTransitionView):
     slug, label, icon = "rouvrir", "Rouvrir", "view"
     transition = StatusAction.RESUME
     is_primary = True
@@ -218,11 +218,11 @@ class ResumeView(GroupTransitionView):
         return sentences
 
 
-class CloseView(BaseStopGroupView):
+class CloseGroupView(BaseStopGroupView):
     slug, label, icon = "clore", "Clore", "circle-xmark"
     transition = StatusAction.CLOSE
     is_destructive = True
-    form_class = CloseForm
+    form_class = CloseGroupForm
     service = staticmethod(groups.close)
     success_message = "le groupe est clos."
 
@@ -241,7 +241,7 @@ class CorrectHistoryView(TransitionView):
 
     slug, label, icon = "corriger-histoire", "Corriger l’historique", "edit"
     permission_required = "decide"
-    form_class = HistoryForm
+    form_class = GroupStatusHistoryForm
     success_message = "l’historique est corrigé."
 
     def get_form_kwargs(self):
@@ -260,4 +260,4 @@ class CorrectHistoryView(TransitionView):
         return correct_history(group=self.object, user=self.request.user, **data)
 
 
-TRANSITIONS = (ResumeView, SuspendView, CloseView, CorrectHistoryView)
+GROUP_ACTION_VIEWS = (ResumeGroupView, SuspendGroupView, CloseGroupView, CorrectHistoryView)

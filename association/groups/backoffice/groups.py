@@ -69,7 +69,7 @@ STATUS_LABELS = dict(StatusPeriod.Status.choices)
 ROLE_ORDER = {role: rank for rank, role in enumerate(GroupRole.Role.values)}
 #: The number of meetings on the detail page, which is about two years for a busy group.
 MAX_MEETINGS_SHOWN = 12
-PANELS = [
+GROUP_FORM_PANELS = [
     MultiFieldPanel(
         [
             NamePanel("name"),
@@ -248,14 +248,14 @@ class GroupViewSet(RecordViewSet):
     menu_label = "Groupes de travail"
     menu_order = 100
     add_label = "Créer un groupe"
-    add_view_class = group_actions.CreateView
+    add_view_class = group_actions.CreateGroupView
     index_view_class = GroupIndexView
     inspect_view_class = GroupInspectView
     filterset_class = GroupFilterSet
     search_fields = ("name", "mission")
     ordering = ("kind", "order", "name")
-    transitions = group_actions.TRANSITIONS
-    panels = PANELS
+    transitions = group_actions.GROUP_ACTION_VIEWS
+    panels = GROUP_FORM_PANELS
     list_display = [
         "name",
         Column("get_kind_display", label="Nature", sort_key="kind", classname="bo-wide"),
@@ -289,7 +289,9 @@ class GroupViewSet(RecordViewSet):
         return {}
 
     def get_urlpatterns(self):
-        propose = path("proposer/", self.construct_view(group_actions.ProposeView), name="proposer")
+        propose = path(
+            "proposer/", self.construct_view(group_actions.CreateSuggestedGroupsView), name="proposer"
+        )
         return [*super().get_urlpatterns(), propose]
 
 

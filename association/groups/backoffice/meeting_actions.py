@@ -12,7 +12,7 @@ from wagtail.admin import messages
 
 from association.groups.attendance_form import PRESENT_CHOICES, AttendanceForm
 from association.groups.models import Decision, GroupMeeting, WorkingGroup
-from association.groups.notes_form import MeetingNotesMixin, NotesForm
+from association.groups.notes_form import BaseMeetingNotesForm, MeetingNotesMixin
 from association.groups.rules.meetings import GroupMeetingAction
 from association.groups.services import meetings, recipients
 from association.groups.services.attendance import take_attendance
@@ -22,9 +22,9 @@ from association.meetings.backoffice import (
     Addressee,
     BaseCancelView,
     BaseRemindView,
-    NotifyingView,
+    MeetingScheduleForm,
+    NotifyInviteesView,
     RecipientListView,
-    ScheduleForm,
 )
 from association.meetings.schedule import format_meeting_time
 from association.meetings.services import get_location_errors
@@ -44,7 +44,7 @@ EXTRA_ATTENDEE_ROWS = 3
 MAX_DECISIONS = 60
 
 
-class MeetingForm(ScheduleForm):
+class MeetingForm(MeetingScheduleForm):
     field_order = ["group", "title"]
 
     title = forms.CharField(label="Objet", max_length=150)
@@ -60,7 +60,7 @@ class MeetingForm(ScheduleForm):
         return self.cleaned_data["agenda"].replace("\r\n", "\n")
 
 
-class PlanForm(MeetingForm):
+class PlanMeetingForm(MeetingForm):
     group = forms.ModelChoiceField(
         label="Groupe", queryset=WorkingGroup.objects.all(), empty_label="Choisir un groupe"
     )
@@ -70,7 +70,7 @@ class PlanForm(MeetingForm):
         self.fields["group"].queryset = WorkingGroup.objects.running()
 
 
-class InviteForm(forms.Form):
+class InvitePersonForm(forms.Form):
     person = PersonField(validators=[validate_not_impostor])
 
 
@@ -102,7 +102,7 @@ class StaffAttendanceForm(AttendanceForm):
         return [(person, presence) for person, presence in attendees if person]
 
 
-class MinutesForm(NotesForm):
+class MinutesForm(BaseMeetingNotesForm):
     """The summary of a meeting, and one row per decision. Empty rows are ignored.
 
     A bound form has as many rows as were submitted, even if decisions were saved since it was displayed.
@@ -147,7 +147,7 @@ class MinutesForm(NotesForm):
         return [(self[f"text_{number}"], self[f"method_{number}"]) for number in range(self.lines)]
 
 
-class PublishForm(forms.Form):
+class PublishMinutesForm(forms.Form):
     def __init__(self, *args, corrects, **kwargs):
         super().__init__(*args, **kwargs)
         if corrects:
@@ -162,13 +162,13 @@ class PublishForm(forms.Form):
 State = GroupMeeting.State
 
 
-class PlanView(ActionView):
+class PlanMeetingView(ActionView):
     """The action that creates a draft meeting. Nobody is e-mailed yet."""
 
     model = GroupMeeting
     label = "Préparer une réunion"
     permission_required = "add"
-    form_class = PlanForm
+    form_class = PlanMeetingForm
     success_message = "la réunion est préparée. La convocation n’est pas encore envoyée."
 
     def get_initial(self):
@@ -196,7 +196,7 @@ class MeetingTransitionView(TransitionView):
         return meetings.is_action_allowed(meeting, cls.transition)
 
 
-class InviteesView(NotifyingView, MeetingTransitionView):
+class BaseNotifyInviteesView(NotifyInviteesView, MeetingTransitionView):
     """An action that e-mails the invitees that `get_invitees(meeting)` returns."""
 
     get_invitees = staticmethod(recipients.get_invited)
@@ -215,7 +215,7 @@ class InviteesView(NotifyingView, MeetingTransitionView):
         ]
 
 
-class ConveneView(RecipientListView, InviteesView):
+class ConveneMeetingView(RecipientListView, BaseNotifyInviteesView):
     slug, label, icon = "convoquer", "Convoquer", "mail"
     transition = GroupMeetingAction.CONVENE
     service = staticmethod(meetings.convene)
@@ -226,7 +226,7 @@ class ConveneView(RecipientListView, InviteesView):
     def get(self, request, *args, **kwargs):
         if errors := get_location_errors(self.object):
             messages.warning(request, " ".join(["Complétez la réunion avant de la convoquer.", *errors]))
-            return redirect(self.viewset.get_url_name(ChangeView.slug), self.object.pk)
+            return redirect(self.viewset.get_url_name(EditMeetingView.slug), self.object.pk)
         return super().get(request, *args, **kwargs)
 
     def get_consequences(self):
@@ -246,7 +246,7 @@ class ConveneView(RecipientListView, InviteesView):
         return sentences
 
 
-class ChangeView(InviteesView):
+class EditMeetingView(BaseNotifyInviteesView):
     slug, label, icon = "modifier", "Modifier la réunion", "edit"
     transition = GroupMeetingAction.CHANGE
     service = staticmethod(meetings.change)
@@ -266,11 +266,11 @@ class ChangeView(InviteesView):
         ]
 
 
-class InviteView(InviteesView):
+class InvitePersonView(BaseNotifyInviteesView):
     slug, label, icon = "inviter", "Inviter une personne", "user"
     transition = GroupMeetingAction.INVITE
     service = staticmethod(meetings.invite)
-    form_class = InviteForm
+    form_class = InvitePersonForm
     success_message = "la personne est ajoutée aux invités."
 
     def get_consequences(self):
@@ -282,20 +282,20 @@ class InviteView(InviteesView):
         return ["La convocation est envoyée immédiatement, à cette personne uniquement."]
 
 
-class RemindView(BaseRemindView, InviteesView):
+class RemindInviteesView(BaseRemindView, BaseNotifyInviteesView):
     transition = GroupMeetingAction.REMIND
     service = staticmethod(meetings.remind)
     get_invitees = staticmethod(recipients.get_unanswered)
 
 
-class CancelView(BaseCancelView, InviteesView):
+class CancelMeetingView(BaseCancelView, BaseNotifyInviteesView):
     label = "Annuler la réunion"
     transition = GroupMeetingAction.CANCEL
     service = staticmethod(meetings.cancel)
     success_message = "la réunion est annulée."
 
 
-class AttendanceView(MeetingTransitionView):
+class RecordAttendanceView(MeetingTransitionView):
     slug, label, icon = "emarger", "Émarger", "tick-inverse"
     transition = GroupMeetingAction.ATTENDANCE
     form_class = StaffAttendanceForm
@@ -319,7 +319,7 @@ class AttendanceView(MeetingTransitionView):
         return take_attendance(meeting=self.object, user=self.request.user, **data)
 
 
-class NotesView(MeetingNotesMixin, MeetingTransitionView):
+class EditMeetingNotesView(MeetingNotesMixin, MeetingTransitionView):
     slug, label, icon = "noter", "Décisions et compte rendu", "list-ol"
     transition = GroupMeetingAction.NOTE
     form_class = MinutesForm
@@ -345,10 +345,10 @@ class NotesView(MeetingNotesMixin, MeetingTransitionView):
         return self.write(self.object, data)
 
 
-class PublishView(MeetingTransitionView):
+class PublishMinutesView(MeetingTransitionView):
     slug, label, icon = "publier", "Publier le compte rendu", "doc-full"
     transition = GroupMeetingAction.PUBLISH
-    form_class = PublishForm
+    form_class = PublishMinutesForm
     success_message = "le compte rendu est publié."
 
     def get_form_kwargs(self):
@@ -372,13 +372,13 @@ class PublishView(MeetingTransitionView):
         return publish_minutes(meeting=self.object, user=self.request.user, **data)
 
 
-TRANSITIONS = (
-    ConveneView,
-    AttendanceView,
-    NotesView,
-    PublishView,
-    ChangeView,
-    InviteView,
-    RemindView,
-    CancelView,
+MEETING_ACTION_VIEWS = (
+    ConveneMeetingView,
+    RecordAttendanceView,
+    EditMeetingNotesView,
+    PublishMinutesView,
+    EditMeetingView,
+    InvitePersonView,
+    RemindInviteesView,
+    CancelMeetingView,
 )

@@ -21,7 +21,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets import AdminDateInput
 from wagtail.admin.widgets.button import HeaderButton
 
-from association.groups.backoffice.meeting_actions import TRANSITIONS, PlanView
+from association.groups.backoffice.meeting_actions import MEETING_ACTION_VIEWS, PlanMeetingView
 from association.groups.documents import format_attendance
 from association.groups.models import Decision, GroupMeeting, Invitee, WorkingGroup
 from association.groups.permissions import can_view_meeting_details
@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-class MinutesView(PermissionCheckedMixin, View):
+class MinutesDownloadView(PermissionCheckedMixin, View):
     """The download of a meeting's minutes, for staff who may read them."""
 
     model = GroupMeeting
@@ -66,7 +66,7 @@ ANSWER_TOTAL_LABELS = {
     Invitee.Answer.REMOTE: "À distance",
     Invitee.Answer.NO: "Excusés",
 }
-CHECKBOXES = forms.CheckboxSelectMultiple
+CHECKBOXES_WIDGET = forms.CheckboxSelectMultiple
 
 
 def awaiting_attendance_q(now: datetime | None = None) -> Q:
@@ -92,7 +92,7 @@ class MeetingFilterSet(WagtailFilterSet):
         empty_label="Toutes",
         choices=[("ahead", "À venir"), ("past", "Passées")],
     )
-    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES_WIDGET)
     watch = django_filters.ChoiceFilter(
         label="À faire",
         method="filter_watch",
@@ -265,12 +265,12 @@ class MeetingViewSet(RecordViewSet):
     menu_order = 300
     edit_enabled = False
     add_label = "Préparer une réunion"
-    add_view_class = PlanView
+    add_view_class = PlanMeetingView
     inspect_view_class = MeetingInspectView
     filterset_class = MeetingFilterSet
     search_fields = ("title", "group__name")
     ordering = ("-starts_at", "-pk")
-    transitions = TRANSITIONS
+    transitions = MEETING_ACTION_VIEWS
     form_fields = []
     list_display = [
         "title",
@@ -330,7 +330,7 @@ class MeetingViewSet(RecordViewSet):
         return {}
 
     def get_urlpatterns(self):
-        download = path("compte-rendu/<int:pk>/", MinutesView.as_view(), name="compte-rendu")
+        download = path("compte-rendu/<int:pk>/", MinutesDownloadView.as_view(), name="compte-rendu")
         return [*super().get_urlpatterns(), download]
 
 

@@ -10,9 +10,9 @@ from django.core.paginator import Paginator
 from django.db.models import Exists, OuterRef, QuerySet
 from django.utils.functional import cached_property
 
-from association.groups.backoffice.report_pages import GroupField, GroupReportView, ReportForm
+from association.groups.backoffice.report_pages import GroupField, GroupReportView, ReportFilterForm
 from association.groups.figures.participation import (
-    LEVELS,
+    COLUMNS_BY_DETAIL_LEVEL,
     NAME_COLUMNS,
     count_participation_rows,
     get_meeting_years,
@@ -23,8 +23,8 @@ from association.groups.models import Invitee
 from association.organisations.models import Organisation
 
 PER_PAGE = 50
-HEADINGS = {"person": "Personne", "organisation": "Organisation", "group": "Groupe", "year": "Année"}
-GROUPING_LABELS = {"detail": "Personne, organisation, groupe et année", **HEADINGS}
+COLUMN_HEADINGS = {"person": "Personne", "organisation": "Organisation", "group": "Groupe", "year": "Année"}
+GROUPING_LABELS = {"detail": "Personne, organisation, groupe et année", **COLUMN_HEADINGS}
 #: Only the organisation can be missing from a row, because a person may attend on behalf of none.
 NO_ORGANISATION_LABEL = "Sans organisation"
 COUNT_LABELS = {
@@ -37,7 +37,7 @@ COUNT_LABELS = {
 }
 
 
-class ParticipationForm(ReportForm):
+class ParticipationFilterForm(ReportFilterForm):
     par = forms.ChoiceField(label="Une ligne par", choices=list(GROUPING_LABELS.items()), required=False)
     annee = forms.TypedChoiceField(label="Année", coerce=int, empty_value=None, required=False)
     groupe = GroupField()
@@ -69,7 +69,7 @@ class ParticipationForm(ReportForm):
 class ParticipationPaginator(Paginator):
     """A paginator that counts the rows of the report with a lighter query, which omits the names."""
 
-    def __init__(self, form: ParticipationForm, per_page: int) -> None:
+    def __init__(self, form: ParticipationFilterForm, per_page: int) -> None:
         super().__init__(form.rows(), per_page)
         self.form = form
 
@@ -79,14 +79,14 @@ class ParticipationPaginator(Paginator):
 
 
 class ParticipationReport(GroupReportView):
-    form_class = ParticipationForm
+    form_class = ParticipationFilterForm
     permission_required = "report"  # The report names people.
     page_title = "Participation aux réunions"
     header_icon = "calendar-check"
     template_name = "backoffice/groups/participation.html"
 
     def table(self):
-        headings = [HEADINGS[column] for column in LEVELS[self.form.level]]
+        headings = [COLUMN_HEADINGS[column] for column in COLUMNS_BY_DETAIL_LEVEL[self.form.level]]
         return [*headings, *COUNT_LABELS.values(), "Taux de présence (%)"], self._cells()
 
     def _cells(self) -> Iterator[list[str | int | None]]:
@@ -94,7 +94,10 @@ class ParticipationReport(GroupReportView):
             yield [*self._names(row), *(row[count] for count in COUNT_LABELS), to_percent(row["rate"])]
 
     def _names(self, row: dict[str, Any]) -> list[str | int]:
-        return [row[NAME_COLUMNS[column]] or NO_ORGANISATION_LABEL for column in LEVELS[self.form.level]]
+        return [
+            row[NAME_COLUMNS[column]] or NO_ORGANISATION_LABEL
+            for column in COLUMNS_BY_DETAIL_LEVEL[self.form.level]
+        ]
 
     def figures(self):
         page = ParticipationPaginator(self.form, PER_PAGE).get_page(self.request.GET.get("p"))
@@ -112,7 +115,7 @@ class ParticipationReport(GroupReportView):
                 }
                 for row in page
             ],
-            "headings": [HEADINGS[column] for column in LEVELS[self.form.level]],
+            "headings": [COLUMN_HEADINGS[column] for column in COLUMNS_BY_DETAIL_LEVEL[self.form.level]],
             "counts": list(COUNT_LABELS.values()),
             "asked": query.urlencode(),
             "may_open_people": self.request.user.has_perm("people.view_person"),

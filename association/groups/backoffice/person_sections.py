@@ -23,7 +23,7 @@ def _format_dates(role: GroupRole) -> list[str]:
     return [french_date(role.start_on), french_date(role.last_day) if role.end_on else ""]
 
 
-@person_sections.register
+@person_sections.register_section
 def build_person_groups_section(person: Person, user: User) -> TableSection | None:
     """Build the section that lists all the group roles of a person, current ones first."""
     if not user.has_perm(VIEW_PERMISSION):
@@ -45,7 +45,7 @@ def build_person_groups_section(person: Person, user: User) -> TableSection | No
     return TableSection("Groupes", headings, cells, "Dans aucun groupe.")
 
 
-@organisation_sections.register
+@organisation_sections.register_section
 def build_organisation_groups_section(organisation: Organisation, user: User) -> TableSection | None:
     """Build the section that lists the current group roles held on behalf of an organisation.
 

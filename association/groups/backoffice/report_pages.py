@@ -21,7 +21,7 @@ INVALID_FILTER_MESSAGE = "Un des filtres n’est pas valide."
 EXPORT_FORMATS = {"csv": "CSV", "xlsx": "Excel"}
 
 
-class ReportForm(forms.Form):
+class ReportFilterForm(forms.Form):
     """The base filter form of a report. It holds the date of the report, which defaults to today."""
 
     le = NativeDateField("À la date du", required=False)
@@ -51,10 +51,10 @@ class GroupReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Templat
 
     model = WorkingGroup
     permission_required = "view"
-    form_class = ReportForm
+    form_class = ReportFilterForm
 
     @cached_property
-    def form(self) -> ReportForm:
+    def form(self) -> ReportFilterForm:
         return self.form_class(self.request.GET)
 
     def get_breadcrumbs_items(self):

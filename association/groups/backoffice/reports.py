@@ -12,12 +12,17 @@ from wagtail import hooks
 from wagtail.admin.menu import MenuItem
 
 from association.groups.backoffice.participation_report import ParticipationReport
-from association.groups.backoffice.report_pages import GroupField, GroupReportView, KindField, ReportForm
+from association.groups.backoffice.report_pages import (
+    GroupField,
+    GroupReportView,
+    KindField,
+    ReportFilterForm,
+)
 from association.groups.figures.composition import get_composition
 from association.groups.figures.health import get_group_health
 from association.groups.figures.missing_disciplines import get_missing_disciplines
 from association.groups.models import StatusPeriod, WorkingGroup
-from association.groups.rules.health import LABELS
+from association.groups.rules.health import WARNING_LABELS
 from cms.backoffice import dashboard
 
 if TYPE_CHECKING:
@@ -27,7 +32,7 @@ if TYPE_CHECKING:
 # The composition report: the specialties, facilities and departments of group members on a date.
 
 
-class CompositionForm(ReportForm):
+class CompositionFilterForm(ReportFilterForm):
     nature = KindField()
     groupe = GroupField()
 
@@ -51,7 +56,7 @@ class CompositionForm(ReportForm):
 
 
 class CompositionReport(GroupReportView):
-    form_class = CompositionForm
+    form_class = CompositionFilterForm
     page_title = "Composition des groupes"
     header_icon = "group"
     template_name = "backoffice/groups/composition.html"
@@ -87,11 +92,11 @@ class CompositionReport(GroupReportView):
 MAX_PANEL_ITEMS = 5
 
 
-class HealthForm(ReportForm):
+class GroupHealthFilterForm(ReportFilterForm):
     nature = KindField()
     motif = forms.ChoiceField(
         label="Points d’attention",
-        choices=[("", "Tous les groupes"), ("any", "Groupes à surveiller"), *LABELS.items()],
+        choices=[("", "Tous les groupes"), ("any", "Groupes à surveiller"), *WARNING_LABELS.items()],
         required=False,
     )
 
@@ -108,7 +113,7 @@ class HealthForm(ReportForm):
 
 
 class HealthReport(GroupReportView):
-    form_class = HealthForm
+    form_class = GroupHealthFilterForm
     permission_required = "report"  # The report names people.
     page_title = "Suivi des groupes"
     header_icon = "warning"

@@ -26,7 +26,7 @@ class DecisionField(forms.CharField):
         super().__init__(label="Désigné par", max_length=200, required=False, help_text=DECISION_HELP)
 
 
-class AddForm(ConfirmWarningsForm):
+class AddRoleForm(ConfirmWarningsForm):
     terms = roles
     group = forms.ModelChoiceField(label="Groupe", queryset=WorkingGroup.objects.all())
     person = PersonField()
@@ -46,7 +46,7 @@ class AddForm(ConfirmWarningsForm):
         self.fields["group"].queryset = WorkingGroup.objects.running()
 
 
-class ReplaceForm(ConfirmWarningsForm):
+class ReplaceRoleHolderForm(ConfirmWarningsForm):
     terms = roles
     person = PersonField("Nouvel animateur")
     on = DatePickerField("À partir du", initial=today)
@@ -55,7 +55,7 @@ class ReplaceForm(ConfirmWarningsForm):
     anyway = make_confirmation_field("Ajouter quand même cette personne")
 
 
-class EndForm(forms.Form):
+class EndRoleForm(forms.Form):
     on = LastDayField(
         "Jusqu’au",
         initial=today,
@@ -63,7 +63,7 @@ class EndForm(forms.Form):
     )
 
 
-class CorrectForm(forms.Form):
+class CorrectRoleForm(forms.Form):
     role = forms.ChoiceField(label="Rôle", choices=Role, widget=forms.RadioSelect)
     start_on = DatePickerField("À partir du")
     end_on = LastDayField(
@@ -75,12 +75,12 @@ class CorrectForm(forms.Form):
     decision = DecisionField()
 
 
-class AddView(term_actions.DesignateView):
+class AddRoleView(term_actions.BaseStartTermView):
     """The action that adds a person to a group, or gives a member another role."""
 
     model, terms = GroupRole, roles
     label = "Ajouter une personne à un groupe"
-    form_class = AddForm
+    form_class = AddRoleForm
     success_message = "la personne est ajoutée au groupe."
 
     def get_consequences(self):
@@ -92,10 +92,10 @@ class AddView(term_actions.DesignateView):
         ]
 
 
-class ReplaceView(term_actions.ReplaceView):
+class ReplaceRoleHolderView(term_actions.BaseReplaceTermView):
     terms = roles
     label = "Remplacer l’animateur"
-    form_class = ReplaceForm
+    form_class = ReplaceRoleHolderForm
     success_message = "le nouvel animateur est enregistré."
 
     def get_consequences(self):
@@ -106,9 +106,9 @@ class ReplaceView(term_actions.ReplaceView):
         ]
 
 
-class EndView(term_actions.EndView):
+class EndRoleView(term_actions.BaseEndTermView):
     terms = roles
-    form_class = EndForm
+    form_class = EndRoleForm
 
     def get_consequences(self):
         sentences = [
@@ -125,10 +125,10 @@ class EndView(term_actions.EndView):
         return sentences
 
 
-class CorrectView(term_actions.CorrectView):
+class CorrectRoleView(term_actions.BaseCorrectTermView):
     terms = roles
-    form_class = CorrectForm
+    form_class = CorrectRoleForm
     instead = "terminez le rôle et ajoutez le suivant."
 
 
-TRANSITIONS = (ReplaceView, EndView, CorrectView)
+ROLE_ACTION_VIEWS = (ReplaceRoleHolderView, EndRoleView, CorrectRoleView)

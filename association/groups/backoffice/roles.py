@@ -4,7 +4,7 @@ from django.db.models import OuterRef, Q, Subquery
 from wagtail.admin.ui.tables import Column
 
 from association.groups.backoffice.filters import RoleFilterSet
-from association.groups.backoffice.role_actions import TRANSITIONS, AddView
+from association.groups.backoffice.role_actions import ROLE_ACTION_VIEWS, AddRoleView
 from association.groups.models import GroupRole, WorkingGroup
 from association.organisations.models import Organisation
 from association.records.names import normalize_for_search
@@ -64,12 +64,12 @@ class RoleViewSet(RecordViewSet):
     menu_label = "Rôles"
     edit_enabled = False
     add_label = "Ajouter une personne à un groupe"
-    add_view_class = AddView
+    add_view_class = AddRoleView
     inspect_view_class = RoleInspectView
     filterset_class = RoleFilterSet
     search_fields = ("person__search_text", "group__name")
     ordering = ("person__search_text", "group__name", "start_on", "pk")
-    transitions = TRANSITIONS
+    transitions = ROLE_ACTION_VIEWS
     form_fields = []
     list_display = [
         "person",

@@ -11,7 +11,7 @@ from association.people.espace.pages import PersonalAreaMixin
 from cms.backoffice.uploaded_documents import document_response
 
 
-class DocumentView(PersonalAreaMixin, View):
+class DocumentDownloadView(PersonalAreaMixin, View):
     def get(self, request, pk):
         documents = GroupDocument.objects.all()
         if not (request.user.has_perm("groups.view_groupdocument") and can_use_roles(request)):
@@ -20,7 +20,7 @@ class DocumentView(PersonalAreaMixin, View):
         return document_response(document.file, slugify(document.title) or "document")
 
 
-class MinutesView(PersonalAreaMixin, View):
+class MinutesDownloadView(PersonalAreaMixin, View):
     """The download of a meeting's minutes, for the members of its group, its invitees and staff."""
 
     def get(self, request, pk):

@@ -16,7 +16,7 @@ ASSIGNABLE_ROLES = (Role.MEMBER, Role.EXPERT, Role.PATIENT_REPRESENTATIVE)
 PERSON_LOOKUP_LABEL = "Adresse e-mail ou n° RPPS"
 
 
-class DocumentForm(forms.Form):
+class UploadDocumentForm(forms.Form):
     title = forms.CharField(label="Titre", max_length=150)
     file = forms.FileField(
         label="Fichier",
@@ -37,7 +37,7 @@ class DocumentForm(forms.Form):
         return clean_uploaded_document(self.cleaned_data["file"])
 
 
-class ActionForm(forms.Form):
+class ActionItemForm(forms.Form):
     text = forms.CharField(label="Action à réaliser", max_length=300)
     owner = forms.ModelChoiceField(label="Responsable", queryset=None, empty_label="Choisissez")
     due_on = NativeDateField("Échéance")
@@ -54,7 +54,7 @@ class DeliverableForm(forms.Form):
     due_on = NativeDateField("Prévu le", required=False)
 
 
-class DeliveredForm(forms.Form):
+class MarkDeliveredForm(forms.Form):
     on = NativeDateField("Livré le", initial=today)
     link = forms.URLField(
         label="Lien", max_length=200, required=False, assume_scheme="https",
@@ -88,7 +88,7 @@ class PersonLookupForm(forms.Form):
                 raise ValidationError({"person": PERSON_NOT_FOUND_MESSAGE})
 
 
-class MemberForm(PersonLookupForm):
+class AddMemberForm(PersonLookupForm):
     role = forms.ChoiceField(label="Rôle", choices=[(role.value, role.label) for role in ASSIGNABLE_ROLES])
 
 
@@ -109,7 +109,7 @@ class EndRoleForm(forms.Form):
         return on
 
 
-class RequestForm(forms.Form):
+class LeadRequestForm(forms.Form):
     text = forms.CharField(
         label="Votre demande",
         max_length=2_000,

@@ -35,7 +35,7 @@ class LeadPageMixin(GroupPage):
         )
 
 
-class LeadView(LeadPageMixin, TemplateView):
+class GroupManagementView(LeadPageMixin, TemplateView):
     """The management page of a group, with all its forms."""
 
     template_name = "groups/espace/lead.html"
@@ -69,11 +69,11 @@ class LeadView(LeadPageMixin, TemplateView):
     def blank_forms(self) -> dict[str, Form]:
         group = self.group
         return {
-            "document": forms.DocumentForm(group=group, auto_id="document-%s"),
-            "action": forms.ActionForm(group=group, auto_id="action-%s"),
+            "document": forms.UploadDocumentForm(group=group, auto_id="document-%s"),
+            "action": forms.ActionItemForm(group=group, auto_id="action-%s"),
             "deliverable": forms.DeliverableForm(auto_id="livrable-%s"),
-            "member": forms.MemberForm(auto_id="membre-%s"),
-            "request": forms.RequestForm(auto_id="demande-%s"),
+            "member": forms.AddMemberForm(auto_id="membre-%s"),
+            "request": forms.LeadRequestForm(auto_id="demande-%s"),
         }
 
 
@@ -106,7 +106,7 @@ class BaseLeadFormView(FormView):
         return redirect(self.get_success_url())
 
 
-class LeadActionView(LeadView, BaseLeadFormView):
+class LeadActionView(GroupManagementView, BaseLeadFormView):
     """A POST-only action of the management page. On error, the page shows the bound form called `name`."""
 
     http_method_names = ["post", "options"]

@@ -6,13 +6,13 @@ from django.core.exceptions import ValidationError
 from association.groups import attendance_form
 from association.groups.espace.person_lookup import PERSON_NOT_FOUND_MESSAGE, find_verified_person
 from association.groups.models import Decision, GroupMeeting
-from association.groups.notes_form import NotesForm
+from association.groups.notes_form import BaseMeetingNotesForm
 from association.meetings.schedule import make_datetime_range
 from association.people.interest_link_forms import NativeDateField
 from cms.core.cleaners import max_lines_validator
 
 MAX_DECISIONS = 60
-BLANK_DECISIONS = 2
+BLANK_DECISION_ROWS = 2
 
 
 def make_time_field(label: str) -> forms.TimeField:
@@ -53,7 +53,7 @@ class MeetingForm(forms.Form):
         return data
 
 
-class CancelForm(forms.Form):
+class CancelMeetingForm(forms.Form):
     reason = forms.CharField(
         label="Motif", max_length=300, help_text="Ce motif figurera dans l’e-mail d’annulation."
     )
@@ -89,7 +89,7 @@ class AttendanceForm(attendance_form.AttendanceForm):
         )
 
 
-class CorrectionForm(forms.Form):
+class MinutesCorrectionForm(forms.Form):
     """The form that asks what a new version of the minutes corrects."""
 
     correction = forms.CharField(label="Objet de la correction", max_length=300)
@@ -119,14 +119,14 @@ class NumberedDecisionFormSet(forms.BaseFormSet):
 DecisionFormSet = forms.formset_factory(
     DecisionForm,
     formset=NumberedDecisionFormSet,
-    extra=BLANK_DECISIONS,
+    extra=BLANK_DECISION_ROWS,
     max_num=MAX_DECISIONS,
     absolute_max=MAX_DECISIONS,
     validate_max=True,
 )
 
 
-class MeetingNotesForm(NotesForm):
+class MeetingNotesForm(BaseMeetingNotesForm):
     """The form for the summary of a meeting and its ordered decisions."""
 
     summary = forms.CharField(

@@ -94,11 +94,11 @@ class LeadMeetingPanel:
             initial = model_to_dict(self.next, ["title", "mode", "place", "link", "agenda"])
             initial |= {"day": day, "begins": begins, "ends": ends}
             forms_by_name["change"] = forms.MeetingForm(initial=initial, auto_id="modifier-%s")
-            forms_by_name["cancel"] = forms.CancelForm(auto_id="annuler-%s")
+            forms_by_name["cancel"] = forms.CancelMeetingForm(auto_id="annuler-%s")
             forms_by_name["guest"] = PersonLookupForm(auto_id="inviter-%s")
         if self.last:
             forms_by_name["attendance"] = forms.AttendanceForm(meeting=self.last, auto_id="presence-%s")
-            forms_by_name["minutes"] = forms.CorrectionForm(auto_id="compte-rendu-%s")
+            forms_by_name["minutes"] = forms.MinutesCorrectionForm(auto_id="compte-rendu-%s")
             forms_by_name["record"] = forms.MeetingNotesForm(
                 initial={"summary": self.last.summary, "notes_hash": get_notes_hash(self.last)},
                 decisions=self.last.decisions.all(),

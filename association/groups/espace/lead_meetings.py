@@ -28,7 +28,7 @@ def format_notification_message(message: str, result: NotificationResult) -> str
     return message + (f" : {result}." if result else ".")
 
 
-class PlanView(LeadActionView):
+class PlanMeetingView(LeadActionView):
     form_class = forms.MeetingForm
     name = "plan"
     anchor = "preparer"
@@ -61,7 +61,7 @@ class RateLimitedMeetingActionView(LeadMeetingActionView):
         return super().form_valid(form)
 
 
-class ChangeView(RateLimitedMeetingActionView):
+class EditMeetingView(RateLimitedMeetingActionView):
     form_class = forms.MeetingForm
     name = "change"
     anchor = "modifier"
@@ -71,19 +71,19 @@ class ChangeView(RateLimitedMeetingActionView):
         return format_notification_message("La réunion est modifiée", result)
 
 
-class ConveneView(RateLimitedMeetingActionView):
+class ConveneMeetingView(RateLimitedMeetingActionView):
     def perform(self, data):
         result = meetings.convene(meeting=self.meeting, user=self.request.user)
         return f"La réunion est convoquée : {result}."
 
 
-class RemindView(RateLimitedMeetingActionView):
+class RemindInviteesView(RateLimitedMeetingActionView):
     def perform(self, data):
         result = meetings.remind(meeting=self.meeting, user=self.request.user)
         return f"Relance : {result}."
 
 
-class InviteView(RateLimitedMeetingActionView):
+class InvitePersonView(RateLimitedMeetingActionView):
     form_class = work_forms.PersonLookupForm
     name = "guest"
     anchor = "inviter"
@@ -97,13 +97,13 @@ class InviteView(RateLimitedMeetingActionView):
         return format_notification_message(f"{data['who'].formal_name} est dans la liste des invités", result)
 
 
-class CancelView(LeadMeetingActionView):
+class CancelMeetingView(LeadMeetingActionView):
     """The action that cancels a meeting.
 
     It is not rate-limited: it sends one e-mail, to people whose invitation already counted towards the limit.
     """
 
-    form_class = forms.CancelForm
+    form_class = forms.CancelMeetingForm
     name = "cancel"
     anchor = "annuler"
 
@@ -114,7 +114,7 @@ class CancelView(LeadMeetingActionView):
         return format_notification_message("La réunion est annulée", result)
 
 
-class AttendanceView(LeadMeetingActionView):
+class RecordAttendanceView(LeadMeetingActionView):
     form_class = forms.AttendanceForm
     name = "attendance"
     anchor = "presence"
@@ -140,7 +140,7 @@ class MeetingNotesView(MeetingNotesMixin, LeadMeetingActionView):
         self.write(self.meeting, data)
 
 
-class MinutesView(RateLimitedMeetingActionView):
+class PublishMinutesView(RateLimitedMeetingActionView):
     """The action that publishes the minutes. After the first version, it asks what is corrected."""
 
     name = "minutes"
@@ -149,7 +149,7 @@ class MinutesView(RateLimitedMeetingActionView):
 
     @property
     def form_class(self):
-        return forms.CorrectionForm if self.meeting.minutes else Form
+        return forms.MinutesCorrectionForm if self.meeting.minutes else Form
 
     def perform(self, data):
         publish_minutes(meeting=self.meeting, user=self.request.user, **data)

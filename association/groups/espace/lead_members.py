@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class AddMemberView(LeadActionView):
-    form_class = forms.MemberForm
+    form_class = forms.AddMemberForm
     name = "member"
     anchor = "membre"
 
@@ -81,8 +81,8 @@ class EndRoleView(LeadFormView):
         return f"{role.person.formal_name} quitte le groupe le {on:%d/%m/%Y}."
 
 
-class RequestView(LeadActionView):
-    form_class = forms.RequestForm
+class SendLeadRequestView(LeadActionView):
+    form_class = forms.LeadRequestForm
     name = "request"
     anchor = "demande"
     success_message = "Votre demande est envoyée : la coordination vous répondra."

@@ -10,7 +10,7 @@ from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 
 class AddDocumentView(LeadActionView):
-    form_class = forms.DocumentForm
+    form_class = forms.UploadDocumentForm
     name = anchor = "document"
     success_message = "Le document est ajouté. Il est visible uniquement par les membres du groupe."
 
@@ -52,7 +52,7 @@ class RestoreDocumentView(LeadActionView):
 
 
 class AddActionView(LeadActionView):
-    form_class = forms.ActionForm
+    form_class = forms.ActionItemForm
     name = anchor = "action"
     success_message = "L’action est enregistrée : son responsable la voit dans son espace."
 
@@ -94,10 +94,10 @@ class AddDeliverableView(LeadActionView):
         deliverables.add_deliverable(group=self.group, user=self.request.user, **data)
 
 
-class DeliverView(LeadFormView):
+class MarkDeliveredView(LeadFormView):
     """The page that marks a deliverable as delivered, with its date, its URL and whether it is public."""
 
-    form_class = forms.DeliveredForm
+    form_class = forms.MarkDeliveredForm
     anchor = "livrable"
     success_message = "Le livrable est marqué comme livré."
 

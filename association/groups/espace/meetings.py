@@ -30,7 +30,7 @@ class MeetingView(MeetingPage, TemplateView):
         }
 
 
-class AnswerView(MeetingPage, View):
+class AnswerInvitationView(MeetingPage, View):
     """The view that records the user's answer to an invitation."""
 
     def post(self, request, slug, pk):

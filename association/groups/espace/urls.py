@@ -15,7 +15,7 @@ from association.groups.espace import (
 
 #: The lead's page and its actions, under /espace/groupes/<slug>/animer/.
 lead_urls = [
-    path("", lead.LeadView.as_view(), name="espace_group_lead"),
+    path("", lead.GroupManagementView.as_view(), name="espace_group_lead"),
     path("documents/", lead_work.AddDocumentView.as_view(), name="lead_document"),
     path("documents/<int:pk>/retirer/", lead_work.RemoveDocumentView.as_view(), name="lead_document_remove"),
     path(
@@ -25,25 +25,35 @@ lead_urls = [
     path("actions/<int:pk>/faite/", lead_work.FinishActionView.as_view(), name="lead_action_finish"),
     path("actions/<int:pk>/abandonner/", lead_work.DropActionView.as_view(), name="lead_action_drop"),
     path("livrables/", lead_work.AddDeliverableView.as_view(), name="lead_deliverable"),
-    path("livrables/<int:pk>/livrer/", lead_work.DeliverView.as_view(), name="lead_deliver"),
+    path("livrables/<int:pk>/livrer/", lead_work.MarkDeliveredView.as_view(), name="lead_deliver"),
     path("membres/", lead_members.AddMemberView.as_view(), name="lead_member"),
     path("membres/<int:pk>/fin/", lead_members.EndRoleView.as_view(), name="lead_member_end"),
-    path("demande/", lead_members.RequestView.as_view(), name="lead_request"),
-    path("reunions/", lead_meetings.PlanView.as_view(), name="lead_plan"),
-    path("reunions/<int:meeting>/modifier/", lead_meetings.ChangeView.as_view(), name="lead_change"),
-    path("reunions/<int:meeting>/convoquer/", lead_meetings.ConveneView.as_view(), name="lead_convene"),
-    path("reunions/<int:meeting>/inviter/", lead_meetings.InviteView.as_view(), name="lead_invite"),
-    path("reunions/<int:meeting>/relancer/", lead_meetings.RemindView.as_view(), name="lead_remind"),
-    path("reunions/<int:meeting>/annuler/", lead_meetings.CancelView.as_view(), name="lead_cancel"),
-    path("reunions/<int:meeting>/presence/", lead_meetings.AttendanceView.as_view(), name="lead_attendance"),
+    path("demande/", lead_members.SendLeadRequestView.as_view(), name="lead_request"),
+    path("reunions/", lead_meetings.PlanMeetingView.as_view(), name="lead_plan"),
+    path("reunions/<int:meeting>/modifier/", lead_meetings.EditMeetingView.as_view(), name="lead_change"),
+    path(
+        "reunions/<int:meeting>/convoquer/", lead_meetings.ConveneMeetingView.as_view(), name="lead_convene"
+    ),
+    path("reunions/<int:meeting>/inviter/", lead_meetings.InvitePersonView.as_view(), name="lead_invite"),
+    path("reunions/<int:meeting>/relancer/", lead_meetings.RemindInviteesView.as_view(), name="lead_remind"),
+    path("reunions/<int:meeting>/annuler/", lead_meetings.CancelMeetingView.as_view(), name="lead_cancel"),
+    path(
+        "reunions/<int:meeting>/presence/",
+        lead_meetings.RecordAttendanceView.as_view(),
+        name="lead_attendance",
+    ),
     path("reunions/<int:meeting>/decisions/", lead_meetings.MeetingNotesView.as_view(), name="lead_record"),
-    path("reunions/<int:meeting>/compte-rendu/", lead_meetings.MinutesView.as_view(), name="lead_minutes"),
+    path(
+        "reunions/<int:meeting>/compte-rendu/",
+        lead_meetings.PublishMinutesView.as_view(),
+        name="lead_minutes",
+    ),
 ]
 
 urlpatterns = [
     path("", my_groups.MyGroupsView.as_view(), name="espace_groups"),
-    path("documents/<int:pk>/", files.DocumentView.as_view(), name="espace_group_document"),
-    path("comptes-rendus/<int:pk>/", files.MinutesView.as_view(), name="espace_minutes"),
+    path("documents/<int:pk>/", files.DocumentDownloadView.as_view(), name="espace_group_document"),
+    path("comptes-rendus/<int:pk>/", files.MinutesDownloadView.as_view(), name="espace_minutes"),
     path(
         "actions/<int:pk>/faite/", group_home.FinishOwnActionView.as_view(), name="espace_group_action_mine"
     ),
@@ -51,7 +61,7 @@ urlpatterns = [
     path("<slug:slug>/reunions/<int:pk>/", meetings.MeetingView.as_view(), name="espace_meeting"),
     path(
         "<slug:slug>/reunions/<int:pk>/repondre/",
-        meetings.AnswerView.as_view(),
+        meetings.AnswerInvitationView.as_view(),
         name="espace_meeting_answer",
     ),
     path("<slug:slug>/animer/", include(lead_urls)),

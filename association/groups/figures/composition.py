@@ -11,8 +11,8 @@ from django.db.models.functions import Cast, Coalesce
 from association.groups.models.groups import WorkingGroup
 from association.groups.models.roles import GroupRole
 from association.groups.rules.composition import (
-    UNKNOWN,
-    Breakdown,
+    UNKNOWN_KEY,
+    MemberBreakdown,
     MemberProfile,
     build_breakdowns,
     get_facility_category,
@@ -36,9 +36,9 @@ class Composition:
 
     on: date
     total: int
-    breakdowns: list[Breakdown]
+    breakdowns: list[MemberBreakdown]
 
-    def get_breakdown(self, key: str) -> Breakdown:
+    def get_breakdown(self, key: str) -> MemberBreakdown:
         """Return the breakdown by "family", "facility", "department", "profession" or "gender"."""
         return next(breakdown for breakdown in self.breakdowns if breakdown.key == key)
 
@@ -88,7 +88,7 @@ def get_member_profiles(roles: QuerySet[GroupRole], on: date) -> list[MemberProf
                 ),
                 department=department or "",
                 profession=next(iter(practised.values()), ""),
-                gender=gender or UNKNOWN,
+                gender=gender or UNKNOWN_KEY,
             )
         )
     return profiles

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 #: Maps each level of detail of the report to the columns that its rows are grouped by.
-LEVELS = {
+COLUMNS_BY_DETAIL_LEVEL = {
     "detail": ("person", "organisation", "group", "year"),
     "person": ("person",),
     "organisation": ("organisation",),
@@ -36,7 +36,7 @@ NAME_COLUMNS = {
     "year": "year",
 }
 
-_PRESENT = [presence.value for presence in Invitee.Presence.present()]
+_PRESENT_VALUES = [presence.value for presence in Invitee.Presence.present()]
 
 _SORTED_BY = {
     "person": ("sorted_by", "person_pk"),
@@ -88,14 +88,14 @@ def get_participation_rows(rows: QuerySet[Invitee], level: str = "detail") -> Qu
     """Aggregate invitees into the rows of the attendance report.
 
     Args:
-        level: A key of LEVELS.
+        level: A key of COLUMNS_BY_DETAIL_LEVEL.
 
     Returns:
         Dictionaries with the grouping columns, the numbers of meetings `invited`, `answered`, `on_site`,
         `remote`, `excused` and `absent`, and `rate`. The rate is the attendances over the meetings with a
         recorded presence, from 0 to 1, or None if there are none.
     """
-    columns = LEVELS[level]
+    columns = COLUMNS_BY_DETAIL_LEVEL[level]
     names = {
         "person": {
             "person_pk": F("person"),
@@ -110,7 +110,7 @@ def get_participation_rows(rows: QuerySet[Invitee], level: str = "detail") -> Qu
         "year": {"year": _build_year_expression()} if "year" in columns else {},
     }
     keys = {name: value for column in columns for name, value in names[column].items()}
-    present = Count("pk", filter=Q(presence__in=_PRESENT))
+    present = Count("pk", filter=Q(presence__in=_PRESENT_VALUES))
     noted = Count("pk", filter=~Q(presence=""))
     return (
         rows.order_by()
@@ -131,7 +131,7 @@ def get_participation_rows(rows: QuerySet[Invitee], level: str = "detail") -> Qu
 def count_participation_rows(rows: QuerySet[Invitee], level: str = "detail") -> int:
     """Count the rows of the report without loading their names."""
     keys = {"person": "person", "organisation": "organisation", "group": "meeting__group"}
-    columns = LEVELS[level]
+    columns = COLUMNS_BY_DETAIL_LEVEL[level]
     group_by = [keys[column] for column in columns if column in keys]
     year = {"year": _build_year_expression()} if "year" in columns else {}
     return rows.order_by().values(*group_by, **year).distinct().count()

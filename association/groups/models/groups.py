@@ -93,7 +93,7 @@ class WorkingGroup(ShippedDataModel):
 class StatusPeriod(Dated):
     """A period during which a group is active or suspended. On a day that no period covers, it is closed."""
 
-    Status = periods.Status
+    Status = periods.GroupStatus
 
     group = models.ForeignKey(WorkingGroup, models.CASCADE, related_name="periods", verbose_name="groupe")
     status = models.CharField("statut", max_length=10, choices=Status, default=Status.ACTIVE)

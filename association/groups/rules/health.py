@@ -25,7 +25,7 @@ class HealthWarningKind(StrEnum):
     DISCIPLINE = "discipline"
 
 
-LABELS = {
+WARNING_LABELS = {
     HealthWarningKind.MEETING: "Sans réunion depuis un an",
     HealthWarningKind.LEAD: "Animation à renouveler",
     HealthWarningKind.SILENT: "Membres inactifs",

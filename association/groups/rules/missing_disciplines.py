@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping
 
 #: Maps RPPS specialty codes to the French noun for the practitioner, for use in sentences.
-PRACTITIONERS = {
+PRACTITIONER_NOUN_BY_SPECIALTY = {
     "SM01": "anatomopathologiste",
     "SM02": "anesthésiste-réanimateur",
     "SM03": "biologiste médical",
@@ -60,7 +60,7 @@ FEMININE_PROFESSION_CODES = frozenset(
 
 def get_practitioner_noun(code: str, label: str) -> str:
     """Return the French noun for a practitioner of a specialty, or a phrase that quotes the label if none."""
-    return PRACTITIONERS.get(code, f"professionnel en « {label} »")
+    return PRACTITIONER_NOUN_BY_SPECIALTY.get(code, f"professionnel en « {label} »")
 
 
 def describe_missing_disciplines(
@@ -74,7 +74,11 @@ def describe_missing_disciplines(
     The required disciplines map codes to labels; the present ones are the codes of the group's members. The
     RPPS register has used several codes for some specialties over time: any of them counts.
     """
-    practised = {get_practitioner_noun(code, "") for code in present_specialties if code in PRACTITIONERS}
+    practised = {
+        get_practitioner_noun(code, "")
+        for code in present_specialties
+        if code in PRACTITIONER_NOUN_BY_SPECIALTY
+    }
     sentences = []
     for code, label in required_specialties.items():
         noun = get_practitioner_noun(code, label)

@@ -10,7 +10,7 @@ from itertools import pairwise
 from django.db.models import TextChoices
 
 
-class Status(TextChoices):
+class GroupStatus(TextChoices):
     ACTIVE = "active", "Actif"
     SUSPENDED = "suspended", "Suspendu"
 
@@ -23,13 +23,13 @@ class StatusAction(TextChoices):
 
 #: The statuses from which each action is allowed, then the status it leads to. None means closed.
 SOURCE_STATUSES = {
-    StatusAction.SUSPEND: frozenset({Status.ACTIVE}),
-    StatusAction.RESUME: frozenset({Status.SUSPENDED, None}),
-    StatusAction.CLOSE: frozenset({Status.ACTIVE, Status.SUSPENDED}),
+    StatusAction.SUSPEND: frozenset({GroupStatus.ACTIVE}),
+    StatusAction.RESUME: frozenset({GroupStatus.SUSPENDED, None}),
+    StatusAction.CLOSE: frozenset({GroupStatus.ACTIVE, GroupStatus.SUSPENDED}),
 }
 TARGET_STATUSES = {
-    StatusAction.SUSPEND: Status.SUSPENDED,
-    StatusAction.RESUME: Status.ACTIVE,
+    StatusAction.SUSPEND: GroupStatus.SUSPENDED,
+    StatusAction.RESUME: GroupStatus.ACTIVE,
     StatusAction.CLOSE: None,
 }
 
@@ -66,7 +66,7 @@ class StatusChange:
     """The effect of an action: the current period ends, a new one begins, or both on the same day."""
 
     ends: bool
-    begins: Status | None
+    begins: GroupStatus | None
 
 
 def get_last_status(periods: Iterable[Period]) -> str | None:
@@ -107,7 +107,7 @@ def apply_status_change(periods: Iterable[Period], change: StatusChange, on: dat
 
 def is_active_on(periods: Iterable[Period], day: date) -> bool:
     return any(
-        period.status == Status.ACTIVE
+        period.status == GroupStatus.ACTIVE
         and period.start_on <= day
         and (period.end_on is None or day < period.end_on)
         for period in periods

@@ -14,7 +14,7 @@ from cms.core.french import format_list
 REPRESENTATION_ENDS_NOTICE = "Les mandats de ses représentants prennent fin, ainsi que les accès associés."
 
 
-class ApplyView(ActionView):
+class RecordApplicationView(ActionView):
     """The form that records an organisation's application, which creates the membership."""
 
     model = Membership
@@ -57,7 +57,7 @@ class MembershipTransition(TransitionView):
         )
 
 
-class SignView(MembershipTransition):
+class RecordSignatureView(MembershipTransition):
     slug = "sign"
     label = "Enregistrer une signature"
     icon = "edit"
@@ -82,7 +82,7 @@ class SignView(MembershipTransition):
         ]
 
 
-class AdmitView(MembershipTransition):
+class AdmitMemberView(MembershipTransition):
     slug = "admit"
     label = "Admettre"
     kind = EventKind.ADMISSION
@@ -129,7 +129,7 @@ class SendLinkView(MembershipTransition):
         ]
 
 
-class RefuseView(MembershipTransition):
+class RefuseMembershipView(MembershipTransition):
     slug = "refuse"
     label = "Refuser la candidature"
     icon = "cross"
@@ -153,7 +153,7 @@ class RefuseView(MembershipTransition):
         return f"Le motif sera envoyé par e-mail à {application.contact_name}, {application.contact_email}."
 
 
-class SuspendView(MembershipTransition):
+class SuspendMembershipView(MembershipTransition):
     slug = "suspend"
     label = "Suspendre"
     icon = "no-view"
@@ -172,7 +172,7 @@ class SuspendView(MembershipTransition):
         ]
 
 
-class ReinstateView(MembershipTransition):
+class ReinstateMembershipView(MembershipTransition):
     slug = "reinstate"
     label = "Lever la suspension"
     icon = "view"
@@ -206,7 +206,7 @@ class ChangeCollegeView(MembershipTransition):
         ]
 
 
-class EndingView(MembershipTransition):
+class BaseEndMembershipView(MembershipTransition):
     """The base of the actions that end a membership permanently."""
 
     is_destructive = True
@@ -220,7 +220,7 @@ class EndingView(MembershipTransition):
         ]
 
 
-class ResignView(EndingView):
+class RecordResignationView(BaseEndMembershipView):
     slug = "resign"
     label = "Enregistrer une démission"
     icon = "logout"
@@ -250,7 +250,7 @@ class OpenExclusionView(MembershipTransition):
         ]
 
 
-class DissolveView(EndingView):
+class RecordDissolutionView(BaseEndMembershipView):
     slug = "dissolve"
     label = "Enregistrer une dissolution"
     icon = "minus"
@@ -260,7 +260,7 @@ class DissolveView(EndingView):
     service = staticmethod(memberships.dissolve)
 
 
-class MergeView(EndingView):
+class RecordMergerView(BaseEndMembershipView):
     slug = "merge"
     label = "Enregistrer une fusion"
     icon = "resubmit"
@@ -292,17 +292,17 @@ class EntryNetworkView(TransitionView):
         return {"territorial_network": self.object.territorial_network}
 
 
-TRANSITIONS = (
-    AdmitView,
-    SignView,
+MEMBERSHIP_ACTION_VIEWS = (
+    AdmitMemberView,
+    RecordSignatureView,
     SendLinkView,
-    ReinstateView,
+    ReinstateMembershipView,
     ChangeCollegeView,
     EntryNetworkView,
-    RefuseView,
-    SuspendView,
-    ResignView,
+    RefuseMembershipView,
+    SuspendMembershipView,
+    RecordResignationView,
     OpenExclusionView,
-    DissolveView,
-    MergeView,
+    RecordDissolutionView,
+    RecordMergerView,
 )

@@ -18,9 +18,9 @@ from wagtail.admin.widgets.button import Button
 from association.membership import documents
 from association.membership.backoffice.filters import MembershipFilterSet
 from association.membership.backoffice.membership_actions import (
+    MEMBERSHIP_ACTION_VIEWS,
     REPRESENTATION_ENDS_NOTICE,
-    TRANSITIONS,
-    ApplyView,
+    RecordApplicationView,
 )
 from association.membership.backoffice.requirements import (
     annotate_missing_signatures,
@@ -280,12 +280,12 @@ class MembershipViewSet(RecordViewSet):
     menu_order = 200
     edit_enabled = False
     add_label = "Enregistrer une candidature"
-    add_view_class = ApplyView
+    add_view_class = RecordApplicationView
     inspect_view_class = MembershipInspectView
     filterset_class = MembershipFilterSet
     search_fields = ("organisation__search_text",)
     ordering = ("organisation__display_name", "pk")
-    transitions = TRANSITIONS
+    transitions = MEMBERSHIP_ACTION_VIEWS
     extra_views = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
     form_fields = []
     list_display = [

@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from association.membership.models import CollegePeriod, MembershipEvent, Signature
 
 
-TONES = {
+TONE_BY_EVENT_KIND = {
     EventKind.ADMISSION: "good",
     EventKind.REINSTATEMENT: "good",
     EventKind.SUSPENSION: "bad",
@@ -56,7 +56,7 @@ def build_event_entry(event: MembershipEvent, with_reasons: bool) -> TimelineEve
         label=event.get_kind_display(),
         details=[text for text in texts if text],
         byline=f"Saisi le {event.recorded_at:%d/%m/%Y}{author}",
-        tone=TONES.get(event.kind, ""),
+        tone=TONE_BY_EVENT_KIND.get(event.kind, ""),
     )
 
 

@@ -10,7 +10,7 @@ from django.utils.functional import cached_property
 from django.views.generic import TemplateView, View
 
 from association.membership.confirmations.proposal_fields import (
-    CONTACTS,
+    CONTACTS_FIELD_NAME,
     PROPOSABLE_FIELDS,
     clean_proposed_values,
     get_current_field_values,
@@ -82,9 +82,9 @@ class ContactForm(forms.Form):
         if self.is_empty():
             return data
         try:
-            return data | clean_proposed_values({CONTACTS: [data]})[CONTACTS][0]
+            return data | clean_proposed_values({CONTACTS_FIELD_NAME: [data]})[CONTACTS_FIELD_NAME][0]
         except forms.ValidationError as error:
-            raise forms.ValidationError(error.message_dict[CONTACTS]) from None
+            raise forms.ValidationError(error.message_dict[CONTACTS_FIELD_NAME]) from None
 
     def is_empty(self) -> bool:
         """Return whether the row is blank, in which case it is not saved as a contact."""
@@ -113,7 +113,7 @@ ProposalContactFormSet = forms.formset_factory(
 MAX_CONTACT_FORMS = 30
 
 
-class ProposeView(OrganisationPage, TemplateView):
+class ProposeChangesView(OrganisationPage, TemplateView):
     """The proposal form, pre-filled with the current data or with the organisation's one pending proposal."""
 
     template_name = "espace/organisation/propose.html"
@@ -131,7 +131,7 @@ class ProposeView(OrganisationPage, TemplateView):
         initial = values | {"comment": self.waiting.comment if self.waiting else ""}
         forms = {
             "form": ProposalForm(initial=initial, present=values),
-            "contacts": ProposalContactFormSet(initial=values[CONTACTS], prefix="contacts"),
+            "contacts": ProposalContactFormSet(initial=values[CONTACTS_FIELD_NAME], prefix="contacts"),
             "error": "",
         }
         return super().get_context_data(**kwargs) | forms | {"waiting": self.waiting} | kwargs
@@ -150,7 +150,7 @@ class ProposeView(OrganisationPage, TemplateView):
         if not (form.is_valid() & contacts.is_valid()):
             return self.render_form(form=form, contacts=contacts)
         arguments = {
-            "values": form.values() | {CONTACTS: contacts.values()},
+            "values": form.values() | {CONTACTS_FIELD_NAME: contacts.values()},
             "comment": form.cleaned_data["comment"],
             "user": request.user,
         }
@@ -168,7 +168,7 @@ class ProposeView(OrganisationPage, TemplateView):
         return self.render_to_response(self.get_context_data(**context))
 
 
-class WithdrawView(OrganisationPage, View):
+class WithdrawProposalView(OrganisationPage, View):
     def post(self, request, pk):
         proposal = get_object_or_404(ChangeProposal.objects.waiting(), organisation=self.organisation)
         try:

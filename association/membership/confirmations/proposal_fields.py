@@ -19,9 +19,9 @@ PROPOSABLE_FIELDS = (
     "city",
     *(detail.name for detail in CONTACT_DETAILS),
 )
-CONTACTS = "contacts"
+CONTACTS_FIELD_NAME = "contacts"
 CONTACT_FIELDS = ("label", "phone", "email", "public")
-CLEANERS = {"postcode": clean_postcode} | {detail.name: detail.clean for detail in CONTACT_DETAILS}
+CLEANER_BY_FIELD = {"postcode": clean_postcode} | {detail.name: detail.clean for detail in CONTACT_DETAILS}
 
 
 #: A text, or the list of contacts. None stands for an empty value.
@@ -30,11 +30,11 @@ ProposedValue = str | list[dict] | None
 
 def sort_field_names(names: Collection[str]) -> list[str]:
     """Return field names in form order. This is needed because PostgreSQL reorders JSON object keys."""
-    return [name for name in (*PROPOSABLE_FIELDS, CONTACTS) if name in names]
+    return [name for name in (*PROPOSABLE_FIELDS, CONTACTS_FIELD_NAME) if name in names]
 
 
 def get_proposal_field_label(name: str) -> str:
-    if name == CONTACTS:
+    if name == CONTACTS_FIELD_NAME:
         return "services à contacter"
     return str(Organisation._meta.get_field(name).verbose_name)
 
@@ -43,7 +43,9 @@ def get_current_field_values(organisation: Organisation) -> dict[str, str | list
     """Return an organisation's current values by field name, in the JSON form that proposals store."""
     values = {name: getattr(organisation, name) for name in PROPOSABLE_FIELDS}
     rows = OrganisationContact.objects.filter(organisation=organisation).order_by("sort_order", "pk")
-    return values | {CONTACTS: [{name: getattr(row, name) for name in CONTACT_FIELDS} for row in rows]}
+    return values | {
+        CONTACTS_FIELD_NAME: [{name: getattr(row, name) for name in CONTACT_FIELDS} for row in rows]
+    }
 
 
 def clean_proposed_values(values: Mapping[str, ProposedValue]) -> dict[str, str | list[dict]]:
@@ -55,7 +57,9 @@ def clean_proposed_values(values: Mapping[str, ProposedValue]) -> dict[str, str 
     cleaned, errors = {}, {}
     for name, value in values.items():
         try:
-            cleaned[name] = _clean_contacts(value) if name == CONTACTS else _clean_text(name, value)
+            cleaned[name] = (
+                _clean_contacts(value) if name == CONTACTS_FIELD_NAME else _clean_text(name, value)
+            )
         except ValueError as error:
             errors[name] = str(error)
     if errors:
@@ -65,7 +69,7 @@ def clean_proposed_values(values: Mapping[str, ProposedValue]) -> dict[str, str 
 
 def format_proposal_value(name: str, value: str | list[dict]) -> list[str]:
     """Return a value as lines of text to display: none if it is empty, and one per contact for contacts."""
-    if name != CONTACTS:
+    if name != CONTACTS_FIELD_NAME:
         return [value] if value else []
     return [_format_contact(contact) for contact in value]
 
@@ -78,8 +82,8 @@ def _format_contact(contact: dict) -> str:
 
 def _clean_text(name: str, value: str | None) -> str:
     text = " ".join((value or "").split())
-    if text and name in CLEANERS:
-        text = CLEANERS[name](text)
+    if text and name in CLEANER_BY_FIELD:
+        text = CLEANER_BY_FIELD[name](text)
     max_length = Organisation._meta.get_field(name).max_length
     if len(text) > max_length:
         raise ValueError(f"Ce texte contient {len(text)} caractères : le maximum est de {max_length}.")

@@ -17,7 +17,7 @@ from association.membership.confirmations.espace import (
     ProposalForm,
     add_blank_contact_form,
 )
-from association.membership.confirmations.proposal_fields import CONTACTS, get_current_field_values
+from association.membership.confirmations.proposal_fields import CONTACTS_FIELD_NAME, get_current_field_values
 from association.membership.confirmations.services import confirmations
 from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.membership.confirmations.services.proposals import REPRESENTATIVE_PROPOSAL_PENDING
@@ -78,7 +78,7 @@ class ConfirmationView(PersonalLinkMixin, TemplateView):
                 "parts": get_people_parts(self.organisation),
                 "other_parts": get_other_parts(self.organisation),
                 "form": ProposalForm(initial=values, present=values),
-                "contacts": ProposalContactFormSet(initial=values[CONTACTS], prefix="contacts"),
+                "contacts": ProposalContactFormSet(initial=values[CONTACTS_FIELD_NAME], prefix="contacts"),
                 "remarks": RemarksForm(),
                 "correcting": "corriger" in self.request.GET,
                 "named_waits": REPRESENTATIVE_PROPOSAL_PENDING
@@ -102,7 +102,7 @@ class ConfirmationView(PersonalLinkMixin, TemplateView):
         return self.submit_answer(
             lambda: confirmations.correct(
                 confirmation=self.confirmation,
-                values=form.values() | {CONTACTS: contacts.values()},
+                values=form.values() | {CONTACTS_FIELD_NAME: contacts.values()},
                 comment=form.cleaned_data["comment"],
                 remarks=remarks.cleaned_data["remarks"],
             ),

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 #: The size in pixels that every page reserves for the SVG map. The region is centred in it, whatever its
 #: shape.
 WIDTH, HEIGHT = 640, 520
-MARGIN = 12
+MAP_MARGIN = 12
 LAND_COLOUR, BORDER_COLOUR = "#FFFFFF", "#C4BCAC"
 
 
@@ -107,7 +107,7 @@ def render_svg_map(places: Sequence[tuple[float, float]], highlight: str | None 
     corners = [
         point for department in departments for ring in get_department_rings(department) for point in ring
     ]
-    project, height = make_projection(corners or places or [(0, 0)], WIDTH, MARGIN)
+    project, height = make_projection(corners or places or [(0, 0)], WIDTH, MAP_MARGIN)
     paths = "".join(
         f'<path d="{"".join(to_svg_path(ring, project) for ring in get_department_rings(department))}"'
         f' fill="{highlight_colour if department.code == highlight else LAND_COLOUR}"/>'

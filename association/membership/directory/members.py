@@ -165,7 +165,7 @@ class MemberSearch:
 
 def get_public_sources(source_names: Iterable[str]) -> list[str]:
     """Return the distinct sources that are public registers. Sources typed by staff are internal."""
-    return sorted(registers.PUBLIC.intersection(source_names))
+    return sorted(registers.PUBLIC_REGISTER_NAMES.intersection(source_names))
 
 
 def _in_department(department: Department) -> Q:

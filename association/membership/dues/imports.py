@@ -24,8 +24,8 @@ from cms.imports.formats import LineReader, LineResult
 from cms.imports.records import RecordFormat, State, to_json_value
 from cms.imports.widgets import (
     CHECK_MARKS,
-    NO,
-    YES,
+    NO_WORDS,
+    YES_WORDS,
     ChoiceCellWidget,
     DateCellWidget,
     DecimalCellWidget,
@@ -47,9 +47,9 @@ PAYMENT_METHOD_SYNONYMS = {
     **dict.fromkeys(("CB", "carte", "espèces", "liquide", "prélèvement"), Payment.Means.OTHER),
 }
 #: These three patterns are matched against folded text, in which punctuation is a space.
-YEAR = re.compile(r"(?<!\d)20\d\d(?!\d)")
-FULL_DATE = re.compile(r"(?<!\d)(?:\d\d? \d\d? 20\d\d|20\d\d \d\d \d\d)(?!\d)")
-DUES_HEADING = re.compile(r"\b(?:cotis|montant|appel|paye|paiement|regle|recu)|^20\d\d$")
+YEAR_PATTERN = re.compile(r"(?<!\d)20\d\d(?!\d)")
+FULL_DATE_PATTERN = re.compile(r"(?<!\d)(?:\d\d? \d\d? 20\d\d|20\d\d \d\d \d\d)(?!\d)")
+DUES_HEADING_PATTERN = re.compile(r"\b(?:cotis|montant|appel|paye|paiement|regle|recu)|^20\d\d$")
 
 
 class PaidAmountWidget(EuroCellWidget):
@@ -57,9 +57,9 @@ class PaidAmountWidget(EuroCellWidget):
 
     def clean(self, value, row=None, **kwargs):
         word = normalise_label(value)
-        if word in YES - {"1"} or value in CHECK_MARKS:
+        if word in YES_WORDS - {"1"} or value in CHECK_MARKS:
             return SETTLED
-        return super().clean("0" if word in NO else value)
+        return super().clean("0" if word in NO_WORDS else value)
 
 
 def suggest_year(labels: FileLabels) -> str:
@@ -67,10 +67,14 @@ def suggest_year(labels: FileLabels) -> str:
 
     Nothing is suggested if they name several years. A full date, such as the day of an export, is ignored.
     """
-    headings = [heading for heading in labels.headings if DUES_HEADING.search(normalise_label(heading))]
+    headings = [
+        heading for heading in labels.headings if DUES_HEADING_PATTERN.search(normalise_label(heading))
+    ]
     for texts in ([*headings, labels.sheet_name], [labels.file_name]):
         if years := {
-            year for text in texts for year in YEAR.findall(FULL_DATE.sub("", normalise_label(text)))
+            year
+            for text in texts
+            for year in YEAR_PATTERN.findall(FULL_DATE_PATTERN.sub("", normalise_label(text)))
         }:
             return years.pop() if len(years) == 1 else ""
     return ""

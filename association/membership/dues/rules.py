@@ -9,7 +9,7 @@ from decimal import Decimal
 
 from django.db.models import TextChoices
 
-from cms.core.french import CENT, ZERO, euros, format_list
+from cms.core.french import ONE_CENT, ZERO_EUROS, euros, format_list
 
 
 def get_last_missed_deadline(on: date) -> date:
@@ -127,7 +127,7 @@ class DueAccount:
     """
 
     amount: Decimal
-    paid: Decimal = ZERO
+    paid: Decimal = ZERO_EUROS
     called_on: date | None = None
     due_on: date | None = None
     exempt: bool = False
@@ -135,7 +135,7 @@ class DueAccount:
     @property
     def outstanding(self) -> Decimal:
         """The balance left to pay, which is zero for an exempt due."""
-        return ZERO if self.exempt else self.amount - self.paid
+        return ZERO_EUROS if self.exempt else self.amount - self.paid
 
     def state(self, on: date) -> DueState:
         """Return the state on a date. An amount of zero gives NOTHING rather than PAID."""
@@ -158,7 +158,7 @@ def get_payment_error_code(account: DueAccount, amount: Decimal) -> str:
     An overpayment is rejected rather than kept as a credit: the excess is refunded, or recorded on next
     year's due once that exists. So the payments plus the outstanding balance always equal the amount.
     """
-    if amount <= 0 or amount != amount.quantize(CENT):
+    if amount <= 0 or amount != amount.quantize(ONE_CENT):
         return "not_an_amount"
     if account.exempt:
         return "exempt"
@@ -194,10 +194,10 @@ class DueImportResult:
         errors: French error messages. The row is rejected if there are any.
     """
 
-    amount: Decimal = ZERO
+    amount: Decimal = ZERO_EUROS
     called_on: date | None = None
     due_on: date | None = None
-    received: Decimal = ZERO
+    received: Decimal = ZERO_EUROS
     received_on: date | None = None
     errors: list[str] = field(default_factory=list)
 
@@ -269,7 +269,7 @@ def _add_payment(
     result: DueImportResult, present: DueAccount | None, imported: ImportedDue, today: date
 ) -> None:
     """Set the payment to add. A date alone means paid in full, and an amount alone is dated today."""
-    already_paid = present.paid if present else ZERO
+    already_paid = present.paid if present else ZERO_EUROS
     settled = imported.settled or (imported.paid is None and imported.paid_on is not None)
     total = result.amount if settled else imported.paid
     if total is None or total == already_paid:

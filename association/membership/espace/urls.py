@@ -14,7 +14,7 @@ urlpatterns = [
         organisation.OrganisationPeopleView.as_view(),
         name="espace_organisation_people",
     ),
-    path("<int:pk>/proposer/", espace.ProposeView.as_view(), name="espace_propose"),
+    path("<int:pk>/proposer/", espace.ProposeChangesView.as_view(), name="espace_propose"),
     path("cotisations/", dues_espace.DuesView.as_view(), name="espace_dues"),
     path("cotisations/<int:pk>/appel/", dues_espace.DuesCallDownloadView.as_view(), name="espace_dues_call"),
     path("cotisations/recus/<int:pk>/", dues_espace.ReceiptDownloadView.as_view(), name="espace_receipt"),
@@ -23,5 +23,5 @@ urlpatterns = [
         organisation.SignatureProofView.as_view(),
         name="espace_signature_proof",
     ),
-    path("<int:pk>/retirer/", espace.WithdrawView.as_view(), name="espace_withdraw"),
+    path("<int:pk>/retirer/", espace.WithdrawProposalView.as_view(), name="espace_withdraw"),
 ]

@@ -2,19 +2,19 @@
 
 from django.db.models.functions import Coalesce, Now
 
-from association.membership.joining.rules.applications import State
+from association.membership.joining.rules.applications import ApplicationState
 from association.membership.models import Application
 from association.membership.personal_data import ASSOCIATION_RECORD_POLICY
-from cms.privacy.mentions import REDACTED, Mentions
+from cms.privacy.mentions import REDACTED_PLACEHOLDER, Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_table
 
 PROCESSING_PURPOSE = "Étudier les demandes d’adhésion et tenir le registre des adhérents"
 RETAINED_RECORD_OPTIONS = ASSOCIATION_RECORD_POLICY | {"purpose": PROCESSING_PURPOSE}
 #: The three people that an application names. Each role is the prefix of that person's columns.
-ROLES = ("contact", "holder", "deputy")
+APPLICATION_PERSON_ROLES = ("contact", "holder", "deputy")
 IDENTITY_FIELDS_BY_ROLE = {
-    role: (f"{role}_first_name", f"{role}_last_name", f"{role}_email") for role in ROLES
+    role: (f"{role}_first_name", f"{role}_last_name", f"{role}_email") for role in APPLICATION_PERSON_ROLES
 }
 #: An undeliverable address that replaces an erased one where the column is required.
 ERASED_CONTACT_EMAIL = "efface@effacement.invalid"
@@ -25,7 +25,7 @@ def erase_from_applications(rows, subject):
     mentions = Mentions(subject)
     for role, names in IDENTITY_FIELDS_BY_ROLE.items():
         columns = [field.name for field in Application._meta.fields if field.name.startswith(f"{role}_")]
-        emptied = dict.fromkeys(columns, "") | {f"{role}_last_name": REDACTED}
+        emptied = dict.fromkeys(columns, "") | {f"{role}_last_name": REDACTED_PLACEHOLDER}
         if role != "deputy":
             emptied[f"{role}_email"] = ERASED_CONTACT_EMAIL
         mentions.rows(rows, *names).update(**emptied)
@@ -117,7 +117,9 @@ declare_retention(
     "Demandes d’adhésion jamais confirmées",
     months=1,
     basis="Un mois : l’adresse e-mail du demandeur n’a pas été confirmée",
-    find_expired=lambda cutoff: Application.objects.filter(state=State.UNCONFIRMED, created_at__lt=cutoff),
+    find_expired=lambda cutoff: Application.objects.filter(
+        state=ApplicationState.UNCONFIRMED, created_at__lt=cutoff
+    ),
 )
 declare_retention(
     "membership.applications_over",
@@ -125,6 +127,6 @@ declare_retention(
     months=24,
     basis="Deux ans : durée utile si l’organisation présente une autre demande",
     find_expired=lambda cutoff: Application.objects.filter(
-        state__in=(State.REFUSED, State.WITHDRAWN), updated_at__lt=cutoff
+        state__in=(ApplicationState.REFUSED, ApplicationState.WITHDRAWN), updated_at__lt=cutoff
     ),
 )

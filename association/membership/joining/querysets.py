@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Self
 
 from django.db import models
 
-from association.membership.joining.rules.applications import State as ApplicationState
+from association.membership.joining.rules.applications import ApplicationState
 
 if TYPE_CHECKING:
     from association.people.models import User

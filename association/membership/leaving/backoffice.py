@@ -11,7 +11,7 @@ from wagtail.admin.widgets import AdminDateTimeInput
 
 from association.membership.leaving import services
 from association.membership.leaving.models import ExclusionProcedure
-from association.membership.leaving.rules import SOURCE_STATES, State, get_earliest_hearing_date
+from association.membership.leaving.rules import SOURCE_STATES, ProcedureState, get_earliest_hearing_date
 from association.membership.models import MembershipRules
 from association.organisations.models import Organisation
 from cms.backoffice.display import AbsoluteDateColumn
@@ -23,7 +23,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_list, french_date
 
 
-class SummonForm(forms.Form):
+class SummonToHearingForm(forms.Form):
     hearing_at = DateTimeField(label="Audition le", widget=AdminDateTimeInput)
     place = forms.CharField(
         label="Lieu", max_length=200, help_text="L’adresse et la salle, ou le lien de la visioconférence."
@@ -38,7 +38,7 @@ class HearingForm(forms.Form):
     )
 
 
-class AbsenceForm(HearingForm):
+class HearingAbsenceForm(HearingForm):
     hearing_report = forms.CharField(
         label="Circonstances", required=False, widget=forms.Textarea(attrs={"rows": 3})
     )
@@ -54,7 +54,7 @@ class ExcludeMemberForm(forms.Form):
     )
 
 
-class DropForm(forms.Form):
+class DropProcedureForm(forms.Form):
     reason = forms.CharField(label="Motif", widget=forms.Textarea(attrs={"rows": 3}))
 
 
@@ -73,12 +73,12 @@ class ProcedureTransitionView(TransitionView):
         return f"La procédure est maintenant « {self.object.get_state_display().lower()} »."
 
 
-class SummonView(ProcedureTransitionView):
+class SummonToHearingView(ProcedureTransitionView):
     slug, label, icon = "convoquer", "Convoquer à l’audition", "mail"
     service = staticmethod(services.summon)
-    target_state = State.SUMMONED
+    target_state = ProcedureState.SUMMONED
     is_primary = True
-    form_class = SummonForm
+    form_class = SummonToHearingForm
     success_message = "la convocation est enregistrée."
 
     def get_initial(self):
@@ -100,15 +100,15 @@ class SummonView(ProcedureTransitionView):
             else "Aucune adresse e-mail n’est connue : envoyez la convocation par courrier.",
             f"Le préavis est de {notice} jours : pas d’audition avant le {french_date(earliest_date)}.",
         ]
-        if self.object.state == State.SUMMONED:
+        if self.object.state == ProcedureState.SUMMONED:
             sentences.append("Le rendez-vous précédent est remplacé dans les agendas.")
         return sentences
 
 
-class HeardView(ProcedureTransitionView):
+class RecordHearingView(ProcedureTransitionView):
     slug, label, icon = "entendue", "Enregistrer l’audition", "comment"
     service = staticmethod(partial(services.record_hearing, attended=True))
-    target_state = State.HEARD
+    target_state = ProcedureState.HEARD
     is_primary = True
     form_class = HearingForm
     success_message = "l’audition est enregistrée."
@@ -117,12 +117,12 @@ class HeardView(ProcedureTransitionView):
         return ["Le compte rendu est ajouté au dossier. La décision peut ensuite être enregistrée."]
 
 
-class AbsentView(HeardView):
+class RecordHearingAbsenceView(RecordHearingView):
     slug, label, icon = "absente", "Enregistrer l’absence", "no-view"
     service = staticmethod(partial(services.record_hearing, attended=False))
-    target_state = State.ABSENT
+    target_state = ProcedureState.ABSENT
     is_primary = False
-    form_class = AbsenceForm
+    form_class = HearingAbsenceForm
     success_message = "l’absence est enregistrée."
 
     def get_consequences(self):
@@ -132,7 +132,7 @@ class AbsentView(HeardView):
 class ExcludeMemberView(ProcedureTransitionView):
     slug, label, icon = "radier", "Radier", "circle-xmark"
     service = staticmethod(services.exclude_member)
-    target_state = State.EXCLUDED
+    target_state = ProcedureState.EXCLUDED
     is_destructive = True
     form_class = ExcludeMemberForm
     success_message = "la radiation est enregistrée."
@@ -148,18 +148,18 @@ class ExcludeMemberView(ProcedureTransitionView):
         ]
 
 
-class DropView(ProcedureTransitionView):
+class DropProcedureView(ProcedureTransitionView):
     slug, label, icon = "abandonner", "Abandonner", "cross"
     service = staticmethod(services.drop_procedure)
-    target_state = State.DROPPED
-    form_class = DropForm
+    target_state = ProcedureState.DROPPED
+    form_class = DropProcedureForm
     success_message = "la procédure est abandonnée."
 
     def get_consequences(self):
         sentences = [
             "L’organisation reste membre. La procédure reste au dossier, avec le motif de l’abandon."
         ]
-        if self.object.state == State.SUMMONED:
+        if self.object.state == ProcedureState.SUMMONED:
             sentences.append("Si l’audition n’a pas eu lieu, un e-mail annonce son annulation et le motif.")
         return sentences
 
@@ -177,7 +177,7 @@ class ExclusionInspectView(RecordInspectView):
                     "objet."
                 )
             ]
-        if procedure.state == State.SUMMONED and procedure.hearing_at <= timezone.now():
+        if procedure.state == ProcedureState.SUMMONED and procedure.hearing_at <= timezone.now():
             return [Notice("L’heure de l’audition est passée : indiquez si l’adhérent a été entendu.")]
         return []
 
@@ -194,7 +194,7 @@ class ExclusionInspectView(RecordInspectView):
 
 
 class ExclusionFilterSet(WagtailFilterSet):
-    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=ProcedureState, widget=CHECKBOXES)
 
     class Meta:
         model = ExclusionProcedure
@@ -214,7 +214,13 @@ class ExclusionViewSet(RecordViewSet):
     search_fields = ("membership__organisation__search_text",)
     select_related = ("membership__organisation", "opened_by")
     ordering = ("-opened_on", "-pk")
-    transitions = (SummonView, HeardView, AbsentView, ExcludeMemberView, DropView)
+    transitions = (
+        SummonToHearingView,
+        RecordHearingView,
+        RecordHearingAbsenceView,
+        ExcludeMemberView,
+        DropProcedureView,
+    )
     form_fields = []
     list_display = [
         Column("membership", label="Adhérent"),

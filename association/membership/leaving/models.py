@@ -5,7 +5,7 @@ from django.db.models import Q
 from django.urls import reverse
 
 from association.membership.joining.models.texts import private_storage
-from association.membership.leaving.rules import OPEN_STATES, State
+from association.membership.leaving.rules import OPEN_STATES, ProcedureState
 from association.membership.models.memberships import Membership
 from cms.core.account_field import account_field
 
@@ -43,12 +43,12 @@ class Resignation(models.Model):
 class ExclusionProcedure(models.Model):
     """The procedure that precedes the exclusion of a member: its reason, the hearing and the decision."""
 
-    State = State
+    State = ProcedureState
 
     membership = models.ForeignKey(
         Membership, models.CASCADE, related_name="exclusions", verbose_name="adhésion"
     )
-    state = models.CharField("statut", max_length=10, choices=State, default=State.OPENED)
+    state = models.CharField("statut", max_length=10, choices=ProcedureState, default=ProcedureState.OPENED)
     reason = models.TextField("motif")
     opened_on = models.DateField("ouverte le")
     opened_by = account_field("ouverte par", editable=True)

@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 from django.db.models import TextChoices
 
 
-class State(TextChoices):
+class ProcedureState(TextChoices):
     OPENED = "opened", "Ouverte"
     SUMMONED = "summoned", "Convoquée"
     HEARD = "heard", "Entendue"
@@ -15,14 +15,16 @@ class State(TextChoices):
     DROPPED = "dropped", "Abandonnée"
 
 
-OPEN_STATES = frozenset({State.OPENED, State.SUMMONED, State.HEARD, State.ABSENT})
+OPEN_STATES = frozenset(
+    {ProcedureState.OPENED, ProcedureState.SUMMONED, ProcedureState.HEARD, ProcedureState.ABSENT}
+)
 #: For each target state, the states from which it is allowed. A second summons may change the date.
 SOURCE_STATES = {
-    State.SUMMONED: frozenset({State.OPENED, State.SUMMONED}),
-    State.HEARD: frozenset({State.SUMMONED}),
-    State.ABSENT: frozenset({State.SUMMONED}),
-    State.EXCLUDED: frozenset({State.HEARD, State.ABSENT}),
-    State.DROPPED: OPEN_STATES,
+    ProcedureState.SUMMONED: frozenset({ProcedureState.OPENED, ProcedureState.SUMMONED}),
+    ProcedureState.HEARD: frozenset({ProcedureState.SUMMONED}),
+    ProcedureState.ABSENT: frozenset({ProcedureState.SUMMONED}),
+    ProcedureState.EXCLUDED: frozenset({ProcedureState.HEARD, ProcedureState.ABSENT}),
+    ProcedureState.DROPPED: OPEN_STATES,
 }
 
 
@@ -52,12 +54,14 @@ def check_summons(
     procedure: ProcedureSnapshot, hearing_at: datetime, today: date, notice: int
 ) -> ExclusionObstacle | None:
     """Return why a hearing cannot be scheduled at this time, or None. `notice` is in days."""
-    if procedure.state not in SOURCE_STATES[State.SUMMONED]:
+    if procedure.state not in SOURCE_STATES[ProcedureState.SUMMONED]:
         return ExclusionObstacle.STATE
     return ExclusionObstacle.NOTICE if hearing_at.date() < get_earliest_hearing_date(today, notice) else None
 
 
-def check_hearing(procedure: ProcedureSnapshot, outcome: State, now: datetime) -> ExclusionObstacle | None:
+def check_hearing(
+    procedure: ProcedureSnapshot, outcome: ProcedureState, now: datetime
+) -> ExclusionObstacle | None:
     """Return why the hearing cannot be recorded now as held or missed, or None."""
     if procedure.state not in SOURCE_STATES[outcome] or procedure.hearing_at is None:
         return ExclusionObstacle.STATE
@@ -68,7 +72,7 @@ def check_exclusion(
     procedure: ProcedureSnapshot, decided_on: date, now: datetime
 ) -> ExclusionObstacle | None:
     """Return why the member cannot be excluded by a decision of that date, or None."""
-    if procedure.state not in SOURCE_STATES[State.EXCLUDED] or procedure.hearing_at is None:
+    if procedure.state not in SOURCE_STATES[ProcedureState.EXCLUDED] or procedure.hearing_at is None:
         return ExclusionObstacle.STATE
     if now < procedure.hearing_at:
         return ExclusionObstacle.NOT_YET
@@ -77,4 +81,4 @@ def check_exclusion(
 
 def check_drop(procedure: ProcedureSnapshot) -> ExclusionObstacle | None:
     """Return why the procedure cannot be dropped, or None."""
-    return None if procedure.state in SOURCE_STATES[State.DROPPED] else ExclusionObstacle.STATE
+    return None if procedure.state in SOURCE_STATES[ProcedureState.DROPPED] else ExclusionObstacle.STATE

@@ -14,7 +14,7 @@ from association.membership.leaving.rules import (
     OPEN_STATES,
     ExclusionObstacle,
     ProcedureSnapshot,
-    State,
+    ProcedureState,
     check_drop,
     check_exclusion,
     check_hearing,
@@ -124,7 +124,7 @@ def summon(
         notice,
     )
     previous_hearing_at = procedure.hearing_at
-    procedure.state = State.SUMMONED
+    procedure.state = ProcedureState.SUMMONED
     procedure.hearing_at, procedure.hearing_place = hearing_at, place.strip()
     procedure.summons_count += 1
     procedure.summoned_on = today
@@ -168,7 +168,7 @@ def record_hearing(
         BusinessRuleError: The procedure is not awaiting a hearing, or its time has not come yet.
     """
     procedure = _lock_procedure(procedure)
-    outcome = State.HEARD if attended else State.ABSENT
+    outcome = ProcedureState.HEARD if attended else ProcedureState.ABSENT
     _raise_if_error(check_hearing(_make_snapshot(procedure), outcome, timezone.now()), procedure)
     procedure.state, procedure.hearing_report = outcome, hearing_report.strip()
     procedure.save(update_fields=["state", "hearing_report"])
@@ -194,7 +194,7 @@ def exclude_member(
         raise BusinessRuleError("La date de la décision ne peut pas être dans le futur.")
     if on < decided_on:
         raise BusinessRuleError("La date d’effet ne peut pas précéder la décision.")
-    heard = "Entendu le" if procedure.state == State.HEARD else "Absent à l’audition du"
+    heard = "Entendu le" if procedure.state == ProcedureState.HEARD else "Absent à l’audition du"
     day = french_date(timezone.localdate(procedure.hearing_at))
     memberships.exclude(
         membership=procedure.membership,
@@ -203,7 +203,7 @@ def exclude_member(
         reason=f"{procedure.reason}\n{heard} {day}.",
         user=user,
     )
-    procedure.state, procedure.decision, procedure.decided_on = State.EXCLUDED, decision, decided_on
+    procedure.state, procedure.decision, procedure.decided_on = ProcedureState.EXCLUDED, decision, decided_on
     procedure.save(update_fields=["state", "decision", "decided_on"])
     _log(procedure, "membership.strike_off", user, {"decision": [None, decision], "on": [None, on]})
     return procedure
@@ -214,8 +214,8 @@ def drop_procedure(*, procedure: ExclusionProcedure, reason: str, user: User | N
     """Close a procedure without excluding the member. An upcoming hearing is cancelled by e-mail."""
     procedure = _lock_procedure(procedure)
     _raise_if_error(check_drop(_make_snapshot(procedure)), procedure)
-    hearing_at = procedure.hearing_at if procedure.state == State.SUMMONED else None
-    procedure.state, procedure.closing_reason = State.DROPPED, reason.strip()
+    hearing_at = procedure.hearing_at if procedure.state == ProcedureState.SUMMONED else None
+    procedure.state, procedure.closing_reason = ProcedureState.DROPPED, reason.strip()
     procedure.decided_on = timezone.localdate()
     procedure.save(update_fields=["state", "closing_reason", "decided_on"])
     _log(procedure, "membership.drop_exclusion", user, {"closing_reason": [None, procedure.closing_reason]})

@@ -7,12 +7,14 @@ from association.membership.models import Membership
 from association.membership.representatives.models import Representative
 from association.membership.representatives.rules import MergedTerm, resolve_term_conflicts
 from association.membership.rules.lifecycle import Status
-from association.merging.steps import Add, Change, ConflictNotice, Drop, MergeSides, Move
+from association.merging.steps import AddStep, ChangeStep, ConflictNotice, DropStep, MergeSides, MoveStep
 from association.organisations.models import Organisation
 from association.records.terms import DEPUTY, HOLDER
 
 
-def merge_representatives(sides: MergeSides) -> list[Drop | Change | Move | Add | ConflictNotice]:
+def merge_representatives(
+    sides: MergeSides,
+) -> list[DropStep | ChangeStep | MoveStep | AddStep | ConflictNotice]:
     """Return the steps that merge the representatives of two records.
 
     Duplicate terms become one. A person is not a deputy on the days when they are the holder. If an
@@ -31,23 +33,23 @@ def merge_representatives(sides: MergeSides) -> list[Drop | Change | Move | Add 
         ):
             pieces[piece.key].append(piece)
     inherited_decisions = _get_inherited_decisions(terms, pieces, rows)
-    drops, shorter, longer, moves, adds = [Drop(row) for row in discarded], [], [], [], []
+    drops, shorter, longer, moves, adds = [DropStep(row) for row in discarded], [], [], [], []
     for key, row in rows.items():
         if not pieces[key]:
             scope = _get_scope(row, merging_people)
             same_scope = tuple(item for item in rows.values() if _get_scope(item, merging_people) == scope)
-            drops.append(Drop(row, covered_by=same_scope))
+            drops.append(DropStep(row, covered_by=same_scope))
             continue
         # The existing row keeps the earliest piece that has its original role, if there is one.
         first, *others = sorted(pieces[key], key=lambda item: (item.role != row.kind, item.start_on))
         changes = _get_changes(row, first) | (
             {"decision": inherited_decisions[key]} if key in inherited_decisions else {}
         )
-        adds += [Add(_build_row(row, piece, sides, merging_people)) for piece in others]
+        adds += [AddStep(_build_row(row, piece, sides, merging_people)) for piece in others]
         if key not in survivor_ids:
-            moves.append(Move([row], changes))
+            moves.append(MoveStep([row], changes))
         elif changes:
-            (shorter if row.kind == DEPUTY else longer).append(Change(row, changes))
+            (shorter if row.kind == DEPUTY else longer).append(ChangeStep(row, changes))
     # This order satisfies the database constraints at every step: deputies' terms are shortened first, then
     # holders' terms are extended, then the other rows are moved or added.
     notices = [

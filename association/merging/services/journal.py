@@ -15,7 +15,7 @@ from association.merging.services.columns import deserialize_values, serialize_r
 CHANGE, DROP, ADD = "change", "drop", "add"
 
 
-class Journal:
+class UndoJournal:
     """A recorder that writes rows and appends an undo entry for each one."""
 
     def __init__(self) -> None:
@@ -39,7 +39,7 @@ class Journal:
         model._base_manager.filter(pk__in=[row.pk for row in rows]).update(**values)
 
     def drop(self, row: Model, into: Model | None = None, covered_by: Iterable[Model] = ()) -> None:
-        """Delete a row. See steps.Drop for into and covered_by."""
+        """Delete a row. See steps.DropStep for into and covered_by."""
         label = row._meta.label_lower
         self._covering |= {(label, covering_row.pk) for covering_row in covered_by}
         entry = {"action": DROP, "model": label, "pk": row.pk, "before": serialize_row(row)}

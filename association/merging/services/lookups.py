@@ -9,12 +9,12 @@ from django.db.models import Exists, Model, OuterRef, QuerySet, TextField
 from django.db.models.functions import Cast
 
 from association.merging.models import Merge, PossibleDuplicate
-from association.merging.registry import Mergeable, get_mergeables
+from association.merging.registry import MergeableModel, get_mergeables
 from association.merging.services.journal import DROP
 
 
 def get_possible_duplicates(
-    mergeable: Mergeable, state: str = PossibleDuplicate.State.WAITING
+    mergeable: MergeableModel, state: str = PossibleDuplicate.State.WAITING
 ) -> QuerySet[PossibleDuplicate]:
     """Return a model's pairs in a given state, highest score first, if both records still exist."""
     records = mergeable.model._base_manager
@@ -96,7 +96,7 @@ def get_absorbed_pks(record: Model) -> list[int]:
     return sorted(absorbed_ids)
 
 
-def order_by_completeness(mergeable: Mergeable, first: Model, second: Model) -> tuple[Model, Model]:
+def order_by_completeness(mergeable: MergeableModel, first: Model, second: Model) -> tuple[Model, Model]:
     """Return the two records with the one proposed to be kept first.
 
     The criteria, in order: better verified; has a user account, since somebody signs in with it; more filled

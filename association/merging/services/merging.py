@@ -10,12 +10,12 @@ from django.db import IntegrityError, transaction
 from django.db.models import ForeignObjectRel, Max, Model
 
 from association.merging.models import Merge
-from association.merging.registry import Mergeable, Relation, get_mergeable, get_relations
+from association.merging.registry import MergeableModel, MergeRelation, get_mergeable, get_relations
 from association.merging.services import possible_duplicates
 from association.merging.services.columns import get_columns, state_hash
-from association.merging.services.journal import Journal
+from association.merging.services.journal import UndoJournal
 from association.merging.services.plan import MergePlan, get_final_values, plan_merge
-from association.merging.steps import Add, Change, Drop, Move
+from association.merging.steps import AddStep, ChangeStep, DropStep, MoveStep
 from cms.backoffice.changes import get_related_label
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
@@ -67,7 +67,7 @@ def merge(
         merged_by_id=user.pk if user else None,
     )
     log_merge(merge_row, survivor, absorbed, changes, user)
-    journal = Journal()
+    journal = UndoJournal()
     try:
         with transaction.atomic():
             apply_plan(plan, changes, journal)
@@ -85,7 +85,7 @@ def merge(
 
 
 def get_record_pair(
-    mergeable: Mergeable, survivor_id: int, absorbed_id: int, *, lock: bool = False
+    mergeable: MergeableModel, survivor_id: int, absorbed_id: int, *, lock: bool = False
 ) -> tuple[Model, Model]:
     """Return (survivor, absorbed). Raise BusinessRuleError if one no longer exists or they are the same."""
     if survivor_id == absorbed_id:
@@ -99,20 +99,20 @@ def get_record_pair(
     return records[survivor_id], records[absorbed_id]
 
 
-def apply_plan(plan: MergePlan, changes: dict[str, object], journal: Journal) -> None:
+def apply_plan(plan: MergePlan, changes: dict[str, object], journal: UndoJournal) -> None:
     """Write the related rows, then delete the absorbed record, then update the surviving one.
 
     The order matters because a unique identifier may pass from the absorbed record to the surviving one.
     """
     for relation, step in plan.steps:
-        if isinstance(step, Move):
+        if isinstance(step, MoveStep):
             target = {relation.attname: plan.survivor.pk}
             journal.change(step.rows, target | step.changes, watched=relation.watched)
-        elif isinstance(step, Change):
+        elif isinstance(step, ChangeStep):
             journal.change([step.row], step.changes, watched=step.watched)
-        elif isinstance(step, Drop):
+        elif isinstance(step, DropStep):
             journal.drop(step.row, step.into, step.covered_by)
-        elif isinstance(step, Add):
+        elif isinstance(step, AddStep):
             journal.add(step.row)
     ensure_unreferenced(plan.absorbed)
     journal.drop(plan.absorbed)
@@ -140,7 +140,7 @@ def get_reverse_relations(model: type[Model]) -> list[ForeignObjectRel]:
     ]
 
 
-def get_max_pk(relation: Relation) -> int:
+def get_max_pk(relation: MergeRelation) -> int:
     """Return the highest pk of a relation's table, to recognise the rows that are added later."""
     return relation.model_class._base_manager.aggregate(key=Max("pk"))["key"] or 0
 

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from django.db.models import Field, Model
 from django.utils import timezone
 
-from association.merging.registry import Mergeable, MergeField, Relation, get_relations
+from association.merging.registry import MergeableModel, MergeField, MergeRelation, get_relations
 from association.merging.rules import is_empty
 from association.merging.services.columns import get_attname, get_columns
-from association.merging.steps import ConflictNotice, MergeSides, Move, Obstacle, move_all_rows
+from association.merging.steps import ConflictNotice, MergeObstacle, MergeSides, MoveStep, move_all_rows
 from cms.backoffice.display import display_value
 
 SURVIVOR, ABSORBED, BOTH = "survivor", "absorbed", "both"
@@ -49,12 +49,12 @@ class FieldComparison:
 class MergePlan:
     """Everything a merge would do."""
 
-    mergeable: Mergeable
+    mergeable: MergeableModel
     survivor: Model
     absorbed: Model
     compared: list[FieldComparison]
     values: dict[str, object]
-    #: (Relation, step) pairs, in execution order.
+    #: (MergeRelation, step) pairs, in execution order.
     steps: list = field(default_factory=list)
     collisions: list[str] = field(default_factory=list)
     obstacles: list[str] = field(default_factory=list)
@@ -65,9 +65,9 @@ class MergePlan:
 
     def get_moved_row_counts(self) -> list[tuple[int, str]]:
         """Return (count, French name) for the rows that move to the surviving record: (3, "postes")."""
-        counts: dict[Relation, int] = {}
+        counts: dict[MergeRelation, int] = {}
         for relation, step in self.steps:
-            if isinstance(step, Move) and relation.plural:
+            if isinstance(step, MoveStep) and relation.plural:
                 counts[relation] = counts.get(relation, 0) + len(step.rows)
         return [
             (number, relation.singular if number == 1 else relation.plural)
@@ -76,7 +76,7 @@ class MergePlan:
 
 
 def plan_merge(
-    mergeable: Mergeable, survivor: Model, absorbed: Model, chosen: Mapping[str, str] | None = None
+    mergeable: MergeableModel, survivor: Model, absorbed: Model, chosen: Mapping[str, str] | None = None
 ) -> MergePlan:
     """Compute the plan for merging one record into another.
 
@@ -112,13 +112,13 @@ def plan_merge(
             plan, relation, relation.plan(load_sides(mergeable, relation, survivor, absorbed, by_code))
         )
     extra_steps = mergeable.extra_steps(survivor, absorbed, by_code)
-    _add_steps(plan, Relation(mergeable.label, ""), extra_steps)
+    _add_steps(plan, MergeRelation(mergeable.label, ""), extra_steps)
     return plan
 
 
-def _add_steps(plan: MergePlan, relation: Relation, steps: Iterable) -> None:
+def _add_steps(plan: MergePlan, relation: MergeRelation, steps: Iterable) -> None:
     for step in steps:
-        if isinstance(step, Obstacle):
+        if isinstance(step, MergeObstacle):
             plan.obstacles.append(step.message)
         elif isinstance(step, ConflictNotice):
             plan.collisions.append(step.message)
@@ -200,8 +200,8 @@ def format_field_values(merge_field: MergeField, record: Model, values: tuple) -
 
 
 def load_sides(
-    mergeable: Mergeable,
-    relation: Relation,
+    mergeable: MergeableModel,
+    relation: MergeRelation,
     survivor: Model,
     absorbed: Model,
     compared: dict[str, FieldComparison],

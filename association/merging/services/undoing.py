@@ -13,7 +13,7 @@ from django.db.models import Field, Model, Q, QuerySet
 from django.utils import timezone
 
 from association.merging.models import Merge
-from association.merging.registry import Relation, get_mergeable, get_relations
+from association.merging.registry import MergeRelation, get_mergeable, get_relations
 from association.merging.services import possible_duplicates
 from association.merging.services.columns import deserialize_values, get_columns, value_hashes
 from association.merging.services.journal import ADD, DROP, revert_entries
@@ -271,7 +271,7 @@ def _is_merged_model(entry: dict, merge: Merge) -> bool:
     return apps.get_model(entry["model"]) is merge.record_model
 
 
-def _get_survivor_rows(relation: Relation, merge: Merge) -> QuerySet:
+def _get_survivor_rows(relation: MergeRelation, merge: Merge) -> QuerySet:
     rows = relation.model_class._base_manager.filter(**{relation.field: merge.survivor_id})
     return (
         rows.filter(**{relation.content_type_field: merge.content_type})

@@ -17,7 +17,7 @@ from cms.site.pages.models import NetworkSettings
 TERRITORY_FIELDS = fields_for_model(TerritorySettings, ["region", "authority"])
 
 
-class IdentityForm(WagtailAdminModelForm):
+class NetworkIdentityForm(WagtailAdminModelForm):
     region, authority = TERRITORY_FIELDS.values()
 
     def __init__(self, *args, **kwargs):
@@ -39,7 +39,7 @@ class IdentityForm(WagtailAdminModelForm):
 IDENTITY_PANEL, *OTHER_PANELS = NetworkSettings.panels
 TERRITORY_PANEL = MultiFieldPanel([FieldPanel(name) for name in TERRITORY_FIELDS], heading="Territoire")
 NetworkSettings.edit_handler = ObjectList(
-    [IDENTITY_PANEL, TERRITORY_PANEL, *OTHER_PANELS], base_form_class=IdentityForm
+    [IDENTITY_PANEL, TERRITORY_PANEL, *OTHER_PANELS], base_form_class=NetworkIdentityForm
 )
 
 

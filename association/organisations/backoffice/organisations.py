@@ -101,7 +101,7 @@ class OrganisationForm(WagtailAdminModelForm):
 
 
 CONTACT_FIELD_NAMES = [detail.name for detail in CONTACT_DETAILS]
-PANELS = [
+ORGANISATION_FORM_PANELS = [
     MultiFieldPanel(
         [
             FieldPanel("display_name"),
@@ -117,7 +117,10 @@ PANELS = [
         heading="Identifiants",
     ),
     MultiFieldPanel(
-        [FieldRowPanel([FieldPanel("sector"), FieldPanel("cancer_status")]), FieldPanel("regional_pole")],
+        [
+            FieldRowPanel([FieldPanel("sector"), FieldPanel("cancer_status")]),
+            FieldPanel("is_regional_referral_centre"),
+        ],
         heading="Activité",
     ),
     MultiFieldPanel(
@@ -210,7 +213,8 @@ class OrganisationInspectView(RecordInspectView):
                 "Identifiants", [("Référence interne", "reference"), "finess", "siret", "rna"]
             ),
             self.build_fields_section(
-                "Activité", ["sector", ("Statut en cancérologie", "cancer_status"), "regional_pole"]
+                "Activité",
+                ["sector", ("Statut en cancérologie", "cancer_status"), "is_regional_referral_centre"],
             ),
             self.build_fields_section(
                 "Adresse", [("Adresse", format_postal_address), "department", ("Position", format_position)]
@@ -301,7 +305,7 @@ class OrganisationViewSet(RecordViewSet):
     extra_views = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
     search_fields = ("search_text",)
     ordering = ("display_name", "pk")
-    edit_handler = ObjectList(PANELS, base_form_class=OrganisationForm)
+    edit_handler = ObjectList(ORGANISATION_FORM_PANELS, base_form_class=OrganisationForm)
     list_display = [
         "display_name",
         Column("city", label="Commune", sort_key="city"),
@@ -322,7 +326,7 @@ class OrganisationViewSet(RecordViewSet):
         ("N° RNA", "rna"),
         ("Secteur", "get_sector_display"),
         ("Statut en cancérologie", "get_cancer_status_display"),
-        ("Pôle régional", "regional_pole"),
+        ("Pôle régional", "is_regional_referral_centre"),
         ("Adresse", "street"),
         ("Complément", "address_extra"),
         ("Code postal", "postcode"),

@@ -2,7 +2,7 @@
 
 Example:
 
-    @sections.register
+    @sections.register_section
     def groups(organisation, user):
         return Listing("Groupes", [...], rows)
 """
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 _sections = []
 
 
-def register(section: Callable) -> Callable:
+def register_section(section: Callable) -> Callable:
     """Register a function (organisation, user) that returns a section, or None to show nothing."""
     _sections.append(section)
     return section

@@ -76,7 +76,7 @@ class FacilityResource(resources.Resource):
 
 
 Sector = Organisation.Sector
-SECTORS = {"public": Sector.PUBLIC, "private": Sector.PRIVATE}
+SECTOR_BY_CELL_VALUE = {"public": Sector.PUBLIC, "private": Sector.PRIVATE}
 
 
 class FacilitiesFormat(BaseOrganisationFormat):
@@ -112,7 +112,7 @@ class FacilitiesFormat(BaseOrganisationFormat):
             if not line.cells[heading]:
                 line_result.add_error("Cette valeur est obligatoire.", heading)
         self._check_padded_finess(line.cells[reader.headings["id"]], values, line_result)
-        values |= {"kind": Organisation.Kind.SITE, "source": registers.FACILITIES}
+        values |= {"kind": Organisation.Kind.SITE, "source": registers.EUROSTAT_REGISTER_NAME}
         if cells.get("site_name"):
             values["address_extra"] = cells["site_name"]
         if cells.get("street"):
@@ -168,8 +168,8 @@ class FacilitiesFormat(BaseOrganisationFormat):
             elif organisation_type:
                 values["type"] = organisation_type
         sector_label = cells.get("sector")
-        if sector_label and sector_label.lower() in SECTORS:
-            values["sector"] = SECTORS[sector_label.lower()]
+        if sector_label and sector_label.lower() in SECTOR_BY_CELL_VALUE:
+            values["sector"] = SECTOR_BY_CELL_VALUE[sector_label.lower()]
         elif sector_label:
             line_result.add_warning(
                 "Secteur inconnu : écrivez « public » ou « private ».", "public_private", sector_label

@@ -22,16 +22,16 @@ if TYPE_CHECKING:
     from django.core.files import File
 
 
-ISO_DATE = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
+ISO_DATE_PATTERN = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 HEADER_BYTES = 4096
 BUFFER_BYTES = 16 * 1024
 #: Genuine files are about ten levels deep. Parsing a level costs as much as all the levels above it.
-MAX_DEPTH = 40
+MAX_JSON_DEPTH = 40
 #: The size limit for one JSON string. The parser copies a key at each level nested below it.
 MAX_STRING_BYTES = 256 * 1024
 #: The limit on commas and brackets in one entry. Each value or pair of brackets becomes a Python object.
-MAX_PUNCTUATION = 2_000_000
-BRACKET = re.compile(rb"[][{}]")
+MAX_PUNCTUATION_PER_ENTRY = 2_000_000
+BRACKET_PATTERN = re.compile(rb"[][{}]")
 GENERATED_AT_PATTERN = re.compile(rb'"generatedAt"\s*:\s*"([0-9]{4}-[0-9]{2}-[0-9]{2})')
 
 
@@ -68,7 +68,7 @@ class JsonNode:
 
     def day(self, key: str) -> str:
         """Return the ISO date part of a value, or "". The caller must check that the date exists."""
-        match = ISO_DATE.match(self.text(key))
+        match = ISO_DATE_PATTERN.match(self.text(key))
         return match[0] if match and match[0] > "1900-01-01" else ""
 
     def first_day(self, prefix: str) -> str:
@@ -105,12 +105,12 @@ class LimitedJsonReader(LimitedGzipReader):
         if self._text_length > MAX_STRING_BYTES:
             raise BusinessRuleError(self._too_long)
         self._punctuation += outside_strings.count(b",")  # Each value takes memory too.
-        for bracket in BRACKET.findall(outside_strings):
+        for bracket in BRACKET_PATTERN.findall(outside_strings):
             self._depth += 1 if bracket in b"[{" else -1
             self._punctuation += 1
-            if self._depth > MAX_DEPTH:
+            if self._depth > MAX_JSON_DEPTH:
                 raise BusinessRuleError(self._too_long)
-        if self._punctuation > MAX_PUNCTUATION:
+        if self._punctuation > MAX_PUNCTUATION_PER_ENTRY:
             raise BusinessRuleError(self._too_long)
         return data
 

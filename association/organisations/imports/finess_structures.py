@@ -87,7 +87,7 @@ class FinessStructuresStream:
         return general.text("numFinessPm") in self._filter.entities
 
     def _key_by_heading(self, cells: dict[str, str]) -> dict[str, str]:
-        cells |= {"source": registers.STRUCTURES, "source_date": self._day}
+        cells |= {"source": registers.FINESS_REGISTER_NAME, "source_date": self._day}
         return {
             column.column_name: cells.get(name, "")
             for name, column in FinessStructuresResource.fields.items()

@@ -30,8 +30,8 @@ STREET_TYPES = {
 }
 #: The state codes of a facility that is no longer active.
 INACTIVE_STATE_CODES = frozenset({"I", "INACTIF", "F"})
-POSTAL_LINE = re.compile(r"([0-9]{5})\s+(.+)")
-CEDEX = re.compile(r"\sCEDEX(\s+[0-9]{1,2})?$", re.IGNORECASE)
+POSTAL_LINE_PATTERN = re.compile(r"([0-9]{5})\s+(.+)")
+CEDEX_PATTERN = re.compile(r"\sCEDEX(\s+[0-9]{1,2})?$", re.IGNORECASE)
 
 
 def get_finess_department(finess: str) -> str:
@@ -46,8 +46,8 @@ def get_town_department(insee_code: str) -> str:
 
 def split_postal_line(line: str) -> tuple[str, str]:
     """Split « 31059 TOULOUSE CEDEX 9 » into ("31059", "TOULOUSE"), or ("", "") without a postcode."""
-    match = POSTAL_LINE.fullmatch(line.strip())
-    return (match[1], CEDEX.sub("", match[2]).strip()) if match else ("", "")
+    match = POSTAL_LINE_PATTERN.fullmatch(line.strip())
+    return (match[1], CEDEX_PATTERN.sub("", match[2]).strip()) if match else ("", "")
 
 
 def resolve_coordinates(x: float, y: float) -> tuple[float, float] | None:

@@ -4,12 +4,12 @@ from django import forms
 
 from association.organisations.models import Department
 from association.organisations.territory import department_codes
-from cms.imports.forms import UploadForm
+from cms.imports.forms import ImportUploadForm
 
 SCOPE_FACILITIES, SCOPE_EXISTING_SITES = "facilities", "known"
 
 
-class DepartmentsUploadForm(UploadForm):
+class DepartmentsUploadForm(ImportUploadForm):
     """An upload form with a choice of departments. Those of the network are selected by default."""
 
     departments = forms.MultipleChoiceField(

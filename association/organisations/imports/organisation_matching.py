@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 #: Column name → model field for the identifiers of an organisation, most reliable first.
 IDENTIFIER_FIELDS = {"reference": "pk", "finess": "finess", "siret": "siret", "rna": "rna"}
-ORGANISATIONS = Organisation.objects.select_related("parent")
+ORGANISATIONS_WITH_PARENT = Organisation.objects.select_related("parent")
 #: The score at which the user is asked. A nearly identical name reaches it without a matching location.
 MIN_SUGGESTION_SCORE = 40
 
@@ -43,7 +43,7 @@ class OrganisationMatcher:
         self._numbered = {}
         for key, field in IDENTIFIER_FIELDS.items():
             identifiers = {cells[key] for cells in cells_list if cells.get(key)}
-            records = ORGANISATIONS.filter(**{f"{field}__in": identifiers}) if identifiers else ()
+            records = ORGANISATIONS_WITH_PARENT.filter(**{f"{field}__in": identifiers}) if identifiers else ()
             self._numbered[key] = {getattr(record, field): record for record in records}
         self._by_names = "city" in columns
         self._found, self._answers = {}, {}
@@ -66,7 +66,7 @@ class OrganisationMatcher:
             for name_and_town in names
         }
         pks |= self._answers
-        records = ORGANISATIONS.in_bulk(set(pks.values()) - {None})
+        records = ORGANISATIONS_WITH_PARENT.in_bulk(set(pks.values()) - {None})
         self._found = {name_and_town: records[pk] for name_and_town, pk in pks.items() if pk in records}
 
     def find(self, cells: dict, line_result: LineResult) -> Organisation | None:

@@ -29,7 +29,7 @@ from association.organisations.rules.duplicates import (
 )
 from association.organisations.rules.legal_names import is_legal_entity_name
 from association.organisations.rules.places import get_postcode_department
-from association.organisations.services.duplicates import COLUMNS, build_features_from_input
+from association.organisations.services.duplicates import COMPARED_COLUMNS, build_features_from_input
 from association.organisations.services.name_index import OrganisationNameIndex
 from association.organisations.services.organisation_import import create_organisations
 from association.organisations.territory import department_codes
@@ -158,8 +158,11 @@ class OrganisationResource(resources.Resource):
         widget=ChoiceCellWidget(Organisation.CancerStatus),
         help="Autorisé, Associé, Ni autorisé ni associé, Non renseigné. Jamais affiché sur le site public.",
     )
-    regional_pole = Column(
-        "Pôle régional de recours", "regional_pole", widget=YesNoCellWidget(), help="oui ou non."
+    is_regional_referral_centre = Column(
+        "Pôle régional de recours",
+        "is_regional_referral_centre",
+        widget=YesNoCellWidget(),
+        help="oui ou non.",
     )
     street = Column("Adresse", "street", widget=TextCellWidget(200), example="1 avenue de l’Exemple")
     address_extra = Column("Complément d’adresse", "address_extra", widget=TextCellWidget(200))
@@ -189,7 +192,7 @@ class OrganisationResource(resources.Resource):
 
 Kind = Organisation.Kind
 #: The fields of a line that are compared with existing organisations to detect duplicates.
-FEATURE_FIELDS = frozenset(COLUMNS) - {"pk", "latitude", "longitude"}
+FEATURE_FIELDS = frozenset(COMPARED_COLUMNS) - {"pk", "latitude", "longitude"}
 
 
 class BaseOrganisationFormat(KeyedFormat):

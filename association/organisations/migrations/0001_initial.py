@@ -129,7 +129,7 @@ class Migration(migrations.Migration):
                 ('rna', models.CharField(blank=True, help_text='W suivi de 9 chiffres.', max_length=10, null=True, unique=True, verbose_name='n° RNA')),
                 ('sector', models.CharField(choices=[('public', 'Public'), ('non_profit', 'Privé d’intérêt collectif'), ('private', 'Privé'), ('unknown', 'Non renseigné')], default='unknown', max_length=12, verbose_name='secteur')),
                 ('cancer_status', models.CharField(choices=[('authorised', 'Autorisé'), ('associated', 'Associé'), ('none', 'Ni autorisé ni associé'), ('unknown', 'Non renseigné')], default='unknown', help_text='Usage interne : jamais affiché sur le site public.', max_length=12, verbose_name='statut en cancérologie')),
-                ('regional_pole', models.BooleanField(default=False, verbose_name='pôle régional de recours')),
+                ('is_regional_referral_centre', models.BooleanField(default=False, verbose_name='pôle régional de recours')),
                 ('street', models.CharField(blank=True, max_length=200, verbose_name='adresse')),
                 ('address_extra', models.CharField(blank=True, max_length=200, verbose_name='complément d’adresse')),
                 ('postcode', models.CharField(blank=True, max_length=5, verbose_name='code postal')),

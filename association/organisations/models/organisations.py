@@ -127,7 +127,7 @@ class Organisation(ClusterableModel):
         default=CancerStatus.UNKNOWN,
         help_text="Usage interne : jamais affiché sur le site public.",
     )
-    regional_pole = models.BooleanField("pôle régional de recours", default=False)
+    is_regional_referral_centre = models.BooleanField("pôle régional de recours", default=False)
 
     street = models.CharField("adresse", max_length=200, blank=True)
     address_extra = models.CharField("complément d’adresse", max_length=200, blank=True)

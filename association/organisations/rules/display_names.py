@@ -12,14 +12,14 @@ from association.organisations.rules.name_words import (
     STREET_WORDS,
 )
 
-WORD = re.compile(r"[A-ZÀ-ÖØ-ÞŒŸ0-9]+")
-LOWERCASE_LETTER = re.compile(r"[a-zß-öø-ÿœ]")
+WORD_PATTERN = re.compile(r"[A-ZÀ-ÖØ-ÞŒŸ0-9]+")
+LOWERCASE_LETTER_PATTERN = re.compile(r"[a-zß-öø-ÿœ]")
 
 VOWELS = frozenset("AEIOUYÀÂÄÆÉÈÊËÎÏÔÖŒÙÛÜŸ")
 
 
-ROMAN_NUMERAL = re.compile(r"[IVX]{2,}")
-ORDINAL = re.compile(r"\d+(ER|E|EME|ND)")
+ROMAN_NUMERAL_PATTERN = re.compile(r"[IVX]{2,}")
+ORDINAL_PATTERN = re.compile(r"\d+(ER|E|EME|ND)")
 
 
 def recase_facility_name(name: str) -> str:
@@ -44,9 +44,9 @@ def recase_street(street: str) -> str:
 
 def _recase_text(text: str, uppercase_words: frozenset[str], lowercase_words: frozenset[str]) -> str:
     text = " ".join(text.split())
-    if LOWERCASE_LETTER.search(text):
+    if LOWERCASE_LETTER_PATTERN.search(text):
         return text
-    cased = WORD.sub(
+    cased = WORD_PATTERN.sub(
         lambda match: _recase_word(match[0], text, match.span(), uppercase_words, lowercase_words), text
     )
     return cased.replace("'", "’")
@@ -60,8 +60,8 @@ def _recase_word(
     lowercase_words: frozenset[str],
 ) -> str:
     if any(character.isdigit() for character in word):
-        return word.lower() if ORDINAL.fullmatch(word) else word
-    if word in uppercase_words or ROMAN_NUMERAL.fullmatch(word) or _is_initial(word, text, *span):
+        return word.lower() if ORDINAL_PATTERN.fullmatch(word) else word
+    if word in uppercase_words or ROMAN_NUMERAL_PATTERN.fullmatch(word) or _is_initial(word, text, *span):
         return word
     if word not in ABBREVIATIONS and len(word) > 1 and not VOWELS & set(word):
         return word

@@ -10,7 +10,7 @@ from association.organisations.rules.name_words import COMMON_WORDS, LINKING_WOR
 
 MIN_DUPLICATE_SCORE = 50
 
-WEIGHTS = {
+POINTS_BY_REASON = {
     "same_name": 60,
     "same_siren": 50,
     "near_name": 40,
@@ -25,7 +25,7 @@ WEIGHTS = {
     "elsewhere": -50,
 }
 
-REASONS = {
+REASON_LABELS = {
     "same_name": "même nom",
     "same_siren": "même n° SIREN",
     "near_name": "noms proches",
@@ -167,8 +167,8 @@ def score_organisation_pair(
         "kinds_differ": first.kind and second.kind and first.kind != second.kind,
     }
     reasons += [code for code, applies in checks.items() if applies]
-    score = max(0, min(100, sum(WEIGHTS[reason] for reason in reasons)))
-    return score, tuple(sorted(reasons, key=lambda reason: -WEIGHTS[reason]))
+    score = max(0, min(100, sum(POINTS_BY_REASON[reason] for reason in reasons)))
+    return score, tuple(sorted(reasons, key=lambda reason: -POINTS_BY_REASON[reason]))
 
 
 def are_known_distinct(first: OrganisationFeatures, second: OrganisationFeatures) -> bool:

@@ -8,12 +8,12 @@ latitude) and ALG0004 (Lambert conformal conic to geographic), with the Lambert-
 from math import atan, degrees, exp, hypot, log, pi, radians, sin
 
 #: The eccentricity of the GRS80 ellipsoid.
-E = 0.08181919104281579
+ECCENTRICITY = 0.08181919104281579
 #: The projection's exponent and constant, its false origin in metres, and its central meridian.
-N = 0.7256077650532670
-C = 11754255.426096
+PROJECTION_EXPONENT = 0.7256077650532670
+PROJECTION_CONSTANT = 11754255.426096
 XS, YS = 700000.0, 12655612.049876
-MERIDIAN = radians(3)
+CENTRAL_MERIDIAN_RADIANS = radians(3)
 #: The bounds of metropolitan France, in metres. Values outside them are not Lambert-93 coordinates.
 X_RANGE, Y_RANGE = (-100_000, 1_350_000), (5_900_000, 7_250_000)
 
@@ -26,16 +26,18 @@ def is_lambert93(x: float, y: float) -> bool:
 def lambert93_to_degrees(x: float, y: float) -> tuple[float, float]:
     """Convert Lambert-93 metres to (latitude, longitude) in degrees, accurate to the millimetre."""
     radius = hypot(x - XS, YS - y)
-    longitude = MERIDIAN + atan((x - XS) / (YS - y)) / N
-    return degrees(_isometric_to_latitude(log(C / radius) / N)), degrees(longitude)
+    longitude = CENTRAL_MERIDIAN_RADIANS + atan((x - XS) / (YS - y)) / PROJECTION_EXPONENT
+    return degrees(_isometric_to_latitude(log(PROJECTION_CONSTANT / radius) / PROJECTION_EXPONENT)), degrees(
+        longitude
+    )
 
 
 def _isometric_to_latitude(isometric: float) -> float:
     """Return the latitude in radians. Each iteration gains at least two digits of precision."""
     latitude = 2 * atan(exp(isometric)) - pi / 2
     while True:
-        sine = E * sin(latitude)
-        refined = 2 * atan(((1 + sine) / (1 - sine)) ** (E / 2) * exp(isometric)) - pi / 2
+        sine = ECCENTRICITY * sin(latitude)
+        refined = 2 * atan(((1 + sine) / (1 - sine)) ** (ECCENTRICITY / 2) * exp(isometric)) - pi / 2
         if abs(refined - latitude) < 1e-12:
             return refined
         latitude = refined

@@ -4,7 +4,7 @@ import re
 
 from association.organisations.rules.name_words import normalise_organisation_name
 
-LEGAL_ENTITY_NAME = re.compile(
+LEGAL_ENTITY_NAME_PATTERN = re.compile(
     r"(?:(?:centre|groupe) hospitalier|ch|chu|chru|chi|chic|ghu?|hopita(?:l|ux)|(?:poly)?clinique"
     r"|association|federation|fondation|ligue|mutualite|syndicat|urps|universite|agence regionale|gcs)\b"
     r"|.*\bassociation\b"
@@ -12,4 +12,4 @@ LEGAL_ENTITY_NAME = re.compile(
 
 
 def is_legal_entity_name(name: str) -> bool:
-    return bool(LEGAL_ENTITY_NAME.match(normalise_organisation_name(name)))
+    return bool(LEGAL_ENTITY_NAME_PATTERN.match(normalise_organisation_name(name)))

@@ -6,12 +6,12 @@ from association.records.names import normalize_for_search
 
 #: Matches the separator between initials, so that « C.H.U. », « C. H. U. » and « C H U » all become « CHU ».
 #: The « d » of « C.H. d’Albi » is not an initial.
-INITIALS_SEPARATOR = re.compile(r"\b(\w)[. ]+(?=[^\W\d_]\b(?!['’]))")
+INITIALS_SEPARATOR_PATTERN = re.compile(r"\b(\w)[. ]+(?=[^\W\d_]\b(?!['’]))")
 
 
 def normalise_organisation_name(name: str) -> str:
     """Return a name in the form used for comparisons: lower case, without accents, with initials joined."""
-    return normalize_for_search(INITIALS_SEPARATOR.sub(r"\1", name))
+    return normalize_for_search(INITIALS_SEPARATOR_PATTERN.sub(r"\1", name))
 
 
 def to_word_set(text: str) -> frozenset[str]:

@@ -18,7 +18,7 @@ from association.organisations.rules.name_words import normalise_organisation_na
 from association.organisations.rules.places import get_postcode_department
 from association.records.names import normalize_for_search
 
-COLUMNS = (
+COMPARED_COLUMNS = (
     "pk", "kind", "parent", "name", "display_name", "short_name", "city", "postcode", "department",
     "street", "phone", "email", "finess", "siret", "rna", "latitude", "longitude",
 )  # fmt: skip
@@ -29,8 +29,10 @@ MAX_BLOCK_SIZE = 30
 
 def find_duplicate_organisations() -> Iterator[DuplicatePair]:
     """Yield the probable duplicate pairs among all organisations, using a single query."""
-    features = {row[0]: build_features_from_row(dict(zip(COLUMNS, row, strict=True)))
-             for row in Organisation.objects.values_list(*COLUMNS).order_by().iterator()}  # fmt: skip
+    features = {
+        row[0]: build_features_from_row(dict(zip(COMPARED_COLUMNS, row, strict=True)))
+        for row in Organisation.objects.values_list(*COMPARED_COLUMNS).order_by().iterator()
+    }
     for first, second in get_candidate_pairs(features):
         score, reasons = score_organisation_pair(features[first], features[second])
         if score >= MIN_DUPLICATE_SCORE:
@@ -43,7 +45,9 @@ def build_features_from_input(**values: object) -> OrganisationFeatures:
     Args:
         values: Values named as in COMPARED_FIELDS. Missing ones are treated as empty.
     """
-    return build_features_from_row(dict.fromkeys(COLUMNS, "") | {"parent": None, "latitude": None} | values)
+    return build_features_from_row(
+        dict.fromkeys(COMPARED_COLUMNS, "") | {"parent": None, "latitude": None} | values
+    )
 
 
 def build_features_from_row(row: dict) -> OrganisationFeatures:

@@ -14,7 +14,7 @@ from association.organisations.rules.duplicates import (
     score_organisation_pair,
 )
 from association.organisations.services.duplicates import (
-    COLUMNS,
+    COMPARED_COLUMNS,
     build_features_from_input,
     build_features_from_row,
 )
@@ -39,8 +39,8 @@ class OrganisationNameIndex:
             defaultdict(set),
         )
         former_names = _get_former_names()
-        for values in Organisation.objects.values_list(*COLUMNS).order_by().iterator():
-            row = dict(zip(COLUMNS, values, strict=True))
+        for values in Organisation.objects.values_list(*COMPARED_COLUMNS).order_by().iterator():
+            row = dict(zip(COMPARED_COLUMNS, values, strict=True))
             pk, features = row["pk"], build_features_from_row(row)
             features = replace(features, names=features.names | former_names[pk])
             self._features[pk] = features

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 
 Kind = SecurityEvent.Kind
-SALT = "maillage.known_browser.dated"
+KNOWN_BROWSER_SALT = "maillage.known_browser.dated"
 MAX_AGE_SECONDS = 365 * 24 * 3600
 #: On a shared computer, the cookie remembers only this many of the most recent accounts.
 MAX_ACCOUNTS_PER_BROWSER = 20
@@ -35,7 +35,7 @@ def read_browser_cookie(request: HttpRequest) -> tuple[str, dict[int, float]]:
     try:
         browser, accounts = signing.loads(
             request.COOKIES.get(cookies.add_secure_prefix(COOKIE_NAME), ""),
-            salt=SALT,
+            salt=KNOWN_BROWSER_SALT,
             max_age=MAX_AGE_SECONDS,
         )
     except signing.BadSignature:
@@ -72,7 +72,7 @@ def set_browser_cookie(request: HttpRequest, response: HttpResponseBase, user: U
     ]
     response.set_cookie(
         cookies.add_secure_prefix(COOKIE_NAME),
-        signing.dumps([browser or secrets.token_urlsafe(12), accounts], salt=SALT),
+        signing.dumps([browser or secrets.token_urlsafe(12), accounts], salt=KNOWN_BROWSER_SALT),
         max_age=MAX_AGE_SECONDS,
         path="/compte/",
         **cookies.get_secure_options(),

@@ -57,7 +57,7 @@ USER_ADMIN_PATHS = ("/admin/users/", "/admin/groups/", "/admin/bulk/people/user/
 PREFERENCES_PATH = "/admin/account/"
 
 #: The paths at which a signed-in user enters a password or code again. Attempts are limited per session.
-REAUTHENTICATION_PATHS = re.compile(
+REAUTHENTICATION_PATHS_PATTERN = re.compile(
     r"/compte/((second-facteur/(webauthn/)?)?reauthenticate|password/(change|set))/"
 )
 #: The maximum size in characters, headers included, of a form stored in the session during reauthentication.
@@ -128,7 +128,7 @@ class SessionAgeMiddleware:
         if (
             request.method == "GET"
             or not request.user.is_authenticated
-            or not REAUTHENTICATION_PATHS.match(request.path)
+            or not REAUTHENTICATION_PATHS_PATTERN.match(request.path)
         ):
             return None
         records = get_authentication_records(request, request.user)

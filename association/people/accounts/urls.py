@@ -6,22 +6,22 @@ from association.people.accounts import recovery_codes
 from association.people.accounts.psc import views as psc
 from association.people.accounts.views import (
     AcceptInvitationView,
+    ActiveSessionsView,
     AddAuthenticatorAppView,
     AddPasskeyView,
-    EmailView,
+    EmailAddressesView,
     FirstAdministratorView,
     PasswordResetView,
     RemoveAuthenticatorAppView,
     RemovePasskeyView,
     SecondFactorRequiredView,
-    SessionsView,
 )
 
 RECOVERY_CODES_PATH = "second-facteur/recovery-codes/"
 PASSKEYS_PATH = "second-facteur/webauthn/keys/"
 
 urlpatterns = [
-    path("email/", EmailView.as_view(), name="account_email"),
+    path("email/", EmailAddressesView.as_view(), name="account_email"),
     path("password/reset/", PasswordResetView.as_view(), name="account_reset_password"),
     path("second-facteur/requis/", SecondFactorRequiredView.as_view(), name="second_factor_required"),
     path("second-facteur/totp/activate/", AddAuthenticatorAppView.as_view(), name="mfa_activate_totp"),
@@ -33,7 +33,7 @@ urlpatterns = [
     path(f"{RECOVERY_CODES_PATH}download/", recovery_codes.download, name="mfa_download_recovery_codes"),
     path("invitation/<str:key>/", AcceptInvitationView.as_view(), name="accept_invitation"),
     path("premier/<str:key>/", FirstAdministratorView.as_view(), name="first_administrator"),
-    path("sessions/", SessionsView.as_view(), name="usersessions_list"),
+    path("sessions/", ActiveSessionsView.as_view(), name="usersessions_list"),
     path("oidc/<slug:provider_id>/login/", psc.login, name="openid_connect_login"),
     path("oidc/<slug:provider_id>/login/callback/", psc.callback, name="openid_connect_callback"),
 ]

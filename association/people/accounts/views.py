@@ -46,7 +46,7 @@ class PasswordResetView(AllauthPasswordResetView):
         return reverse("account_reset_password_done")
 
 
-class EmailView(AllauthEmailView):
+class EmailAddressesView(AllauthEmailView):
     """The view for an account's addresses, which locks the account during each change.
 
     Without the lock, removing an address while it is being made primary could leave the account with none.
@@ -76,7 +76,7 @@ class SecondFactorRequiredView(LoginRequiredMixin, TemplateView):
     template_name = "account/second_factor_required.html"
 
 
-class SessionsView(LoginRequiredMixin, TemplateView):
+class ActiveSessionsView(LoginRequiredMixin, TemplateView):
     """The list of an account's active sessions. Ending one requires reauthentication (ASVS 7.5.2)."""
 
     template_name = "usersessions/usersession_list.html"

@@ -171,7 +171,7 @@ class RequestDeclarationView(PermissionCheckedMixin, View):
         return redirect("declarations")
 
 
-class ReasonForm(forms.Form):
+class AccessReasonForm(forms.Form):
     reason = forms.CharField(
         label="Motif de la consultation",
         max_length=200,
@@ -184,7 +184,7 @@ class ReadDeclarationView(DeclarationViewMixin, SingleObjectMixin, FormView):
 
     permission_required = "read"
     queryset = InterestDeclaration.objects.select_related("person").prefetch_related("links")
-    form_class = ReasonForm
+    form_class = AccessReasonForm
     template_name = "backoffice/declarations/read.html"
     page_title = "Consulter une déclaration d’intérêts"
 

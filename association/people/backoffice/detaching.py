@@ -7,7 +7,7 @@ from association.people.backoffice.actions import PersonActionView
 from association.people.services import account_detaching, staff
 
 
-class DetachForm(forms.Form):
+class DetachAccountForm(forms.Form):
     keep = forms.ModelMultipleChoiceField(
         label="Adresses à garder",
         queryset=None,
@@ -32,7 +32,7 @@ class DetachAccountView(ReauthenticationRequiredMixin, PersonActionView):
     slug, label, icon = "detacher-le-compte", "Détacher ce compte", "cross"
     permission_required = "merge"
     is_destructive = True
-    form_class = DetachForm
+    form_class = DetachAccountForm
     service, service_argument = staticmethod(account_detaching.detach_account), "person"
     success_message = "le compte est détaché."
 

@@ -16,7 +16,7 @@ from association.people.models import (
 from cms.backoffice.filters import AsOfDateFilterSet, RelatedRecordsFilter
 from cms.core.dated import active_on_q, today
 
-CHECKBOXES = forms.CheckboxSelectMultiple
+CHECKBOXES_WIDGET = forms.CheckboxSelectMultiple
 PERSON_PROFESSIONS = Person.professions.through.objects.all()
 
 
@@ -45,7 +45,10 @@ class PersonFilterSet(AsOfDateFilterSet):
         label="Famille de spécialités", choices=Specialty.Family, method="filter_family", empty_label="Toutes"
     )
     department = django_filters.MultipleChoiceFilter(
-        label="Département", choices=get_department_choices, method="filter_department", widget=CHECKBOXES
+        label="Département",
+        choices=get_department_choices,
+        method="filter_department",
+        widget=CHECKBOXES_WIDGET,
     )
     account = django_filters.ChoiceFilter(
         label="Compte",

@@ -12,7 +12,7 @@ from association.people.services.duplicates import find_similar_person_ids
 from association.people.services.new_people import create_person
 from cms.core.cleaners import INVALID_NAME_MESSAGE, is_invalid_name, normalize_line
 
-SOURCE = "Saisie par l’équipe"
+STAFF_ENTRY_SOURCE = "Saisie par l’équipe"
 #: If more workplaces than this match, the user is asked for more search words.
 MAX_WORKPLACE_CHOICES = 8
 ANSWER_REQUIRED_MESSAGE = "Répondez, puis enregistrez de nouveau."
@@ -113,4 +113,4 @@ class NewPersonForm(forms.Form):
         if data["known"]:
             return data["known"]
         field_names = ("title", "last_name", "first_name", "profession", "email", "organisation")
-        return create_person(source=SOURCE, **{name: data[name] for name in field_names})
+        return create_person(source=STAFF_ENTRY_SOURCE, **{name: data[name] for name in field_names})

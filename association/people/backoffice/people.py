@@ -47,7 +47,7 @@ DOUBTFUL_ACCOUNT_MESSAGE = (
 
 MAX_MESSAGES_SHOWN = 10
 
-TRANSITIONS = (
+PERSON_ACTION_VIEWS = (
     actions.ConfirmIdentityView,
     actions.BeginAffiliationView,
     actions.ChangeAffiliationView,
@@ -73,7 +73,7 @@ class RegisterHelpPanel(HelpPanel):
             return self.request.user.has_perm("people.view_rppsentry")
 
 
-PANELS = [
+PERSON_FORM_PANELS = [
     RegisterHelpPanel(template="backoffice/register/help.html"),
     MultiFieldPanel(
         [
@@ -347,8 +347,8 @@ class PersonViewSet(RecordViewSet):
     filterset_class = PersonFilterSet
     search_fields = ("search_text", EMAIL_SEARCH_FIELD)
     ordering = ("search_text", "pk")
-    transitions = TRANSITIONS
-    panels = PANELS
+    transitions = PERSON_ACTION_VIEWS
+    panels = PERSON_FORM_PANELS
     list_display = [
         "__str__",
         Column("professions", label="Profession", accessor=format_professions, classname="bo-wide"),

@@ -36,7 +36,7 @@ def format_professional_count(number: int) -> str:
     return format_large_count(number, "professionnel", "professionnels")
 
 
-class UploadForm(forms.Form):
+class RppsFileUploadForm(forms.Form):
     file = forms.FileField(
         label="Fichier « Personne activité »",
         help_text="PS_LibreAcces_Personne_activite_….txt, ou l’archive .zip qui le contient.",
@@ -76,13 +76,13 @@ class RppsFileView(BaseRppsView):
     def get_context_data(self, **kwargs):
         loads = list(RppsLoad.objects.select_related("created_by")[:5])
         return super().get_context_data(**kwargs) | {
-            "form": kwargs.get("form") or UploadForm(),
+            "form": kwargs.get("form") or RppsFileUploadForm(),
             "loads": loads,
             "running": any(load.is_running for load in loads),
         }
 
     def post(self, request, *args, **kwargs):
-        form = UploadForm(request.POST, request.FILES)
+        form = RppsFileUploadForm(request.POST, request.FILES)
         if form.is_valid():
             try:
                 load = rpps_loads.store_upload(file=form.cleaned_data["file"], user=request.user)

@@ -1,7 +1,7 @@
 """The registry of sections that other apps add to a person's detail page.
 
 Example:
-    @sections.register
+    @sections.register_section
     def representations(person, user):
         return Listing("Représente", [...], rows)
 """
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 _sections = []
 
 
-def register(section: Callable) -> Callable:
+def register_section(section: Callable) -> Callable:
     """Register a function of (person, user) that returns a section, or None if it has nothing to show."""
     _sections.append(section)
     return section

@@ -52,7 +52,7 @@ def make_confirmation_field(label: str) -> forms.BooleanField:
     return forms.BooleanField(label=label, required=False, widget=forms.HiddenInput)
 
 
-class DesignateView(ActionView):
+class BaseStartTermView(ActionView):
     """The base view that gives somebody a role from a date.
 
     The query string can pre-fill the person and the organisation, group or seat.
@@ -89,7 +89,7 @@ class UnfinishedTermActionView(TermActionView):
         return not has_ended(row)
 
 
-class ReplaceView(UnfinishedTermActionView):
+class BaseReplaceTermView(UnfinishedTermActionView):
     slug, icon = "remplacer", "resubmit"
     is_primary = True
 
@@ -105,7 +105,7 @@ class ReplaceView(UnfinishedTermActionView):
         return self.call_service(self.terms.replace, data)
 
 
-class EndView(UnfinishedTermActionView):
+class BaseEndTermView(UnfinishedTermActionView):
     slug, label, icon = "terminer", "Terminer", "cross"
     is_destructive = True
     success_message = "la fin est enregistrée."
@@ -114,7 +114,7 @@ class EndView(UnfinishedTermActionView):
         return self.call_service(self.terms.end, data)
 
 
-class CorrectView(TermActionView):
+class BaseCorrectTermView(TermActionView):
     """The base view that corrects a data entry error in a term.
 
     Attributes:

@@ -69,7 +69,7 @@ def declaration_panel(request: HttpRequest) -> EspacePanel | None:
     )
 
 
-class DeclarationsView(PersonalAreaMixin, TemplateView):
+class DeclarationListView(PersonalAreaMixin, TemplateView):
     title = "Mes liens d’intérêts"
     template_name = "espace/declarations.html"
     needs_person = True
@@ -86,7 +86,7 @@ class DeclarationsView(PersonalAreaMixin, TemplateView):
         }
 
 
-class DeclarationView(PersonalAreaMixin, TemplateView):
+class DeclarationDetailView(PersonalAreaMixin, TemplateView):
     """The detail page of one of the user's own declarations, with its access log."""
 
     title = "Ma déclaration d’intérêts"
@@ -101,7 +101,7 @@ class DeclarationView(PersonalAreaMixin, TemplateView):
         }
 
 
-class DeclareView(PersonalAreaMixin, TemplateView):
+class DeclareInterestsView(PersonalAreaMixin, TemplateView):
     """The form for a new declaration, pre-filled with the links of the latest one."""
 
     title = "Déclarer mes liens d’intérêts"

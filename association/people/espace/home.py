@@ -6,7 +6,7 @@ from association.people.espace import registry
 from association.people.espace.pages import PersonalAreaMixin
 
 
-class HomeView(PersonalAreaMixin, TemplateView):
+class MemberAreaHomeView(PersonalAreaMixin, TemplateView):
     title = "Mon espace"
     template_name = "espace/home.html"
 

@@ -11,7 +11,7 @@ from association.people.accounts import second_factors
 from association.people.espace.pages import PersonalAreaMixin
 
 
-class SecurityView(PersonalAreaMixin, TemplateView):
+class AccountSecurityView(PersonalAreaMixin, TemplateView):
     title = "Sécurité"
     template_name = "espace/security.html"
 

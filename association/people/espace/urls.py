@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 from django.urls import path
 
 from association.people.espace import consents, declarations, profile, public_profile
-from association.people.espace.home import HomeView
-from association.people.espace.security import SecurityView
+from association.people.espace.home import MemberAreaHomeView
+from association.people.espace.security import AccountSecurityView
 from association.people.services import email_verification, emails
 
 if TYPE_CHECKING:
@@ -33,7 +33,7 @@ resend_verification_view = profile.EmailActionView.as_view(
 )
 
 urlpatterns = [
-    path("", HomeView.as_view(), name="espace_home"),
+    path("", MemberAreaHomeView.as_view(), name="espace_home"),
     path("profil/", profile.ProfileView.as_view(), name="espace_profile"),
     path("profil/modifier/", profile.EditProfileView.as_view(), name="espace_profile_edit"),
     path("profil/confirmer/", profile.ConfirmProfileView.as_view(), name="espace_profile_confirm"),
@@ -56,9 +56,9 @@ urlpatterns = [
         "profil/exercice/<int:pk>/fin/", profile.EndAffiliationView.as_view(), name="espace_affiliation_end"
     ),
     path("consentements/", consents.ConsentsView.as_view(), name="espace_consents"),
-    path("interets/", declarations.DeclarationsView.as_view(), name="espace_declarations"),
-    path("interets/declarer/", declarations.DeclareView.as_view(), name="espace_declare"),
-    path("interets/<int:pk>/", declarations.DeclarationView.as_view(), name="espace_declaration"),
+    path("interets/", declarations.DeclarationListView.as_view(), name="espace_declarations"),
+    path("interets/declarer/", declarations.DeclareInterestsView.as_view(), name="espace_declare"),
+    path("interets/<int:pk>/", declarations.DeclarationDetailView.as_view(), name="espace_declaration"),
     path("fiche-publique/", public_profile.PublicProfileView.as_view(), name="espace_public_profile"),
-    path("securite/", SecurityView.as_view(), name="espace_security"),
+    path("securite/", AccountSecurityView.as_view(), name="espace_security"),
 ]

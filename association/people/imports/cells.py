@@ -4,7 +4,7 @@ import re
 
 from cms.imports.widgets import CellWidget
 
-PERSON_REFERENCE = re.compile(r"P0*([1-9]\d{0,9})(?:\s*[–-].*)?", re.IGNORECASE)
+PERSON_REFERENCE_PATTERN = re.compile(r"P0*([1-9]\d{0,9})(?:\s*[–-].*)?", re.IGNORECASE)
 
 
 class PersonReference(CellWidget):
@@ -18,7 +18,7 @@ class PersonReference(CellWidget):
     def clean(self, value, row=None, **kwargs):
         if not value:
             return None
-        if not (match := PERSON_REFERENCE.fullmatch(value)):
+        if not (match := PERSON_REFERENCE_PATTERN.fullmatch(value)):
             raise ValueError(f"{self.subject_label} s’écrit P suivi du numéro : P00012.")
         return int(match[1])
 

@@ -14,7 +14,7 @@ from association.organisations.imports.widgets import (
 from association.people.imports.cells import PersonReference
 from association.people.models import Affiliation, Person, Profession, Specialty
 from association.people.rules.rpps import clean_rpps
-from cms.core.cleaners import WRAPPED_EMAIL, clean_email, clean_phone
+from cms.core.cleaners import WRAPPED_EMAIL_PATTERN, clean_email, clean_phone
 from cms.imports.columns import Column
 from cms.imports.widgets import (
     CellWidget,
@@ -44,7 +44,7 @@ class EmailListWidget(CellWidget):
     """A widget for a list of e-mail addresses, the preferred one first."""
 
     def clean(self, value, row=None, **kwargs):
-        text = WRAPPED_EMAIL.sub(r"\1", value)
+        text = WRAPPED_EMAIL_PATTERN.sub(r"\1", value)
         text = re.sub(r"(@[\w.-]+)\s*\|+", r"\1 ", text)  # Elsewhere, "|" is a valid character of an address.
         addresses = [
             clean_email(address).lower() for address in re.split(r"[\s;,]+(?:/\s)?", text) if address

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from association.organisations.imports.organisation_matching import OrganisationMatcher
 from association.people.models import Affiliation, Person, PersonEmail
-from association.people.rules.names import TITLE, make_person_name_key
+from association.people.rules.names import TITLE_PATTERN, make_person_name_key
 from association.people.services.account_linking import is_rpps_trusted
 from cms.core.dated import active_on_q
 
@@ -184,4 +184,4 @@ def _get_full_name(cells: dict) -> str:
 
 
 def _get_name_key(cells: dict) -> str:
-    return make_person_name_key(TITLE.sub("", _get_full_name(cells)), "")
+    return make_person_name_key(TITLE_PATTERN.sub("", _get_full_name(cells)), "")

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from association.merging.rules import edit_distance, is_near_match
 
 #: Name particles, ignored so that "de Lavaur" matches "Lavaur".
-PARTICLES = frozenset(["d", "da", "de", "del", "des", "di", "du", "el", "la", "le", "les", "van", "von"])
+NAME_PARTICLES = frozenset(["d", "da", "de", "del", "des", "di", "du", "el", "la", "le", "les", "van", "von"])
 
 #: Limits on the part of a name that is compared: anybody can sign up with a name crafted to be slow.
 MAX_NAME_WORDS, MAX_WORD_LENGTH = 8, 30
@@ -17,7 +17,7 @@ MIN_DUPLICATE_SCORE = 50
 
 #: The points for each reason. The same name and organisation make a likely pair; the same name and e-mail
 #: address make an almost certain one.
-WEIGHTS = {
+POINTS_BY_REASON = {
     "same_name": 60,
     "near_name": 48,
     "initial_name": 40,
@@ -27,7 +27,7 @@ WEIGHTS = {
     "two_accounts": -25,
 }
 
-REASONS = {
+REASON_LABELS = {
     "same_name": "même nom",
     "near_name": "noms à une ou deux lettres près",
     "initial_name": "même nom, prénom abrégé",
@@ -73,12 +73,12 @@ def score_person_similarity(first: PersonFeatures, second: PersonFeatures) -> tu
         reasons.append("same_organisation")
     if first.user and second.user and first.user != second.user:
         reasons.append("two_accounts")
-    score = max(0, min(100, sum(WEIGHTS[reason] for reason in reasons)))
-    return score, tuple(sorted(reasons, key=lambda reason: -WEIGHTS[reason]))
+    score = max(0, min(100, sum(POINTS_BY_REASON[reason] for reason in reasons)))
+    return score, tuple(sorted(reasons, key=lambda reason: -POINTS_BY_REASON[reason]))
 
 
 def compare_name_keys(first: str, second: str) -> str | None:
-    """Return the REASONS code that describes how two name keys match, or None if they do not."""
+    """Return the REASON_LABELS code that describes how two name keys match, or None if they do not."""
     if first == second:
         return "same_name" if first else None
     first_words, second_words = get_significant_name_words(first), get_significant_name_words(second)
@@ -92,7 +92,9 @@ def compare_name_keys(first: str, second: str) -> str | None:
 
 
 def get_significant_name_words(name_key: str) -> list[str]:
-    return [word[:MAX_WORD_LENGTH] for word in name_key.split() if word not in PARTICLES][:MAX_NAME_WORDS]
+    return [word[:MAX_WORD_LENGTH] for word in name_key.split() if word not in NAME_PARTICLES][
+        :MAX_NAME_WORDS
+    ]
 
 
 def has_same_characters(first_words: list[str], second_words: list[str]) -> bool:
@@ -111,7 +113,7 @@ def compare_word_by_word(shorter: list[str], longer: list[str]) -> str | None:
     """Match each word of the shorter name with an equal, similar or abbreviated word of the longer one.
 
     Returns:
-        A REASONS code, or None if the names do not match.
+        A REASON_LABELS code, or None if the names do not match.
     """
     unmatched, equal = list(longer), []
     for word in shorter:

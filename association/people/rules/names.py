@@ -5,7 +5,9 @@ from typing import Protocol
 
 from association.records.names import normalize_for_search, normalize_with_homoglyphs
 
-TITLE = re.compile(r"(dr|pr|mme|mlle|mr?|docteure?|professeure?|madame|monsieur)\b\.?\s+", re.IGNORECASE)
+TITLE_PATTERN = re.compile(
+    r"(dr|pr|mme|mlle|mr?|docteure?|professeure?|madame|monsieur)\b\.?\s+", re.IGNORECASE
+)
 
 
 class HasName(Protocol):
@@ -31,7 +33,7 @@ def is_lookalike_name(first: HasName, second: HasName) -> bool:
 
 def _get_sorted_characters(person: HasName) -> list[str]:
     words = normalize_with_homoglyphs(f"{person.last_name} {person.first_name}").split()
-    return sorted("".join(word for word in words if not TITLE.match(f"{word} ")))
+    return sorted("".join(word for word in words if not TITLE_PATTERN.match(f"{word} ")))
 
 
 def split_full_name(name: str) -> tuple[str, str, str]:
@@ -39,7 +41,7 @@ def split_full_name(name: str) -> tuple[str, str, str]:
 
     The upper-case words form the last name. If case does not separate the two, all words are the last name.
     """
-    title = TITLE.match(name)
+    title = TITLE_PATTERN.match(name)
     words = name[title.end() :].split() if title else name.split()
     last = [word for word in words if word.isupper() and len(word.strip(".")) > 1]
     first = [word for word in words if word not in last]

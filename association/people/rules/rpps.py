@@ -4,7 +4,7 @@ import re
 
 from stdnum import luhn
 
-SEPARATORS = re.compile(r"[\s.\u2010-\u2013-]+")
+SEPARATORS_PATTERN = re.compile(r"[\s.\u2010-\u2013-]+")
 
 
 def clean_rpps(value: str | None) -> str | None:
@@ -16,7 +16,7 @@ def clean_rpps(value: str | None) -> str | None:
     Raises:
         ValueError: The number is invalid. The message is in French.
     """
-    number = SEPARATORS.sub("", value or "")
+    number = SEPARATORS_PATTERN.sub("", value or "")
     if not number:
         return None
     if len(number) == 12 and number.startswith("8"):

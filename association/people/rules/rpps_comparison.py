@@ -7,18 +7,24 @@ from typing import Any
 from association.records.names import normalize_for_search
 
 #: Maps the register's titles, folded, to Person.Title values.
-TITLES = {"docteur": "dr", "professeur": "pr", "madame": "mme", "mademoiselle": "mme", "monsieur": "m"}
-WORD = re.compile(r"[^\W\d_]+")
+TITLE_BY_RPPS_LABEL = {
+    "docteur": "dr",
+    "professeur": "pr",
+    "madame": "mme",
+    "mademoiselle": "mme",
+    "monsieur": "m",
+}
+WORD_PATTERN = re.compile(r"[^\W\d_]+")
 
 
 def get_title_code(label: str) -> str:
     """Return the Person.Title value for a title from the register, or "" if it has none."""
-    return TITLES.get(normalize_for_search(label), "")
+    return TITLE_BY_RPPS_LABEL.get(normalize_for_search(label), "")
 
 
 def capitalize_name(name: str) -> str:
     """Convert an upper-case name such as "LE GOFF" to "Le Goff". Missing accents are not restored."""
-    return WORD.sub(lambda word: word[0].capitalize(), name) if name.isupper() else name
+    return WORD_PATTERN.sub(lambda word: word[0].capitalize(), name) if name.isupper() else name
 
 
 def get_register_differences(

@@ -12,11 +12,11 @@ from dataclasses import dataclass
 from association.organisations.rules.places import get_postcode_department
 from association.people.rules.rpps import clean_rpps
 
-SEPARATOR = "|"
+COLUMN_SEPARATOR = "|"
 #: The identifier type of RPPS numbers. Type 0 was the former ADELI register.
 RPPS_TYPE = "8"
 
-COLUMNS = {
+COLUMN_HEADINGS = {
     "type": "Type d'identifiant PP",
     "number": "Identifiant PP",
     "practice_title": "Libellé civilité d'exercice",
@@ -50,16 +50,16 @@ class MissingColumns(ValueError):
 
 
 def get_column_positions(header: str) -> dict[str, int]:
-    """Return the column index of each key of COLUMNS, given the first line of the file.
+    """Return the column index of each key of COLUMN_HEADINGS, given the first line of the file.
 
     Raises:
         MissingColumns: A column is not in the header.
     """
-    names = [_normalize_heading(name) for name in header.rstrip("\r\n").split(SEPARATOR)]
-    missing = [name for name in COLUMNS.values() if _normalize_heading(name) not in names]
+    names = [_normalize_heading(name) for name in header.rstrip("\r\n").split(COLUMN_SEPARATOR)]
+    missing = [name for name in COLUMN_HEADINGS.values() if _normalize_heading(name) not in names]
     if missing:
         raise MissingColumns(missing)
-    return {key: names.index(_normalize_heading(heading)) for key, heading in COLUMNS.items()}
+    return {key: names.index(_normalize_heading(heading)) for key, heading in COLUMN_HEADINGS.items()}
 
 
 def _normalize_heading(name: str) -> str:
@@ -67,7 +67,7 @@ def _normalize_heading(name: str) -> str:
 
 
 @dataclass(frozen=True)
-class Activity:
+class RppsActivity:
     """One line of the file: a person, one of their skills and one of their workplaces."""
 
     number: str
@@ -86,7 +86,7 @@ def get_workplace_department(cells: Mapping[str, str]) -> str:
 
 def parse_activity_line(
     line: str, column_positions: Mapping[str, int], departments: Collection[str]
-) -> Activity | None:
+) -> RppsActivity | None:
     """Parse a line. Return None if it is outside `departments` or its identifier is not of the RPPS type.
 
     Args:
@@ -95,7 +95,7 @@ def parse_activity_line(
     Raises:
         ValueError: The line is too short, has no last name, or has a missing or invalid number.
     """
-    parts = line.rstrip("\r\n").split(SEPARATOR)
+    parts = line.rstrip("\r\n").split(COLUMN_SEPARATOR)
     try:
         cells = {name: parts[index].strip() for name, index in column_positions.items()}
     except IndexError:
@@ -105,7 +105,7 @@ def parse_activity_line(
     number = clean_rpps(cells["number"])
     if number is None or not cells["last_name"]:
         raise ValueError("Cette ligne n’a pas de numéro ou pas de nom.")
-    return Activity(
+    return RppsActivity(
         number,
         (cells["practice_title"] or cells["title"])[:20],
         cells["last_name"][:80],
@@ -124,7 +124,9 @@ def parse_activity_line(
     )
 
 
-def merge_activities(activities: Sequence[Activity]) -> tuple[Activity, list[str], list[dict[str, str]]]:
+def merge_activities(
+    activities: Sequence[RppsActivity],
+) -> tuple[RppsActivity, list[str], list[dict[str, str]]]:
     """Merge one professional's lines into (first activity, distinct skills, distinct workplaces)."""
     skills = dict.fromkeys(activity.skill for activity in activities if activity.skill)
     workplaces = {}

@@ -20,7 +20,7 @@ from cms.mail.services import queue_email
 from cms.reminders import get_due_reminder
 
 LINK_FIELDS = ("company", "nature", "subject", "start_on", "end_on", "amount_band")
-REMINDERS = {"before": -EXPIRY_NOTICE_PERIOD, "on": timedelta(0)}
+REMINDER_OFFSETS = {"before": -EXPIRY_NOTICE_PERIOD, "on": timedelta(0)}
 
 
 @transaction.atomic
@@ -157,7 +157,7 @@ def send_declaration_reminders(on: date | None = None) -> None:
     for declaration in expiring.select_related("person").prefetch_related("person__emails"):
         person = declaration.person
         if person.preferred_email and declaration == get_latest_declaration(person, on):
-            reminder = get_due_reminder(REMINDERS, declaration.valid_until, on)
+            reminder = get_due_reminder(REMINDER_OFFSETS, declaration.valid_until, on)
             queue_email(
                 kind="people.declaration_reminder",
                 to=person.preferred_email,

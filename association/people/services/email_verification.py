@@ -20,7 +20,7 @@ from cms.mail.services import queue_email
 from cms.security.keys import make_stable_hash
 
 VERIFICATION_EMAIL_KIND = "people.prove_address"
-SALT = "people.address"
+EMAIL_VERIFICATION_SALT = "people.address"
 VERIFIED_AUDIT_ACTION = "people.prove_email"
 VERIFICATION_LINK_MAX_AGE = timedelta(days=3)
 #: The limit on verification e-mails for one person in 24 hours, since they go to unverified addresses.
@@ -71,7 +71,7 @@ class EmailVerificationLink(PersonalLink):
     """The link that verifies an e-mail address. It becomes invalid if staff edit the address."""
 
     target: PersonEmail
-    purpose = SALT
+    purpose = EMAIL_VERIFICATION_SALT
     url_name = "espace_email_prove"
     max_age = VERIFICATION_LINK_MAX_AGE
 
@@ -132,7 +132,7 @@ def get_all_verified_addresses(user: User) -> set[str]:
 
 def _hash_verified_address(user: User, address: str) -> str:
     """Return the hash that the audit log stores for a verified address, since staff can edit its row."""
-    return make_stable_hash(SALT, f"{user.pk} {address}")
+    return make_stable_hash(EMAIL_VERIFICATION_SALT, f"{user.pk} {address}")
 
 
 def get_sign_in_addresses(user: User) -> set[str]:

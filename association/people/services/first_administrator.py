@@ -12,7 +12,7 @@ from association.people.accounts.passwords import check_staff_password
 from association.people.models import User
 from cms.core.errors import BusinessRuleError
 
-SALT = "first administrator"
+FIRST_ADMINISTRATOR_SALT = "first administrator"
 
 
 def has_superuser() -> bool:
@@ -21,13 +21,15 @@ def has_superuser() -> bool:
 
 def make_setup_url() -> str:
     """Return the absolute URL that creates the first account. It expires after PASSWORD_RESET_TIMEOUT."""
-    return settings.SITE_URL + reverse("first_administrator", args=[signing.dumps("", salt=SALT)])
+    return settings.SITE_URL + reverse(
+        "first_administrator", args=[signing.dumps("", salt=FIRST_ADMINISTRATOR_SALT)]
+    )
 
 
 def is_setup_key_valid(key: str) -> bool:
     """Return whether the key is correctly signed and unexpired, and no superuser exists yet."""
     try:
-        signing.loads(key, salt=SALT, max_age=settings.PASSWORD_RESET_TIMEOUT)
+        signing.loads(key, salt=FIRST_ADMINISTRATOR_SALT, max_age=settings.PASSWORD_RESET_TIMEOUT)
     except signing.BadSignature:
         return False
     return not has_superuser()

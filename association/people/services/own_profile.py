@@ -20,7 +20,7 @@ from cms.core.models import AuditEntry
 
 MAX_PROFILE_EDITS_PER_DAY = 20
 SELF_EDITABLE_FIELDS = ("title", "last_name", "first_name", "gender", "phone", "palliative_care")
-UNUSUAL_NAME_CHARACTER = re.compile(r"[^\w\s'’.-]|_")
+UNUSUAL_NAME_CHARACTER_PATTERN = re.compile(r"[^\w\s'’.-]|_")
 
 
 @transaction.atomic
@@ -100,7 +100,7 @@ def _get_comparable_names(person: Person) -> list[tuple[str, list[str]]]:
     Accents, case, hyphens and apostrophes are ignored, because anybody may correct them. Other symbols count.
     """
     return [
-        (normalize_for_search(name), UNUSUAL_NAME_CHARACTER.findall(name))
+        (normalize_for_search(name), UNUSUAL_NAME_CHARACTER_PATTERN.findall(name))
         for name in (person.last_name, person.first_name)
     ]
 

@@ -10,7 +10,7 @@ from cms.core.dated import active_on_q, today
 from cms.mail.models import Message
 from cms.mail.services import queue_email
 
-YEAR = timedelta(days=365)
+ONE_YEAR = timedelta(days=365)
 MESSAGE_KEY_PREFIX = "people.profile:"
 
 
@@ -22,7 +22,7 @@ def send_profile_reminders(on: date | None = None) -> int:
     creation) and the years elapsed since.
     """
     on = on or today()
-    since = on - YEAR
+    since = on - ONE_YEAR
     created_before = timezone.make_aware(datetime.combine(since + timedelta(days=1), time.min))
     current_affiliations = Affiliation.objects.filter(active_on_q(on), person=OuterRef("pk"))
     due = Person.objects.filter(
@@ -38,7 +38,7 @@ def send_profile_reminders(on: date | None = None) -> int:
         last_confirmed_on = person.profile_confirmed_on or timezone.localtime(person.created_at).date()
         key = (
             f"{MESSAGE_KEY_PREFIX}{person.pk}:{last_confirmed_on.isoformat()}:"
-            f"{(on - last_confirmed_on) // YEAR}"
+            f"{(on - last_confirmed_on) // ONE_YEAR}"
         )
         if key in existing_keys or not person.preferred_email:
             continue

@@ -24,7 +24,7 @@ from django.db import transaction
 
 from association.people.models import RppsEntry
 from association.people.rules.rpps_file import (
-    Activity,
+    RppsActivity,
     get_column_positions,
     merge_activities,
     parse_activity_line,
@@ -43,7 +43,7 @@ MAX_LINE_BYTES = 100_000
 #: The real file unzips to about three gigabytes.
 MAX_UNZIPPED_BYTES = 8 * 1024**3
 PROGRESS_INTERVAL_LINES = 20_000
-FILE_NAME_DATE = re.compile(r"(20\d\d)(\d\d)(\d\d)")
+FILE_NAME_DATE_PATTERN = re.compile(r"(20\d\d)(\d\d)(\d\d)")
 
 
 @dataclass
@@ -99,7 +99,7 @@ def load_rpps(
 
 def get_file_date(name: str) -> date:
     """Return the date in a file name such as PS_LibreAcces_…_202610080904.txt, or else today."""
-    for match in FILE_NAME_DATE.finditer(name):
+    for match in FILE_NAME_DATE_PATTERN.finditer(name):
         try:
             return date(*map(int, match.groups()))
         except ValueError:
@@ -216,7 +216,7 @@ def _replace_entries(staging_db: sqlite3.Connection, file_date: date, counts: Rp
     cursor = staging_db.execute("SELECT number, activity FROM activities ORDER BY number, line")
     for _, rows in groupby(cursor, key=lambda row: row[0]):
         activities = [
-            Activity(**json.loads(text)) for _, text in islice(rows, MAX_ACTIVITIES_PER_PROFESSIONAL)
+            RppsActivity(**json.loads(text)) for _, text in islice(rows, MAX_ACTIVITIES_PER_PROFESSIONAL)
         ]
         entries.append(_build_entry(activities, file_date))
         buffered_activities += len(activities)
@@ -231,7 +231,7 @@ def _replace_entries(staging_db: sqlite3.Connection, file_date: date, counts: Rp
         )
 
 
-def _build_entry(activities: list[Activity], file_date: date) -> RppsEntry:
+def _build_entry(activities: list[RppsActivity], file_date: date) -> RppsEntry:
     first, skills, workplaces = merge_activities(activities)
     return RppsEntry(
         number=first.number,

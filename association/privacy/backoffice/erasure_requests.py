@@ -190,7 +190,7 @@ class ErasureDecisionView(TransitionView):
         return get_requester_name(self.object)
 
 
-class EraseForm(forms.Form):
+class ErasePersonForm(forms.Form):
     confirmation = forms.CharField(
         label=f"Saisissez {CONFIRMATION_WORD} pour confirmer",
         widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "characters"}),
@@ -202,9 +202,9 @@ class EraseForm(forms.Form):
         return CONFIRMATION_WORD
 
 
-class EraseView(ReauthenticationRequiredMixin, ErasureDecisionView):
+class ErasePersonView(ReauthenticationRequiredMixin, ErasureDecisionView):
     slug, label, icon, is_primary = "effacer", "Effacer les données de la personne", "bin", True
-    form_class = EraseForm
+    form_class = ErasePersonForm
     success_message = "les données sont effacées."
 
     def get_consequences(self):
@@ -283,15 +283,15 @@ class ClearHistoriesView(ReauthenticationRequiredMixin, ErasureDecisionView):
         return self.object
 
 
-class RefuseForm(forms.Form):
+class RefuseErasureForm(forms.Form):
     reason = forms.CharField(
         label="Motif", widget=forms.Textarea(attrs={"rows": 4}), help_text="Il sera communiqué à la personne."
     )
 
 
-class RefuseView(ErasureDecisionView):
+class RefuseErasureView(ErasureDecisionView):
     slug, label, icon = "refuser", "Refuser", "cross"
-    form_class = RefuseForm
+    form_class = RefuseErasureForm
     success_message = "le refus est enregistré."
 
     def get_consequences(self):
@@ -357,7 +357,7 @@ class RequestViewSet(RecordViewSet):
     exclude_form_fields = ["id"]
     index_view_class = RequestIndexView
     inspect_view_class = RequestInspectView
-    transitions = (EraseView, RefuseView, ClearHistoriesView)
+    transitions = (ErasePersonView, RefuseErasureView, ClearHistoriesView)
     select_related = ("person", "user", "decided_by")
     list_filter = ["state"]
     search_fields = ("person__last_name", "person__first_name", "user__email")

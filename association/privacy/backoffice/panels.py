@@ -38,7 +38,7 @@ def pending_erasures_panel(user: User) -> dashboard.DashboardPanel:
     )
 
 
-@sections.register
+@sections.register_section
 def erasure_requests_section(person: Person, user: User) -> TableSection | None:
     if not user.has_perm("privacy.view_erasurerequest"):
         return None

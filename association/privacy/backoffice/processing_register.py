@@ -24,7 +24,7 @@ PRINTED_FIELDS = (
     "retention",
     "security",
 )
-PANELS = [
+PROCESSING_ACTIVITY_PANELS = [
     MultiFieldPanel(
         [FieldPanel("name"), FieldPanel("purposes"), FieldPanel("legal_basis")], heading="Traitement"
     ),
@@ -63,7 +63,7 @@ class ProcessingViewSet(RecordViewSet):
     menu_label = "Registre des traitements"
     add_label = "Ajouter un traitement"
     index_view_class = RegisterIndexView
-    panels = PANELS
+    panels = PROCESSING_ACTIVITY_PANELS
     search_fields = ("name", "purposes", "data_categories")
     list_filter = ["legal_basis", "in_use"]
     list_display = [

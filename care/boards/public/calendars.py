@@ -53,7 +53,7 @@ def _get_calendar_scope(kind: str, slug: str) -> tuple[str, BoardQuerySet, timed
 
 @require_safe
 @cacheable()
-def calendar(request: HttpRequest, kind: str, slug: str) -> HttpResponse:
+def serve_calendar(request: HttpRequest, kind: str, slug: str) -> HttpResponse:
     if request.GET and "seance" not in request.GET:
         # A full calendar is slow to generate, so it has a single URL that the page cache can serve.
         return redirect(request.path)

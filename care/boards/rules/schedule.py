@@ -10,14 +10,14 @@ from datetime import date, time, timedelta
 
 from cms.core.french import format_list
 
-WEEKDAYS = ("lundi", "mardi", "mercredi", "jeudi", "vendredi", "samedi", "dimanche")
-MONTHS = (
+WEEKDAY_NAMES = ("lundi", "mardi", "mercredi", "jeudi", "vendredi", "samedi", "dimanche")
+MONTH_NAMES = (
     "janvier", "février", "mars", "avril", "mai", "juin",
     "juillet", "août", "septembre", "octobre", "novembre", "décembre",
 )  # fmt: skip
 LAST_IN_MONTH = -1
 MAX_SCHEDULE_LENGTH = 300
-RANKS = {
+WEEK_RANK_BY_WORD = {
     "premier": 1,
     "deuxieme": 2,
     "second": 2,
@@ -33,7 +33,7 @@ IGNORED_WORDS = {
     "les", "mois", "semaine", "semaines", "tous", "toutes", "d", "partir", "sem",
 }  # fmt: skip
 TIME_PATTERN = re.compile(r"\b(\d{1,2})\s*(?:heures?|h|:)(?:\s*(\d{2}))?(?![a-z\d])")
-WEEKDAY_PATTERN = f"(?:{'|'.join(WEEKDAYS)})"
+WEEKDAY_PATTERN = f"(?:{'|'.join(WEEKDAY_NAMES)})"
 START_DATE_PREFIX = "a partir du|a compter du|des le|depuis le"
 #: Matches a start or end date: « à partir du 1/9/2027 », « jusqu’au 31 août 2027 ».
 DATE_BOUND_PATTERN = re.compile(
@@ -45,7 +45,7 @@ FORTNIGHTLY_PATTERN = re.compile(
     r"|tous les (?:14|15|quatorze|quinze) jours|toutes les (?:deux|2) semaines|(?:par|chaque) quinzaine)\b"
 )
 FORTNIGHTLY_EXAMPLE = "« un jeudi sur deux, 17 h, à partir du 07/01/2027 »"
-EXAMPLE = "Écrivez par exemple « tous les jeudis, 17 h 30 » ou « 1er et 3e mardi, 8 h »."
+SCHEDULE_EXAMPLE_MESSAGE = "Écrivez par exemple « tous les jeudis, 17 h 30 » ou « 1er et 3e mardi, 8 h »."
 AMBIGUOUS_FREQUENCY = (
     f"Choisissez une seule de ces formes : {FORTNIGHTLY_EXAMPLE}, « 1er et 3e jeudi, 17 h » "
     "ou « jeudi des semaines paires, 17 h »."
@@ -93,14 +93,14 @@ class ScheduleClause:
         return not self.ranks or (day.day + 6) // 7 in self.ranks or (is_last and LAST_IN_MONTH in self.ranks)
 
     def __str__(self) -> str:
-        names = format_list([f"{WEEKDAYS[day]}s" for day in self.weekdays])
+        names = format_list([f"{WEEKDAY_NAMES[day]}s" for day in self.weekdays])
         if self.ranks:
             ranks = format_list(
                 [{1: "1er", LAST_IN_MONTH: "dernier"}.get(rank, f"{rank}e") for rank in self.ranks]
             )
-            days = f"{ranks} {format_list([WEEKDAYS[day] for day in self.weekdays])} du mois"
+            days = f"{ranks} {format_list([WEEKDAY_NAMES[day] for day in self.weekdays])} du mois"
         elif self.fortnightly and len(self.weekdays) == 1:
-            days = f"un {WEEKDAYS[self.weekdays[0]]} sur deux"
+            days = f"un {WEEKDAY_NAMES[self.weekdays[0]]} sur deux"
         elif self.fortnightly:
             days = f"les {names}, une semaine sur deux"
         elif self.parity is None:
@@ -113,7 +113,7 @@ class ScheduleClause:
             else _format_time(self.begins)
         )
         excluded_months = (
-            f", sauf en {format_list([MONTHS[month - 1] for month in self.excluded_months])}"
+            f", sauf en {format_list([MONTH_NAMES[month - 1] for month in self.excluded_months])}"
             if self.excluded_months
             else ""
         )
@@ -131,7 +131,7 @@ def parse_schedule(text: str) -> list[ScheduleClause]:
     """
     clauses = [_parse_clause(part) for part in _normalise(text).split(";") if part.strip()]
     if not clauses:
-        raise ValueError(f"Indiquez quand la RCP se réunit. {EXAMPLE}")
+        raise ValueError(f"Indiquez quand la RCP se réunit. {SCHEDULE_EXAMPLE_MESSAGE}")
     return clauses
 
 
@@ -207,7 +207,7 @@ def _parse_clause(text: str) -> ScheduleClause:
         )
     if clause.first.weekday() not in clause.weekdays:
         raise ValueError(
-            f"Le {clause.first:%d/%m/%Y} est un {WEEKDAYS[clause.first.weekday()]} : indiquez la date "
+            f"Le {clause.first:%d/%m/%Y} est un {WEEKDAY_NAMES[clause.first.weekday()]} : indiquez la date "
             "d’une séance."
         )
     return replace(clause, fortnightly=True)
@@ -225,7 +225,7 @@ def _parse_dated_clause(text: str) -> ScheduleClause:
 
 
 def _parse_date(day: str, month: str, year: str) -> date:
-    names = [_normalise(name) for name in MONTHS]
+    names = [_normalise(name) for name in MONTH_NAMES]
     try:
         return date(int(year), int(month) if month.isdecimal() else names.index(month) + 1, int(day))
     except ValueError:
@@ -241,11 +241,11 @@ def _parse_days_and_times(text: str) -> ScheduleClause:
         raise ValueError("Indiquez chaque jour : « lundi, mardi et jeudi ».")
     weekdays, ranks, parities = _parse_day_words(_split_words(included))
     if not weekdays:
-        raise ValueError(f"Il manque le jour de la semaine. {EXAMPLE}")
+        raise ValueError(f"Il manque le jour de la semaine. {SCHEDULE_EXAMPLE_MESSAGE}")
     if not ranks and re.search(r"\bmois\b", included):
         raise ValueError("Précisez le jour du mois : « 1er mardi », « dernier jeudi ».")
     if not hours:
-        raise ValueError(f"Il manque l’heure. {EXAMPLE}")
+        raise ValueError(f"Il manque l’heure. {SCHEDULE_EXAMPLE_MESSAGE}")
     # « lundi 8 h et jeudi 17 h » must not be read as 8:00 to 17:00, nor « 1er mardi et 3e jeudi » as four
     # days a month.
     between = TIME_PATTERN.split(text)[3] if len(hours) == 2 else "a"
@@ -280,23 +280,23 @@ def _parse_day_words(words: Iterable[str]) -> tuple[set[int], set[int], set[int]
     weekdays, ranks, parities = set(), set(), set()
     for word in words:
         singular = word.removesuffix("s")
-        if singular in WEEKDAYS:
-            weekdays.add(WEEKDAYS.index(singular))
-        elif singular in RANKS:
-            ranks.add(RANKS[singular])
+        if singular in WEEKDAY_NAMES:
+            weekdays.add(WEEKDAY_NAMES.index(singular))
+        elif singular in WEEK_RANK_BY_WORD:
+            ranks.add(WEEK_RANK_BY_WORD[singular])
         elif re.fullmatch(r"[1-5](er|e|eme|ieme|nd)", singular):
             ranks.add(int(singular[0]))
         elif singular in ("paire", "impaire"):
             parities.add(int(singular == "impaire"))
         else:
-            raise ValueError(f"« {word} » n’est pas reconnu. {EXAMPLE}")
+            raise ValueError(f"« {word} » n’est pas reconnu. {SCHEDULE_EXAMPLE_MESSAGE}")
     return weekdays, ranks, parities
 
 
 def _parse_months(text: str) -> tuple[int, ...]:
     # Ranges are refused, because « de juin à août » would be read as two months instead of three.
     words = _split_words(text) + re.findall(r"[a-z] ?([-–]|\ba\b) ?[a-z]", text)
-    names = [_normalise(month) for month in MONTHS]
+    names = [_normalise(month) for month in MONTH_NAMES]
     if unknown := [word for word in words if word not in names]:
         raise ValueError(
             f"Après « sauf », « {unknown[0]} » n’est pas reconnu : indiquez des mois. Pour annuler une "

@@ -85,7 +85,7 @@ class ContactServicesView(ContactLinkMixin, TemplateView):
         )
 
 
-class CorrectView(ContactLinkMixin, FormView):
+class CorrectServiceView(ContactLinkMixin, FormView):
     template_name = "care/contact_service_form.html"
     form_class = ServiceForm
 
@@ -101,7 +101,7 @@ class CorrectView(ContactLinkMixin, FormView):
         return self.done("Vos modifications sont enregistrées. Le réseau les vérifiera avant de les publier.")
 
 
-class WithdrawView(ContactLinkMixin, TemplateView):
+class WithdrawServiceView(ContactLinkMixin, TemplateView):
     template_name = "care/contact_withdraw.html"
 
     def get(self, request, *args, **kwargs):

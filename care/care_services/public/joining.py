@@ -9,7 +9,7 @@ from cms.site.pages.site_sections import get_section_page
 from cms.site.pages.visitor_forms import EmailAddressForm, VisitorFormView
 
 
-class JoinView(VisitorFormView):
+class JoinDirectoryView(VisitorFormView):
     template_name = "care/join.html"
     form_class = PractitionerApplicationForm
     success_url_name = "care_join_sent"
@@ -22,12 +22,12 @@ class JoinView(VisitorFormView):
         service_contacts.ask_to_join(values=PractitionerApplicationForm.values_from(data))
 
 
-class JoinSentView(JoinView):
+class JoinSentView(JoinDirectoryView):
     http_method_names = ["get", "head"]
     sent = True
 
 
-class LinkView(VisitorFormView):
+class RequestContactLinkView(VisitorFormView):
     template_name = "care/ask_link.html"
     form_class = EmailAddressForm
     success_url_name = "care_link_sent"
@@ -39,6 +39,6 @@ class LinkView(VisitorFormView):
         service_contacts.send_link(address=data["email"])
 
 
-class LinkSentView(LinkView):
+class LinkSentView(RequestContactLinkView):
     http_method_names = ["get", "head"]
     sent = True

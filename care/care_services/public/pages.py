@@ -25,7 +25,7 @@ from cms.site.pages.pagination import paginate
 
 PER_PAGE = 12
 MAX_ALTERNATIVES = 3
-MISSIONS = (
+NETWORK_MISSIONS_TEXT = (
     "Le réseau régional de cancérologie n’est pas un lieu de soins. Il réunit les établissements, les "
     "professionnels et les associations de la région, pour que chacun reçoive des soins de même qualité, "
     "où qu’il habite.\nIl diffuse les recommandations de soins, organise le partage des dossiers entre "
@@ -46,7 +46,7 @@ PROFESSIONAL_FIELDS = (
 class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
     missions = models.TextField(
-        "documents d’information : présentation du réseau", max_length=2000, default=MISSIONS
+        "documents d’information : présentation du réseau", max_length=2000, default=NETWORK_MISSIONS_TEXT
     )
     for_users = models.TextField(
         "document des usagers : informations utiles", max_length=2000, default=FOR_USERS
@@ -129,8 +129,8 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     @path("donnees/", name="data")
     def data(self, request):
         context = {
-            "fields": open_data.FIELDS,
-            "licence": open_data.LICENCE,
+            "fields": open_data.FIELD_DESCRIPTIONS,
+            "licence": open_data.OPEN_DATA_LICENCE,
             "breadcrumbs": self.get_breadcrumbs_to(request, "Données ouvertes"),
         }
         return self.render(request, template="care/data.html", context_overrides=context)

@@ -22,7 +22,7 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.mail.personal_data import erase_message_contents
 from cms.mail.services import queue_email
-from cms.privacy.mentions import REDACTED
+from cms.privacy.mentions import REDACTED_PLACEHOLDER
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -139,7 +139,7 @@ def withdraw(*, service: CareService, user: User | None = None) -> None:
         return
     service.changes.filter(state__in=Change.PENDING_STATES).delete()
     service.changes.update(value=None, before="", after="")
-    service.changes.exclude(reason="").update(reason=REDACTED)
+    service.changes.exclude(reason="").update(reason=REDACTED_PLACEHOLDER)
     for record in (service, *service.error_reports.all()):
         audit.erase_values(record)
     service.error_reports.all().delete()

@@ -63,13 +63,13 @@ class OpenBatchActionView(TransitionView):
         return batch.decided_on is None
 
 
-class SendForm(forms.Form):
+class SendBatchForm(forms.Form):
     to = forms.EmailField(label="Adresse e-mail de votre correspondant à l’autorité", max_length=254)
 
 
-class SendView(OpenBatchActionView):
+class SendBatchView(OpenBatchActionView):
     slug, label, icon, is_primary = "envoyer", "Envoyer le lien", "mail", True
-    form_class = SendForm
+    form_class = SendBatchForm
     success_message = "l’e-mail à l’autorité de tutelle est en cours d’envoi."
     service = staticmethod(batches.send_link)
     consequences = (
@@ -103,11 +103,14 @@ class WrittenAnswerView(OpenBatchActionView):
     def perform(self, data):
         answer = {name: data[name] for name in ("on", "signatory", "file")}
         return batches.record_answer(
-            batch=self.object, refusal_reasons=self.form.refusal_reasons(), user=self.request.user, **answer
+            batch=self.object,
+            refusal_reasons_by_change_id=self.form.refusal_reasons_by_change_id(),
+            user=self.request.user,
+            **answer,
         )
 
 
-class WithdrawView(OpenBatchActionView):
+class WithdrawBatchView(OpenBatchActionView):
     slug, label, icon, is_destructive = "retirer", "Retirer le lot", "cross", True
     success_message = "le lot est retiré."
     consequences = (
@@ -129,7 +132,7 @@ class BatchDownloadView(PermissionCheckedMixin, View):
 
     def get(self, request, pk):
         kind = "xlsx" if request.GET.get("format") == "xlsx" else "pdf"
-        return batch_documents.download(get_object_or_404(ValidationBatch, pk=pk), kind)
+        return batch_documents.make_download_response(get_object_or_404(ValidationBatch, pk=pk), kind)
 
 
 class BatchDetailView(RecordInspectView):
@@ -147,7 +150,7 @@ class BatchDetailView(RecordInspectView):
                 self.lines, batch_documents.get_table_rows(self.object, self.lines), strict=True
             )
         ]
-        return [*super().get_sections(), TableSection("Lignes", batch_documents.HEADINGS, rows)]
+        return [*super().get_sections(), TableSection("Lignes", batch_documents.COLUMN_HEADINGS, rows)]
 
 
 def render_download_links(batch: ValidationBatch) -> str:
@@ -184,7 +187,7 @@ class BatchViewSet(RecordViewSet):
             ],
         )
     ]
-    transitions = (SendView, WrittenAnswerView, WithdrawView)
+    transitions = (SendBatchView, WrittenAnswerView, WithdrawBatchView)
     extra_views = (("document/<int:pk>/", BatchDownloadView, "paper"), ("lettre/<int:pk>/", FileView, "file"))
 
 

@@ -9,7 +9,7 @@ from care.models import CentreAttachment, DirectoryContact
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.viewsets import RecordViewSet
 
-PERIOD = FieldRowPanel([FieldPanel("start_on"), FieldPanel("end_on", help_text="Date exclue.")])
+PERIOD_PANEL = FieldRowPanel([FieldPanel("start_on"), FieldPanel("end_on", help_text="Date exclue.")])
 PERIOD_COLUMNS = [
     AbsoluteDateColumn("start_on", label="À partir du", sort_key="start_on"),
     AbsoluteDateColumn("end_on", label="Jusqu’au", sort_key="end_on"),
@@ -24,7 +24,7 @@ class AttachmentViewSet(RecordViewSet):
     search_fields = ("facility__search_text", "centre__search_text")
     select_related = ("facility", "centre")
     ordering = ("centre__search_text", "facility__search_text", "pk")
-    panels = [FieldPanel("facility"), FieldPanel("centre"), PERIOD]
+    panels = [FieldPanel("facility"), FieldPanel("centre"), PERIOD_PANEL]
     list_display = ["facility", Column("centre", label="3C"), *PERIOD_COLUMNS]
     export = [
         ("Établissement", "facility"),
@@ -49,7 +49,7 @@ class DirectoryContactViewSet(RecordViewSet):
     panels = [
         FieldPanel("person", help_text="Un e-mail lui indique comment gérer les RCP dans Mon espace."),
         FieldPanel("organisation"),
-        PERIOD,
+        PERIOD_PANEL,
     ]
     list_display = ["person", Column("organisation", label="3C ou établissement"), *PERIOD_COLUMNS]
     sections = [("Accès", ["person", "organisation", "start_on", "end_on"])]

@@ -65,7 +65,7 @@ class CreateEntryView(EntryFormMixin, ActionView):
         return self.viewset.add_label
 
 
-class ChangeView(EntryFormMixin, TransitionView):
+class EditEntryView(EntryFormMixin, TransitionView):
     slug, label, icon, is_primary = "modifier", "Modifier", "edit", True
 
     @classmethod
@@ -74,7 +74,7 @@ class ChangeView(EntryFormMixin, TransitionView):
         return not (entry.is_closed and entry.organisation_id is None)
 
 
-class CheckForm(ChangeReviewForm):
+class CheckChangesForm(ChangeReviewForm):
     read = forms.CharField(widget=forms.HiddenInput)
 
     def __init__(self, *args, **kwargs):
@@ -85,10 +85,10 @@ class CheckForm(ChangeReviewForm):
         return [parse_pk(text) for text in self.cleaned_data["read"].split()]
 
 
-class CheckView(TransitionView):
+class CheckChangesView(TransitionView):
     slug, label, icon, is_primary = "verifier", "Vérifier les modifications", "check", True
     button_label = "Enregistrer la vérification"
-    form_class = CheckForm
+    form_class = CheckChangesForm
     template_name = "backoffice/care/change_review_form.html"
 
     @classmethod
@@ -114,14 +114,17 @@ class CheckView(TransitionView):
         ]
 
     def perform(self, data):
-        refusal_reasons = self.form.refusal_reasons()
+        refusal_reasons_by_change_id = self.form.refusal_reasons_by_change_id()
         changes.check_proposals(
-            entry=self.object, read=data["read"], refusal_reasons=refusal_reasons, user=self.request.user
+            entry=self.object,
+            read=data["read"],
+            refusal_reasons_by_change_id=refusal_reasons_by_change_id,
+            user=self.request.user,
         )
         return self.object
 
 
-class ConfirmView(TransitionView):
+class ConfirmEntryView(TransitionView):
     slug, label, icon = "confirmer", "Enregistrer une confirmation", "clipboard-list"
     consequences = (
         "L’établissement vous a confirmé aujourd’hui, par téléphone ou par écrit, que la fiche est exacte.",
@@ -228,7 +231,7 @@ class EntryViewSet(RecordViewSet):
     inspect_view_class = EntryDetailView
     filterset_class = EntryFilterSet
     search_fields = ("title", "organisation__search_text")
-    transitions = (CheckView, ChangeView, ConfirmView)
+    transitions = (CheckChangesView, EditEntryView, ConfirmEntryView)
 
     def get_queryset(self, request):
         return super().get_queryset(request).prefetch_related("changes__batch")

@@ -12,14 +12,14 @@ from cms.backoffice.transitions import TransitionView
 from cms.backoffice.viewsets import RecordViewSet
 
 
-class AnswerForm(forms.Form):
+class AnswerErrorReportForm(forms.Form):
     answer = forms.CharField(label="Suite donnée", max_length=1000, widget=forms.Textarea({"rows": 4}))
 
 
-class AnswerView(TransitionView):
+class AnswerErrorReportView(TransitionView):
     slug, label, icon, is_primary = "repondre", "Traiter le signalement", "mail", True
     permission_required = "answer"
-    form_class = AnswerForm
+    form_class = AnswerErrorReportForm
     service, service_argument = staticmethod(answer_report), "report"
 
     @classmethod
@@ -67,7 +67,7 @@ class ErrorReportViewSet(RecordViewSet):
         ),
         ("Traitement", ["answered_on", "answered_by", "answer"]),
     ]
-    transitions = (AnswerView,)
+    transitions = (AnswerErrorReportView,)
 
 
 error_reports = ErrorReportViewSet()

@@ -129,7 +129,7 @@ def send_link(*, batch: ValidationBatch, to: str, user: User | None = None) -> N
 def record_answer(
     *,
     batch: ValidationBatch,
-    refusal_reasons: dict[int, str],
+    refusal_reasons_by_change_id: dict[int, str],
     signatory: str,
     on: date | None = None,
     file: File | None = None,
@@ -138,7 +138,7 @@ def record_answer(
     """Publish the lines that the authority accepts, and notify the directory contacts of the refused ones.
 
     Args:
-        refusal_reasons: The reason for each refused line, by Change id. The other lines are accepted.
+        refusal_reasons_by_change_id: The reason for each refused line. The other lines are accepted.
         on: The date of the answer. Defaults to today.
         file: The authority's written answer.
         user: The staff member who enters a written answer. None if the authority used its link.
@@ -160,7 +160,7 @@ def record_answer(
     for line in lines:
         line.entry, line.reason, line.decided_on = (
             entries[line.entry_id],
-            refusal_reasons.get(line.pk, ""),
+            refusal_reasons_by_change_id.get(line.pk, ""),
             on,
         )
         line.state = State.REFUSED if line.reason else State.ACCEPTED

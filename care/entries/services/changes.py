@@ -204,13 +204,17 @@ def needs_authority_validation(entry: Entry, name: str) -> bool:
 
 @transaction.atomic
 def check_proposals(
-    *, entry: Entry, read: Iterable[int | None], refusal_reasons: dict[int, str], user: User | None = None
+    *,
+    entry: Entry,
+    read: Iterable[int | None],
+    refusal_reasons_by_change_id: dict[int, str],
+    user: User | None = None,
 ) -> None:
     """Record staff decisions on the proposed changes of an entry, and notify its contacts of refusals.
 
     Args:
         read: The ids of the changes that were displayed to the user.
-        refusal_reasons: The reason for each refused change, by id. The others are approved.
+        refusal_reasons_by_change_id: The reason for each refused change, by id. The others are approved.
 
     Raises:
         BusinessRuleError: The proposed changes differ from those that were displayed.
@@ -222,7 +226,7 @@ def check_proposals(
     sent = set(entry.changes.filter(state=State.SENT).values_list("field", flat=True))
     immediate_values: dict[str, object] = {}
     for change in changes:
-        if reason := refusal_reasons.get(change.pk):
+        if reason := refusal_reasons_by_change_id.get(change.pk):
             change.state, change.reason, change.decided_on = State.REFUSED, reason, today()
         else:
             immediate_values |= _approve(change, entry, sent)

@@ -25,7 +25,7 @@ from typing import BinaryIO, Self
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.signature import CHUNK_BYTES, DAMAGED_MESSAGE, SigningWriter
 
-SUFFIX = ".tar"
+ARCHIVE_SUFFIX = ".tar"
 PARTIAL_SUFFIX = ".partial"
 MANIFEST_NAME = "manifest.json"
 FILES_FOLDER = "files"
@@ -116,7 +116,7 @@ def working_folder(parent: Path, target: Path) -> Iterator[Path]:
 
 def delete_stale_working_folders(parent: Path) -> None:
     """Delete the temporary folders that killed backups left, because they contain personal data."""
-    for folder in parent.glob(f".*{SUFFIX}*{PARTIAL_SUFFIX}"):
+    for folder in parent.glob(f".*{ARCHIVE_SUFFIX}*{PARTIAL_SUFFIX}"):
         with suppress(OSError):
             lock = os.open(folder, os.O_RDONLY)
             try:

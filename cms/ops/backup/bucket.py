@@ -17,7 +17,7 @@ from django.db import connection
 MAX_VERSION_RETENTION_DAYS = 31
 #: The name of the private file that records which database the bucket belongs to.
 OWNER_MARKER_NAME = "database"
-HINT = "See “Files in an object store” in docs/operations.md."
+DOCUMENTATION_HINT = "See “Files in an object store” in docs/operations.md."
 VERSIONS_RETAINED_TOO_LONG = (
     f"The bucket keeps removed files, erased ones included, for more than {MAX_VERSION_RETENTION_DAYS} days."
 )
@@ -69,7 +69,7 @@ def check_bucket_security(app_configs, **kwargs) -> list[Error]:
         problems = list(_find_problems(bucket))
     except Exception as error:  # noqa: BLE001  (botocore's exceptions; it is not always installed)
         problems = [f"The bucket could not be checked ({type(error).__name__})."]
-    return [Error(problem, hint=HINT, id="backup.E002") for problem in problems]
+    return [Error(problem, hint=DOCUMENTATION_HINT, id="backup.E002") for problem in problems]
 
 
 def _find_problems(bucket) -> Iterator[str]:

@@ -14,7 +14,7 @@ from django.conf import settings
 
 from cms.ops.backup.errors import BackupError
 
-SUFFIX = ".age"
+ENCRYPTED_FILE_SUFFIX = ".age"
 AGE_HEADER = b"age-encryption.org/"
 
 

@@ -37,7 +37,7 @@ def register_protected_files(get_names: Callable[[], Iterable[str]]) -> None:
     _protected_file_providers.append(get_names)
 
 
-def find() -> tuple[list[tuple[str, str]], int]:
+def find_orphan_files() -> tuple[list[tuple[str, str]], int]:
     """Return the (storage alias, name) of each orphan file, and the number of files that were examined.
 
     Only the upload folders of file fields are examined, and only the files that are more than a day old.
@@ -56,7 +56,7 @@ def find() -> tuple[list[tuple[str, str]], int]:
     return [(alias, name) for alias, name in old_files if name not in referenced], len(old_files)
 
 
-def remove(*, force: bool = False) -> int:
+def delete_orphan_files(*, force: bool = False) -> int:
     """Delete the orphan files, and return how many there were.
 
     Args:
@@ -68,7 +68,7 @@ def remove(*, force: bool = False) -> int:
     """
     if not is_bucket_owner(claim=force):
         raise BackupError(OTHER_DATABASE_MESSAGE)
-    orphans, examined_count = find()
+    orphans, examined_count = find_orphan_files()
     if len(orphans) * 2 > examined_count and not force:
         raise BackupError(TOO_MANY_ORPHANS_MESSAGE)
     orphans = [orphan for orphan in orphans if _is_still_old(*orphan)]

@@ -22,8 +22,8 @@ from django.utils import timezone
 
 from cms.ops.backup import encryption, postgresql, sqlite, storages
 from cms.ops.backup.archive import (
+    ARCHIVE_SUFFIX,
     FILES_FOLDER,
-    SUFFIX,
     ArchiveReader,
     ArchiveWriter,
     Manifest,
@@ -100,7 +100,10 @@ def back_up(*, to: Path | str) -> BackupSummary:
     database = get_engine()
     now = timezone.localtime()
     encrypted = bool(settings.BACKUP_PUBLIC_KEY)
-    target = to / f"{ARCHIVE_PREFIX}{now:%Y-%m-%d-%H%M%S}{SUFFIX}{encryption.SUFFIX if encrypted else ''}"
+    target = (
+        to / f"{ARCHIVE_PREFIX}{now:%Y-%m-%d-%H%M%S}{ARCHIVE_SUFFIX}"
+        f"{encryption.ENCRYPTED_FILE_SUFFIX if encrypted else ''}"
+    )
     manifest = Manifest(
         version=get_product_version(),
         made_at=now.isoformat(timespec="seconds"),
@@ -264,7 +267,7 @@ def _build_summary(path: Path, manifest: Manifest) -> BackupSummary:
 
 def list_archives(folder: Path | str) -> list[Path]:
     """Return the complete archives of a folder, oldest first according to the date in their names."""
-    suffixes = (SUFFIX, SUFFIX + encryption.SUFFIX)
+    suffixes = (ARCHIVE_SUFFIX, ARCHIVE_SUFFIX + encryption.ENCRYPTED_FILE_SUFFIX)
     return sorted(path for path in Path(folder).glob(f"{ARCHIVE_PREFIX}*") if path.name.endswith(suffixes))
 
 

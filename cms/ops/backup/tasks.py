@@ -18,7 +18,7 @@ def daily_backup() -> None:
 
 @periodic("remove_orphan_files", label="Effacement des fichiers orphelins", cron="0 4 * * *")
 def remove_orphan_files() -> None:
-    orphan_files.remove()
+    orphan_files.delete_orphan_files()
 
 
 def record_backup_run() -> None:

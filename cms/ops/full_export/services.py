@@ -19,7 +19,7 @@ from cms.core.errors import BusinessRuleError
 from cms.ops.backup.bucket import delete_noncurrent_versions
 from cms.ops.full_export.archive import write_export_archive
 from cms.ops.full_export.models import EXPORT_RETENTION, EXPORTS_FOLDER, FullExport
-from cms.ops.jobs.recovery import Recovery, on_recovery, resumable
+from cms.ops.jobs.recovery import RecoveryOutcome, on_recovery, resumable
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import _User as User
@@ -57,7 +57,7 @@ def make_export(export_id: int) -> None:
 
 
 @on_recovery(make_export)
-def handle_export_recovery(recovery: Recovery, export_id: int) -> None:
+def handle_export_recovery(recovery: RecoveryOutcome, export_id: int) -> None:
     if not recovery.resumed:
         mark_failed(export_id, recovery.message)
 

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 logger = logging.getLogger(__name__)
 
-BACKEND = "background"
+TASK_BACKEND_ALIAS = "background"
 MAX_ATTEMPTS = 3
 #: The exceptions that mean that the database failed (restarted, unreachable or locked), not the task.
 DATABASE_EXCEPTION_PATHS = {"django.db.utils.OperationalError", "django.db.utils.InterfaceError"}
@@ -36,7 +36,7 @@ class TaskInterrupted(Exception):
 
 
 @dataclass(frozen=True)
-class Recovery:
+class RecoveryOutcome:
     """The outcome of an interrupted task: whether it is retried, and a French message for users."""
 
     resumed: bool
@@ -59,8 +59,8 @@ def resumable(task: Task) -> Task:
 def on_recovery(task: Task) -> Callable[[Callable], Callable]:
     """Register the decorated function to be called when the interrupted task is requeued or marked as failed.
 
-    It is called in the same transaction, as `function(recovery, *args, **kwargs)`, with a `Recovery` and the
-    arguments of the task.
+    It is called in the same transaction, as `function(recovery, *args, **kwargs)`, with a `RecoveryOutcome`
+    and the arguments of the task.
     """
 
     def register(function):
@@ -77,7 +77,7 @@ def recover_lost_tasks() -> int:
     """
     # The tasks are read before the workers. A worker is registered before it takes a task, so no task in the
     # first list can belong to a worker that is too recent to be in the second.
-    running = list(DBTaskResult.objects.running().filter(backend_name=BACKEND))
+    running = list(DBTaskResult.objects.running().filter(backend_name=TASK_BACKEND_ALIAS))
     alive_ids = {str(pk) for pk in Worker.objects.alive().values_list("pk", flat=True)}
     lost = [task for task in running if not task.worker_ids or task.worker_ids[-1] not in alive_ids]
     for task in lost:
@@ -117,22 +117,22 @@ def _recover(task: DBTaskResult) -> None:
     )
 
 
-def _decide_recovery(task_path: str, attempts: int) -> Recovery:
+def _decide_recovery(task_path: str, attempts: int) -> RecoveryOutcome:
     if task_path not in _resumable:
-        return Recovery(
+        return RecoveryOutcome(
             resumed=False,
             message="La tâche a été interrompue en cours de route et ne peut pas être reprise : "
             "vérifiez ce qu’elle a fait, puis relancez-la.",
         )
     if attempts >= MAX_ATTEMPTS:
-        return Recovery(
+        return RecoveryOutcome(
             resumed=False,
             message=f"La tâche a été interrompue {attempts} fois de suite : elle n’est plus relancée.",
         )
-    return Recovery(resumed=True, message="La tâche a été interrompue ; elle reprend.")
+    return RecoveryOutcome(resumed=True, message="La tâche a été interrompue ; elle reprend.")
 
 
-def _get_task_updates(recovery: Recovery) -> dict:
+def _get_task_updates(recovery: RecoveryOutcome) -> dict:
     if recovery.resumed:
         return {"status": TaskResultStatus.READY, "started_at": None, "finished_at": None}
     return {

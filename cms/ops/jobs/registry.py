@@ -13,7 +13,7 @@ SCHEDULER_INTERVAL = timedelta(minutes=1)
 
 
 @dataclass(frozen=True)
-class Job:
+class JobDefinition:
     """The declaration of a periodic job. Its state is stored in `PeriodicJob`."""
 
     name: str
@@ -33,7 +33,7 @@ class Job:
         return self.get_next_run(first_run) - first_run < timedelta(hours=1)
 
 
-_jobs: dict[str, Job] = {}
+_jobs: dict[str, JobDefinition] = {}
 
 
 def periodic(name: str, *, label: str, cron: str) -> Callable[[Callable], Callable]:
@@ -56,17 +56,17 @@ def periodic(name: str, *, label: str, cron: str) -> Callable[[Callable], Callab
     def register(function):
         if name in _jobs:
             raise ValueError(f"two periodic jobs are named {name}")
-        _jobs[name] = Job(name, label, cron, function)
+        _jobs[name] = JobDefinition(name, label, cron, function)
         return function
 
     return register
 
 
-def split_by_frequency() -> tuple[list[Job], list[Job]]:
+def split_by_frequency() -> tuple[list[JobDefinition], list[JobDefinition]]:
     """Split the jobs into those that run several times an hour and the others, which may take long."""
     return [job for job in get_jobs() if job.is_frequent], [job for job in get_jobs() if not job.is_frequent]
 
 
-def get_jobs() -> list[Job]:
+def get_jobs() -> list[JobDefinition]:
     """Return all the registered jobs, sorted by name."""
     return [_jobs[name] for name in sorted(_jobs)]

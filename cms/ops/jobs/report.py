@@ -14,7 +14,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemp
 from cms.ops.jobs import health, registry
 from cms.ops.jobs.late_jobs import get_job_states, is_late
 from cms.ops.jobs.models import PeriodicJob, Worker
-from cms.ops.jobs.recovery import BACKEND, TaskInterrupted
+from cms.ops.jobs.recovery import TASK_BACKEND_ALIAS, TaskInterrupted
 
 MAX_FAILED_TASKS_SHOWN = 50
 
@@ -37,8 +37,8 @@ class JobsReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Template
             jobs=get_job_rows({worker.pk for worker in alive}),
             workers=alive,
             crashed=list(Worker.objects.crashed()),
-            waiting=DBTaskResult.objects.ready().filter(backend_name=BACKEND).count(),
-            running=DBTaskResult.objects.running().filter(backend_name=BACKEND).count(),
+            waiting=DBTaskResult.objects.ready().filter(backend_name=TASK_BACKEND_ALIAS).count(),
+            running=DBTaskResult.objects.running().filter(backend_name=TASK_BACKEND_ALIAS).count(),
             failed_tasks=get_failed_task_rows(),
             **kwargs,
         )
@@ -53,7 +53,7 @@ def get_job_rows(alive_worker_ids: Collection[UUID]) -> list[dict]:
 
 def get_failed_task_rows() -> list[dict]:
     """Return one table row for each recently failed task, with a short reason. The details are in the log."""
-    failed = DBTaskResult.objects.failed().filter(backend_name=BACKEND).order_by("-finished_at")
+    failed = DBTaskResult.objects.failed().filter(backend_name=TASK_BACKEND_ALIAS).order_by("-finished_at")
     tasks = failed.only("task_path", "finished_at", "worker_ids", "exception_class_path", "traceback")
     return [
         {
@@ -83,7 +83,7 @@ def describe_schedule(cron: str) -> str:
 
 
 def _build_job_row(
-    job: registry.Job, job_state: PeriodicJob | None, *, now: datetime, alive: Collection[UUID]
+    job: registry.JobDefinition, job_state: PeriodicJob | None, *, now: datetime, alive: Collection[UUID]
 ) -> dict:
     status, needs_attention = _get_job_status(job_state, now=now, alive=alive)
     return {

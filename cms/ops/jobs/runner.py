@@ -18,7 +18,7 @@ RETRY_AFTER = timedelta(minutes=15)
 INTERRUPTED_ERROR = "Le processus s’est arrêté pendant cette tâche"
 
 
-def run_due_jobs(worker: Worker, jobs: Iterable[registry.Job] | None = None) -> list[str]:
+def run_due_jobs(worker: Worker, jobs: Iterable[registry.JobDefinition] | None = None) -> list[str]:
     """Run every job that is due and that no other worker is running, and return the names of those that ran.
 
     A failure is recorded and does not stop the other jobs. Call this outside any transaction: other workers
@@ -31,13 +31,13 @@ def run_due_jobs(worker: Worker, jobs: Iterable[registry.Job] | None = None) -> 
     _create_missing_rows()
     run_names = []
     for job in registry.get_jobs() if jobs is None else jobs:
-        if claim(job, worker):
+        if claim_job(job, worker):
             _run(job, worker)
             run_names.append(job.name)
     return run_names
 
 
-def claim(job: registry.Job, worker: Worker) -> bool:
+def claim_job(job: registry.JobDefinition, worker: Worker) -> bool:
     """Claim a job for this worker. Return False if it is not due or if another live worker has claimed it.
 
     When two workers race, a conditional UPDATE picks the winner: it filters on the due time and the holder
@@ -77,7 +77,7 @@ def _create_missing_rows() -> None:
         PeriodicJob.objects.bulk_create(missing, ignore_conflicts=True)
 
 
-def _run(job: registry.Job, worker: Worker) -> None:
+def _run(job: registry.JobDefinition, worker: Worker) -> None:
     started, monotonic_start = timezone.now(), time.monotonic()
     error = ""
     try:
@@ -93,7 +93,7 @@ def _run(job: registry.Job, worker: Worker) -> None:
 
 
 def _release(
-    job: registry.Job, worker: Worker, *, started: datetime, duration: timedelta, error: str
+    job: registry.JobDefinition, worker: Worker, *, started: datetime, duration: timedelta, error: str
 ) -> None:
     """Release the claim, record the run and schedule the next one, within RETRY_AFTER if it failed."""
     due_at = job.get_next_run(started)

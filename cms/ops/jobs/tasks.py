@@ -2,7 +2,7 @@
 
 from django.core.management import call_command
 
-from cms.ops.jobs.recovery import BACKEND, recover_lost_tasks
+from cms.ops.jobs.recovery import TASK_BACKEND_ALIAS, recover_lost_tasks
 from cms.ops.jobs.registry import periodic
 
 
@@ -19,7 +19,7 @@ def recover() -> None:
 @periodic("prune_task_results", label="Effacement des anciens comptes rendus de tâches", cron="0 5 * * *")
 def prune_task_results() -> None:
     # The options are passed as command-line strings, because call_command does not convert keyword arguments.
-    options = (f"--backend={BACKEND}", "--queue-name=*", "--min-age-days=14", "--verbosity=0")
+    options = (f"--backend={TASK_BACKEND_ALIAS}", "--queue-name=*", "--min-age-days=14", "--verbosity=0")
     call_command("prune_db_task_results", *options)
 
 

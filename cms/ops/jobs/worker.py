@@ -13,7 +13,7 @@ from django_tasks_db.management.commands import db_worker
 
 from cms.ops.jobs.heartbeat import registered_worker
 from cms.ops.jobs.models import Worker
-from cms.ops.jobs.recovery import BACKEND, recover_if_database_failed, recover_lost_tasks
+from cms.ops.jobs.recovery import TASK_BACKEND_ALIAS, recover_if_database_failed, recover_lost_tasks
 from cms.ops.jobs.registry import SCHEDULER_INTERVAL, split_by_frequency
 from cms.ops.jobs.runner import run_due_jobs
 
@@ -30,7 +30,7 @@ class QueueWorker(db_worker.Worker):
         super().__init__(
             queue_names=["*"],
             excluded_queue_names=[],
-            backend_name=BACKEND,
+            backend_name=TASK_BACKEND_ALIAS,
             interval=POLL_SECONDS,
             batch=batch,
             startup_delay=False,

@@ -11,4 +11,4 @@ class EditorialConfig(AppConfig):
         from cms.site.pages import banners
 
         approvals.connect_signals()
-        banners.register(banner.get_crisis_banner, order=banner.ORDER)
+        banners.register(banner.get_crisis_banner, order=banner.CRISIS_BANNER_ORDER)

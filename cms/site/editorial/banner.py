@@ -13,7 +13,7 @@ from cms.site.pages.navigation import filter_public_pages
 from cms.site.pages.shared_cache import cached
 
 #: The crisis banner takes priority over every other banner.
-ORDER = 10
+CRISIS_BANNER_ORDER = 10
 
 
 def get_crisis_banner(on: datetime | None = None) -> Banner | None:

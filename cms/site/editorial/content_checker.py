@@ -7,7 +7,7 @@ from wagtail.admin.userbar import ContentCheckerItem
 
 #: French messages for the rules that an editor's text or image can break. Other rules keep the message of
 #: axe.
-MESSAGES = {
+MESSAGES_BY_RULE = {
     "image-alt": ("Image sans description", "Ajoutez une description dans la fiche de l’image."),
     "image-redundant-alt": (
         "Description qui répète le texte",
@@ -35,7 +35,7 @@ MESSAGES = {
 class FullCheckerItem(ContentCheckerItem):
     axe_run_only = None
     axe_messages = ContentCheckerItem.axe_messages | {
-        rule: {"error_name": name, "help_text": advice} for rule, (name, advice) in MESSAGES.items()
+        rule: {"error_name": name, "help_text": advice} for rule, (name, advice) in MESSAGES_BY_RULE.items()
     }
 
 

@@ -8,7 +8,7 @@ An app registers a CrisisPart in its crisis_part.py, which is imported when Djan
 
         def announce(self, crisis, announcement, user): ...
 
-    crisis_kit.register(EmailPart())
+    crisis_kit.register_kit_part(EmailPart())
 
 The parts run in registration order, in one transaction: an exception in one part rolls them all back. Side
 effects that cannot be rolled back, such as e-mails, must go through the outbox or on_commit.
@@ -90,7 +90,7 @@ class CrisisPart:
 _parts: list[CrisisPart] = []
 
 
-def register(part: CrisisPart) -> CrisisPart:
+def register_kit_part(part: CrisisPart) -> CrisisPart:
     """Add a part to the kit. It runs after the parts that are already registered."""
     _parts.append(part)
     return part

@@ -140,5 +140,5 @@ class BannerPart(CrisisPart):
         return ["Le bandeau disparaît de toutes les pages.", "Les rappels de mise à jour s’arrêtent."]
 
 
-crisis_kit.register(CrisisPagePart())
-crisis_kit.register(BannerPart())
+crisis_kit.register_kit_part(CrisisPagePart())
+crisis_kit.register_kit_part(BannerPart())

@@ -19,7 +19,7 @@ from cms.site.page_cache import files, versions
 
 #: The internal nginx location of these files, which visitors cannot request directly.
 INTERNAL_URL_PREFIX = "/_lent/"
-FOLDER = "files"
+FILES_FOLDER = "files"
 
 
 def expose_to_nginx(request: HttpRequest, path: str | Path) -> str | None:
@@ -31,15 +31,15 @@ def expose_to_nginx(request: HttpRequest, path: str | Path) -> str | None:
     """
     if not settings.PAGE_FILES or "X-Sends-Files" not in request.headers:
         return None
-    version = versions.current()
+    version = versions.get_current_version()
     if version is None:
         return None
     name = hashlib.sha256(str(path).encode()).hexdigest()
     try:
-        folder = files.make_public_folders(Path(settings.PAGES_DIR), [version, FOLDER])
+        folder = files.make_public_folders(Path(settings.PAGES_DIR), [version, FILES_FOLDER])
         Path(path).chmod(0o644)  # Its original folder remains closed to other system users.
         with suppress(FileExistsError):
             (folder / name).hardlink_to(path)
     except OSError:
         return None
-    return f"{INTERNAL_URL_PREFIX}{version}/{FOLDER}/{name}"
+    return f"{INTERNAL_URL_PREFIX}{version}/{FILES_FOLDER}/{name}"

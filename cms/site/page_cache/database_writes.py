@@ -50,17 +50,17 @@ class WriteWatcher:
 
     def run_with_cache_suspended(self, operation: Callable, *arguments: object) -> object:
         """Run an operation that commits a write, with the page cache suspended until it ends."""
-        marker = versions.begin()
+        marker = versions.begin_write()
         try:
             result = operation(*arguments)
         except (OperationalError, InterfaceError):
             # If the connection was lost, nobody knows whether the server committed the write.
-            (versions.end if self.connection.is_usable() else versions.abandon)(marker)
+            (versions.end_write if self.connection.is_usable() else versions.abandon_write)(marker)
             raise
         except BaseException:
-            versions.end(marker)
+            versions.end_write(marker)
             raise
-        versions.end(marker)
+        versions.end_write(marker)
         return result
 
 

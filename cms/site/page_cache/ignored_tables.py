@@ -7,7 +7,7 @@ Higher-level apps call register_ignored_tables() in their own ignored_tables.py.
 from cms.site.page_cache.sql_statements import register_ignored_column, register_ignored_tables
 
 #: These are written on each request of a signed-in user, or by the sign-in rate limits.
-SESSIONS = (
+SESSION_TABLES = (
     "django_session",
     "django_cache",
     "usersessions_usersession",
@@ -17,7 +17,7 @@ SESSIONS = (
     "account_emailconfirmation",
 )
 #: These are written every few seconds by background workers.
-BACKGROUND = (
+BACKGROUND_WORKER_TABLES = (
     "full_export_fullexport",
     "jobs_worker",
     "jobs_periodicjob",
@@ -27,11 +27,11 @@ BACKGROUND = (
     "outbox_attachment",
 )
 #: These are written on each action, and read only in the back office.
-LOGS = ("core_auditentry", "security_securityevent")
+LOG_TABLES = ("core_auditentry", "security_securityevent")
 #: These are written by visitors, and read only by staff.
 SENT_BY_VISITORS = ("wagtailforms_formsubmission",)
 
-register_ignored_tables(*SESSIONS, *BACKGROUND, *LOGS, *SENT_BY_VISITORS)
+register_ignored_tables(*SESSION_TABLES, *BACKGROUND_WORKER_TABLES, *LOG_TABLES, *SENT_BY_VISITORS)
 # A rendition is inserted while its page is rendered. Deleting one must invalidate the pages that use its URL.
 register_ignored_tables("wagtailimages_rendition", verbs={"INSERT"})
 # Signing in updates this column, which no page shows.

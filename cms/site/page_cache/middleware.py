@@ -32,7 +32,7 @@ class PageCacheMiddleware:
             return self.get_response(request)
         # The version is read before rendering. If data changes meanwhile, the page belongs to an expired
         # version and is never served from the cache.
-        version = None if database_writes.has_uncommitted_writes() else versions.current()
+        version = None if database_writes.has_uncommitted_writes() else versions.get_current_version()
         if version is not None and (page := self.memory.get(version, key)):
             if not page.written_at:
                 self.stamp_and_write_file(request, version, page)
@@ -62,7 +62,7 @@ class PageCacheMiddleware:
     ) -> CachedPage:
         """Build a CachedPage from a response, and store it if its version is still current."""
         page = CachedPage(response)
-        if versions.current() == version:
+        if versions.get_current_version() == version:
             self.memory.set(version, key, page)
             self.stamp_and_write_file(request, version, page)
         return page

@@ -13,7 +13,7 @@ from cms.security.token_urls import TOKEN_PREFIX_PATTERN
 from cms.site.page_cache import accel_redirect, files
 from cms.site.page_cache.cached_page import require_revalidation
 
-TEMPLATE = Path(settings.BASE_DIR) / "deploy" / "nginx" / "maillage.conf"
+NGINX_TEMPLATE_PATH = Path(settings.BASE_DIR) / "deploy" / "nginx" / "maillage.conf"
 #: These middleware classes add no header to a cached page, so get_page_headers() skips them.
 SKIPPED_MIDDLEWARE = (
     "cms.security.middleware.RequestReferenceMiddleware",
@@ -21,7 +21,7 @@ SKIPPED_MIDDLEWARE = (
 )
 #: The page headers that static files (styles, scripts and images) get too.
 STATIC_FILE_HEADERS = ("Content-Security-Policy", "Strict-Transport-Security", "X-Content-Type-Options")
-HTTPS_PART = re.compile(r"^ *# --- HTTPS\n.*?^ *# --- end of HTTPS\n", re.MULTILINE | re.DOTALL)
+HTTPS_PART_PATTERN = re.compile(r"^ *# --- HTTPS\n.*?^ *# --- end of HTTPS\n", re.MULTILINE | re.DOTALL)
 
 
 def render_nginx_config(
@@ -47,9 +47,9 @@ def render_nginx_config(
     added_headers = files.get_nginx_headers(headers)
     # nginx 1.25 prefers `http2 on`, which earlier versions refuse. This form works with all of them.
     listen = ["listen 443 ssl http2;", "listen [::]:443 ssl http2;"]
-    text = TEMPLATE.read_text()
+    text = NGINX_TEMPLATE_PATH.read_text()
     if plain:
-        text = HTTPS_PART.sub("", text)
+        text = HTTPS_PART_PATTERN.sub("", text)
         listen = [f"listen {plain};"]
     if front:
         listen += [f"set_real_ip_from {front};", "real_ip_header X-Forwarded-For;"]

@@ -12,7 +12,7 @@ class ProcessCache:
     def __call__(self, key: Hashable, compute: Callable[[], object]) -> object:
         """Return the cached value for a key, calling `compute` if the current version has none."""
         # The version is read first, so a value computed during a write is stored under an expired version.
-        version = None if database_writes.has_uncommitted_writes() else versions.current()
+        version = None if database_writes.has_uncommitted_writes() else versions.get_current_version()
         if version is None:
             return compute()
         if self.version_and_values[0] != version:

@@ -27,14 +27,14 @@ HARMLESS_KEYWORDS = frozenset(
         "VACUUM",
     ]
 )
-FIRST_WORD = re.compile(r"[\s(]*([A-Za-z]+)")
-WRITE_STATEMENT = re.compile(
+FIRST_WORD_PATTERN = re.compile(r"[\s(]*([A-Za-z]+)")
+WRITE_STATEMENT_PATTERN = re.compile(
     r"\s*(?P<verb>INSERT|REPLACE|UPDATE|DELETE)(?:\s+OR\s+\w+)?(?:\s+(?:INTO|FROM))?(?:\s+ONLY)?"
     r"\s+[\"`]?(?P<table>\w+)",
     re.IGNORECASE,
 )
 
-SINGLE_COLUMN_UPDATE = re.compile(
+SINGLE_COLUMN_UPDATE_PATTERN = re.compile(
     r"\s*UPDATE\s+[\"`]?(?P<table>\w+)[\"`]?\s+SET\s+[\"`]?(?P<column>\w+)[\"`]?\s*=\s*%s\s+WHERE\b",
     re.IGNORECASE,
 )
@@ -61,14 +61,14 @@ def may_change_pages(sql: object) -> bool:
     """Return whether a statement may change a page. Any statement not known to be harmless may."""
     if not isinstance(sql, str):  # SQL objects composed with the driver are used for schema changes.
         return True
-    first = FIRST_WORD.match(sql)
+    first = FIRST_WORD_PATTERN.match(sql)
     keyword = first[1].upper() if first else ""
     if keyword in HARMLESS_KEYWORDS:
         return False
-    target = WRITE_STATEMENT.match(sql)
+    target = WRITE_STATEMENT_PATTERN.match(sql)
     if target is None:  # WITH… UPDATE, COPY, TRUNCATE, ALTER…
         return True
-    if (update := SINGLE_COLUMN_UPDATE.match(sql)) and (
+    if (update := SINGLE_COLUMN_UPDATE_PATTERN.match(sql)) and (
         update["table"],
         update["column"],
     ) in _IGNORED_COLUMNS:

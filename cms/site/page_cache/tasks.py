@@ -12,7 +12,7 @@ from cms.site.pages import scheduled_changes
 @periodic("turn_pages", label="Renouvellement du cache des pages", cron="* * * * *")
 def expire_cached_pages() -> None:
     """Invalidate the cache after midnight or a scheduled change, and delete the files of old versions."""
-    version = versions.current()  # This call replaces a version that expired at midnight.
+    version = versions.get_current_version()  # This call replaces a version that expired at midnight.
     if version is not None:
         next_change_at = scheduled_changes.get_next_change(
             datetime.fromtimestamp(versions.get_start_time(version), UTC)

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 #: After this time, which is longer than any commit, the write of a dead process is considered finished.
 WRITE_TIMEOUT_SECONDS = 60
-STORES = {
+STORE_CLASS_PATHS = {
     "folder": "cms.site.page_cache.stores.FolderStore",
     "shared": "cms.site.page_cache.stores.SharedStore",
 }
@@ -32,10 +32,10 @@ STORES = {
 
 @cache
 def get_store() -> FolderStore | SharedStore:
-    return import_string(STORES[settings.PAGE_CACHE_STORE])()
+    return import_string(STORE_CLASS_PATHS[settings.PAGE_CACHE_STORE])()
 
 
-def current() -> str | None:
+def get_current_version() -> str | None:
     """Return the version under which pages are stored and served, or None to bypass the cache.
 
     The result is None during a write, and when this call replaces a version that expired at midnight.
@@ -47,24 +47,24 @@ def current() -> str | None:
     return version
 
 
-def begin() -> TextIO | str:
+def begin_write() -> TextIO | str:
     """Suspend the cache before a write. Return a marker to pass to `end`, even if the write fails."""
     return get_store().begin()
 
 
-def end(marker: TextIO | str) -> None:
+def end_write(marker: TextIO | str) -> None:
     """End a write. The cache resumes with a new version once no other write is in progress."""
     get_store().end(marker)
 
 
-def abandon(marker: TextIO | str) -> None:
+def abandon_write(marker: TextIO | str) -> None:
     """Give up on a write whose outcome is unknown. The cache stays suspended until its marker times out."""
     get_store().abandon(marker)
 
 
 def invalidate() -> None:
     """Invalidate every cached page."""
-    end(begin())
+    end_write(begin_write())
 
 
 def make_version() -> str:

@@ -19,7 +19,7 @@ from cms.site.pages.models import EventIndexPage, NewsIndexPage, NewsPage, Theme
 
 MAX_FEED_ITEMS = 30
 #: Matches any character that XML 1.0 does not allow (§2.2).
-INVALID_XML_CHARACTER = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
+INVALID_XML_CHARACTER_PATTERN = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 MIN_DATETIME = datetime(1, 1, 1, tzinfo=UTC)
 
 
@@ -86,8 +86,8 @@ def _make_agenda_item(entry: AgendaEntry, index_url: str) -> FeedItem:
 
 def clean_xml_text(text: str) -> str:
     """Replace the characters that XML does not allow with spaces, and strip the result."""
-    return INVALID_XML_CHARACTER.sub(" ", text).strip()
+    return INVALID_XML_CHARACTER_PATTERN.sub(" ", text).strip()
 
 
 #: Maps each index page type to the function that returns its feed items.
-FEEDS = {NewsIndexPage: get_news_feed_items, EventIndexPage: get_agenda_feed_items}
+FEED_BUILDER_BY_PAGE_TYPE = {NewsIndexPage: get_news_feed_items, EventIndexPage: get_agenda_feed_items}

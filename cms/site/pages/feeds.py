@@ -12,7 +12,7 @@ from django.utils.feedgenerator import Rss201rev2Feed
 from django.views.decorators.http import require_safe
 
 from cms.site.pages.cacheable import cacheable
-from cms.site.pages.feed_items import FEEDS, FeedItem, clean_xml_text
+from cms.site.pages.feed_items import FEED_BUILDER_BY_PAGE_TYPE, FeedItem, clean_xml_text
 from cms.site.pages.models import NetworkSettings
 from cms.site.pages.page_lookup import get_public_page_or_404
 
@@ -28,7 +28,7 @@ FEED_FILTER_PARAMS = ("categorie", "public", "theme")
 @require_safe
 def rss_feed(request: HttpRequest, index: str) -> HttpResponse:
     """Serve <index>/flux.rss, where `index` is the path of a news or agenda index page."""
-    page = get_public_page_or_404(request, index, *FEEDS)
+    page = get_public_page_or_404(request, index, *FEED_BUILDER_BY_PAGE_TYPE)
     page_url = page.get_full_url(request)
     feed = Rss201rev2Feed(
         title=_get_feed_title(page),
@@ -37,7 +37,7 @@ def rss_feed(request: HttpRequest, index: str) -> HttpResponse:
         language="fr",
         feed_url=f"{page_url}flux.rss",
     )
-    for item in FEEDS[type(page)](request, page):
+    for item in FEED_BUILDER_BY_PAGE_TYPE[type(page)](request, page):
         feed.add_item(
             title=item.title,
             link=item.url,
@@ -56,7 +56,7 @@ def rss_feed(request: HttpRequest, index: str) -> HttpResponse:
 @require_safe
 def json_feed(request: HttpRequest, index: str) -> JsonResponse:
     """Serve <index>/flux.json, where `index` is the path of a news or agenda index page."""
-    page = get_public_page_or_404(request, index, *FEEDS)
+    page = get_public_page_or_404(request, index, *FEED_BUILDER_BY_PAGE_TYPE)
     page_url = page.get_full_url(request)
     feed = {
         "version": "https://jsonfeed.org/version/1.1",
@@ -65,7 +65,7 @@ def json_feed(request: HttpRequest, index: str) -> JsonResponse:
         "feed_url": f"{page_url}flux.json",
         "description": _get_feed_description(page),
         "language": "fr",
-        "items": [_serialize_item(item) for item in FEEDS[type(page)](request, page)],
+        "items": [_serialize_item(item) for item in FEED_BUILDER_BY_PAGE_TYPE[type(page)](request, page)],
     }
     return JsonResponse(feed, content_type="application/feed+json", json_dumps_params={"ensure_ascii": False})
 

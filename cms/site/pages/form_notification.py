@@ -27,7 +27,7 @@ def notify_network(*, page: FormPage, submission: FormSubmission) -> Message | N
     Returns:
         The message, or None if there is no recipient.
     """
-    recipient = page.to_address or identity.current().email
+    recipient = page.to_address or identity.get_current_identity().email
     if not recipient:
         return None
     path = reverse("wagtailforms:list_submissions", args=[page.pk])

@@ -5,12 +5,12 @@ from cms.site.pages.models import NetworkSettings
 from cms.site.pages.rules import get_colour_tokens
 
 
-@identity.register
-def get_network_identity() -> identity.Identity:
+@identity.register_identity_provider
+def get_network_identity() -> identity.SenderIdentity:
     # Every e-mail and document calls this, so it skips the related pages that NetworkSettings.current()
     # loads.
     settings = NetworkSettings.objects.first() or NetworkSettings()
-    return identity.Identity(
+    return identity.SenderIdentity(
         settings.name,
         settings.email,
         settings.phone,

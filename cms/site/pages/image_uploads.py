@@ -47,7 +47,7 @@ PILLOW_ERRORS = (
     TypeError,
     struct.error,
 )
-FORMATS = ("AVIF", "GIF", "JPEG", "PNG", "WEBP")
+ALLOWED_IMAGE_FORMATS = ("AVIF", "GIF", "JPEG", "PNG", "WEBP")
 #: Images are reduced to 3,000 × 2,000 pixels. The widest is shown at 960, doubled on high-density screens.
 MAX_STORED_PIXELS = 6_000_000
 #: The limit for a JPEG is higher, because most are decoded at a fraction of their size.
@@ -68,7 +68,7 @@ def reencode_image(content: bytes) -> bytes | None:
         Exception: One of PILLOW_ERRORS, if the file is corrupt or is not an image.
     """
     try:
-        image = Image.open(BytesIO(content), formats=FORMATS)
+        image = Image.open(BytesIO(content), formats=ALLOWED_IMAGE_FORMATS)
     except (Image.DecompressionBombWarning, Image.DecompressionBombError):
         return None
     image_format = "JPEG" if image.format == "MPO" else image.format

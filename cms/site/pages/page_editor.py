@@ -15,8 +15,8 @@ from wagtail.admin.wagtail_hooks import PageListingAddChildPageButton
 from wagtail.models import Page
 
 from cms.core.french import french_date
-from cms.core.rich_text import BASELINE_SUPERSCRIPT, SCRIPT_CHARACTERS
-from cms.core.symbol_fonts import SYMBOL, UNKNOWN_FONT, WINGDINGS
+from cms.core.rich_text import BASELINE_SUPERSCRIPT_PATTERN, SCRIPT_CHARACTERS
+from cms.core.symbol_fonts import SYMBOL_FONT_TO_UNICODE, UNKNOWN_FONT, WINGDINGS_TO_UNICODE
 
 
 class PublishButton(PublishMenuItem):
@@ -67,9 +67,13 @@ def add_visibility_message(request: HttpRequest, page: Page) -> None:
 def load_paste_scripts():
     """Load the scripts that keep the meaning of what is pasted into any field of the back office."""
     characters = {
-        "fonts": {"symbol": SYMBOL, "wingdings": WINGDINGS, "unknown": UNKNOWN_FONT},
+        "fonts": {
+            "symbol": SYMBOL_FONT_TO_UNICODE,
+            "wingdings": WINGDINGS_TO_UNICODE,
+            "unknown": UNKNOWN_FONT,
+        },
         "scripts": SCRIPT_CHARACTERS,
-        "baseline": BASELINE_SUPERSCRIPT.pattern,
+        "baseline": BASELINE_SUPERSCRIPT_PATTERN.pattern,
     }
     return format_html(
         '<script src="{}" data-characters="{}" defer></script><script src="{}" defer></script>',

@@ -32,7 +32,7 @@ def fill_identity_placeholders(text: str) -> str:
     """
     if not IDENTITY_PLACEHOLDER_PATTERN.search(text):
         return text
-    network = cached("identity", identity.current)
+    network = cached("identity", identity.get_current_identity)
     values = {
         name: " ".join(getattr(network, attribute).split()) or "non renseigné"
         for name, attribute in IDENTITY_PLACEHOLDERS.items()
@@ -56,7 +56,7 @@ def get_placeholder_errors(text: str) -> list[str]:
     if unfilled_placeholders := UNFILLED_PLACEHOLDER_PATTERN.findall(text):
         errors.append(f"Avant de publier, complétez : {', '.join(unfilled_placeholders)}.")
     if identity_placeholders := dict.fromkeys(IDENTITY_PLACEHOLDER_PATTERN.findall(text)):
-        network = identity.current()
+        network = identity.get_current_identity()
         if missing := [
             placeholder
             for placeholder in identity_placeholders

@@ -12,7 +12,7 @@ from django.utils.html import escape
 from wagtail.admin.rich_text import DraftailRichTextArea
 from wagtail.rich_text import features as feature_registry
 
-from cms.core.symbol_fonts import PRIVATE_USE_SIGN, translate_private_use
+from cms.core.symbol_fonts import PRIVATE_USE_SIGN_PATTERN, translate_private_use
 
 #: The maximum nesting depth of a list. The editor itself produces four levels.
 MAX_LIST_DEPTH = 6
@@ -38,7 +38,7 @@ class RichTextEditor(DraftailRichTextArea):
             )
         except MALFORMED_CONTENT_ERRORS:
             raise BadRequest("A rich text that cannot be read.") from None
-        return PRIVATE_USE_SIGN.sub(lambda sign: escape(translate_private_use(sign[0])), html)
+        return PRIVATE_USE_SIGN_PATTERN.sub(lambda sign: escape(translate_private_use(sign[0])), html)
 
 
 def enforce_content_limits(content: dict) -> dict:

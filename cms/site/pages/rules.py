@@ -34,7 +34,7 @@ def get_axis_ticks(values: Collection[Decimal], max_steps: int = 5) -> list[Deci
 DEFAULT_ACCENT_COLOUR = "#0b6e6e"
 WHITE, BLACK = (255, 255, 255), (0, 0, 0)
 #: The darkest background on which the accent colour is used for text (--sand-deep).
-SAND = (242, 236, 223)
+DARKEST_BACKGROUND_RGB = (242, 236, 223)
 #: The contrast ratio that WCAG level AA (1.4.3) requires for text of any size.
 MIN_CONTRAST_RATIO = 4.5
 
@@ -46,7 +46,10 @@ def get_colour_tokens(colour: str) -> dict[str, str]:
     """
     accent = _parse_hex(colour)
     while (
-        min(get_contrast_ratio(accent, SAND), get_contrast_ratio(accent, _mix(accent, WHITE, 0.9)))
+        min(
+            get_contrast_ratio(accent, DARKEST_BACKGROUND_RGB),
+            get_contrast_ratio(accent, _mix(accent, WHITE, 0.9)),
+        )
         < MIN_CONTRAST_RATIO
     ):
         accent = _mix(accent, BLACK, 0.04)
@@ -93,7 +96,7 @@ GENERATED_NAME_PREFIXES = (
     "img|image|photo|dsc[nf]?|pict?|pxl|mvimg|gopr|dji|scan|numérisation|screenshot|capture d.écran|"
     "whatsapp image|téléchargement|download|document|fichier"
 )
-FILE_NAME = re.compile(
+FILE_NAME_PATTERN = re.compile(
     rf"(?=.*\d)(?:{GENERATED_NAME_PREFIXES})?[\W\d_]*(?:(?:at|à|wa)[\W\d_]+)*"
     r"|.*\.(?:jpe?g|png|gif|webp|avif|pdf|docx?|xlsx?|pptx?|od[tsp]|zip|csv|txt|mp4|webm|vtt)"
     r"|.*_.*"
@@ -102,13 +105,13 @@ FILE_NAME = re.compile(
     re.IGNORECASE,
 )
 #: Matches "programme-journee-2026", but not hyphenated place names, which have capitals.
-SLUG = re.compile(r"[a-z0-9]+(?:-[a-z0-9]+){2,}")
+SLUG_PATTERN = re.compile(r"[a-z0-9]+(?:-[a-z0-9]+){2,}")
 
 
 def is_file_name(title: str) -> bool:
     """Return whether a title looks like a file name, such as "IMG_4513" or "Programme V3 def (2)"."""
     text = " ".join(title.split())
-    return bool(text) and bool(FILE_NAME.fullmatch(text) or SLUG.fullmatch(text))
+    return bool(text) and bool(FILE_NAME_PATTERN.fullmatch(text) or SLUG_PATTERN.fullmatch(text))
 
 
 # Map projection, from degrees to SVG units.
@@ -159,7 +162,7 @@ def _widen_to_min_span(low: float, high: float) -> tuple[float, float]:
 # Parsing of a table pasted from a spreadsheet, with numbers in French format.
 
 MAX_TABLE_ROWS, MAX_TABLE_COLUMNS = 60, 10
-_NUMBER = re.compile(r"[-−+]?[0-9]+([.,][0-9]+)?")
+_NUMBER_PATTERN = re.compile(r"[-−+]?[0-9]+([.,][0-9]+)?")
 
 
 def parse_table(text: str) -> list[list[str]]:
@@ -179,7 +182,7 @@ def parse_table(text: str) -> list[list[str]]:
 def parse_number(text: str) -> Decimal | None:
     """Parse a cell such as "1 234,5", "12 %" or "−3", or return None. A point is also a decimal separator."""
     bare = re.sub(r"[\s\u00a0\u202f]|%$|€$", "", text.strip())
-    if not _NUMBER.fullmatch(bare):
+    if not _NUMBER_PATTERN.fullmatch(bare):
         return None
     return Decimal(bare.replace(",", ".").replace("−", "-"))
 

@@ -3,7 +3,7 @@
 WAGTAILSEARCH_BACKENDS refers to it by name. SQLite ignores accents without it.
 """
 
-STATEMENTS = [
+SETUP_SQL_STATEMENTS = [
     "CREATE EXTENSION IF NOT EXISTS unaccent",
     "CREATE TEXT SEARCH CONFIGURATION french_unaccent (COPY = french)",
     "ALTER TEXT SEARCH CONFIGURATION french_unaccent "
@@ -13,7 +13,7 @@ STATEMENTS = [
 
 def create(apps, schema_editor):
     if schema_editor.connection.vendor == "postgresql":
-        for statement in STATEMENTS:
+        for statement in SETUP_SQL_STATEMENTS:
             schema_editor.execute(statement)
 
 

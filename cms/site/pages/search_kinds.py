@@ -27,6 +27,6 @@ class SearchKind:
         return f"icons/{self.icon}.svg"
 
 
-PAGES = SearchKind("pages", "Pages", order=30)
-EVENTS = SearchKind("rendez-vous", "Rendez-vous", order=75, icon="calendar")
-NEWS = SearchKind("actualites", "Actualités", order=80)
+PAGE_SEARCH_KIND = SearchKind("pages", "Pages", order=30)
+EVENT_SEARCH_KIND = SearchKind("rendez-vous", "Rendez-vous", order=75, icon="calendar")
+NEWS_SEARCH_KIND = SearchKind("actualites", "Actualités", order=80)

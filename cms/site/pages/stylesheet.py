@@ -18,7 +18,7 @@ from django.views.decorators.cache import cache_control
 from cms.site.pages.rules import get_colour_tokens
 
 BUNDLE_PATH = "css/site.css"
-LAYERS = (
+CSS_LAYERS = (
     "tokens", "base", "layout", "header", "menu", "suggestions", "components", "tables", "navigation",
     "forms", "public-forms", "prose", "blocks", "charts", "footer",
 )  # fmt: skip
@@ -27,7 +27,7 @@ LAYERS = (
 def build_css_bundle() -> str:
     """Return the CSS layers concatenated in cascade order, so that later ones override earlier ones."""
     folder = Path(settings.BASE_DIR, "static", "css")
-    return "\n".join((folder / f"{layer}.css").read_text() for layer in LAYERS)
+    return "\n".join((folder / f"{layer}.css").read_text() for layer in CSS_LAYERS)
 
 
 class LayersFinder(BaseFinder):

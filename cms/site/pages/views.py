@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from wagtail.blocks import Block
 
 
-class SampleForm(forms.Form):
+class StyleGuideSampleForm(forms.Form):
     """A form with each kind of field, which the style guide shows both empty and with errors."""
 
     name = forms.CharField(label="Nom", help_text="Tel qu’il doit paraître sur l’attestation.")
@@ -41,8 +41,8 @@ def style_guide(request: HttpRequest) -> HttpResponse:
         request,
         "pages/style_guide.html",
         {
-            "sample_form": SampleForm(),
-            "sample_form_in_error": SampleForm(
+            "sample_form": StyleGuideSampleForm(),
+            "sample_form_in_error": StyleGuideSampleForm(
                 {"name": "", "email": "secretariat@", "message": ""}, prefix="erreur"
             ),
             "page_obj": paginate(range(240), request.GET.get("page", 3), 20),

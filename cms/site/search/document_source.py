@@ -3,7 +3,7 @@
 The text of a PDF is not indexed. A document is found by its title, file name and tags, and by the metadata
 that apps provide through a function registered when Django starts:
 
-    document_source.register(get_metadata_by_id)
+    document_source.register_notice_provider(get_metadata_by_id)
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from cms.site.pages.search_kinds import SearchKind
 from cms.site.search import registry
 from cms.site.search.index_updates import refresh_on_commit
 
-DOCUMENTS = SearchKind("documents", "Documents", order=40)
+DOCUMENT_SEARCH_KIND = SearchKind("documents", "Documents", order=40)
 
 
 @dataclass(frozen=True)
@@ -40,15 +40,15 @@ class DocumentMetadata:
 _metadata_providers: list[Callable] = []
 
 
-def register(notices: Callable[[list[int]], Mapping[int, DocumentMetadata]]) -> None:
+def register_notice_provider(notices: Callable[[list[int]], Mapping[int, DocumentMetadata]]) -> None:
     """Register a function that takes primary keys of documents and returns their metadata by key.
 
-    The app must call refresh() when that metadata changes.
+    The app must call refresh_document_entries() when that metadata changes.
     """
     _metadata_providers.append(notices)
 
 
-def refresh(ids: Iterable[int]) -> None:
+def refresh_document_entries(ids: Iterable[int]) -> None:
     """Update the search entries of these documents once the transaction commits."""
     refresh_on_commit(registry.get_source("documents"), ids)
 
@@ -71,7 +71,7 @@ def get_document_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
         metadata = metadata_by_id.get(document.pk, DocumentMetadata())
         yield registry.Entry(
             document.pk,
-            DOCUMENTS,
+            DOCUMENT_SEARCH_KIND,
             title=document.title,
             url=document.url,
             text=metadata.text,
@@ -87,7 +87,7 @@ registry.register(
     registry.Source(
         "documents",
         model=get_document_model(),
-        kinds=(DOCUMENTS,),
+        kinds=(DOCUMENT_SEARCH_KIND,),
         entries=get_document_entries,
         dependencies=(
             (CollectionViewRestriction, reindex_all),

@@ -4,7 +4,15 @@ from functools import cache
 from pathlib import Path
 
 #: (inflected ending, dictionary ending) pairs, for feminine forms, plurals, participles and verbs.
-ENDINGS = (("e", ""), ("e", "er"), ("ee", "er"), ("ent", "er"), ("ant", "er"), ("ale", "al"), ("aux", "al"))
+INFLECTION_ENDINGS = (
+    ("e", ""),
+    ("e", "er"),
+    ("ee", "er"),
+    ("ent", "er"),
+    ("ant", "er"),
+    ("ale", "al"),
+    ("aux", "al"),
+)
 
 
 def is_french_word(word: str) -> bool:
@@ -14,7 +22,7 @@ def is_french_word(word: str) -> bool:
     for inflected in (word, singular):
         forms.update(
             inflected.removesuffix(ending) + replacement
-            for ending, replacement in ENDINGS
+            for ending, replacement in INFLECTION_ENDINGS
             if inflected.endswith(ending)
         )
     return any(f"\n{form}\n" in _load_dictionary() for form in forms if form)

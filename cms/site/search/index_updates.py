@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 _pending = local()
 
 
-def connect(source: Source) -> None:
+def connect_signals(source: Source) -> None:
     """Connect the save and delete signals of a source's model and of the models that it depends on."""
     _connect_model(source, source.model, lambda row: [row.pk])
     for model, ids in source.dependencies:
@@ -72,4 +72,4 @@ def _refresh_waiting(waiting: dict[Source, set[int] | None]) -> None:
         if ids is None:
             indexing.refresh_all(source)
         else:
-            indexing.refresh(source, ids)
+            indexing.refresh_entries(source, ids)

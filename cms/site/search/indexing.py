@@ -34,12 +34,12 @@ MAX_INDEXED_TEXT_LENGTH = 60_000
 #: already allows only one writer at a time.
 ADVISORY_LOCK_ID = 7_310_442
 #: The disclaimer in every text of the demo data. It repeats the demo banner, so it is not indexed.
-DEMO_NOTICE = re.compile(
+DEMO_NOTICE_PATTERN = re.compile(
     r"^Démonstration\n.*\n?|Démonstration\s?: ne pas utiliser pour soigner\.", re.MULTILINE
 )
 
 
-def refresh(source: Source, ids: Iterable[int]) -> Counter[str]:
+def refresh_entries(source: Source, ids: Iterable[int]) -> Counter[str]:
     """Add, update or remove the entries of some objects of a source.
 
     An object whose indexing fails is logged and removed from the index.
@@ -57,14 +57,14 @@ def refresh_all(source: Source) -> Counter[str]:
     """Refresh the entries of all the objects of a source. It is safe to rerun after an interruption."""
     ids = set(source.model._default_manager.values_list("pk", flat=True))
     ids.update(SearchEntry.objects.filter(source=source.name).values_list("object_id", flat=True))
-    return refresh(source, ids)
+    return refresh_entries(source, ids)
 
 
 def remove_unregistered_sources(source_names: Collection[str]) -> None:
     """Delete the entries of every source that is not listed, then recount the vocabulary."""
     with _locked_transaction():
         _write([], list(SearchEntry.objects.exclude(source__in=source_names)), [])
-        vocabulary.recount()
+        vocabulary.recount_words()
 
 
 def _refresh_or_remove(source: Source, ids: list[int]) -> Counter[str]:
@@ -143,7 +143,7 @@ def _build_search_entry(source: Source, entry: Entry, themes: Mapping[int, Theme
     """Build the unsaved SearchEntry of an Entry, with a fingerprint to detect changes."""
     title, text = normalize_text(entry.title)[:300], normalize_text(entry.text)[:MAX_INDEXED_TEXT_LENGTH]
     if settings.DEMO:
-        text = DEMO_NOTICE.sub("", text)
+        text = DEMO_NOTICE_PATTERN.sub("", text)
     theme_names = {themes[pk].slug: themes[pk].name for pk in entry.themes if pk in themes}
     title_words = tokenize_text(title)
     row = SearchEntry(

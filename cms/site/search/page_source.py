@@ -55,7 +55,7 @@ def get_page_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
         )
 
 
-SOURCE = registry.Source(
+PAGE_SEARCH_SOURCE = registry.Source(
     "pages",
     model=Page,
     kinds=get_page_kinds,
@@ -66,7 +66,7 @@ SOURCE = registry.Source(
 
 def _on_page_saved(sender, instance, raw=False, **kwargs):
     if not raw:
-        refresh_on_commit(SOURCE, [instance.pk])
+        refresh_on_commit(PAGE_SEARCH_SOURCE, [instance.pk])
 
 
 def _on_restriction_changed(sender, instance, raw=False, **kwargs):
@@ -81,13 +81,13 @@ def _on_page_url_changed(sender, instance, **kwargs):
 
 def _refresh_branch(page: Page) -> None:
     """Reindex a page, its descendants, their aliases, and every source that is served under a page."""
-    refresh_on_commit(SOURCE, get_subtree_and_alias_ids(page))
+    refresh_on_commit(PAGE_SEARCH_SOURCE, get_subtree_and_alias_ids(page))
     for source in registry.get_sources():
         if source.page_type:
             refresh_on_commit(source, None)
 
 
-registry.register(SOURCE)
+registry.register(PAGE_SEARCH_SOURCE)
 for model in get_page_models():
     if model is not Page:  # post_save is sent only with the specific page class as its sender.
         post_save.connect(_on_page_saved, sender=model, dispatch_uid=f"search pages {model._meta.label}")

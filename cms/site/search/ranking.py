@@ -15,7 +15,7 @@ from cms.site.search import registry, spelling
 from cms.site.search.full_text import search_entries
 from cms.site.search.models import SearchEntry
 from cms.site.search.persons import exclude_persons
-from cms.site.search.words import STOP_WORDS, WORD, normalize_word, tokenize_text
+from cms.site.search.words import STOP_WORDS, WORD_PATTERN, normalize_word, tokenize_text
 
 if TYPE_CHECKING:
     from cms.site.search.views import SearchParameters
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 MAX_MATCHES = 2000
 MAX_THEME_CHOICES = 15
 MAX_MATCHES_FOR_SUGGESTION = 2
-COLUMNS = ("pk", "kind", "audience", "themes", "folded_title", "date", "notice")
+RANKING_COLUMNS = ("pk", "kind", "audience", "themes", "folded_title", "date", "notice")
 
 
 @dataclass(frozen=True)
@@ -53,7 +53,7 @@ class SearchResults:
     """
 
     parameters: object
-    interpretation: spelling.Interpretation = field(default_factory=spelling.Interpretation)
+    interpretation: spelling.QueryInterpretation = field(default_factory=spelling.QueryInterpretation)
     ids: tuple = ()
     kinds: tuple[FacetChoice, ...] = ()
     audiences: tuple[FacetChoice, ...] = ()
@@ -70,7 +70,7 @@ class SearchResults:
     @property
     def unknown(self) -> list[str]:
         """The terms that no entry contains, as they were typed."""
-        typed = {normalize_word(word): word for word in WORD.findall(self.parameters.text)}
+        typed = {normalize_word(word): word for word in WORD_PATTERN.findall(self.parameters.text)}
         return [typed.get(term, term) for term in self.interpretation.unknown]
 
     @property
@@ -90,7 +90,7 @@ def run_search(parameters: SearchParameters, *, persons: bool = True) -> SearchR
         return SearchResults(parameters)
     if not parameters.terms:
         return _apply_facets(SearchResults(parameters), _fetch_rows(None, include_persons=False))
-    interpretation = spelling.interpret(parameters.terms)
+    interpretation = spelling.interpret_terms(parameters.terms)
     rows = _fetch_rows(interpretation.query(), include_persons=persons) if interpretation.groups else []
     matches_all_terms = not interpretation.unknown
     if not rows and len(interpretation.groups) > 1:
@@ -106,7 +106,7 @@ def run_search(parameters: SearchParameters, *, persons: bool = True) -> SearchR
 
 
 def _get_spelling_suggestion(
-    parameters: SearchParameters, interpretation: spelling.Interpretation, rows: list[tuple]
+    parameters: SearchParameters, interpretation: spelling.QueryInterpretation, rows: list[tuple]
 ) -> str:
     if not 0 < len(rows) <= MAX_MATCHES_FOR_SUGGESTION or interpretation.is_corrected:
         return ""
@@ -115,10 +115,10 @@ def _get_spelling_suggestion(
 
 
 def _fetch_rows(query: SearchQuery | None, *, include_persons: bool) -> list[tuple]:
-    """Return the COLUMNS of the matching entries (all entries without a query), for ranking and counting."""
+    """Return the RANKING_COLUMNS of the matching entries (all entries without a query)."""
     entries = SearchEntry.objects.order_by("-pk") if query is None else search_entries(query)
     return list(
-        (entries if include_persons else exclude_persons(entries)).values_list(*COLUMNS)[:MAX_MATCHES]
+        (entries if include_persons else exclude_persons(entries)).values_list(*RANKING_COLUMNS)[:MAX_MATCHES]
     )
 
 
@@ -150,7 +150,7 @@ def _apply_facets(results: SearchResults, rows: list[tuple]) -> SearchResults:
     )
 
 
-def _make_sort_key(interpretation: spelling.Interpretation) -> Callable[[tuple], tuple]:
+def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tuple], tuple]:
     """Return the sort key that ranks rows.
 
     The criteria are, in order: terms in the title (a synonym counts for less), a title with no other words,

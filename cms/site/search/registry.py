@@ -83,7 +83,7 @@ def register(source: Source) -> None:
     if source.name in _sources:
         raise ValueError(f"two sources of the search are named {source.name}")
     _sources[source.name] = source
-    index_updates.connect(source)
+    index_updates.connect_signals(source)
 
 
 def get_sources() -> list[Source]:

@@ -49,7 +49,7 @@ class TermExpansion:
 
 
 @dataclass(frozen=True)
-class Interpretation:
+class QueryInterpretation:
     """The terms of a search, matched with the vocabulary.
 
     Attributes:
@@ -91,10 +91,12 @@ class Interpretation:
 
 def apply_corrections(text: str, corrections: Mapping[str, str]) -> str:
     """Replace each word of a text whose normalized form is a key of corrections."""
-    return vocabulary.WORD.sub(lambda match: corrections.get(normalize_word(match[0]), match[0]), text)
+    return vocabulary.WORD_PATTERN.sub(
+        lambda match: corrections.get(normalize_word(match[0]), match[0]), text
+    )
 
 
-def interpret(terms: Sequence[str]) -> Interpretation:
+def interpret_terms(terms: Sequence[str]) -> QueryInterpretation:
     """Match normalized terms with the vocabulary, in one query, or two if a term is unknown."""
     variants = {term: get_inflected_forms(term) for term in terms}
     synonyms = {term: get_synonyms(words) for term, words in variants.items()}
@@ -122,7 +124,7 @@ def interpret(terms: Sequence[str]) -> Interpretation:
             groups.append(group)
         else:
             unknown.append(term)
-    return Interpretation(tuple(groups), tuple(unknown), known)
+    return QueryInterpretation(tuple(groups), tuple(unknown), known)
 
 
 def _complete_or_correct(term: str, candidates: Mapping[str, SearchWord]) -> TermExpansion | None:
@@ -139,7 +141,7 @@ def _complete_or_correct(term: str, candidates: Mapping[str, SearchWord]) -> Ter
     return TermExpansion(term, group or (word,), corrected=candidates[word].display)
 
 
-def find_likely_typos(interpretation: Interpretation) -> dict[str, str]:
+def find_likely_typos(interpretation: QueryInterpretation) -> dict[str, str]:
     """Map each rare term to a similar word that is much more frequent, if there is one."""
     rare = {
         group.term: interpretation.known_words[group.term].entry_count

@@ -23,11 +23,11 @@ from cms.site.search.full_text import autocomplete_entries
 from cms.site.search.models import SearchEntry
 from cms.site.search.persons import exclude_persons, is_person_search_limited
 from cms.site.search.ranking import SearchResults, run_search
-from cms.site.search.words import WORD, get_search_terms, normalize_word
+from cms.site.search.words import WORD_PATTERN, get_search_terms, normalize_word
 
 if TYPE_CHECKING:
     from cms.site.pages.search_kinds import SearchKind
-    from cms.site.search.spelling import Interpretation
+    from cms.site.search.spelling import QueryInterpretation
 
 
 PER_PAGE = 12
@@ -64,7 +64,7 @@ def suggestions(request: HttpRequest) -> JsonResponse:
     return JsonResponse({"suggestions": get_suggestions(request.GET.get("q", ""))})
 
 
-def build_result_items(ids: Sequence[int], interpretation: Interpretation) -> list[dict]:
+def build_result_items(ids: Sequence[int], interpretation: QueryInterpretation) -> list[dict]:
     """Load entries in the given order, each with its result type and its highlighted title and excerpt."""
     entries = SearchEntry.objects.defer("words", "folded_title", "fingerprint").in_bulk(ids)
     kinds = registry.get_kinds()
@@ -120,14 +120,14 @@ def _format_kind_label(kind: SearchKind, entry: SearchEntry) -> str:
 # The excerpt shown under a search result, with the matching words highlighted.
 
 #: Splits a text into words (at odd indexes) and the separators between them.
-WORD_SPLITTER = re.compile(rf"({WORD.pattern})")
+WORD_SPLITTER_PATTERN = re.compile(rf"({WORD_PATTERN.pattern})")
 #: The number of characters of an excerpt before the first matching word, and in total.
 EXCERPT_LEAD_LENGTH, EXCERPT_LENGTH = 90, 260
 
 
 def highlight_words(text: str, words: Collection[str]) -> str:
     """Return the text as escaped HTML, with the given normalized words wrapped in <mark>."""
-    parts = WORD_SPLITTER.split(text)
+    parts = WORD_SPLITTER_PATTERN.split(text)
     parts[1::2] = [f"\0{word}\1" if normalize_word(word) in words else word for word in parts[1::2]]
     html = escape("".join(parts)).replace("\0", "<mark>").replace("\1", "</mark>")
     return mark_safe(html)  # noqa: S308 – escaped before the markers, which no text contains, become tags
@@ -155,7 +155,7 @@ def make_excerpt(text: str, words: frozenset[str], rarest: frozenset[str] = froz
 def _find_first_word(text: str, words: Collection[str]) -> re.Match[str] | None:
     if not words:
         return None
-    return next((match for match in WORD.finditer(text) if normalize_word(match[0]) in words), None)
+    return next((match for match in WORD_PATTERN.finditer(text) if normalize_word(match[0]) in words), None)
 
 
 def _find_excerpt_start(text: str, position: int) -> int:

@@ -8,7 +8,7 @@ from django.db.models import F, Q
 from django.db.models.functions import Length
 
 from cms.site.search.models import SearchEntry, SearchWord
-from cms.site.search.words import WORD, get_max_edit_distance, is_vocabulary_word, normalize_word
+from cms.site.search.words import WORD_PATTERN, get_max_edit_distance, is_vocabulary_word, normalize_word
 
 BATCH_SIZE = 1000
 #: The number of completions of an incomplete word that are searched for, most frequent first.
@@ -52,7 +52,7 @@ def _apply_deltas(existing: set[str], deltas: Mapping[str, int]) -> None:
             words.update(entry_count=F("entry_count") + delta)
 
 
-def recount() -> int:
+def recount_words() -> int:
     """Recompute the count of every word, and return how many were wrong or missing."""
     counts = Counter()
     for entry in SearchEntry.objects.only("words").iterator(BATCH_SIZE):
@@ -115,7 +115,7 @@ def _get_display_spellings(entries: Iterable[SearchEntry]) -> dict[str, str]:
     """Map each normalized word of the entries' titles and texts to its lower-case, accented spelling."""
     spellings = {}
     for entry in entries:
-        for word in WORD.findall(f"{entry.title} {entry.text}"):
+        for word in WORD_PATTERN.findall(f"{entry.title} {entry.text}"):
             spellings.setdefault(normalize_word(word), word.lower())
     return spellings
 

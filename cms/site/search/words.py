@@ -6,7 +6,7 @@ from functools import lru_cache
 
 from cms.core.cleaners import fold_text, normalize_text
 
-WORD = re.compile(r"[^\W_]+")
+WORD_PATTERN = re.compile(r"[^\W_]+")
 #: Further words of a query are ignored: no real search needs more.
 MAX_TERMS = 8
 MAX_WORD_LENGTH = 40
@@ -35,9 +35,12 @@ def tokenize_text(text: str) -> list[str]:
     """Split a text into normalized words, in order, dropping those longer than MAX_WORD_LENGTH."""
     # Compose accents first, because a combining accent would split its word. Split again after normalizing,
     # which can produce non-word characters (½ becomes 1⁄2): every indexed word must be searchable.
-    words = WORD.findall(normalize_text(text))
+    words = WORD_PATTERN.findall(normalize_text(text))
     return [
-        part for word in words for part in WORD.findall(normalize_word(word)) if len(part) <= MAX_WORD_LENGTH
+        part
+        for word in words
+        for part in WORD_PATTERN.findall(normalize_word(word))
+        if len(part) <= MAX_WORD_LENGTH
     ]
 
 

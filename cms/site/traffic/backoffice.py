@@ -79,7 +79,7 @@ class PeriodForm(forms.Form):
         self.fields["periode"].choices = [(key, period.label) for key, period in self.periods.items()]
 
     @property
-    def period(self) -> figures.Period:
+    def period(self) -> figures.MonthRange:
         return self.periods[self.cleaned_data["periode"]]
 
 

@@ -26,8 +26,8 @@ CHUNK_BYTES = 256 * 1024
 #: After this delay, the process that wrote a file has moved on to a new one.
 FILE_CLOSED_AFTER = timedelta(days=2)
 
-VISIT_LINE = re.compile(rb"p ([1-9]\d{0,9}) (\d{4}-\d\d-\d\d)")
-DOWNLOAD_LINE = re.compile(rb"d ([a-z-]{1,20}) ([1-9]\d{0,9}) (\d{4}-\d\d)")
+VISIT_LINE_PATTERN = re.compile(rb"p ([1-9]\d{0,9}) (\d{4}-\d\d-\d\d)")
+DOWNLOAD_LINE_PATTERN = re.compile(rb"d ([a-z-]{1,20}) ([1-9]\d{0,9}) (\d{4}-\d\d)")
 
 # These upserts let the database do the addition, so a row that another reader inserted meanwhile is
 # incremented.
@@ -82,9 +82,9 @@ def count_lines(lines: Iterable[bytes]) -> None:
     """Add buffer lines to the counts. Malformed lines, non-public pages and unknown kinds are ignored."""
     visits, downloads = Counter(), Counter()
     for line in lines:
-        if match := VISIT_LINE.fullmatch(line):
+        if match := VISIT_LINE_PATTERN.fullmatch(line):
             visits[int(match[1]), match[2].decode()] += 1
-        elif match := DOWNLOAD_LINE.fullmatch(line):
+        elif match := DOWNLOAD_LINE_PATTERN.fullmatch(line):
             downloads[match[1].decode(), int(match[2]), f"{match[3].decode()}-01"] += 1
     public_ids = _filter_public_page_ids({page for page, _ in visits})
     download_kinds = get_download_kinds()

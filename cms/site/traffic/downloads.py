@@ -21,7 +21,7 @@ from cms.site.traffic import buffer
 from cms.site.traffic.rules import is_download
 from cms.site.traffic.visit_filters import is_staff
 
-DOCUMENTS = "documents"
+DOCUMENT_KIND_CODE = "documents"
 KIND_CODE_PATTERN = re.compile(r"[a-z-]{1,20}")
 
 
@@ -79,7 +79,9 @@ def count_download(
 
 def count_document(sender, instance, request, **kwargs):
     """Count the download of a Wagtail document. The signal is sent once access has been granted."""
-    count_download(request, DOCUMENTS, instance.pk, file_hash=instance.file_hash, size=instance.file_size)
+    count_download(
+        request, DOCUMENT_KIND_CODE, instance.pk, file_hash=instance.file_hash, size=instance.file_size
+    )
 
 
 def get_document_titles(keys: set[int]) -> dict[int, tuple[str, str]]:
@@ -87,5 +89,5 @@ def get_document_titles(keys: set[int]) -> dict[int, tuple[str, str]]:
     return {document.pk: (document.title, document.url) for document in documents}
 
 
-register_kind(DownloadKind(DOCUMENTS, "Document", get_titles=get_document_titles))
+register_kind(DownloadKind(DOCUMENT_KIND_CODE, "Document", get_titles=get_document_titles))
 document_served.connect(count_document, dispatch_uid="traffic.downloads")

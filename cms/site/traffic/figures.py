@@ -22,7 +22,7 @@ DELETED_PAGES_LABEL, DELETED_FILE_LABEL = "Pages supprimées depuis", "supprimé
 
 
 @dataclass(frozen=True)
-class Period:
+class MonthRange:
     """A range of whole months. Both bounds are the first day of a month, and the end is excluded."""
 
     label: str
@@ -51,7 +51,7 @@ class MonthTotals:
 
 
 @dataclass(frozen=True)
-class Bar:
+class MonthBar:
     """One month in a bar chart."""
 
     label: str
@@ -69,14 +69,14 @@ class RankedItem:
     kind: str = ""
 
 
-def get_recent_period(month_count: int, label: str) -> Period:
+def get_recent_period(month_count: int, label: str) -> MonthRange:
     """Return the period made of the latest months, including the current one."""
     first = timezone.localdate().replace(day=1)
-    return Period(label, first + relativedelta(months=1 - month_count), first + relativedelta(months=1))
+    return MonthRange(label, first + relativedelta(months=1 - month_count), first + relativedelta(months=1))
 
 
-def get_year_period(number: int) -> Period:
-    return Period(str(number), date(number, 1, 1), date(number + 1, 1, 1))
+def get_year_period(number: int) -> MonthRange:
+    return MonthRange(str(number), date(number, 1, 1), date(number + 1, 1, 1))
 
 
 def get_years_with_monthly_data() -> list[int]:
@@ -88,7 +88,7 @@ def get_years_with_monthly_data() -> list[int]:
     return sorted(years | {timezone.localdate().year}, reverse=True)
 
 
-def get_monthly_totals(period: Period) -> list[MonthTotals]:
+def get_monthly_totals(period: MonthRange) -> list[MonthTotals]:
     """Return the totals of each month of the period up to the current one, including empty months.
 
     A figure entered by hand is used only where this site counted nothing for that measure and month.
@@ -126,7 +126,7 @@ def get_monthly_totals(period: Period) -> list[MonthTotals]:
     return totals
 
 
-def _get_entered_figures(period: Period) -> dict[tuple[str, date], HistoricalFigure]:
+def _get_entered_figures(period: MonthRange) -> dict[tuple[str, date], HistoricalFigure]:
     """Return the monthly historical figures of the period's years, by (measure, first day of the month)."""
     figures = HistoricalFigure.objects.filter(
         month__gt=0, year__gte=period.start.year, year__lte=period.end.year
@@ -134,15 +134,15 @@ def _get_entered_figures(period: Period) -> dict[tuple[str, date], HistoricalFig
     return {(figure.measure, date(figure.year, figure.month, 1)): figure for figure in figures}
 
 
-def get_visit_bars(months: list[MonthTotals]) -> list[Bar]:
-    return [Bar(month.label, month.visits) for month in months]
+def get_visit_bars(months: list[MonthTotals]) -> list[MonthBar]:
+    return [MonthBar(month.label, month.visits) for month in months]
 
 
-def get_visitor_bars(months: list[MonthTotals]) -> list[Bar]:
+def get_visitor_bars(months: list[MonthTotals]) -> list[MonthBar]:
     """Return a bar for each month that has visitors. The current month is labelled as incomplete."""
     this_month = timezone.localdate().replace(day=1)
     return [
-        Bar(f"{month.label} (en cours)" if month.first == this_month else month.label, month.visitors)
+        MonthBar(f"{month.label} (en cours)" if month.first == this_month else month.label, month.visitors)
         for month in months
         if month.visitors
     ]
@@ -157,7 +157,7 @@ def get_entered_sources(months: list[MonthTotals]) -> list[tuple[str, str]]:
     return [(source, ", ".join(labels)) for source, labels in labels_by_source.items()]
 
 
-def get_most_visited(period: Period, request: HttpRequest) -> list[RankedItem]:
+def get_most_visited(period: MonthRange, request: HttpRequest) -> list[RankedItem]:
     """Return every page visited in the period, the most visited first."""
     visited = _filter_by_period(period, PageVisits, "day").values_list("page").annotate(total=Sum("count"))
     counts = list(visited.order_by("-total", "page"))
@@ -175,7 +175,7 @@ def _get_title_and_url(page: Page | None, request: HttpRequest) -> tuple[str, st
     return page.title, (page.get_url(request) or "") if page.live else ""
 
 
-def get_most_downloaded(period: Period) -> list[RankedItem]:
+def get_most_downloaded(period: MonthRange) -> list[RankedItem]:
     """Return every file downloaded in the period, the most downloaded first."""
     counts = list(
         _filter_by_period(period, Downloads, "month")
@@ -221,7 +221,7 @@ def get_measured_years() -> dict[str, dict[int, tuple[int, str]]]:
     }
 
 
-def _filter_by_period(period: Period, model: type[Model], date_field: str) -> QuerySet:
+def _filter_by_period(period: MonthRange, model: type[Model], date_field: str) -> QuerySet:
     return model.objects.filter(**{f"{date_field}__gte": period.start, f"{date_field}__lt": period.end})
 
 

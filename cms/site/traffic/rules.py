@@ -10,19 +10,19 @@ from decimal import ROUND_HALF_UP, Decimal
 
 #: User agents of robots that identify themselves (Cubot is a phone brand). A robot that poses as a browser is
 #: counted.
-ROBOT_USER_AGENT = re.compile(
+ROBOT_USER_AGENT_PATTERN = re.compile(
     r"(?<!cu)bot\b|bot_|crawl|spider|slurp|archiver|facebookexternalhit|whatsapp|preview|monitor|uptime|"
     r"lighthouse|pagespeed|validator|scrapy|curl|wget|python|java/|go-http|okhttp|libwww|perl|ruby|php|"
     r"feed|rss|http-?client|headless ?render",
     re.IGNORECASE,
 )
 #: A Range header that starts at byte 0, which some video and PDF readers send to get the whole file.
-RANGE_FROM_START = re.compile(r"bytes=0-(?P<last>[0-9]{0,18})", re.IGNORECASE)
+RANGE_FROM_START_PATTERN = re.compile(r"bytes=0-(?P<last>[0-9]{0,18})", re.IGNORECASE)
 
 
 def is_robot(user_agent: str) -> bool:
     """Return whether a user agent is a robot's. An empty one is treated as a robot."""
-    return not user_agent or bool(ROBOT_USER_AGENT.search(user_agent))
+    return not user_agent or bool(ROBOT_USER_AGENT_PATTERN.search(user_agent))
 
 
 def has_tracking_opt_out(headers: Mapping[str, str]) -> bool:
@@ -56,7 +56,7 @@ def is_download(
 
 
 def _is_full_range(range_header: str, size: int | None) -> bool:
-    match = RANGE_FROM_START.fullmatch(range_header.strip())
+    match = RANGE_FROM_START_PATTERN.fullmatch(range_header.strip())
     if match is None or not match["last"]:
         return match is not None
     return size is not None and size > 0 and int(match["last"]) >= size - 1
@@ -115,7 +115,7 @@ REGISTER_INDEX_BITS = 11
 REGISTER_COUNT = 1 << REGISTER_INDEX_BITS
 HASH_BITS = 64
 EMPTY_SKETCH = bytes(REGISTER_COUNT)
-_ALPHA = 0.7213 / (1 + 1.079 / REGISTER_COUNT)
+_HYPERLOGLOG_ALPHA = 0.7213 / (1 + 1.079 / REGISTER_COUNT)
 
 
 def get_register_and_value(hashed: int) -> tuple[int, int]:
@@ -131,7 +131,7 @@ def merge_sketches(first: bytes, second: bytes) -> bytes:
 
 def estimate_visitors(sketch: bytes) -> int:
     """Return the estimated number of unique visitors in a sketch."""
-    raw = _ALPHA * REGISTER_COUNT**2 / sum(2.0**-value for value in sketch)
+    raw = _HYPERLOGLOG_ALPHA * REGISTER_COUNT**2 / sum(2.0**-value for value in sketch)
     empty = sketch.count(0)
     if raw <= 2.5 * REGISTER_COUNT and empty:
         raw = REGISTER_COUNT * math.log(REGISTER_COUNT / empty)

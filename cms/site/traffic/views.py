@@ -23,7 +23,7 @@ rate_limiter = VisitRateLimiter()
 @csrf_exempt
 @require_POST
 @never_cache
-def beacon(request: HttpRequest) -> HttpResponse:
+def record_visit_beacon(request: HttpRequest) -> HttpResponse:
     """Record a page visit.
 
     The status is 204 whether or not the visit is counted, and 4xx for a request that is cross-origin,

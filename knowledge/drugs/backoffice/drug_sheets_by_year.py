@@ -14,7 +14,7 @@ from wagtail.admin.views.generic.permissions import PermissionCheckedMixin
 from cms.documents import exports
 from knowledge.models import Drug, DrugSheetPage
 
-HEADINGS = [
+COLUMN_HEADINGS = [
     "Année",
     "Nouvelles fiches patients",
     "Nouvelles fiches professionnels",
@@ -26,7 +26,7 @@ HEADINGS = [
 
 
 def count_drug_sheets_by_year(today: date) -> list[list[int]]:
-    """Return one row of HEADINGS per year, from the year of the first sheet to this year, latest first.
+    """Return one table row per year, from the year of the first sheet to this year, latest first.
 
     Only live sheets count. Each counts in the year of `issued_on` if it first appeared elsewhere, or else of
     its first publication here. Years without a new sheet also have a row.
@@ -64,14 +64,14 @@ class DrugSheetsByYearReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, 
         kind = request.GET.get("export")
         if kind in ("csv", "xlsx"):
             return exports.spreadsheet_response(
-                kind, self.page_title, HEADINGS, count_drug_sheets_by_year(timezone.localdate())
+                kind, self.page_title, COLUMN_HEADINGS, count_drug_sheets_by_year(timezone.localdate())
             )
         return super().get(request, *args, **kwargs)
 
     def get_context_data(self, **kwargs):
         rows = count_drug_sheets_by_year(timezone.localdate())
         return super().get_context_data(**kwargs) | {
-            "headings": HEADINGS,
+            "headings": COLUMN_HEADINGS,
             "rows": rows,
             "latest": rows[0],
             "overdue": DrugSheetPage.objects.live().filter(review_due__lt=timezone.localdate()).count(),

@@ -6,7 +6,7 @@ from wagtail.admin.ui.tables import Column, DateColumn
 
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.viewsets import RecordViewSet
-from knowledge.guidelines.backoffice.guideline_forms import OutcomeForm
+from knowledge.guidelines.backoffice.guideline_forms import FeedbackOutcomeForm
 from knowledge.guidelines.services import feedback
 from knowledge.models import GuidelineFeedback
 
@@ -30,7 +30,7 @@ class FeedbackFilterSet(WagtailFilterSet):
 class HandleFeedbackView(TransitionView):
     slug, label, icon = "traiter", "Marquer comme traité", "check"
     is_primary = True
-    form_class = OutcomeForm
+    form_class = FeedbackOutcomeForm
     success_message = "l’avis est traité."
 
     @classmethod

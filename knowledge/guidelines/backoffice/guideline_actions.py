@@ -61,7 +61,7 @@ class GuidelineTransition(TransitionView):
         return self.object
 
 
-class SubmitView(GuidelineTransition):
+class SubmitGuidelineView(GuidelineTransition):
     slug, label, icon = "soumettre", "Soumettre à la relecture", "comment"
     transition, permission_required = GuidelineAction.SUBMIT, "submit"
     is_primary = True
@@ -112,7 +112,7 @@ class PendingReviewTransition(GuidelineTransition):
 
 class RecordReviewAnswerView(PendingReviewTransition):
     slug, label, icon = "noter-avis", "Enregistrer l’avis d’un relecteur", "edit"
-    form_class = forms.AnswerForm
+    form_class = forms.ReviewAnswerForm
     service = staticmethod(reviews.record_review_answer)
     success_message = "l’avis est enregistré."
 
@@ -122,7 +122,7 @@ class RecordReviewAnswerView(PendingReviewTransition):
 
 class ResendReviewRequestView(PendingReviewTransition):
     slug, label, icon = "ecrire-relecteur", "Relancer un relecteur", "mail"
-    form_class = forms.ReviewForm
+    form_class = forms.PendingReviewForm
     service = staticmethod(review_requests.resend_review_link)
     success_message = "l’e-mail est en cours d’envoi."
 
@@ -146,7 +146,7 @@ class ResendReviewRequestView(PendingReviewTransition):
 
 class WithdrawRequestView(PendingReviewTransition):
     slug, label, icon = "retirer-demande", "Retirer une demande de relecture", "cross"
-    form_class = forms.ReviewForm
+    form_class = forms.PendingReviewForm
     service = staticmethod(review_requests.withdraw_request)
     success_message = "la demande est retirée."
 
@@ -181,11 +181,11 @@ class SendBackView(GuidelineTransition):
         return ["Le texte peut de nouveau être modifié. Il devra ensuite être relu et validé à nouveau."]
 
 
-class ValidateView(GuidelineTransition):
+class ValidateGuidelineView(GuidelineTransition):
     slug, label, icon = "valider", "Valider", "success"
     transition = GuidelineAction.VALIDATE
     is_primary = True
-    form_class = forms.ValidateForm
+    form_class = forms.ValidateGuidelineForm
     service = staticmethod(publication.validate)
     success_message = "le référentiel est validé."
 
@@ -201,7 +201,7 @@ class ValidateView(GuidelineTransition):
         ]
 
 
-class PublishView(GuidelineTransition):
+class PublishGuidelineView(GuidelineTransition):
     slug, label, icon = "publier", "Publier", "upload"
     transition = GuidelineAction.PUBLISH
     is_primary = True
@@ -218,10 +218,10 @@ class PublishView(GuidelineTransition):
         return [*sentences, "Son auteur et son groupe recevront un rappel 6, 3 et 1 mois avant sa révision."]
 
 
-class ReviseView(GuidelineTransition):
+class ReviseGuidelineView(GuidelineTransition):
     slug, label, icon = "reviser", "Ouvrir une révision", "rotate"
     transition, permission_required = GuidelineAction.REVISE, "submit"
-    form_class = forms.ReviseForm
+    form_class = forms.ReviseGuidelineForm
     service = staticmethod(publication.revise)
     success_message = "la révision est ouverte."
 
@@ -232,11 +232,11 @@ class ReviseView(GuidelineTransition):
         ]
 
 
-class WithdrawView(GuidelineTransition):
+class WithdrawGuidelineView(GuidelineTransition):
     slug, label, icon = "retirer", "Retirer", "no-view"
     transition = GuidelineAction.WITHDRAW
     is_destructive = True
-    form_class = forms.WithdrawForm
+    form_class = forms.WithdrawGuidelineForm
     service = staticmethod(publication.withdraw)
     success_message = "le référentiel est retiré."
 
@@ -247,7 +247,7 @@ class WithdrawView(GuidelineTransition):
         ]
 
 
-class DispatchView(GuidelineTransition):
+class DispatchGuidelineView(GuidelineTransition):
     slug, label, icon = "diffuser", "Diffuser", "mail"
     permission_required = "dispatch"
     service = staticmethod(dispatch.dispatch)
@@ -340,8 +340,8 @@ class DispatchRecipientsView(GuidelineTransition):
 class AskDeclarationsView(GuidelineTransition):
     """The action that asks a guideline's authors for their missing declarations of interests.
 
-    It is not in `TRANSITIONS`. Only `GuidelineInspectView` offers it, because that view has already loaded
-    the authors.
+    It is not in `GUIDELINE_ACTION_VIEWS`. Only `GuidelineInspectView` offers it, because that view has
+    already loaded the authors.
     """
 
     slug, label, icon = "declarations", "Demander les déclarations d’intérêts", "mail"
@@ -381,18 +381,18 @@ class AskDeclarationsView(GuidelineTransition):
         return self.object
 
 
-TRANSITIONS = (
-    SubmitView,
+GUIDELINE_ACTION_VIEWS = (
+    SubmitGuidelineView,
     CloseReviewView,
-    ValidateView,
-    PublishView,
+    ValidateGuidelineView,
+    PublishGuidelineView,
     RequestReviewView,
     RecordReviewAnswerView,
     ResendReviewRequestView,
     WithdrawRequestView,
     SendBackView,
-    ReviseView,
-    DispatchView,
+    ReviseGuidelineView,
+    DispatchGuidelineView,
     DispatchRecipientsView,
-    WithdrawView,
+    WithdrawGuidelineView,
 )

@@ -14,13 +14,13 @@ class ReasonForm(forms.Form):
     reason = forms.CharField(label="Motif", widget=forms.Textarea(attrs={"rows": 3}))
 
 
-class WithdrawForm(forms.Form):
+class WithdrawGuidelineForm(forms.Form):
     reason = forms.CharField(
         label="Motif (affiché sur le site)", max_length=300, widget=forms.Textarea(attrs={"rows": 3})
     )
 
 
-class ValidateForm(forms.Form):
+class ValidateGuidelineForm(forms.Form):
     body = forms.CharField(
         label="Instance de validation",
         max_length=200,
@@ -34,7 +34,7 @@ class ValidateForm(forms.Form):
     )
 
 
-class ReviseForm(forms.Form):
+class ReviseGuidelineForm(forms.Form):
     trigger = forms.ChoiceField(label="Événement", choices=GuidelineRevision.Trigger.choices)
     reason = forms.CharField(label="Motif", widget=forms.Textarea(attrs={"rows": 3}))
     transmitted_to = forms.CharField(
@@ -58,7 +58,7 @@ class RequestReviewForm(forms.Form):
     )
 
 
-class ReviewForm(forms.Form):
+class PendingReviewForm(forms.Form):
     """A form that selects a pending review request. The view sets the queryset."""
 
     review = forms.ModelChoiceField(
@@ -66,7 +66,7 @@ class ReviewForm(forms.Form):
     )
 
 
-class AnswerForm(ReviewForm):
+class ReviewAnswerForm(PendingReviewForm):
     answer = forms.ChoiceField(label="Avis", choices=GuidelineReview.Answer.choices)
     on = DatePickerField("Reçu le", initial=today)
     comment = forms.CharField(
@@ -77,7 +77,7 @@ class AnswerForm(ReviewForm):
     )
 
 
-class OutcomeForm(forms.Form):
+class FeedbackOutcomeForm(forms.Form):
     outcome = forms.CharField(
         label="Suite donnée", required=False, max_length=2000, widget=forms.Textarea(attrs={"rows": 3})
     )

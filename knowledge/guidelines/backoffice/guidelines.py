@@ -19,21 +19,21 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import french_date
 from cms.site.pages.models import Theme
-from knowledge.guidelines.backoffice.guideline_actions import TRANSITIONS, AskDeclarationsView
+from knowledge.guidelines.backoffice.guideline_actions import GUIDELINE_ACTION_VIEWS, AskDeclarationsView
 from knowledge.guidelines.backoffice.guideline_detail import GuidelineInspectView, public_status_label
 from knowledge.guidelines.models.versions import GuidelineLifecycle
-from knowledge.guidelines.rules import REMINDERS, PublicStatus, State
+from knowledge.guidelines.rules import REMINDER_OFFSETS, PublicStatus, State
 from knowledge.guidelines.services import validation_checks
 from knowledge.models import GuidelineIndexPage, GuidelinePage
 
-CHECKBOXES = forms.CheckboxSelectMultiple
+CHECKBOXES_WIDGET = forms.CheckboxSelectMultiple
 
 
 OVERDUE_FILTER_VALUE = "late"
 #: Choices of the due-date filter: overdue, then the reminder intervals from shortest to longest.
 DUE_DATE_CHOICES = [
     (OVERDUE_FILTER_VALUE, "Dépassée"),
-    *((str(months), f"Dans {months} mois") for months in sorted(REMINDERS)),
+    *((str(months), f"Dans {months} mois") for months in sorted(REMINDER_OFFSETS)),
 ]
 
 
@@ -52,7 +52,9 @@ def due_within_condition(months: int, on: date | None = None) -> Q:
 
 
 class GuidelineFilterSet(WagtailFilterSet):
-    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State.choices, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(
+        label="Statut", choices=State.choices, widget=CHECKBOXES_WIDGET
+    )
     family = django_filters.ChoiceFilter(
         label="Nature", field_name="page__family", choices=GuidelinePage.Family
     )
@@ -62,7 +64,7 @@ class GuidelineFilterSet(WagtailFilterSet):
         queryset=Theme.objects.filter(kind=Theme.Kind.LOCALISATION),
     )
     due = django_filters.MultipleChoiceFilter(
-        label="Échéance", method="filter_due", choices=DUE_DATE_CHOICES, widget=CHECKBOXES
+        label="Échéance", method="filter_due", choices=DUE_DATE_CHOICES, widget=CHECKBOXES_WIDGET
     )
 
     class Meta:
@@ -146,7 +148,7 @@ class GuidelineViewSet(RecordViewSet):
     search_fields = ("page__title",)
     ordering = ("page__localisation__order", "page__title", "pk")
     select_related = ("page__localisation", "current_version")
-    transitions = TRANSITIONS
+    transitions = GUIDELINE_ACTION_VIEWS
     extra_views = (("declarations/<int:pk>/", AskDeclarationsView, AskDeclarationsView.slug),)
     form_fields = ["state"]
     list_display = [

@@ -87,12 +87,12 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
     source_url = models.URLField("adresse du texte d’origine", blank=True)
     introduction = models.TextField("chapeau", max_length=400, blank=True)
     body = BodyField(verbose_name="recommandations", blank=True)
-    situations = BodyField(blocks.SITUATIONS, verbose_name="situations cliniques", blank=True)
-    trees = BodyField(blocks.TREES, verbose_name="arbres décisionnels", blank=True)
+    situations = BodyField(blocks.SITUATION_BLOCKS, verbose_name="situations cliniques", blank=True)
+    trees = BodyField(blocks.DECISION_TREE_BLOCKS, verbose_name="arbres décisionnels", blank=True)
     patient_summary = RichTextField("résumé pour les patients", features=blocks.TEXT_FEATURES, blank=True)
-    criteria = BodyField(blocks.CRITERIA, verbose_name="indicateurs de suivi", blank=True)
-    attachments = BodyField(blocks.ATTACHMENTS, verbose_name="documents", blank=True)
-    sources = BodyField(blocks.SOURCES, verbose_name="sources", blank=True)
+    criteria = BodyField(blocks.CRITERION_BLOCKS, verbose_name="indicateurs de suivi", blank=True)
+    attachments = BodyField(blocks.ATTACHMENT_BLOCKS, verbose_name="documents", blank=True)
+    sources = BodyField(blocks.SOURCE_BLOCKS, verbose_name="sources", blank=True)
     method = RichTextField("méthode", features=blocks.TEXT_FEATURES, blank=True)
     update_procedure = RichTextField("procédure d’actualisation", features=blocks.TEXT_FEATURES, blank=True)
     required_specialties = ParentalManyToManyField(
@@ -124,7 +124,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
     api_related = ("localisation", CURRENT_VERSION_PREFETCH)
     parent_page_types = ["knowledge.GuidelineIndexPage"]
     subpage_types = []
-    search_kind = search_kinds.GUIDELINES
+    search_kind = search_kinds.GUIDELINE_SEARCH_KIND
     searched_fields = (
         *DEFAULT_SEARCHED_FIELDS,
         "situations",

@@ -9,19 +9,24 @@ from django.db.models.functions import Coalesce, NullIf
 from association.organisations.models import Organisation, OrganisationType
 from association.people.models import Affiliation
 from cms.core.dated import today
-from knowledge.guidelines.rules import Author, Practice, Workplace, get_missing_practices
+from knowledge.guidelines.rules import Author, PracticeSetting, Workplace, get_missing_practices
 
 MISSING_PRACTICE_MESSAGES = {
-    Practice.HOSPITAL: "Aucun auteur d’un établissement public ou Espic parmi ceux de ce texte.",
-    Practice.PRIVATE: "Aucun auteur d’exercice libéral ou d’un établissement privé parmi ceux de ce texte.",
+    PracticeSetting.HOSPITAL: "Aucun auteur d’un établissement public ou Espic parmi ceux de ce texte.",
+    PracticeSetting.PRIVATE: "Aucun auteur d’exercice libéral ou d’un établissement privé "
+    "parmi ceux de ce texte.",
 }
 # When a site has no sector or type of its own, the value of its legal entity (its parent) is used.
-UNKNOWN = Value(Organisation.Sector.UNKNOWN)
-SECTOR = Coalesce(
-    NullIf("organisation__sector", UNKNOWN), NullIf("organisation__parent__sector", UNKNOWN), Value("")
+UNKNOWN_SECTOR = Value(Organisation.Sector.UNKNOWN)
+SECTOR_EXPRESSION = Coalesce(
+    NullIf("organisation__sector", UNKNOWN_SECTOR),
+    NullIf("organisation__parent__sector", UNKNOWN_SECTOR),
+    Value(""),
 )
-TYPE = Coalesce("organisation__type__code", "organisation__parent__type__code", Value(""))
-FAMILY = Coalesce("organisation__type__family", "organisation__parent__type__family", Value(""))
+TYPE_CODE_EXPRESSION = Coalesce("organisation__type__code", "organisation__parent__type__code", Value(""))
+TYPE_FAMILY_EXPRESSION = Coalesce(
+    "organisation__type__family", "organisation__parent__type__family", Value("")
+)
 
 
 def get_missing_practice_warnings(content: dict, on: date | None = None) -> list[str]:
@@ -37,7 +42,7 @@ def get_missing_practice_warnings(content: dict, on: date | None = None) -> list
     workplaces = defaultdict(list)
     rows = Affiliation.objects.active(on or today()).filter(person__in=entered_practices)
     for person, mode, sector, family, code in rows.values_list(
-        "person", "practice_mode", SECTOR, FAMILY, TYPE
+        "person", "practice_mode", SECTOR_EXPRESSION, TYPE_FAMILY_EXPRESSION, TYPE_CODE_EXPRESSION
     ):
         # The sector only counts for health facilities: a patients' association is private but provides no
         # care.

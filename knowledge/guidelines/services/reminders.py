@@ -10,7 +10,7 @@ from cms.core.dated import today
 from cms.mail.services import queue_email
 from cms.reminders import get_due_reminder
 from knowledge.guidelines.models.versions import GuidelineLifecycle
-from knowledge.guidelines.rules import REMINDERS, State, is_overdue
+from knowledge.guidelines.rules import REMINDER_OFFSETS, State, is_overdue
 from knowledge.guidelines.services import recipients
 from knowledge.models import GuidelineReminder
 
@@ -22,7 +22,7 @@ def send_revision_reminders(on: date | None = None) -> int:
     neither and a repeated job sends nothing twice.
     """
     on = on or today()
-    horizon = on + relativedelta(months=max(REMINDERS) + 1)
+    horizon = on + relativedelta(months=max(REMINDER_OFFSETS) + 1)
     due = GuidelineLifecycle.objects.filter(state=State.PUBLISHED, current_version__review_due__lte=horizon)
     due = due.filter(withdrawn_on=None).order_by("pk")
     return sum(_send_revision_reminder(pk, on) for pk in due.values_list("pk", flat=True))
@@ -34,7 +34,7 @@ def _send_revision_reminder(lifecycle_id: int, on: date) -> bool:
     if lifecycle.state != State.PUBLISHED or lifecycle.current_version is None:
         return False
     version = lifecycle.current_version
-    months = get_due_reminder(REMINDERS, version.review_due, on)
+    months = get_due_reminder(REMINDER_OFFSETS, version.review_due, on)
     if months is None:
         return False
     names_by_email = recipients.reminder_recipients(lifecycle.page, on)

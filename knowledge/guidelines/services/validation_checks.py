@@ -24,8 +24,8 @@ from knowledge.guidelines.models.reviews import Stage
 from knowledge.guidelines.rules import (
     VALID_DECLARATION_STATUSES,
     ContentSummary,
-    Requirement,
     State,
+    ValidationRequirement,
     get_unmet_requirements,
 )
 from knowledge.models import GuidelineReview
@@ -35,16 +35,17 @@ if TYPE_CHECKING:
 
 
 REQUIREMENT_MESSAGES = {
-    Requirement.LOCALISATION: "La localisation n’est pas renseignée.",
-    Requirement.DERIVATION: "L’origine n’est pas renseignée : texte adopté, adapté, interrégional ou "
-    "régional.",
-    Requirement.SOURCE_TEXT: "Le titre ou l’adresse du texte d’origine n’est pas renseigné.",
-    Requirement.TEXT: "Les recommandations sont vides.",
-    Requirement.TREE_TEXT: "L’arbre « {subject} » n’a pas de description textuelle.",
-    Requirement.SOURCE: "Aucune source nationale ou internationale n’est citée : il en faut une au moins.",
-    Requirement.METHOD: "La méthode n’est pas décrite.",
-    Requirement.AUTHORS: "Aucun auteur n’est renseigné.",
-    Requirement.DECLARATION: "{subject} n’a pas de déclaration d’intérêts à jour.",
+    ValidationRequirement.LOCALISATION: "La localisation n’est pas renseignée.",
+    ValidationRequirement.DERIVATION: "L’origine n’est pas renseignée : texte adopté, adapté, "
+    "interrégional ou régional.",
+    ValidationRequirement.SOURCE_TEXT: "Le titre ou l’adresse du texte d’origine n’est pas renseigné.",
+    ValidationRequirement.TEXT: "Les recommandations sont vides.",
+    ValidationRequirement.TREE_TEXT: "L’arbre « {subject} » n’a pas de description textuelle.",
+    ValidationRequirement.SOURCE: "Aucune source nationale ou internationale n’est citée : "
+    "il en faut une au moins.",
+    ValidationRequirement.METHOD: "La méthode n’est pas décrite.",
+    ValidationRequirement.AUTHORS: "Aucun auteur n’est renseigné.",
+    ValidationRequirement.DECLARATION: "{subject} n’a pas de déclaration d’intérêts à jour.",
 }
 
 

@@ -20,7 +20,7 @@ class DossierPage(ThemedPage):
     contacts = BodyField(CONTACT_BLOCKS, verbose_name="contacts", blank=True)
     contacts_title = models.CharField("titre des contacts", max_length=120, default="À qui s’adresser")
 
-    search_kind = search_kinds.DOSSIERS
+    search_kind = search_kinds.DOSSIER_SEARCH_KIND
     searched_fields = ("introduction", "sections", "contacts_title", "contacts")
     template = "knowledge/dossier_page.html"
     api_fields = ["introduction", "sections", "contacts_title", "contacts"]

@@ -75,7 +75,7 @@ class SuppressionIndexView(IndexViewWithButton):
     button_url_name, label, icon, button_permission = "suppress", "Bloquer une adresse", "cross", "add"
 
 
-class SuppressForm(forms.Form):
+class SuppressEmailForm(forms.Form):
     address = forms.EmailField(label="Adresse e-mail", max_length=254)
     reason = forms.ChoiceField(label="Motif", choices=Suppression.Reason)
     evidence = forms.CharField(
@@ -85,11 +85,11 @@ class SuppressForm(forms.Form):
     )
 
 
-class SuppressView(ActionView):
+class SuppressEmailView(ActionView):
     label, icon = "Bloquer une adresse", "cross"
     permission_required = "add"
     is_destructive = True
-    form_class = SuppressForm
+    form_class = SuppressEmailForm
     success_message = "cette adresse ne recevra plus de newsletter."
 
     def get_consequences(self):
@@ -122,7 +122,7 @@ class SuppressionViewSet(RecordViewSet):
     def get_urlpatterns(self):
         return [
             *super().get_urlpatterns(),
-            path("ecarter/", self.construct_view(SuppressView), name="suppress"),
+            path("ecarter/", self.construct_view(SuppressEmailView), name="suppress"),
         ]
 
 
@@ -154,7 +154,7 @@ def describe_proof(preference: SubscriptionPreference) -> str:
     return preference.proof.get("evidence", "")
 
 
-@sections.register
+@sections.register_section
 def subscription_history_section(person: Person, user: User) -> CollapsedTableSection | None:
     """Return a person's subscription history, or None if it is empty or the user may not view it."""
     if not user.has_perm("audiences.view_subscriptionpreference"):

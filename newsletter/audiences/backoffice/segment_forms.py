@@ -7,12 +7,12 @@ from django.forms import BaseFormSet, formset_factory
 from django.http import QueryDict
 
 from cms.core.primary_keys import parse_pk
-from newsletter.audiences.criteria import CRITERIA
+from newsletter.audiences.criteria import CRITERIA_BY_CODE
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.rules import AND, EXCEPT, OR
 from newsletter.issues.models import Newsletter
 
-JOINS = [(AND, "et"), (OR, "ou bien"), (EXCEPT, "sauf")]
+OPERATOR_CHOICES = [(AND, "et"), (OR, "ou bien"), (EXCEPT, "sauf")]
 #: A segment with more conditions than this would be unreadable.
 MAX_CONDITIONS = 12
 
@@ -47,10 +47,10 @@ HTMX_RELOAD_ATTRS = {
 }
 
 
-class ConditionForm(forms.Form):
+class SegmentConditionForm(forms.Form):
     """Form for one condition, which offers the values of the selected criterion, ticked values first."""
 
-    join = forms.ChoiceField(label="Lien", choices=JOINS)
+    join = forms.ChoiceField(label="Lien", choices=OPERATOR_CHOICES)
     criterion = forms.ChoiceField(label="Critère", choices=[], widget=forms.Select(attrs=HTMX_RELOAD_ATTRS))
     #: The criterion whose values are currently displayed.
     rendered_criterion = forms.CharField(required=False, widget=forms.HiddenInput)
@@ -60,16 +60,18 @@ class ConditionForm(forms.Form):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["criterion"].choices = [(code, criterion.label) for code, criterion in CRITERIA.items()]
-        code = self["criterion"].value() or next(iter(CRITERIA))
+        self.fields["criterion"].choices = [
+            (code, criterion.label) for code, criterion in CRITERIA_BY_CODE.items()
+        ]
+        code = self["criterion"].value() or next(iter(CRITERIA_BY_CODE))
         self.fields["rendered_criterion"].initial = code
         if self.is_bound and self["rendered_criterion"].value() not in (None, code):
             self.data = self.data.copy()
             self.data.setlist(self.add_prefix("of"), [])  # They were ticked for another criterion.
             self.data[self.add_prefix("rendered_criterion")] = code
-        if code in CRITERIA:
+        if code in CRITERIA_BY_CODE:
             ticked = self["of"].value() or []
-            choices = CRITERIA[code].choices(ticked)
+            choices = CRITERIA_BY_CODE[code].choices(ticked)
             self.fields["of"].choices = sorted(choices, key=lambda choice: choice[0] not in ticked)
 
     @property
@@ -87,13 +89,17 @@ class BaseConditionFormSet(BaseFormSet):
 
 
 ConditionFormSet = formset_factory(
-    ConditionForm, formset=BaseConditionFormSet, extra=0, max_num=MAX_CONDITIONS, absolute_max=MAX_CONDITIONS
+    SegmentConditionForm,
+    formset=BaseConditionFormSet,
+    extra=0,
+    max_num=MAX_CONDITIONS,
+    absolute_max=MAX_CONDITIONS,
 )
 
 
 def make_blank_line() -> dict:
     """Return the initial data of an empty condition form."""
-    return {"join": AND, "criterion": next(iter(CRITERIA)), "of": []}
+    return {"join": AND, "criterion": next(iter(CRITERIA_BY_CODE)), "of": []}
 
 
 def get_initial_lines(segment: Segment) -> list[dict]:
@@ -118,7 +124,7 @@ def to_stored_lines(lines: Iterable[dict]) -> list[dict]:
     return [
         {"join": line["join"], "is": line["criterion"], "of": line["of"]}
         for line in lines
-        if line["criterion"] in CRITERIA and line["of"]
+        if line["criterion"] in CRITERIA_BY_CODE and line["of"]
     ]
 
 

@@ -24,7 +24,7 @@ from newsletter.audiences.services.recipients import add_recipient_details, get_
 from newsletter.issues.models import Newsletter
 
 SAMPLE_SIZE = 6
-PREFIX = "lignes"
+FORMSET_PREFIX = "lignes"
 
 
 def preview_segment(lines: list[dict], contacts: list[str], newsletter: Newsletter | None) -> dict:
@@ -64,18 +64,18 @@ class SegmentFormView(PermissionCheckedMixin, WagtailAdminTemplateMixin, View):
 
     def get(self, request, pk=None):
         form = SegmentForm(instance=self.segment, initial={"contacts": self.segment.contacts})
-        lines = ConditionFormSet(initial=get_initial_lines(self.segment), prefix=PREFIX)
+        lines = ConditionFormSet(initial=get_initial_lines(self.segment), prefix=FORMSET_PREFIX)
         return self.render_form(form, lines, self.segment.lines, self.segment.contacts, None)
 
     def post(self, request, pk=None):
         form = SegmentForm(request.POST, instance=self.segment)
-        lines = ConditionFormSet(request.POST, prefix=PREFIX)
+        lines = ConditionFormSet(request.POST, prefix=FORMSET_PREFIX)
         valid = form.is_valid() & lines.is_valid()
         conditions, contacts = lines.get_cleaned_lines(), form.cleaned_data.get("contacts", [])
         if "save" not in request.POST:
             edited_lines = self.get_edited_lines(request.POST)
             lines, conditions = (
-                ConditionFormSet(initial=edited_lines, prefix=PREFIX),
+                ConditionFormSet(initial=edited_lines, prefix=FORMSET_PREFIX),
                 to_stored_lines(edited_lines),
             )
         elif valid and (conditions or contacts):
@@ -86,7 +86,7 @@ class SegmentFormView(PermissionCheckedMixin, WagtailAdminTemplateMixin, View):
 
     def get_edited_lines(self, data: QueryDict) -> list[dict]:
         """Return the submitted conditions, after adding or removing the line that the user asked for."""
-        lines, removed_index = get_submitted_lines(data, PREFIX), parse_pk(data.get("drop", ""))
+        lines, removed_index = get_submitted_lines(data, FORMSET_PREFIX), parse_pk(data.get("drop", ""))
         if removed_index is not None:
             lines = lines[:removed_index] + lines[removed_index + 1 :]
         if "more" in data:
@@ -125,7 +125,7 @@ class RecipientCountView(PermissionCheckedMixin, View):
     http_method_names = ["post"]
 
     def post(self, request):
-        lines = ConditionFormSet(request.POST, prefix=PREFIX)
+        lines = ConditionFormSet(request.POST, prefix=FORMSET_PREFIX)
         conditions = lines.get_cleaned_lines() if lines.is_valid() else []
         newsletter_id = parse_pk(request.POST.get("newsletter", ""))
         newsletter = Newsletter.objects.filter(pk=newsletter_id).first() if newsletter_id else None

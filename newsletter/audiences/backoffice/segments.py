@@ -14,7 +14,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_large_count
 from newsletter.audiences.backoffice.index_button import IndexViewWithButton
 from newsletter.audiences.backoffice.segment_views import RecipientCountView, SegmentFormView, preview_segment
-from newsletter.audiences.criteria import CRITERIA, get_criteria_labels, get_criteria_values
+from newsletter.audiences.criteria import CRITERIA_BY_CODE, get_criteria_labels, get_criteria_values
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.rules import EXCEPT, OR, get_excluding_conditions
 from newsletter.audiences.services.recipients import Recipient, format_conditions, get_recipients
@@ -130,7 +130,7 @@ def get_condition_rows(segment: Segment) -> list[list[str]]:
     return [
         [
             JOIN_LABELS.get(line["join"], "et") if rank or line["join"] == EXCEPT else "",
-            CRITERIA[line["is"]].label,
+            CRITERIA_BY_CODE[line["is"]].label,
             ", ".join(value_labels[line["is"]].get(value, value) for value in line["of"]),
         ]
         for rank, line in enumerate(segment.lines)

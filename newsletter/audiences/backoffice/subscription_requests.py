@@ -15,7 +15,7 @@ from newsletter.audiences.services.preferences import record_preference
 from newsletter.issues.models import Newsletter
 
 ALL_NEWSLETTERS = "toutes"
-MODELS = {"personne": Person, "contact": Contact}
+SUBSCRIBER_MODELS = {"personne": Person, "contact": Contact}
 
 
 class SubscriptionRequestForm(forms.Form):
@@ -56,7 +56,7 @@ class SubscriptionRequestView(ActionView):
 
     @cached_property
     def subscriber(self) -> Person | Contact:
-        model = MODELS.get(self.kwargs["kind"])
+        model = SUBSCRIBER_MODELS.get(self.kwargs["kind"])
         subscriber = model and model.objects.filter(pk=self.kwargs["pk"]).first()
         if subscriber is None:
             raise Http404
@@ -109,7 +109,7 @@ def register_url():
 
 @detail_buttons.register
 def request_button(record, user):
-    kind = next((kind for kind, model in MODELS.items() if isinstance(record, model)), None)
+    kind = next((kind for kind, model in SUBSCRIBER_MODELS.items() if isinstance(record, model)), None)
     if kind is None or not user.has_perm("audiences.add_subscriptionpreference"):
         return []
     url = reverse("newsletter_record_request", args=[kind, record.pk])

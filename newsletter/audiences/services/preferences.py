@@ -17,7 +17,7 @@ from newsletter.audiences.services.addresses import get_emails_by_person
 from newsletter.issues.models import Newsletter
 
 Source = SubscriptionPreference.Source
-NEWSLETTERS = ConsentPurpose.NEWSLETTERS
+NEWSLETTER_CONSENT_PURPOSE = ConsentPurpose.NEWSLETTERS
 #: The limit applies to one recipient, newsletter and source. Thousands of rows, submitted in a loop, would
 #: slow down every list of recipients.
 MAX_PREFERENCES_PER_DAY = 5
@@ -115,7 +115,7 @@ def get_subscriber_preferences(subscriber: Person | Contact) -> dict[int | None,
         for newsletter in crisis_newsletter_ids
     }
     if isinstance(subscriber, Person) and (
-        consent := subscriber.consents.filter(purpose=NEWSLETTERS).first()
+        consent := subscriber.consents.filter(purpose=NEWSLETTER_CONSENT_PURPOSE).first()
     ):
         for_all = max(filter(None, (for_all, (consent.at, consent.given))))
     preferences = {
@@ -200,7 +200,7 @@ def _get_opted_out_emails(
     opt_out_rows = SubscriptionPreference.objects.filter(
         Q(newsletter=newsletter.pk) | Q(newsletter=None), is_subscribed=False
     )
-    refused_consents = Consent.objects.filter(purpose=NEWSLETTERS, given=False)
+    refused_consents = Consent.objects.filter(purpose=NEWSLETTER_CONSENT_PURPOSE, given=False)
     people = Person.objects.filter(
         Q(pk__in=opt_out_rows.values("person")) | Q(pk__in=refused_consents.values("person"))
     )
@@ -221,5 +221,5 @@ def _get_opted_out_emails(
 
 def _get_consents() -> Iterable[tuple[int, bool, datetime]]:
     """Return the newsletter consents as (person ID, given, time) tuples, oldest first."""
-    rows = Consent.objects.filter(purpose=NEWSLETTERS).order_by("at", "pk")
+    rows = Consent.objects.filter(purpose=NEWSLETTER_CONSENT_PURPOSE).order_by("at", "pk")
     return rows.values_list("person", "given", "at")

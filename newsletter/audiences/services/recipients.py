@@ -16,7 +16,7 @@ from cms.core.dated import active_on_q
 from cms.core.french import format_thousands
 from cms.mail.rules import to_envelope_address
 from newsletter.audiences.criteria import (
-    CRITERIA,
+    CRITERIA_BY_CODE,
     STAFF_CONTROLLED_CRITERIA,
     build_segment_filter,
     get_criteria_labels,
@@ -26,7 +26,7 @@ from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
 from newsletter.audiences.rules import get_matching_conditions, matches_tree
 from newsletter.audiences.services.addresses import get_emails_by_person
 from newsletter.audiences.services.preferences import (
-    NEWSLETTERS,
+    NEWSLETTER_CONSENT_PURPOSE,
     NewsletterPreferences,
     get_newsletter_preferences,
 )
@@ -39,7 +39,7 @@ REASON_WORKS_WITH_NETWORK = "vous travaillez avec le réseau"
 OPTED_OUT = "désinscription de cette newsletter"
 SHARED_EMAIL_OPTED_OUT = "même adresse qu’une personne désinscrite"
 NOT_SUBSCRIBED = "pas d’abonnement à cette newsletter, réservée aux abonnés"
-UNCONFIRMED = "identité ou exercice à confirmer, pour une newsletter non publique"
+UNCONFIRMED_IDENTITY_REASON = "identité ou exercice à confirmer, pour une newsletter non publique"
 NO_ADDRESS = "pas d’adresse e-mail"
 SUPPRESSION_KEY_MISSING = "adresse peut-être bloquée (vérification impossible : clé manquante)"
 INVALID_EMAIL = "adresse e-mail non valide"
@@ -171,7 +171,9 @@ def _get_person_candidates(
     if not segments and _is_crisis_newsletter(newsletter):
         chosen = build_segment_filter({"all": []})
     if not segments and _requires_consent(newsletter):
-        chosen |= Exists(Consent.objects.filter(person=OuterRef("pk"), purpose=NEWSLETTERS, given=True))
+        chosen |= Exists(
+            Consent.objects.filter(person=OuterRef("pk"), purpose=NEWSLETTER_CONSENT_PURPOSE, given=True)
+        )
     person_ids = list(Person.objects.filter(chosen).values_list("pk", flat=True))
     addresses = get_emails_by_person(_get_people_to_load(person_ids).values("pk"))
     unconfirmed = _get_unconfirmed_ids(newsletter, segments, _get_people_to_load(person_ids))
@@ -195,7 +197,7 @@ def _get_person_candidates(
             exclusion_reason=_get_exclusion_reason(
                 newsletter, is_subscribed, email_opted_out, has_consented=has_consented
             )
-            or (UNCONFIRMED if person_id in unconfirmed else ""),
+            or (UNCONFIRMED_IDENTITY_REASON if person_id in unconfirmed else ""),
         )
 
 
@@ -299,7 +301,8 @@ def format_conditions(
 ) -> str:
     """Format conditions as in « profession : infirmière ; département d’exercice : Gard »."""
     return " ; ".join(
-        f"{CRITERIA[code].label.lower()} : {', '.join(value_labels[code].get(key, key) for key in values)}"
+        f"{CRITERIA_BY_CODE[code].label.lower()} : "
+        f"{', '.join(value_labels[code].get(key, key) for key in values)}"
         for code, values in conditions
     )
 

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from newsletter.issues.models import Newsletter
 
 
-SOURCE = "Formulaire d’abonnement du site"
+SUBSCRIPTION_FORM_SOURCE = "Formulaire d’abonnement du site"
 
 
 def request_subscription(*, newsletter: Newsletter, address: str) -> None:
@@ -47,7 +47,7 @@ def confirm_subscription(*, newsletter: Newsletter, address: str) -> Subscriptio
         subscriber = owners[0]
     else:
         subscriber, _ = Contact.objects.get_or_create(
-            address=address, defaults={"kind": Contact.Kind.READER, "source": SOURCE}
+            address=address, defaults={"kind": Contact.Kind.READER, "source": SUBSCRIPTION_FORM_SOURCE}
         )
     text = get_consent_text("newsletters")
     proof = {"text": text.code, "confirmed_at": timezone.now().isoformat(timespec="seconds")}

@@ -41,17 +41,17 @@ class CampaignActionView(TransitionView):
         )
 
 
-class FingerprintForm(forms.Form):
+class CampaignFingerprintForm(forms.Form):
     fingerprint = forms.CharField(widget=forms.HiddenInput)
 
 
-class ApproveView(CampaignActionView):
+class ApproveCampaignView(CampaignActionView):
     """View that approves a campaign, unless its content or recipients differ from those displayed."""
 
     slug, label, icon = "envoyer", "Envoyer maintenant", "mail"
     permission_required = "approve"
     campaign_action, is_primary, is_destructive = CampaignAction.APPROVE, True, True
-    form_class = FingerprintForm
+    form_class = CampaignFingerprintForm
     success_message = "l’envoi est lancé."
 
     def get_initial(self):
@@ -93,7 +93,7 @@ class ApproveView(CampaignActionView):
         ]
 
 
-class ScheduleForm(FingerprintForm):
+class ScheduleCampaignForm(CampaignFingerprintForm):
     scheduled_at = DateTimeField(label="Date d’envoi", widget=AdminDateTimeInput)
 
     def clean_scheduled_at(self):
@@ -103,10 +103,10 @@ class ScheduleForm(FingerprintForm):
         return scheduled_at
 
 
-class ScheduleView(ApproveView):
+class ScheduleCampaignView(ApproveCampaignView):
     slug, label, icon = "programmer", "Programmer", "calendar-alt"
     campaign_action, is_primary, is_destructive = CampaignAction.SCHEDULE, False, False
-    form_class = ScheduleForm
+    form_class = ScheduleCampaignForm
     success_message = "l’envoi est programmé."
 
     def get_initial(self):
@@ -128,7 +128,7 @@ class SendToRemainingView(CampaignActionView):
         return send_to_all_now(campaign=self.object, user=self.request.user)
 
 
-class CopyForm(forms.Form):
+class SendCopyForm(forms.Form):
     reader = forms.CharField(
         label="Destinataire",
         max_length=160,
@@ -141,7 +141,7 @@ class SendCopyView(TransitionView):
     """View that sends the user an exact copy of one recipient's e-mail."""
 
     slug, label, icon = "exemplaire", "Recevoir un exemplaire", "view"
-    form_class = CopyForm
+    form_class = SendCopyForm
     success_message = "l’exemplaire a été envoyé à votre adresse."
 
     @classmethod
@@ -165,19 +165,19 @@ class SendCopyView(TransitionView):
         raise BusinessRuleError("Aucun destinataire de cet envoi ne correspond.")
 
 
-class PauseView(CampaignActionView):
+class PauseCampaignView(CampaignActionView):
     slug, label, icon = "pause", "Mettre en pause", "time"
     campaign_action, is_primary = CampaignAction.PAUSE, True
     success_message = "plus rien ne part."
 
 
-class ResumeView(CampaignActionView):
+class ResumeCampaignView(CampaignActionView):
     slug, label, icon = "reprendre", "Reprendre", "resubmit"
     campaign_action, is_primary = CampaignAction.RESUME, True
     success_message = "l’envoi a repris."
 
 
-class CancelView(CampaignActionView):
+class CancelCampaignView(CampaignActionView):
     slug, label, icon = "annuler", "Annuler l’envoi", "cross"
     campaign_action, is_destructive = CampaignAction.CANCEL, True
     success_message = "l’envoi est annulé."
@@ -190,7 +190,7 @@ class CancelView(CampaignActionView):
         ]
 
 
-class ResolveForm(forms.Form):
+class ResolveUncertainDeliveriesForm(forms.Form):
     resend = forms.TypedChoiceField(
         label="Que faire de ces e-mails ?",
         choices=[("non", "Les marquer comme délivrés"), ("oui", "Les renvoyer")],
@@ -200,10 +200,10 @@ class ResolveForm(forms.Form):
     )
 
 
-class ResolveView(TransitionView):
+class ResolveUncertainDeliveriesView(TransitionView):
     slug, label, icon = "regler", "Traiter les e-mails à vérifier", "help"
     is_primary = True
-    form_class = ResolveForm
+    form_class = ResolveUncertainDeliveriesForm
     success_message = "les e-mails à vérifier sont traités."
 
     @classmethod
@@ -224,13 +224,13 @@ class ResolveView(TransitionView):
         return self.object
 
 
-TRANSITIONS = (
-    ApproveView,
-    ScheduleView,
+CAMPAIGN_ACTION_VIEWS = (
+    ApproveCampaignView,
+    ScheduleCampaignView,
     SendCopyView,
     SendToRemainingView,
-    PauseView,
-    ResumeView,
-    ResolveView,
-    CancelView,
+    PauseCampaignView,
+    ResumeCampaignView,
+    ResolveUncertainDeliveriesView,
+    CancelCampaignView,
 )

@@ -31,10 +31,10 @@ from cms.documents import exports
 from cms.mail.preview import make_preview_response
 from newsletter.issues.email import EmailContent, personalize_with_sample
 from newsletter.issues.models import Newsletter
-from newsletter.sending.backoffice.actions import OUTDATED_WARNING, TRANSITIONS
+from newsletter.sending.backoffice.actions import CAMPAIGN_ACTION_VIEWS, OUTDATED_WARNING
 from newsletter.sending.models import Bounce, Campaign, Delivery
 from newsletter.sending.rules import get_next_office_time, is_office_time
-from newsletter.sending.services.progress import Progress, get_campaign_progress
+from newsletter.sending.services.progress import CampaignProgress, get_campaign_progress
 from newsletter.sending.services.results import get_campaign_results
 
 MAX_LISTED_DELIVERIES = 50
@@ -45,7 +45,7 @@ class ProgressSection:
     """Section of the detail page that shows progress, refreshed every few seconds during sending."""
 
     campaign: Campaign
-    progress: Progress
+    progress: CampaignProgress
     heading: str = "Avancement"
     template_name = "backoffice/sending/progress.html"
 
@@ -225,7 +225,7 @@ class RecipientsExportView(PermissionCheckedMixin, View):
         return exports.spreadsheet_response("xlsx", f"Destinataires - {campaign}", headings, rows)
 
 
-class ProgressView(PermissionCheckedMixin, View):
+class CampaignProgressView(PermissionCheckedMixin, View):
     """Read-only fragment that the detail page polls every few seconds."""
 
     model = Campaign
@@ -253,7 +253,7 @@ class CampaignViewSet(RecordViewSet):
     select_related = ("issue__newsletter",)
     search_fields = ("subject",)
     ordering = ("-created_at", "-pk")
-    transitions = TRANSITIONS
+    transitions = CAMPAIGN_ACTION_VIEWS
     form_fields = []
     list_display = [
         "subject",
@@ -285,7 +285,7 @@ class CampaignViewSet(RecordViewSet):
     def get_urlpatterns(self):
         return [
             *super().get_urlpatterns(),
-            path("avancement/<int:pk>/", ProgressView.as_view(), name="progress"),
+            path("avancement/<int:pk>/", CampaignProgressView.as_view(), name="progress"),
             path("lettre/<int:pk>/", EmailPreviewView.as_view(), name="preview"),
             path("destinataires/<int:pk>/", RecipientsExportView.as_view(), name="recipients"),
         ]

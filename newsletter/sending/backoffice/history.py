@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 MAX_LISTED_DELIVERIES = 20
 
 
-@sections.register
+@sections.register_section
 def delivery_history_section(person: Person, user: User) -> CollapsedTableSection | None:
     """Return a person's latest deliveries, or None if there are none or the user may not view them."""
     if not user.has_perm("sending.view_delivery"):

@@ -31,7 +31,7 @@ class IssueSendingView(IssueActionView):
     permission_required = "add"
 
 
-class PrepareForm(forms.Form):
+class PrepareCampaignForm(forms.Form):
     segments = forms.ModelMultipleChoiceField(
         label="À qui",
         queryset=Segment.objects.all(),
@@ -40,11 +40,11 @@ class PrepareForm(forms.Form):
     )
 
 
-class PrepareView(IssueSendingView):
+class PrepareCampaignView(IssueSendingView):
     """View that prepares a campaign from the published issue. Nothing is sent until it is approved."""
 
     label, icon = "Préparer l’envoi", "mail"
-    form_class = PrepareForm
+    form_class = PrepareCampaignForm
     template_name = "backoffice/sending/prepare.html"
     success_message = "l’envoi est prêt à être approuvé."
 
@@ -154,6 +154,6 @@ class SendTestEmailView(IssueSendingView):
 @hooks.register("register_admin_urls")
 def register_urls():
     return [
-        path("lettres/<int:pk>/envoi/", PrepareView.as_view(), name="issue_prepare_campaign"),
+        path("lettres/<int:pk>/envoi/", PrepareCampaignView.as_view(), name="issue_prepare_campaign"),
         path("lettres/<int:pk>/essai/", SendTestEmailView.as_view(), name="issue_send_test"),
     ]

@@ -14,7 +14,7 @@ from newsletter.sending.models import Campaign
 from newsletter.sending.services.results import CampaignResults, get_campaign_results
 
 MAX_LISTED_CAMPAIGNS = 24
-HEADINGS = [
+COLUMN_HEADINGS = [
     "Newsletter", "Numéro", "Objet", "Date d’envoi", "Délivrés", "Refusés", "Rebonds", "Plaintes",
     "À vérifier", "Désabonnements", "Lectures en ligne", "Téléchargements",
 ]  # fmt: skip
@@ -76,7 +76,7 @@ class ResultsReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
             ]
             for campaign, results in self.rows()
         ]
-        return exports.spreadsheet_response(file_format, self.page_title, HEADINGS, lines)
+        return exports.spreadsheet_response(file_format, self.page_title, COLUMN_HEADINGS, lines)
 
     def get_context_data(self, **kwargs):
         rows = self.rows(MAX_LISTED_CAMPAIGNS)

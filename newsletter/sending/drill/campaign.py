@@ -9,7 +9,7 @@ from newsletter.sending.rules import CampaignAction
 from newsletter.sending.services.campaign_actions import apply_campaign_action, send_to_all_now
 from newsletter.sending.services.preparing import prepare_campaign
 
-PARAGRAPH = "Les équipes se réunissent le jeudi, et chacun peut y présenter un dossier. " * 8
+SAMPLE_PARAGRAPH = "Les équipes se réunissent le jeudi, et chacun peut y présenter un dossier. " * 8
 
 
 def start_drill_campaign(number: int, *, paragraphs: int = 1) -> Campaign:
@@ -37,7 +37,7 @@ def start_drill_campaign(number: int, *, paragraphs: int = 1) -> Campaign:
     issue = IssuePage(
         title="Exercice", slug="exercice", newsletter=newsletter, number=1, preheader="Exercice"
     )
-    text = f"<p>{PARAGRAPH}</p>"
+    text = f"<p>{SAMPLE_PARAGRAPH}</p>"
     issue.body = [
         (
             "editorial",

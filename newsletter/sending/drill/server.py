@@ -13,7 +13,7 @@ import re
 import sys
 from pathlib import Path
 
-MESSAGE_ID = re.compile(rb"^Message-ID:\s*(\S+)", re.IGNORECASE | re.MULTILINE)
+MESSAGE_ID_PATTERN = re.compile(rb"^Message-ID:\s*(\S+)", re.IGNORECASE | re.MULTILINE)
 SMTP_REPLIES = {b"DATA": b"354 go on\r\n", b"QUIT": b"221 bye\r\n"}
 
 
@@ -52,7 +52,9 @@ class SmtpSession(asyncio.Protocol):
             self.transport.write(b"250 taken\r\n")
             return
         loop, before, after = asyncio.get_running_loop(), random.random(), random.random()
-        loop.call_later(before * self.seconds / 2, os.write, self.log, MESSAGE_ID.search(message)[1] + b"\n")
+        loop.call_later(
+            before * self.seconds / 2, os.write, self.log, MESSAGE_ID_PATTERN.search(message)[1] + b"\n"
+        )
         loop.call_later((before + after) * self.seconds / 2, self.transport.write, b"250 taken\r\n")
 
 

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 State = Delivery.State
-UNPUBLISHED = "Ce numéro n’est plus publié : le lien « Voir en ligne » ne fonctionnerait pas."
+UNPUBLISHED_ISSUE_MESSAGE = "Ce numéro n’est plus publié : le lien « Voir en ligne » ne fonctionnerait pas."
 
 
 @transaction.atomic
@@ -50,7 +50,7 @@ def apply_campaign_action(
         action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE, CampaignAction.RESUME)
         and not campaign.issue.live
     ):
-        raise BusinessRuleError(f"{UNPUBLISHED} Publiez-le de nouveau.")
+        raise BusinessRuleError(f"{UNPUBLISHED_ISSUE_MESSAGE} Publiez-le de nouveau.")
     if action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE):
         if fingerprint != campaign.fingerprint:
             raise BusinessRuleError(
@@ -98,5 +98,5 @@ def start_due_campaigns(now: datetime | None = None) -> int:
     unpublished = list(due.filter(issue__live=False))
     number = due.update(state=Campaign.State.SENDING)
     for campaign in unpublished:
-        pause_automatically(campaign, UNPUBLISHED)
+        pause_automatically(campaign, UNPUBLISHED_ISSUE_MESSAGE)
     return number

@@ -15,7 +15,7 @@ RATE_WINDOW = timedelta(minutes=2)
 
 
 @dataclass(frozen=True)
-class Progress:
+class CampaignProgress:
     """A snapshot of the progress of a campaign.
 
     Attributes:
@@ -45,7 +45,7 @@ class Progress:
         return 100 * self.done // self.total if self.total else 0
 
 
-def get_campaign_progress(campaign: Campaign, now: datetime | None = None) -> Progress:
+def get_campaign_progress(campaign: Campaign, now: datetime | None = None) -> CampaignProgress:
     """Return the progress of a campaign, in two queries.
 
     The rate covers only the last minutes, so that pauses, nights and the delay after the first batch do not
@@ -57,7 +57,7 @@ def get_campaign_progress(campaign: Campaign, now: datetime | None = None) -> Pr
     recent = campaign.deliveries.filter(settled_at__gt=now - RATE_WINDOW).exclude(state=State.EXCLUDED)
     stats = recent.aggregate(first=Min("settled_at"), number=Count("pk"))
     if stats["number"] < 2 or campaign.state != "sending" or campaign.is_in_first_batch:
-        return Progress(counts, 0, None)
+        return CampaignProgress(counts, 0, None)
     rate = stats["number"] / max((now - stats["first"]).total_seconds() / 60, 1 / 60)
     waiting = sum(counts.get(state, 0) for state in State.in_progress())
-    return Progress(counts, round(rate), timedelta(minutes=waiting / rate))
+    return CampaignProgress(counts, round(rate), timedelta(minutes=waiting / rate))

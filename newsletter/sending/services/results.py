@@ -15,7 +15,7 @@ from django.db.models import Count, Q, Sum
 from django.utils import timezone
 
 from cms.mail.bounce_reports import BounceKind
-from cms.site.traffic.downloads import DOCUMENTS
+from cms.site.traffic.downloads import DOCUMENT_KIND_CODE
 from cms.site.traffic.models import Downloads, PageVisits
 from newsletter.audiences.models import SubscriptionPreference
 from newsletter.sending.models import Bounce, Campaign, Delivery
@@ -154,7 +154,7 @@ def _count_downloads(campaigns: list[Campaign]) -> Counter[int]:
     all_ids = set().union(*documents.values())
     if not all_ids:
         return totals
-    rows = Downloads.objects.filter(kind=DOCUMENTS, object_id__in=all_ids)
+    rows = Downloads.objects.filter(kind=DOCUMENT_KIND_CODE, object_id__in=all_ids)
     monthly_counts = list(rows.values_list("object_id", "month", "count"))
     for campaign in campaigns:
         if document_ids := documents.get(campaign.pk):

@@ -15,7 +15,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.security.keys import load_signed_value
 from observatory.indicators import inca_grid, services, value_fields
-from observatory.indicators.sources import SOURCES
+from observatory.indicators.sources import INDICATOR_SOURCES
 from observatory.models import Definition, IndicatorValue
 from observatory.texts import validate_no_patient_data
 
@@ -56,9 +56,9 @@ class MeetingField(forms.ModelChoiceField):
         return f"{meeting.group}, {meeting.starts_at:%d/%m/%Y}"
 
 
-class DefinitionForm(forms.ModelForm):
+class IndicatorDefinitionForm(forms.ModelForm):
     from_year = year_field("À partir de l’année")
-    adopted_at = MeetingField()
+    adoption_meeting = MeetingField()
     partnership = forms.ModelChoiceField(
         Partnership.objects.select_related("organisation"), label="Accord avec cette source", required=False
     )
@@ -72,7 +72,7 @@ class DefinitionForm(forms.ModelForm):
             "details",
             "source",
             "partnership",
-            "adopted_at",
+            "adoption_meeting",
             "adopted_by",
             "comparable",
         ]
@@ -82,7 +82,7 @@ class DefinitionForm(forms.ModelForm):
 class AddDefinitionView(TransitionView):
     slug, label, icon = "definir", "Nouvelle définition", "edit"
     button_label = "Enregistrer la définition"
-    form_class = DefinitionForm
+    form_class = IndicatorDefinitionForm
     service, service_argument = staticmethod(services.add_definition), "indicator"
 
     def get_initial(self):
@@ -101,7 +101,7 @@ class AddDefinitionView(TransitionView):
             "Les années précédentes conservent leur définition. Si la nouvelle n’est pas déclarée "
             "comparable, la courbe est interrompue et aucune évolution n’est calculée."
         ]
-        if self.object.code in SOURCES:
+        if self.object.code in INDICATOR_SOURCES:
             consequences.append(
                 "Le calcul automatique ne change pas. Pour utiliser un autre calcul, saisissez la valeur "
                 "de chaque année."
@@ -109,7 +109,7 @@ class AddDefinitionView(TransitionView):
         return consequences
 
 
-class ValueForm(forms.Form):
+class IndicatorValueForm(forms.Form):
     year = year_field()
     quarter = forms.TypedChoiceField(label="Période", choices=IndicatorValue.Quarter, coerce=int)
     organisation = forms.ModelChoiceField(
@@ -153,7 +153,7 @@ class ValueForm(forms.Form):
 
 class RecordValueView(TransitionView):
     slug, label, icon, is_primary = "valeur", "Saisir une valeur", "plus", True
-    form_class = ValueForm
+    form_class = IndicatorValueForm
     service, service_argument = staticmethod(services.record_value), "indicator"
 
     def get_form_kwargs(self):
@@ -161,7 +161,9 @@ class RecordValueView(TransitionView):
 
     def get_initial(self):
         definition = self.object.get_definition(get_reporting_year())
-        return {"source": definition.source if definition and self.object.code not in SOURCES else ""}
+        return {
+            "source": definition.source if definition and self.object.code not in INDICATOR_SOURCES else ""
+        }
 
     def get_consequences(self):
         counted = (
@@ -169,7 +171,7 @@ class RecordValueView(TransitionView):
                 "Pour cette année, la valeur saisie remplace le calcul automatique, sauf dans les taux et "
                 "moyennes qui en dépendent."
             ]
-            if self.object.code in SOURCES
+            if self.object.code in INDICATOR_SOURCES
             else []
         )
         return [
@@ -178,19 +180,19 @@ class RecordValueView(TransitionView):
         ]
 
 
-class TargetForm(forms.Form):
+class IndicatorTargetForm(forms.Form):
     year = year_field()
     number = value_fields.NumberField(
         "Cible", help_text="Dans l’unité de l’indicateur. Laissez vide pour supprimer la cible de l’année."
     )
-    adopted_at = MeetingField()
+    adoption_meeting = MeetingField()
     ars_on = DatePickerField("Validée par l’ARS le", required=False)
     inca_on = DatePickerField("Validée par l’INCa le", required=False)
 
 
 class SetTargetView(TransitionView):
     slug, label, icon = "cible", "Fixer une cible", "crosshairs"
-    form_class = TargetForm
+    form_class = IndicatorTargetForm
     service, service_argument = staticmethod(services.set_target), "indicator"
     consequences = [
         "Cette cible remplace celle de l’année choisie et figure dans l’auto-évaluation. Modifier une "
@@ -200,7 +202,7 @@ class SetTargetView(TransitionView):
     def get_initial(self):
         """Prefill the form with the existing target of the year in the `annee` query parameter."""
         year = get_requested_year(self.request)
-        target = self.object.targets.filter(year=year).values(*TargetForm.base_fields).first()
+        target = self.object.targets.filter(year=year).values(*IndicatorTargetForm.base_fields).first()
         return target if target and "annee" in self.request.GET else {"year": year}
 
     def get_form(self):
@@ -221,12 +223,12 @@ class InstallDefaultsView(ActionView):
         services.install_default_indicators()
 
 
-class GridForm(forms.Form):
+class IncaGridForm(forms.Form):
     year = year_field("Définitions et cibles de l’année")
     file = forms.FileField(
         label="Grille, en CSV ou XLSX",
         required=False,
-        help_text=f"Colonnes : {', '.join(inca_grid.COLUMNS)}.",
+        help_text=f"Colonnes : {', '.join(inca_grid.GRID_COLUMNS)}.",
     )
     read = forms.CharField(widget=forms.HiddenInput, required=False)
 
@@ -236,7 +238,7 @@ class ImportGridView(ActionView):
 
     label, icon = "Importer la grille de l’INCa", "upload"
     permission_required = "add"
-    form_class = GridForm
+    form_class = IncaGridForm
     template_name = "backoffice/observatory/preview.html"
     success_message = "la grille est enregistrée."
     salt, section = "observatory.grid", None
@@ -259,7 +261,7 @@ class ImportGridView(ActionView):
             inca_grid.preview_import(rows, year),
         )
         self.button_label = "Enregistrer cette grille"
-        confirm_form = GridForm(
+        confirm_form = IncaGridForm(
             initial={"year": year, "read": signing.dumps(rows, salt=self.salt, compress=True)}
         )
         confirm_form.fields["year"].widget = forms.HiddenInput()

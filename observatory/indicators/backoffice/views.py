@@ -21,16 +21,16 @@ from cms.core.dated import today
 from cms.core.french import french_date
 from observatory.indicators import inca_grid, rules, value_fields
 from observatory.indicators.backoffice import actions
-from observatory.indicators.figures import Figure, Figures, YearMeasurements
+from observatory.indicators.figures import IndicatorFigure, YearlyFigures, YearMeasurements
 from observatory.indicators.models import Topic
-from observatory.indicators.sources import SOURCES
+from observatory.indicators.sources import INDICATOR_SOURCES
 from observatory.lessons.backoffice import build_lessons_section
 from observatory.models import Edition, Indicator, Submission
 
 YEARS_SHOWN = 6
 
 
-def format_figure_value(figure: Figure) -> str:
+def format_figure_value(figure: IndicatorFigure) -> str:
     """Format a figure with its terms and provisional status, or return « Inconnu »."""
     if figure.number is None:
         return "Inconnu"
@@ -41,13 +41,13 @@ def _with_notes(text: str, *notes: str) -> str:
     return f"{text} ({joined})" if text and (joined := ", ".join(filter(None, notes))) else text
 
 
-def render_source(figure: Figure) -> str:
-    source, reading = SOURCES.get(figure.indicator.code), figure.reading
+def render_source(figure: IndicatorFigure) -> str:
+    source, reading = INDICATOR_SOURCES.get(figure.indicator.code), figure.reading
     text = ". ".join(filter(None, (reading.source, reading.coverage.text)))
     return link_permissions.link_if_allowed(reverse(source.screen), text) if source and text else text
 
 
-def format_target(figure: Figure) -> str:
+def format_target(figure: IndicatorFigure) -> str:
     return ", ".join(filter(None, (figure.target_text, figure.outcome)))
 
 
@@ -61,13 +61,13 @@ class IndicatorDashboardView(reports.ReportView):
     template_name = "backoffice/observatory/dashboard.html"
 
     @cached_property
-    def figures(self) -> Figures:
-        return Figures(actions.get_requested_year(self.request))
+    def figures(self) -> YearlyFigures:
+        return YearlyFigures(actions.get_requested_year(self.request))
 
     def get_export_table(self):
         return (
             f"Grille des indicateurs {self.figures.year}",
-            [*inca_grid.COLUMNS, *inca_grid.VALUE_COLUMNS],
+            [*inca_grid.GRID_COLUMNS, *inca_grid.VALUE_COLUMNS],
             inca_grid.get_export_rows(self.figures),
         )
 
@@ -117,7 +117,7 @@ class ChartSection:
     template_name = "backoffice/observatory/curve.html"
 
 
-def build_chart_section(figures: Sequence[Figure]) -> ChartSection:
+def build_chart_section(figures: Sequence[IndicatorFigure]) -> ChartSection:
     """Build a chart with one line per run of comparable years. A series break starts a new line."""
     starts = [figure.year for index, figure in enumerate(figures) if not index or figure.has_series_break]
     names = [f"Depuis {year}" for year in starts] if len(starts) > 1 else ["Valeur"]
@@ -146,9 +146,9 @@ class IndicatorDetailView(RecordInspectView):
         return {year: YearMeasurements(year) for year in range(last - YEARS_SHOWN, last + 1)}
 
     @cached_property
-    def figures(self) -> list[Figure]:
+    def figures(self) -> list[IndicatorFigure]:
         indicator, years = self.object, self.readings
-        return [Figure(indicator, years[year], years[year - 1]) for year in list(years)[1:]]
+        return [IndicatorFigure(indicator, years[year], years[year - 1]) for year in list(years)[1:]]
 
     def get_summary(self):
         last = self.figures[-1]
@@ -212,19 +212,21 @@ class IndicatorDetailView(RecordInspectView):
             ]
             + [
                 item.source + (f" ({item.partnership})" if item.partnership else ""),
-                item.adopted_at or item.adopted_by,
+                item.adoption_meeting or item.adopted_by,
             ]
-            for item in indicator.definitions.select_related("adopted_at__group", "partnership__organisation")
+            for item in indicator.definitions.select_related(
+                "adoption_meeting__group", "partnership__organisation"
+            )
         ]
         target_url = reverse("indicator:cible", args=[indicator.pk])
         targets = [
             [
                 link(item.year, f"{target_url}?annee={item.year}"),
                 rules.format_indicator_value(item.number, unit),
-                item.adopted_at or "",
+                item.adoption_meeting or "",
             ]
             + [french_date(item.ars_on), french_date(item.inca_on)]
-            for item in indicator.targets.select_related("adopted_at__group")
+            for item in indicator.targets.select_related("adoption_meeting__group")
         ]
         lines = [
             [
@@ -272,20 +274,20 @@ class IndicatorIndexView(RecordIndexView):
     @property
     def header_buttons(self):
         missing = self.user_has_permission("add") and Indicator.objects.filter(
-            code__in=SOURCES
-        ).count() < len(SOURCES)
+            code__in=INDICATOR_SOURCES
+        ).count() < len(INDICATOR_SOURCES)
         install = HeaderButton(
             actions.InstallDefaultsView.label, url=reverse("indicator:install"), icon_name="download"
         )
         return [*super().header_buttons, *([install] if missing else [])]
 
 
-class AddView(RecordCreateView):
+class AddIndicatorView(RecordCreateView):
     def get_success_url(self):
         return reverse("indicator:definir", args=[self.object.pk])
 
 
-class EditView(RecordEditView):
+class EditIndicatorView(RecordEditView):
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
         form.fields["code"].disabled = True
@@ -293,7 +295,9 @@ class EditView(RecordEditView):
             self.object.pk in indicator_ids
             for indicator_ids in Submission.objects.values_list("indicator_ids", flat=True)
         )
-        form.fields["unit"].disabled = is_asked or self.object.code in SOURCES or self.object.values.exists()
+        form.fields["unit"].disabled = (
+            is_asked or self.object.code in INDICATOR_SOURCES or self.object.values.exists()
+        )
         return form
 
 
@@ -303,7 +307,7 @@ class IndicatorViewSet(RecordViewSet):
     menu_label = "Indicateurs"
     add_label = "Ajouter un indicateur"
     index_view_class, inspect_view_class = IndicatorIndexView, IndicatorDetailView
-    add_view_class, edit_view_class = AddView, EditView
+    add_view_class, edit_view_class = AddIndicatorView, EditIndicatorView
     inspect_template_name = IndicatorDetailView.template_name
     list_per_page = 100
     form_fields = (
@@ -321,7 +325,7 @@ class IndicatorViewSet(RecordViewSet):
             label="Origine",
             accessor=lambda indicator: (
                 "Calcul automatique"
-                if indicator.code in SOURCES
+                if indicator.code in INDICATOR_SOURCES
                 else "Collecte"
                 if indicator.requested_from
                 else "Saisie manuelle"

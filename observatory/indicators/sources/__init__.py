@@ -1,4 +1,4 @@
-"""The registry of computed indicators: SOURCES maps an indicator code to the functions that compute it.
+"""The registry of computed indicators: INDICATOR_SOURCES maps an indicator code to its functions.
 
 Their labels and definitions are in reference/indicators.csv.
 """
@@ -14,7 +14,7 @@ from observatory.indicators.sources import association_life, boards, network_out
 
 
 @dataclass(frozen=True)
-class Source:
+class IndicatorSource:
     """The functions that compute an indicator. Each takes a Year.
 
     Attributes:
@@ -34,8 +34,8 @@ class Source:
     compare: Callable | None = None
 
 
-def _meeting_source(name: str) -> Source:
-    return Source(
+def _meeting_source(name: str) -> IndicatorSource:
+    return IndicatorSource(
         boards.make_region_reader(name),
         "observatory_activity",
         boards.make_centre_reader(name),
@@ -44,31 +44,31 @@ def _meeting_source(name: str) -> Source:
     )
 
 
-def _traffic_source(measure: str) -> Source:
+def _traffic_source(measure: str) -> IndicatorSource:
     coverage = partial(network_output.get_traffic_coverage, measure)
-    return Source(
+    return IndicatorSource(
         partial(network_output.count_traffic, measure), "traffic_report", coverage=coverage, is_dated=False
     )
 
 
-SOURCES = {
-    "membres.nombre": Source(association_life.count_members, "members_by_territory"),
-    "membres.arrivees": Source(association_life.count_new_members, "members_by_territory"),
-    "membres.departs": Source(association_life.count_departed_members, "members_by_territory"),
-    "membres.signatures": Source(association_life.count_signatures, "membership:index"),
-    "membres.cotisations": Source(association_life.get_dues_paid_ratio, "due:index", is_dated=False),
-    "instances.seances": Source(association_life.count_held_meetings, "meeting:index"),
-    "instances.quorum": Source(association_life.get_quorum_ratio, "meeting:index"),
-    "instances.presence": Source(association_life.get_attendance_ratio, "meeting:index"),
-    "instances.resolutions": Source(association_life.count_resolutions, "resolution:index"),
-    "equipe.partenaires": Source(association_life.count_partners, "partnership:index"),
-    "groupes.nombre": Source(association_life.count_groups, "group:index"),
-    "groupes.participants": Source(association_life.count_group_participants, "group:index"),
-    "groupes.animateurs": Source(association_life.count_group_leads, "grouprole:index"),
-    "groupes.reunions": Source(association_life.count_group_meetings, "groupmeeting:index"),
-    "groupes.presence": Source(association_life.get_group_attendance_ratio, "groupmeeting:index"),
-    "rcp.nombre": Source(boards.count_boards, "tumorboard:index"),
-    "rcp.informatisees": Source(boards.get_computerised_ratio, "care_gaps", is_dated=False),
+INDICATOR_SOURCES = {
+    "membres.nombre": IndicatorSource(association_life.count_members, "members_by_territory"),
+    "membres.arrivees": IndicatorSource(association_life.count_new_members, "members_by_territory"),
+    "membres.departs": IndicatorSource(association_life.count_departed_members, "members_by_territory"),
+    "membres.signatures": IndicatorSource(association_life.count_signatures, "membership:index"),
+    "membres.cotisations": IndicatorSource(association_life.get_dues_paid_ratio, "due:index", is_dated=False),
+    "instances.seances": IndicatorSource(association_life.count_held_meetings, "meeting:index"),
+    "instances.quorum": IndicatorSource(association_life.get_quorum_ratio, "meeting:index"),
+    "instances.presence": IndicatorSource(association_life.get_attendance_ratio, "meeting:index"),
+    "instances.resolutions": IndicatorSource(association_life.count_resolutions, "resolution:index"),
+    "equipe.partenaires": IndicatorSource(association_life.count_partners, "partnership:index"),
+    "groupes.nombre": IndicatorSource(association_life.count_groups, "group:index"),
+    "groupes.participants": IndicatorSource(association_life.count_group_participants, "group:index"),
+    "groupes.animateurs": IndicatorSource(association_life.count_group_leads, "grouprole:index"),
+    "groupes.reunions": IndicatorSource(association_life.count_group_meetings, "groupmeeting:index"),
+    "groupes.presence": IndicatorSource(association_life.get_group_attendance_ratio, "groupmeeting:index"),
+    "rcp.nombre": IndicatorSource(boards.count_boards, "tumorboard:index"),
+    "rcp.informatisees": IndicatorSource(boards.get_computerised_ratio, "care_gaps", is_dated=False),
     "rcp.seances": _meeting_source("meetings"),
     "rcp.dossiers": _meeting_source("cases"),
     "rcp.premieres": _meeting_source("first"),
@@ -76,43 +76,43 @@ SOURCES = {
     "rcp.medecins": _meeting_source("physicians"),
     "rcp.quorum": _meeting_source("quorum"),
     "rcp.enregistres": _meeting_source("recorded"),
-    "rcp.exhaustivite": Source(
+    "rcp.exhaustivite": IndicatorSource(
         boards.get_exhaustiveness_ratio, "observatory_activity", coverage=boards.get_coverage, is_dated=False
     ),
-    "referentiels.publies": Source(network_output.count_guidelines, "guideline:index"),
-    "referentiels.valides": Source(network_output.count_validated_guidelines, "guideline:index"),
-    "referentiels.en_retard": Source(network_output.count_overdue_guidelines, "guideline:index"),
-    "referentiels.avis": Source(network_output.count_guideline_feedback, "guideline:index"),
-    "audits.nombre": Source(network_output.count_audits, "practiceaudit:index"),
-    "audits.conformite": Source(network_output.get_adherence_ratio, "practiceaudit:index"),
-    "sentinelles.reponses": Source(network_output.get_sentinel_response_ratio, "cycle:index"),
-    "sentinelles.difficultes": Source(network_output.count_difficulties, "difficulty:index"),
+    "referentiels.publies": IndicatorSource(network_output.count_guidelines, "guideline:index"),
+    "referentiels.valides": IndicatorSource(network_output.count_validated_guidelines, "guideline:index"),
+    "referentiels.en_retard": IndicatorSource(network_output.count_overdue_guidelines, "guideline:index"),
+    "referentiels.avis": IndicatorSource(network_output.count_guideline_feedback, "guideline:index"),
+    "audits.nombre": IndicatorSource(network_output.count_audits, "practiceaudit:index"),
+    "audits.conformite": IndicatorSource(network_output.get_adherence_ratio, "practiceaudit:index"),
+    "sentinelles.reponses": IndicatorSource(network_output.get_sentinel_response_ratio, "cycle:index"),
+    "sentinelles.difficultes": IndicatorSource(network_output.count_difficulties, "difficulty:index"),
     "site.visites": _traffic_source("visits"),
     "site.telechargements": _traffic_source("downloads"),
-    "site.actualites": Source(network_output.count_news, "editorial_follow_up"),
-    "site.medicaments": Source(
+    "site.actualites": IndicatorSource(network_output.count_news, "editorial_follow_up"),
+    "site.medicaments": IndicatorSource(
         network_output.count_drug_sheets, "knowledge_drug_sheets_by_year", is_dated=False
     ),
-    "lettres.numeros": Source(network_output.count_newsletter_issues, "newsletter_results"),
-    "formations.sessions": Source(network_output.count_course_sessions, "coursesession:index"),
-    "formations.apprenants": Source(
+    "lettres.numeros": IndicatorSource(network_output.count_newsletter_issues, "newsletter_results"),
+    "formations.sessions": IndicatorSource(network_output.count_course_sessions, "coursesession:index"),
+    "formations.apprenants": IndicatorSource(
         network_output.count_learners,
         "training_yearly",
         coverage=network_output.get_training_coverage,
         is_dated=False,
     ),
-    "formations.heures": Source(
+    "formations.heures": IndicatorSource(
         network_output.sum_training_hours,
         "training_yearly",
         coverage=network_output.get_training_coverage,
         is_dated=False,
     ),
-    "formations.utilite": Source(network_output.get_usefulness_ratio, "training_results"),
-    "formations.entreprises": Source(
+    "formations.utilite": IndicatorSource(network_output.get_usefulness_ratio, "training_results"),
+    "formations.entreprises": IndicatorSource(
         network_output.get_industry_funding_ratio, "training_independence", is_dated=False
     ),
-    "finances.produits": Source(network_output.get_income, "report:index", is_dated=False),
-    "finances.charges": Source(network_output.get_spending, "report:index", is_dated=False),
+    "finances.produits": IndicatorSource(network_output.get_income, "report:index", is_dated=False),
+    "finances.charges": IndicatorSource(network_output.get_spending, "report:index", is_dated=False),
 }
 
 #: These indicators reflect the state on the day they are read, so they are recorded at the end of each year.

@@ -1,7 +1,7 @@
 """Figures of the association: members, governing bodies, partners and working groups.
 
-Each function takes a Year. A `get_…_ratio` returns (numerator, denominator), and a `get_…_tables` returns a
-list of (title, headings, rows).
+Each function takes a ReportingYear. A `get_…_ratio` returns (numerator, denominator), and a `get_…_tables`
+returns a list of (title, headings, rows).
 """
 
 from __future__ import annotations
@@ -18,45 +18,45 @@ from association.membership.backoffice.reports import get_member_snapshots
 from association.membership.dues.rules import DueState
 from association.membership.models import Due, Membership, Signature
 from association.organisations.models import Department, Partnership
-from observatory.indicators.sources.year import Year
+from observatory.indicators.sources.year import ReportingYear
 
 
 def _get_members(year):
     return get_member_snapshots(year.day)
 
 
-def _get_member_ids(year: Year) -> tuple[set[int], set[int]]:
+def _get_member_ids(year: ReportingYear) -> tuple[set[int], set[int]]:
     """Return the organisations that are members on the last day counted, and those on the eve of the year."""
     earlier = Membership.objects.active(date(year.number - 1, 12, 31)).values_list("organisation", flat=True)
     return {member.organisation for member in year.cached(_get_members)}, set(earlier)
 
 
-def count_members(year: Year) -> int:
+def count_members(year: ReportingYear) -> int:
     return len(year.cached(_get_members))
 
 
-def count_new_members(year: Year) -> int:
+def count_new_members(year: ReportingYear) -> int:
     now, before = year.cached(_get_member_ids)
     return len(now - before)
 
 
-def count_departed_members(year: Year) -> int:
+def count_departed_members(year: ReportingYear) -> int:
     now, before = year.cached(_get_member_ids)
     return len(before - now)
 
 
-def count_signatures(year: Year) -> int:
+def count_signatures(year: ReportingYear) -> int:
     return Signature.objects.filter(signed_on__range=year.period).count()
 
 
-def get_dues_paid_ratio(year: Year) -> tuple[int, int]:
+def get_dues_paid_ratio(year: ReportingYear) -> tuple[int, int]:
     states = list(Due.objects.filter(year=year.number).with_account().values_list("state", flat=True))
     return states.count(DueState.PAID), sum(
         state not in (DueState.EXEMPT, DueState.NOTHING) for state in states
     )
 
 
-def get_member_tables(year: Year) -> list[tuple]:
+def get_member_tables(year: ReportingYear) -> list[tuple]:
     now = year.cached(_get_members)
     names = dict(
         Department.objects.filter(pk__in={member.department for member in now}).values_list("pk", "name")
@@ -71,44 +71,44 @@ def get_member_tables(year: Year) -> list[tuple]:
     ]
 
 
-def get_held_meetings(year: Year) -> QuerySet[Meeting]:
+def get_held_meetings(year: ReportingYear) -> QuerySet[Meeting]:
     return Meeting.objects.filter(starts_at__date__range=year.period, closed_at__isnull=False)
 
 
-def count_held_meetings(year: Year) -> int:
+def count_held_meetings(year: ReportingYear) -> int:
     return get_held_meetings(year).count()
 
 
-def get_quorum_ratio(year: Year) -> tuple[int, int]:
+def get_quorum_ratio(year: ReportingYear) -> tuple[int, int]:
     totals = get_held_meetings(year).aggregate(
         all=Count("pk"), met=Count("pk", filter=Q(without_quorum=False))
     )
     return totals["met"], totals["all"]
 
 
-def get_voting_participants(year: Year) -> QuerySet[Participant]:
+def get_voting_participants(year: ReportingYear) -> QuerySet[Participant]:
     """Return the voting participants of the year's meetings, annotated with the boolean `came`."""
     came = Exists(Presence.objects.filter(participant=OuterRef("pk")))
     return Participant.objects.voting().filter(meeting__in=get_held_meetings(year)).annotate(came=came)
 
 
-def get_attendance_ratio(year: Year) -> tuple[int, int]:
+def get_attendance_ratio(year: ReportingYear) -> tuple[int, int]:
     totals = get_voting_participants(year).aggregate(
         all=Count("pk"), present=Count("pk", filter=Q(came=True))
     )
     return totals["present"], totals["all"]
 
 
-def count_resolutions(year: Year) -> int:
+def count_resolutions(year: ReportingYear) -> int:
     return Resolution.objects.decided().filter(item__meeting__starts_at__date__range=year.period).count()
 
 
-def get_governing_body_tables(year: Year) -> list[tuple]:
+def get_governing_body_tables(year: ReportingYear) -> list[tuple]:
     rows = get_held_meetings(year).values_list("body__name").annotate(Count("pk")).order_by("body__order")
     return [("Séances par instance", ["Instance", "Séances"], rows)]
 
 
-def _get_partner_names(year: Year) -> list[str]:
+def _get_partner_names(year: ReportingYear) -> list[str]:
     return sorted(
         {
             str(partnership.organisation)
@@ -117,33 +117,33 @@ def _get_partner_names(year: Year) -> list[str]:
     )
 
 
-def count_partners(year: Year) -> int:
+def count_partners(year: ReportingYear) -> int:
     return len(year.cached(_get_partner_names))
 
 
-def get_partner_tables(year: Year) -> list[tuple]:
+def get_partner_tables(year: ReportingYear) -> list[tuple]:
     return [("Partenaires", ["Organisation"], [[name] for name in year.cached(_get_partner_names)])]
 
 
-def count_groups(year: Year) -> int:
+def count_groups(year: ReportingYear) -> int:
     return WorkingGroup.objects.running(year.day).count()
 
 
-def count_group_participants(year: Year) -> int:
+def count_group_participants(year: ReportingYear) -> int:
     return composition.get_member_roles(on=year.day).values("person").distinct().count()
 
 
-def count_group_leads(year: Year) -> int:
+def count_group_leads(year: ReportingYear) -> int:
     return composition.get_member_roles(on=year.day).filter(role="lead").values("person").distinct().count()
 
 
-def count_group_meetings(year: Year) -> int:
+def count_group_meetings(year: ReportingYear) -> int:
     return GroupMeeting.objects.filter(
         state=GroupMeeting.State.HELD, starts_at__date__range=year.period
     ).count()
 
 
-def get_group_attendance_ratio(year: Year) -> tuple[int, int]:
+def get_group_attendance_ratio(year: ReportingYear) -> tuple[int, int]:
     invitations = participation.get_past_invitees(on=year.day, year=year.number).exclude(presence="")
     totals = invitations.aggregate(
         all=Count("pk"), present=Count("pk", filter=Q(presence__in=Invitee.Presence.present()))
@@ -151,7 +151,7 @@ def get_group_attendance_ratio(year: Year) -> tuple[int, int]:
     return totals["present"], totals["all"]
 
 
-def get_group_tables(year: Year) -> list[tuple]:
+def get_group_tables(year: ReportingYear) -> list[tuple]:
     breakdowns = composition.get_composition(on=year.day)
     return [
         (

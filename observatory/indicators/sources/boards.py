@@ -13,13 +13,13 @@ from observatory.activity import rules
 from observatory.activity.rules import MIN_COVERAGE, describe_same_boards
 from observatory.configuration import ObservatorySettings
 from observatory.indicators.models import IndicatorValue
-from observatory.indicators.rules import Comparison, Coverage, Unit, Value, format_terms
-from observatory.indicators.sources.year import Year
+from observatory.indicators.rules import Coverage, Unit, Value, YearOnYearComparison, format_terms
+from observatory.indicators.sources.year import ReportingYear
 from observatory.uploads.models import FortnightTotal, MeetingCount
 from observatory.uploads.rules.counts import Counts
 
 #: Maps the name of a figure to its MeetingCount field and, for a ratio, the field of its denominator.
-COLUMNS = {
+COUNT_FIELDS_BY_FIGURE = {
     "meetings": ("meetings", None),
     "cases": ("cases", None),
     "first": ("first_presentations", None),
@@ -32,7 +32,7 @@ COLUMNS = {
 INCIDENCE_CODE = "cancers.incidence"
 
 
-def _get_board_sums(year: Year) -> list[dict]:
+def _get_board_sums(year: ReportingYear) -> list[dict]:
     """Return a year's sums, grouped by board and by the 3C that it belonged to on the day of the meeting."""
     attachments = CentreAttachment.objects.filter(
         Q(facility=OuterRef("board__organisation")) | Q(facility=OuterRef("board__organisation__parent")),
@@ -40,7 +40,7 @@ def _get_board_sums(year: Year) -> list[dict]:
         start_on__lte=OuterRef("on"),
     )
     sums = {"lines": Count("pk")}
-    for name, (column, denominator) in COLUMNS.items():
+    for name, (column, denominator) in COUNT_FIELDS_BY_FIGURE.items():
         both = Q(**{f"{field}__isnull": False for field in (column, denominator) if field})
         sums |= {f"n_{name}": Sum(column, filter=both), f"with_{name}": Count("pk", filter=both)}
         sums |= {f"d_{name}": Sum(denominator, filter=both)} if denominator else {}
@@ -62,16 +62,18 @@ def _compute_total(rows: list[dict], name: str) -> int | tuple[int, int] | None:
     """Return a sum, or None if over a tenth of the meetings lack it. A ratio skips those meetings."""
     known = sum(row[f"with_{name}"] for row in rows)
     total = sum(row[f"n_{name}"] or 0 for row in rows)
-    if COLUMNS[name][1]:
+    if COUNT_FIELDS_BY_FIGURE[name][1]:
         return (total, sum(row[f"d_{name}"] or 0 for row in rows)) if known else None
     return total if known and known >= MIN_COVERAGE * sum(row["lines"] for row in rows) else None
 
 
-def make_region_reader(name: str) -> Callable[[Year], int | tuple[int, int] | None]:
+def make_region_reader(name: str) -> Callable[[ReportingYear], int | tuple[int, int] | None]:
     return lambda year: _compute_total(year.cached(_get_board_sums), name)
 
 
-def get_grouped_totals(year: Year, name: str, by: str = "centre") -> dict[int, int | tuple[int, int]]:
+def get_grouped_totals(
+    year: ReportingYear, name: str, by: str = "centre"
+) -> dict[int, int | tuple[int, int]]:
     """Return the known totals of a figure, by id of "centre" (3C), "board" or "board__organisation"."""
     groups = defaultdict(list)
     for row in year.cached(_get_board_sums):
@@ -83,17 +85,17 @@ def get_grouped_totals(year: Year, name: str, by: str = "centre") -> dict[int, i
     }
 
 
-def make_centre_reader(name: str) -> Callable[[Year], dict[int, int | tuple[int, int]]]:
+def make_centre_reader(name: str) -> Callable[[ReportingYear], dict[int, int | tuple[int, int]]]:
     return lambda year: get_grouped_totals(year, name)
 
 
-def _fortnights(year: Year) -> range:
+def _fortnights(year: ReportingYear) -> range:
     """Return the fortnights that have a day in the year and are over."""
     numbers = rules.get_overlapping_fortnights(*year.period)
     return range(numbers[0], min(numbers[-1], rules.get_last_ended_fortnight(today())) + 1)
 
 
-def _get_submitted_totals(year: Year) -> dict[int, dict[int, tuple]]:
+def _get_submitted_totals(year: ReportingYear) -> dict[int, dict[int, tuple]]:
     """Map each board id, then each fortnight it submitted, to its totals."""
     rows = FortnightTotal.objects.delivered().filter(fortnight__in=_fortnights(year))
     deliveries = defaultdict(dict)
@@ -102,11 +104,11 @@ def _get_submitted_totals(year: Year) -> dict[int, dict[int, tuple]]:
     return dict(deliveries)
 
 
-def _settled_until(year: Year) -> int:
+def _settled_until(year: ReportingYear) -> int:
     return rules.get_last_ended_fortnight(today(), ObservatorySettings.current().settling_days + 1)
 
 
-def count_fortnights(year: Year) -> dict[TumorBoard, tuple[int, int]]:
+def count_fortnights(year: ReportingYear) -> dict[TumorBoard, tuple[int, int]]:
     """Map each board to the numbers of fortnights that it submitted and that were expected of it.
 
     Boards that never submitted are included. The directory does not record when a board began to meet, so
@@ -127,7 +129,7 @@ def count_fortnights(year: Year) -> dict[TumorBoard, tuple[int, int]]:
 
 
 def _describe_coverage(
-    year: Year, boards: Collection[TumorBoard], returned_by: Collection[int] = ()
+    year: ReportingYear, boards: Collection[TumorBoard], returned_by: Collection[int] = ()
 ) -> Coverage:
     counts = year.cached(count_fortnights)
     known = {row["board"] for row in year.cached(_get_board_sums)} | year.cached(_get_submitted_totals).keys()
@@ -147,7 +149,7 @@ def _describe_coverage(
     return Coverage(text, "" if is_whole_year else f"{share}, année incomplète", has_gaps)
 
 
-def get_coverage(year: Year, returned_by: Collection[int] = ()) -> Coverage:
+def get_coverage(year: ReportingYear, returned_by: Collection[int] = ()) -> Coverage:
     """Say how many boards of the directory a total covers.
 
     Args:
@@ -156,7 +158,7 @@ def get_coverage(year: Year, returned_by: Collection[int] = ()) -> Coverage:
     return _describe_coverage(year, year.cached(count_fortnights), returned_by)
 
 
-def get_coverage_by_centre(year: Year) -> dict[int, Coverage]:
+def get_coverage_by_centre(year: ReportingYear) -> dict[int, Coverage]:
     """Say, for each 3C, how many of its boards its total covers."""
     by_key, by_centre = {board.pk: board for board in year.cached(count_fortnights)}, defaultdict(set)
     for board in by_key.values():
@@ -166,13 +168,18 @@ def get_coverage_by_centre(year: Year) -> dict[int, Coverage]:
     return {centre: _describe_coverage(year, boards) for centre, boards in by_centre.items()}
 
 
-def compare_fortnights(name: str, year: Year, previous: Year) -> Comparison | None:
+def compare_fortnights(
+    name: str, year: ReportingYear, previous: ReportingYear
+) -> YearOnYearComparison | None:
     """Compare the fortnights that a board delivered both in a year and 364 days earlier.
 
     Provisional fortnights are left out, because their late entries are still missing, and so are those that
     straddle two years.
     """
-    columns, settled_until = [column for column in COLUMNS[name] if column], year.cached(_settled_until)
+    columns, settled_until = (
+        [column for column in COUNT_FIELDS_BY_FIGURE[name] if column],
+        year.cached(_settled_until),
+    )
     numbers = {
         number
         for number in _fortnights(year)
@@ -196,20 +203,20 @@ def compare_fortnights(name: str, year: Year, previous: Year) -> Comparison | No
     matched = {row.fortnight for row in sides[0]}
     period = rules.format_period(rules.first_day(min(matched)), rules.last_day(max(matched)))
     same_boards = describe_same_boards(len({row.board for row in sides[0]}))
-    return Comparison(*totals, f"{same_boards} et les mêmes quinzaines, {period}")
+    return YearOnYearComparison(*totals, f"{same_boards} et les mêmes quinzaines, {period}")
 
 
-def _get_dcc_flags(year: Year) -> list[bool]:
+def _get_dcc_flags(year: ReportingYear) -> list[bool]:
     """Return `uses_dcc` for each board that is running on the last day counted."""
     listed = TumorBoard.objects.validated().running(year.day).filter(opened_on__lte=year.day)
     return list(listed.values_list("uses_dcc", flat=True))
 
 
-def count_boards(year: Year) -> int | None:
+def count_boards(year: ReportingYear) -> int | None:
     return len(year.cached(_get_dcc_flags)) or None
 
 
-def get_computerised_ratio(year: Year) -> tuple[int, int] | None:
+def get_computerised_ratio(year: ReportingYear) -> tuple[int, int] | None:
     """Return (boards that use the DCC, all boards), or None for a past year.
 
     The directory keeps no history of this, so a past year has only its year-end snapshot.
@@ -217,7 +224,7 @@ def get_computerised_ratio(year: Year) -> tuple[int, int] | None:
     return None if year.is_over else (sum(year.cached(_get_dcc_flags)), len(year.cached(_get_dcc_flags)))
 
 
-def get_exhaustiveness_ratio(year: Year) -> tuple[int, Decimal] | None:
+def get_exhaustiveness_ratio(year: ReportingYear) -> tuple[int, Decimal] | None:
     """Return (new patients, regional incidence) for a past year with nearly all fortnights submitted."""
     counts = year.cached(count_fortnights).values()
     delivered, expected = (sum(count[rank] for count in counts) for rank in (0, 1))

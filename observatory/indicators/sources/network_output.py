@@ -22,8 +22,9 @@ from knowledge.guidelines.rules import State, is_overdue
 from knowledge.models import GuidelineFeedback, GuidelineVersion
 from newsletter.sending.models import Campaign
 from observatory.audits.models import PracticeAudit, PracticeMeasure
-from observatory.indicators.rules import MIN_PUBLISHED_PATIENTS, Coverage, Unit, format_indicator_value
-from observatory.indicators.sources.year import Year
+from observatory.indicators.rules import Coverage, Unit, format_indicator_value
+from observatory.indicators.small_counts import MIN_PUBLISHED_PATIENTS
+from observatory.indicators.sources.year import ReportingYear
 from observatory.reports.models import FinanceLine
 from observatory.sentinels.models import Answer, Difficulty
 from training.catalogue.models import CourseSession
@@ -33,7 +34,7 @@ from training.registration.models import FeedbackAnswer
 from training.registration.models.feedback import QuestionnaireStage
 
 
-def _get_review_dates(year: Year) -> dict[int, date | None]:
+def _get_review_dates(year: ReportingYear) -> dict[int, date | None]:
     """Map each guideline that was online to the review date of its version of that time."""
     versions = GuidelineVersion.objects.filter(
         validated_on__lte=year.day, published_at__isnull=False, page__live=True, page__family="referentiel"
@@ -44,34 +45,34 @@ def _get_review_dates(year: Year) -> dict[int, date | None]:
     return dict(versions.order_by("number").values_list("page", "review_due"))
 
 
-def count_guidelines(year: Year) -> int:
+def count_guidelines(year: ReportingYear) -> int:
     return len(year.cached(_get_review_dates))
 
 
-def count_overdue_guidelines(year: Year) -> int:
+def count_overdue_guidelines(year: ReportingYear) -> int:
     """Count the guidelines past their review date, under revision or not, as their list and the site do."""
     return sum(is_overdue(due, year.day) for due in year.cached(_get_review_dates).values())
 
 
-def count_validated_guidelines(year: Year) -> int:
+def count_validated_guidelines(year: ReportingYear) -> int:
     return GuidelineVersion.objects.filter(
         validated_on__range=year.period, page__family="referentiel"
     ).count()
 
 
-def count_guideline_feedback(year: Year) -> int:
+def count_guideline_feedback(year: ReportingYear) -> int:
     return GuidelineFeedback.objects.filter(received_at__date__range=year.period).count()
 
 
-def count_audits(year: Year) -> int:
+def count_audits(year: ReportingYear) -> int:
     return PracticeAudit.objects.filter(ended_on__range=year.period).count()
 
 
-def _get_audit_measures(year: Year) -> QuerySet[PracticeMeasure]:
+def _get_audit_measures(year: ReportingYear) -> QuerySet[PracticeMeasure]:
     return PracticeMeasure.objects.filter(audit__ended_on__range=year.period, sample__isnull=False)
 
 
-def get_adherence_ratio(year: Year) -> tuple[int, int] | None:
+def get_adherence_ratio(year: ReportingYear) -> tuple[int, int] | None:
     totals = (
         _get_audit_measures(year)
         .filter(sample__gte=MIN_PUBLISHED_PATIENTS)
@@ -80,7 +81,7 @@ def get_adherence_ratio(year: Year) -> tuple[int, int] | None:
     return (totals["compliant_count"], totals["sample"]) if totals["sample"] else None
 
 
-def get_audit_tables(year: Year) -> list[tuple]:
+def get_audit_tables(year: ReportingYear) -> list[tuple]:
     rows = [
         (measure.audit.title, measure.criterion, measure.public_result, measure.target)
         for measure in _get_audit_measures(year).select_related("audit").order_by("audit_id", "sort_order")
@@ -88,23 +89,23 @@ def get_audit_tables(year: Year) -> list[tuple]:
     return [("Audits de pratiques", ["Audit", "Critère", "Résultat", "Cible"], rows)]
 
 
-def get_sentinel_response_ratio(year: Year) -> tuple[int, int]:
+def get_sentinel_response_ratio(year: ReportingYear) -> tuple[int, int]:
     totals = Answer.objects.filter(cycle__opened_on__range=year.period).aggregate(
         all=Count("pk"), given=Count("answered_at")
     )
     return totals["given"], totals["all"]
 
 
-def _count_difficulties_by_theme(year: Year) -> Counter[str]:
+def _count_difficulties_by_theme(year: ReportingYear) -> Counter[str]:
     new = Difficulty.objects.filter(answer__cycle__opened_on__range=year.period, is_ongoing=False)
     return Counter(Difficulty.Theme(theme).label for theme in new.values_list("theme", flat=True))
 
 
-def count_difficulties(year: Year) -> int:
+def count_difficulties(year: ReportingYear) -> int:
     return year.cached(_count_difficulties_by_theme).total()
 
 
-def get_sentinel_tables(year: Year) -> list[tuple]:
+def get_sentinel_tables(year: ReportingYear) -> list[tuple]:
     return [
         (
             "Difficultés nouvelles, par thème",
@@ -114,7 +115,7 @@ def get_sentinel_tables(year: Year) -> list[tuple]:
     ]
 
 
-def _get_traffic_totals(year: Year) -> dict:
+def _get_traffic_totals(year: ReportingYear) -> dict:
     return {
         series.measure: total
         for series in get_yearly_series()
@@ -123,26 +124,26 @@ def _get_traffic_totals(year: Year) -> dict:
     }
 
 
-def count_traffic(measure: str, year: Year) -> int | None:
+def count_traffic(measure: str, year: ReportingYear) -> int | None:
     total = year.cached(_get_traffic_totals).get(measure)
     return total and total.count
 
 
-def get_traffic_coverage(measure: str, year: Year) -> Coverage:
+def get_traffic_coverage(measure: str, year: ReportingYear) -> Coverage:
     """Say which months a finished year lacks, as in the year when counting began."""
     lacks = year.cached(_get_traffic_totals)[measure].partial_note if year.is_over else ""
     return Coverage(capfirst(lacks), lacks, has_gaps=bool(lacks))
 
 
-def count_news(year: Year) -> int:
+def count_news(year: ReportingYear) -> int:
     return NewsPage.objects.live().filter(published_on__range=year.period).count()
 
 
-def count_drug_sheets(year: Year) -> int:
+def count_drug_sheets(year: ReportingYear) -> int:
     return next((row[-1] for row in drug_sheets_by_year(year.day) if row[0] == year.number), 0)
 
 
-def count_newsletter_issues(year: Year) -> int:
+def count_newsletter_issues(year: ReportingYear) -> int:
     return (
         Campaign.objects.started()
         .filter(approved_at__date__range=year.period)
@@ -152,7 +153,7 @@ def count_newsletter_issues(year: Year) -> int:
     )
 
 
-def count_course_sessions(year: Year) -> int:
+def count_course_sessions(year: ReportingYear) -> int:
     network_sessions = CourseSession.objects.not_cancelled().filter(course__provider__is_network=True)
     return network_sessions.filter(starts_at__date__range=year.period, ends_at__lt=timezone.now()).count()
 
@@ -161,18 +162,18 @@ def _get_learners(year):
     return get_trainee_rows(year.number)
 
 
-def _count_incomplete_sessions(year: Year) -> int:
+def _count_incomplete_sessions(year: ReportingYear) -> int:
     return get_incomplete_sessions(year.number).count()
 
 
-def get_training_coverage(year: Year) -> Coverage:
+def get_training_coverage(year: ReportingYear) -> Coverage:
     """State how many sessions have seats left out because they lack a name or recorded attendance."""
     session_count = year.cached(_count_incomplete_sessions)
     text = f"Hors places sans nom ou sans présence enregistrée, dans {format_count(session_count, 'session')}"
     return Coverage(text if session_count else "")
 
 
-def count_learners(year: Year) -> int:
+def count_learners(year: ReportingYear) -> int:
     return len(year.cached(_get_learners))
 
 
@@ -180,7 +181,7 @@ def sum_training_hours(year):
     return sum(learner.hours for learner in year.cached(_get_learners))
 
 
-def get_usefulness_ratio(year: Year) -> tuple[int, int] | None:
+def get_usefulness_ratio(year: ReportingYear) -> tuple[int, int] | None:
     opinions = FeedbackAnswer.objects.filter(
         stage=QuestionnaireStage.HOT, session__starts_at__date__range=year.period
     )
@@ -188,7 +189,7 @@ def get_usefulness_ratio(year: Year) -> tuple[int, int] | None:
     return (totals["marks"], totals["number"]) if totals["number"] else None
 
 
-def _get_funding_files(year: Year) -> list:
+def _get_funding_files(year: ReportingYear) -> list:
     return [
         dossier
         for dossier in register.latest_versions(register.get_dossiers(year=year.number))
@@ -196,12 +197,12 @@ def _get_funding_files(year: Year) -> list:
     ]
 
 
-def get_industry_funding_ratio(year: Year) -> tuple[Decimal, Decimal]:
+def get_industry_funding_ratio(year: ReportingYear) -> tuple[Decimal, Decimal]:
     meter = register.measure_dossiers(year.cached(_get_funding_files))
     return meter.industry, meter.budget
 
 
-def get_funder_tables(year: Year) -> list[tuple]:
+def get_funder_tables(year: ReportingYear) -> list[tuple]:
     amounts = Counter()
     for dossier in year.cached(_get_funding_files):
         for line in dossier.lines:
@@ -219,11 +220,11 @@ def get_funder_tables(year: Year) -> list[tuple]:
     ]
 
 
-def _get_finance_lines(year: Year) -> list[FinanceLine]:
+def _get_finance_lines(year: ReportingYear) -> list[FinanceLine]:
     return list(FinanceLine.objects.filter(report__year=year.number))
 
 
-def _sum_actual_amounts(year: Year, spent: bool) -> Decimal | None:
+def _sum_actual_amounts(year: ReportingYear, spent: bool) -> Decimal | None:
     amounts = [
         line.actual
         for line in year.cached(_get_finance_lines)
@@ -232,15 +233,15 @@ def _sum_actual_amounts(year: Year, spent: bool) -> Decimal | None:
     return sum(amounts) if amounts else None
 
 
-def get_income(year: Year) -> Decimal | None:
+def get_income(year: ReportingYear) -> Decimal | None:
     return _sum_actual_amounts(year, spent=False)
 
 
-def get_spending(year: Year) -> Decimal | None:
+def get_spending(year: ReportingYear) -> Decimal | None:
     return _sum_actual_amounts(year, spent=True)
 
 
-def get_finance_tables(year: Year) -> list[tuple]:
+def get_finance_tables(year: ReportingYear) -> list[tuple]:
     def shown(amount):
         return "–" if amount is None else format_indicator_value(amount, Unit.EUROS)
 

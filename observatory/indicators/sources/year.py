@@ -9,7 +9,7 @@ from cms.core.dated import today
 
 
 @dataclass
-class Year:
+class ReportingYear:
     """A calendar year, with a cache shared by the functions that compute its figures."""
 
     number: int

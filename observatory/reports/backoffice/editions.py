@@ -31,7 +31,7 @@ HEADING_BY_RECIPIENT_TYPE = {
 }
 
 
-class FreezeForm(forms.Form):
+class FreezeEditionForm(forms.Form):
     reason = forms.CharField(
         label="Corrections apportées",
         max_length=300,
@@ -45,7 +45,7 @@ class FreezeForm(forms.Form):
 class FreezeEditionView(ActionView):
     label, icon = "Valider la version définitive", "lock"
     permission_required = "add"
-    form_class = FreezeForm
+    form_class = FreezeEditionForm
     template_name = "backoffice/observatory/freeze.html"
     success_message = "la version définitive est validée. Relisez son PDF, puis publiez-la."
     consequences = [
@@ -106,7 +106,7 @@ class ResolutionChoiceField(forms.ModelChoiceField):
         return f"{meeting.body.short_name or meeting.body}, {meeting.starts_at:%d/%m/%Y} : {resolution}"
 
 
-class ApproveView(TransitionView):
+class ApproveEditionView(TransitionView):
     slug, label, icon = "approuver", "Associer la délibération", "check"
     service, service_argument = staticmethod(services.approve_edition), "edition"
     consequences = ["Le site indiquera l’instance qui a approuvé cette version et la date du vote."]
@@ -128,7 +128,7 @@ class ApproveView(TransitionView):
         return form
 
 
-class PublishView(TransitionView):
+class PublishEditionView(TransitionView):
     slug, label, icon, is_primary = "publier", "Publier", "globe", True
     success_message = "la version est publiée."
 
@@ -157,7 +157,7 @@ class PublishView(TransitionView):
         return self.object
 
 
-class WithdrawView(PublishView):
+class WithdrawEditionView(PublishEditionView):
     slug, label, icon, is_primary, is_destructive = "retirer", "Retirer du site", "cross", False, True
     success_message = "la version est retirée du site."
 
@@ -172,7 +172,7 @@ class WithdrawView(PublishView):
         ]
 
 
-class SendForm(forms.Form):
+class SendEditionForm(forms.Form):
     members = forms.BooleanField(label="Aux membres", required=False, initial=True)
     authorities = forms.CharField(
         label="À l’ARS, à l’INCa", max_length=2000, required=False, widget=forms.Textarea({"rows": 2}),
@@ -186,9 +186,9 @@ class SendForm(forms.Form):
         ]
 
 
-class SendView(TransitionView):
+class SendEditionView(TransitionView):
     slug, label, icon, is_primary = "envoyer", "Envoyer", "mail", True
-    form_class = SendForm
+    form_class = SendEditionForm
     service, service_argument = staticmethod(services.send_edition), "edition"
     success_message = "les e-mails sont en cours d’envoi. Leur statut est indiqué sur cette page."
 
@@ -357,7 +357,7 @@ class EditionViewSet(RecordViewSet):
     add_enabled = edit_enabled = False
     inspect_view_class = EditionDetailView
     form_fields = ()
-    transitions = (PublishView, SendView, ApproveView, WithdrawView)
+    transitions = (PublishEditionView, SendEditionView, ApproveEditionView, WithdrawEditionView)
     list_display = [
         "__str__",
         AbsoluteDateColumn("frozen_on", label="Validée le"),

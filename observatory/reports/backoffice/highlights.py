@@ -119,7 +119,7 @@ class HighlightForm(forms.ModelForm):
         fields = ["title", "topic", "on", "url"]
 
 
-class HighlightView(ActionView):
+class EditHighlightView(ActionView):
     """The form with which report editors add a highlight by hand, or edit or remove any highlight."""
 
     label, button_label = LABEL, "Ajouter au rapport"
@@ -157,7 +157,7 @@ class HighlightView(ActionView):
         self.success_message = f"l’élément est ajouté au rapport de {data['on'].year}."
 
 
-class StarView(HighlightView):
+class HighlightFromRecordView(EditHighlightView):
     """The highlight form, prefilled from a starred record."""
 
     permission_required = None

@@ -24,17 +24,17 @@ from observatory.reports import rendering, rules, services
 from observatory.reports.backoffice import highlights
 from observatory.reports.content import EditionContent
 
-KIND = Edition.Kind.REPORT
+REPORT_EDITION_KIND = Edition.Kind.REPORT
 
 
-class YearForm(forms.Form):
+class ReportYearForm(forms.Form):
     year = year_field()
 
 
 class CreateReportView(ActionView):
     label = "Créer un rapport"
     permission_required = "add"
-    form_class = YearForm
+    form_class = ReportYearForm
     consequences = [
         "Les chapitres sont créés avec leurs chiffres et les éléments marqués « Pour le rapport » dans "
         "l’année. Rien n’est publié à cette étape."
@@ -61,7 +61,9 @@ class ChapterForm(forms.Form):
 
 def get_frozen_chapter_text(year: int, topic: str) -> str:
     """Return a chapter's text, with figures filled in, from the latest edition of a year, or ""."""
-    content = Edition.objects.filter(kind=KIND, year=year).values_list("content", flat=True).first()
+    content = (
+        Edition.objects.filter(kind=REPORT_EDITION_KIND, year=year).values_list("content", flat=True).first()
+    )
     return (
         next((chapter["text"] for chapter in content["chapters"] if chapter["key"] == topic), "")
         if content
@@ -69,7 +71,7 @@ def get_frozen_chapter_text(year: int, topic: str) -> str:
     )
 
 
-class ChapterView(ActionView):
+class EditChapterView(ActionView):
     """The chapter editor, open to report editors and to the chapter's owner whatever their role."""
 
     label, button_label = "Écrire un chapitre", "Enregistrer et vérifier"
@@ -126,7 +128,7 @@ class ChapterView(ActionView):
 
     def get_context_data(self, **kwargs):
         chapter, year = self.chapter, self.chapter.report.year
-        content = EditionContent(KIND, year)
+        content = EditionContent(REPORT_EDITION_KIND, year)
         chapter_figures = content.get_topic_figures(chapter.topic)
         previous_text = (
             Chapter.objects.filter(report__year=year - 1, topic=chapter.topic)
@@ -197,7 +199,7 @@ class DraftPdfView(PermissionCheckedMixin, View):
     def get(self, request, pk):
         year = get_object_or_404(Report, pk=pk).year
         return generated_file_response(
-            rendering.render_edition_pdf(EditionContent(KIND, year).serialize(), "Brouillon"),
+            rendering.render_edition_pdf(EditionContent(REPORT_EDITION_KIND, year).serialize(), "Brouillon"),
             f"brouillon-{year}.pdf",
         )
 
@@ -205,7 +207,7 @@ class DraftPdfView(PermissionCheckedMixin, View):
 class ReportDetailView(RecordInspectView):
     @cached_property
     def content(self):
-        return EditionContent(KIND, self.object.year)
+        return EditionContent(REPORT_EDITION_KIND, self.object.year)
 
     @property
     def header_buttons(self):
@@ -229,7 +231,11 @@ class ReportDetailView(RecordInspectView):
         links = [
             ("Lire le brouillon (PDF)", "view", reverse("report:draft", args=[report.pk])),
             ("Saisir les comptes annuels", "edit", reverse("report:edit", args=[report.pk])),
-            ("Valider la version définitive", "lock", reverse("edition:freeze", args=[KIND, report.year])),
+            (
+                "Valider la version définitive",
+                "lock",
+                reverse("edition:freeze", args=[REPORT_EDITION_KIND, report.year]),
+            ),
         ]
         actions = [
             {"label": label, "icon": icon, "url": url, "is_destructive": False, "is_primary": icon == "lock"}
@@ -280,7 +286,7 @@ class ReportDetailView(RecordInspectView):
                 french_date(record.frozen_on),
                 french_date(record.published_on),
             ]
-            for record in Edition.objects.filter(kind=KIND, year=year).defer("content")
+            for record in Edition.objects.filter(kind=REPORT_EDITION_KIND, year=year).defer("content")
         ]
         annexes = [[record.title] for record in self.object.annexes.all() if not record.withdrawn]
         return [
@@ -311,11 +317,11 @@ class ReportViewSet(RecordViewSet):
     list_display = ["__str__"]
     transitions = (AttachAnnexView, DetachAnnexView)
     extra_views = (
-        ("chapitre/<int:pk>/", ChapterView, "chapter"),
+        ("chapitre/<int:pk>/", EditChapterView, "chapter"),
         ("brouillon/<int:pk>/", DraftPdfView, "draft"),
-        ("etoile/<slug:kind>/<int:pk>/", highlights.StarView, "star"),
-        ("fait/", highlights.HighlightView, "new_highlight"),
-        ("fait/<int:pk>/", highlights.HighlightView, "highlight"),
+        ("etoile/<slug:kind>/<int:pk>/", highlights.HighlightFromRecordView, "star"),
+        ("fait/", highlights.EditHighlightView, "new_highlight"),
+        ("fait/<int:pk>/", highlights.EditHighlightView, "highlight"),
     )
 
     def get_queryset(self, request):

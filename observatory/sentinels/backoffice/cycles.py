@@ -22,10 +22,10 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import format_count, french_date
 from cms.site.pages.templatetags.typography import tel
-from observatory.forwarding.backoffice import ForwardView, get_forwarding_sections
+from observatory.forwarding.backoffice import ForwardToAuthorityView, get_forwarding_sections
 from observatory.models import Answer, Cycle, Difficulty, ObservatoryPage, Sentinel
 from observatory.sentinels import rules, services
-from observatory.sentinels.forms import AnswerForm
+from observatory.sentinels.forms import SurveyAnswerForm
 from observatory.texts import make_patient_free_text_field
 
 if TYPE_CHECKING:
@@ -124,7 +124,7 @@ class CorrectSynthesisView(PublishSynthesisView):
         return cycle.published_on is not None
 
 
-class WithdrawView(TransitionView):
+class WithdrawSynthesisView(TransitionView):
     slug, label, icon, is_destructive = "retirer", "Retirer du site", "cross", True
     service, service_argument = staticmethod(services.withdraw_synthesis), "cycle"
     consequences = [
@@ -163,7 +163,7 @@ class PhoneAnswerView(ActionView):
         return ["Cette réponse remplace la précédente."] if self.answer.answered_at else []
 
     def get_form(self):
-        return AnswerForm(
+        return SurveyAnswerForm(
             cycle=self.answer.cycle, organisation=self.answer.organisation, **self.get_form_kwargs()
         )
 
@@ -313,7 +313,7 @@ class CycleViewSet(RecordViewSet):
     add_view_class, inspect_view_class = OpenCycleView, CycleDetailView
     edit_enabled = False
     form_fields = ()
-    transitions = (PublishSynthesisView, CorrectSynthesisView, WithdrawView)
+    transitions = (PublishSynthesisView, CorrectSynthesisView, WithdrawSynthesisView)
     list_display = [
         "__str__",
         Column("answers", label="Réponses", accessor=lambda cycle: f"{cycle.answered} sur {cycle.asked}"),
@@ -326,7 +326,7 @@ class CycleViewSet(RecordViewSet):
         return Cycle.objects.annotate(asked=Count("answers"), answered=answered).order_by("-opened_on")
 
 
-class ForwardDifficultyView(ForwardView):
+class ForwardDifficultyView(ForwardToAuthorityView):
     service_argument = "difficulty"
 
     def proposed_text(self):

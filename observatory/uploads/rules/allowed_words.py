@@ -10,7 +10,7 @@ from association.records.names import normalize_for_search
 from observatory.uploads.rules import headings
 from observatory.uploads.rules.identifiers import FIRST_YEAR, find_cell_identifier
 from observatory.uploads.rules.patient_data_words import find_forbidden_word, make_word_set
-from observatory.uploads.rules.rejections import FileRejectedError, Rule
+from observatory.uploads.rules.rejections import FileRejectedError, RejectionRule
 
 #: Words used in board names. A prefix of three letters or more is also accepted (« DIG », « URO »).
 BOARD_NAME_WORDS = make_word_set(
@@ -36,8 +36,10 @@ ABBREVIATIONS = frozenset(word[:length] for word in BOARD_NAME_WORDS for length 
 #: These words mark a dummy board, used to train people on the software.
 TEST_BOARD_WORDS = {"test", "formation"}
 #: Matches a directory reference, a worksheet name, a time of day or « 1er ».
-CODED = re.compile(r"r\d{5,9}|(?:feuil|feuille|sheet|rcp|t|s)\d{1,2}|\d{1,2}h(?:\d\d)?|1er")
-DAY = re.compile(r"\b\d{1,2}[/.-]\d{1,2}[/.-]\d{2}(?:\d{2})?\b|\b\d{4}-\d\d-\d\d\b|\b\d\d?:\d\d(?::\d\d)?\b")
+CODED_WORD_PATTERN = re.compile(r"r\d{5,9}|(?:feuil|feuille|sheet|rcp|t|s)\d{1,2}|\d{1,2}h(?:\d\d)?|1er")
+DATE_PATTERN = re.compile(
+    r"\b\d{1,2}[/.-]\d{1,2}[/.-]\d{2}(?:\d{2})?\b|\b\d{4}-\d\d-\d\d\b|\b\d\d?:\d\d(?::\d\d)?\b"
+)
 #: Initials and small numbers could identify a patient, so a text may contain only a few.
 MAX_INITIALS, MAX_SMALL_NUMBERS, MAX_TEXT_LENGTH = 1, 2, 200
 
@@ -56,11 +58,14 @@ class WordAllowList:
     def __init__(self, boards: Sequence[Sequence[str]] = (), aliases: Sequence[str] = ()) -> None:
         self.boards = [_split_words(names) for names in boards]
         self.common = (
-            GENERAL_WORDS | headings.WORDS | ABBREVIATIONS | _split_words(aliases).difference(*self.boards)
+            GENERAL_WORDS
+            | headings.HEADING_WORDS
+            | ABBREVIATIONS
+            | _split_words(aliases).difference(*self.boards)
         )
-        self._passed = {(name, Rule.UNKNOWN_BOARD) for names in (*boards, aliases) for name in names}
+        self._passed = {(name, RejectionRule.UNKNOWN_BOARD) for names in (*boards, aliases) for name in names}
 
-    def check(self, text: str, where: str, rule: Rule = Rule.FREE_TEXT) -> None:
+    def check(self, text: str, where: str, rule: RejectionRule = RejectionRule.FREE_TEXT) -> None:
         """Raise FileRejectedError unless a text has only allowed words. Free text may also contain dates."""
         if (text, rule) in self._passed:
             return
@@ -68,11 +73,13 @@ class WordAllowList:
             raise FileRejectedError(rule, where)
         if find_cell_identifier(text):
             raise build_rejection(text, rule, where)
-        words = normalize_for_search(DAY.sub(" ", text) if rule == Rule.FREE_TEXT else text).split()
+        words = normalize_for_search(
+            DATE_PATTERN.sub(" ", text) if rule == RejectionRule.FREE_TEXT else text
+        ).split()
         others = {word for word in words if word not in self.common and not _is_code_or_year(word)}
         unknown = min((others - board for board in self.boards if others & board), key=len, default=others)
         letters = [word for word in unknown if len(word) == 1 and "a" <= word <= "z"]
-        digits = 2 if rule == Rule.FREE_TEXT else 1  # In a board name, two digits could be an age.
+        digits = 2 if rule == RejectionRule.FREE_TEXT else 1  # In a board name, two digits could be an age.
         numbers = [word for word in unknown if len(word) <= digits and word.isdecimal()]
         if (
             len(letters) > MAX_INITIALS
@@ -88,20 +95,20 @@ def _split_words(texts: Iterable[str]) -> set[str]:
 
 
 def _is_code_or_year(word: str) -> bool:
-    return bool(CODED.fullmatch(word)) or (
+    return bool(CODED_WORD_PATTERN.fullmatch(word)) or (
         len(word) == 4 and word.isdecimal() and FIRST_YEAR <= int(word) <= 2100
     )
 
 
-def build_rejection(text: str, rule: Rule, where: str) -> FileRejectedError:
+def build_rejection(text: str, rule: RejectionRule, where: str) -> FileRejectedError:
     """Return the error that rejects a text, with a more specific reason than `rule` if one applies."""
     if hint := find_cell_identifier(text[: 5 * MAX_TEXT_LENGTH]):
-        return FileRejectedError(Rule.IDENTIFIER, f"{where} : {hint}")
+        return FileRejectedError(RejectionRule.IDENTIFIER, f"{where} : {hint}")
     if word := find_forbidden_word(text):
-        return FileRejectedError(Rule.FORBIDDEN_WORD, f"{where} : « {word} »")
+        return FileRejectedError(RejectionRule.FORBIDDEN_WORD, f"{where} : « {word} »")
     return FileRejectedError(rule, where)
 
 
 def is_test_board(label: str) -> bool:
     words = normalize_for_search(label).split()
-    return not TEST_BOARD_WORDS.isdisjoint(words) and not CODED.fullmatch(words[0])
+    return not TEST_BOARD_WORDS.isdisjoint(words) and not CODED_WORD_PATTERN.fullmatch(words[0])

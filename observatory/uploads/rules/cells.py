@@ -7,25 +7,25 @@ from association.records.names import normalize_for_search
 from observatory.uploads.rules.identifiers import FIRST_YEAR
 
 MAX_CELL_VALUE = 500
-HOUR = r"(?:[ T]\d{1,2}[:h]\d\d(?::\d\d)?)?"
-FRENCH_DAY = re.compile(rf"(\d\d?)[/.-](\d\d?)[/.-](\d{{4}}|\d\d){HOUR}", re.ASCII)
-ISO_DAY = re.compile(rf"(\d{{4}})-(\d\d)-(\d\d){HOUR}", re.ASCII)
-SERIAL = re.compile(r"([345]\d{4})(?:[.,]\d+)?", re.ASCII)
-NUMBER = re.compile(r"\d{1,7}(?:[.,]\d{1,20})?", re.ASCII)
+TIME_SUFFIX_PATTERN = r"(?:[ T]\d{1,2}[:h]\d\d(?::\d\d)?)?"
+FRENCH_DATE_PATTERN = re.compile(rf"(\d\d?)[/.-](\d\d?)[/.-](\d{{4}}|\d\d){TIME_SUFFIX_PATTERN}", re.ASCII)
+ISO_DATE_PATTERN = re.compile(rf"(\d{{4}})-(\d\d)-(\d\d){TIME_SUFFIX_PATTERN}", re.ASCII)
+SERIAL_DATE_PATTERN = re.compile(r"([345]\d{4})(?:[.,]\d+)?", re.ASCII)
+NUMBER_PATTERN = re.compile(r"\d{1,7}(?:[.,]\d{1,20})?", re.ASCII)
 #: Day 0 of spreadsheet serial dates.
-EPOCH = date(1899, 12, 30)
-YES = {"oui", "o", "1", "x", "vrai", "true", "tenue", "realisee", "atteint", "cloturee", "terminee"}
-NO = {"non", "n", "0", "faux", "false", "annulee", "reportee", "prevue", "non tenue", "non atteint"}
+SPREADSHEET_EPOCH = date(1899, 12, 30)
+YES_WORDS = {"oui", "o", "1", "x", "vrai", "true", "tenue", "realisee", "atteint", "cloturee", "terminee"}
+NO_WORDS = {"non", "n", "0", "faux", "false", "annulee", "reportee", "prevue", "non tenue", "non atteint"}
 
 
 def parse_date_cell(text: str, today: date) -> date:
     """Parse a date from 2006 to a year after today: « 16/03/2020 », « 2020-03-16 17:30 » or « 43906 »."""
-    if match := FRENCH_DAY.fullmatch(text):
+    if match := FRENCH_DATE_PATTERN.fullmatch(text):
         day = date(int(match[3]) + (2000 if len(match[3]) == 2 else 0), int(match[2]), int(match[1]))
-    elif match := ISO_DAY.fullmatch(text):
+    elif match := ISO_DATE_PATTERN.fullmatch(text):
         day = date(*map(int, match.groups()))
-    elif match := SERIAL.fullmatch(text):
-        day = EPOCH + timedelta(days=int(match[1]))
+    elif match := SERIAL_DATE_PATTERN.fullmatch(text):
+        day = SPREADSHEET_EPOCH + timedelta(days=int(match[1]))
     else:
         raise ValueError
     if day.year < FIRST_YEAR or day > today + timedelta(days=366):
@@ -42,7 +42,7 @@ def parse_number_cell(text: str, maximum: int = MAX_CELL_VALUE, whole: bool = Tr
     if not text:
         return None
     compact = "".join(text.split())
-    if not NUMBER.fullmatch(compact):
+    if not NUMBER_PATTERN.fullmatch(compact):
         raise ValueError
     number = float(compact.replace(",", "."))
     if number > maximum or (whole and not number.is_integer()):
@@ -55,6 +55,6 @@ def parse_yes_no_cell(text: str) -> int | None:
     if not text:
         return None
     word = normalize_for_search(text)
-    if word not in YES and word not in NO:
+    if word not in YES_WORDS and word not in NO_WORDS:
         raise ValueError
-    return int(word in YES)
+    return int(word in YES_WORDS)

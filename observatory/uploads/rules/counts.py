@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from observatory.uploads.rules.headings import HELD, QUORUM, Measure
+from observatory.uploads.rules.headings import HELD, QUORUM, ColumnMeasure
 
 #: A meeting above these numbers is unusual, and the uploader is asked to check it.
 MANY_CASES, MANY_PHYSICIANS = 150, 60
@@ -46,7 +46,7 @@ def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[
     """
     warnings = []
     cases, recorded, discussed = (
-        values.get(item) for item in (Measure.CASES, Measure.RECORDED, Measure.DISCUSSED)
+        values.get(item) for item in (ColumnMeasure.CASES, ColumnMeasure.RECORDED, ColumnMeasure.DISCUSSED)
     )
     if recorded is not None and discussed is not None:
         if cases is None:
@@ -56,16 +56,16 @@ def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[
                 "la somme des dossiers enregistrés et discutés diffère du total : ce détail est ignoré"
             )
             recorded = discussed = None
-    meetings = values.get(Measure.MEETINGS, values.get(HELD))
+    meetings = values.get(ColumnMeasure.MEETINGS, values.get(HELD))
     if meetings is None and is_meeting and cases is not None:
         meetings = int(cases > 0)
     if meetings == 0:
         return ZERO_COUNTS, ["séance non tenue : ses dossiers ne sont pas comptés"] if cases else []
-    parts = [values.get(Measure.FIRST), values.get(Measure.NEW), recorded, discussed]
+    parts = [values.get(ColumnMeasure.FIRST), values.get(ColumnMeasure.NEW), recorded, discussed]
     if cases is not None and any((part or 0) > cases for part in parts):
         warnings.append("un détail dépasse le nombre de dossiers : il est ignoré")
         parts = [None if (part or 0) > cases else part for part in parts]
-    physicians, mean = values.get(Measure.PHYSICIANS), values.get(Measure.MEAN_PHYSICIANS)
+    physicians, mean = values.get(ColumnMeasure.PHYSICIANS), values.get(ColumnMeasure.MEAN_PHYSICIANS)
     if physicians is None and mean is not None and meetings:
         physicians = mean * meetings
     quorums = values.get(QUORUM) if meetings == 1 else None

@@ -9,7 +9,7 @@ from association.records.names import normalize_for_search
 from observatory.uploads.rules.patient_data_words import COUNTING_WORDS, find_forbidden_word, make_word_set
 
 
-class Measure(TextChoices):
+class ColumnMeasure(TextChoices):
     """The types of numeric column. The uploader may reassign a column from one to another."""
 
     CASES = "cases", "Dossiers"
@@ -39,37 +39,37 @@ COLUMN_KEYWORDS = (
     (UNTIL, "fin au"),
     (DATE, "date jour debut"),
     (QUORUM, "quorum"),
-    (Measure.PHYSICIANS, "medecin medecins praticiens participants"),
-    (Measure.NEW, "nouveau nouveaux"),
-    (Measure.FIRST, "premiere premieres 1ere 1eres 1re 1res"),
-    (Measure.RECORDED, "enregistres enregistrees standard standards simple simples"),
-    (Measure.DISCUSSED, "discutes discutees"),
-    (Measure.CASES, "dossiers fiches patients inscrits presentations"),
+    (ColumnMeasure.PHYSICIANS, "medecin medecins praticiens participants"),
+    (ColumnMeasure.NEW, "nouveau nouveaux"),
+    (ColumnMeasure.FIRST, "premiere premieres 1ere 1eres 1re 1res"),
+    (ColumnMeasure.RECORDED, "enregistres enregistrees standard standards simple simples"),
+    (ColumnMeasure.DISCUSSED, "discutes discutees"),
+    (ColumnMeasure.CASES, "dossiers fiches patients inscrits presentations"),
     (HELD, "tenue realisee statut"),
     (PLACE, "3c etablissement site finess centre lieu localisation specialite organe departement"),
     (BOARD, "rcp reunion etiquettes"),
     (TOTAL, "total"),
 )
-SINGULARS = {"dossier", "fiche", "patient", "cas"}
-MEETINGS = {"reunion", "reunions", "seance", "seances", "rcp"}
-FILLERS = """de d des du la le les l en par a dont nom code libelle intitule periode general lignes atteint
-    respecte presents presentes presentees examines examinees passes vus cas presentation soumission
+SINGULAR_CASE_WORDS = {"dossier", "fiche", "patient", "cas"}
+MEETING_WORDS = {"reunion", "reunions", "seance", "seances", "rcp"}
+FILLER_WORDS = """de d des du la le les l en par a dont nom code libelle intitule periode general lignes
+    atteint respecte presents presentes presentees examines examinees passes vus cas presentation soumission
     soumissions moyen moyenne tenues realisees organisateur oui non o n concertation pluridisciplinaire"""
-WORDS = frozenset(
+HEADING_WORDS = frozenset(
     {
         *COUNTING_WORDS,
-        *MEETINGS,
-        *SINGULARS,
-        *FILLERS.split(),
+        *MEETING_WORDS,
+        *SINGULAR_CASE_WORDS,
+        *FILLER_WORDS.split(),
         *(word for _, words in COLUMN_KEYWORDS for word in words.split()),
     }
 )
 
 
 def detect_column_type(heading: str) -> str | None:
-    """Return a Measure or another column type (DATE, BOARD…), or None if the heading is not allowed."""
+    """Return a ColumnMeasure or another column type (DATE, BOARD…), or None if the heading is not allowed."""
     words = set(normalize_for_search(heading).split())
-    if not words <= WORDS or find_forbidden_word(heading) or ("non" in words and "oui" not in words):
+    if not words <= HEADING_WORDS or find_forbidden_word(heading) or ("non" in words and "oui" not in words):
         return None
     if words in ({"du"}, {"seance"}):
         return DATE
@@ -78,14 +78,16 @@ def detect_column_type(heading: str) -> str | None:
     )
     if (
         column_type in (None, BOARD, TOTAL)
-        and words & MEETINGS
+        and words & MEETING_WORDS
         and words & (COUNTING_WORDS | {"seances", "reunions"})
     ):
-        return Measure.MEETINGS
-    if column_type in (None, BOARD, TOTAL) and words & SINGULARS:  # Without « nombre », it is a case number.
-        return Measure.CASES if words & COUNTING_WORDS else None
-    if column_type == Measure.PHYSICIANS and words & {"moyen", "moyenne"}:
-        return Measure.MEAN_PHYSICIANS
-    if column_type == Measure.CASES and words & {"moyen", "moyenne"}:
+        return ColumnMeasure.MEETINGS
+    if (
+        column_type in (None, BOARD, TOTAL) and words & SINGULAR_CASE_WORDS
+    ):  # Without « nombre », it is a case number.
+        return ColumnMeasure.CASES if words & COUNTING_WORDS else None
+    if column_type == ColumnMeasure.PHYSICIANS and words & {"moyen", "moyenne"}:
+        return ColumnMeasure.MEAN_PHYSICIANS
+    if column_type == ColumnMeasure.CASES and words & {"moyen", "moyenne"}:
         return None
     return column_type

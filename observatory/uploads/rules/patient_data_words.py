@@ -19,12 +19,12 @@ FORBIDDEN_WORDS = make_word_set(
 WORDS_ALLOWED_AFTER_NOM = {"rcp", "reunion", "etablissement", "site", "3c", "centre"}
 #: After one of these words, « patients » is a count rather than a person.
 COUNTING_WORDS = {"nb", "nbr", "nbre", "nombre", "total", "somme", "nouveau", "nouveaux"}
-ARTICLES = {"de", "d", "du", "des", "la", "le", "l"}
+FRENCH_ARTICLES = {"de", "d", "du", "des", "la", "le", "l"}
 
 
 def find_forbidden_word(text: str) -> str:
     """Return the first deny-listed word that suggests patient data in a text, or ""."""
-    words = [word for word in normalize_for_search(text).split() if word not in ARTICLES]
+    words = [word for word in normalize_for_search(text).split() if word not in FRENCH_ARTICLES]
     for word, after in pairwise([*words, ""]):
         if word in FORBIDDEN_WORDS or (word == "nom" and after not in WORDS_ALLOWED_AFTER_NOM):
             return word

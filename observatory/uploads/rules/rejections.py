@@ -5,7 +5,7 @@ from __future__ import annotations
 from django.db.models import TextChoices
 
 
-class Rule(TextChoices):
+class RejectionRule(TextChoices):
     UNREADABLE = "unreadable", "Fichier illisible ou trop lourd"
     PIVOT_CACHE = "pivot_cache", "Tableau croisé dynamique, qui contient ses données d’origine"
     HIDDEN_SHEET = "hidden_sheet", "Feuille masquée"
@@ -26,18 +26,20 @@ COPY_VALUES_ADVICE = "Copiez les valeurs dans un nouveau classeur, ou enregistre
 USE_COUNTER_ADVICE = (
     "Ouvrez l’export dans le compteur, qui n’en garde que les totaux, puis importez le fichier obtenu."
 )
-REMEDIES = {
-    Rule.UNREADABLE: "",
-    Rule.PIVOT_CACHE: COPY_VALUES_ADVICE,
-    Rule.HIDDEN_SHEET: COPY_VALUES_ADVICE,
-    Rule.EXTRA_PART: COPY_VALUES_ADVICE,
-    Rule.UNKNOWN_HEADING: "Renommez cette colonne avec un titre du modèle ou une date, ou supprimez-la.",
-    Rule.UNKNOWN_BOARD: "Si c’est bien une RCP, ajoutez ce nom dans « Autres noms des RCP ».",
-    Rule.FREE_TEXT: "Ce texte pourrait identifier une personne : effacez-le, ou ne gardez que le tableau, "
-    "en CSV.",
-    Rule.WRONG_VALUE: "Corrigez-la, ou laissez la case vide si elle n’est pas connue.",
-    Rule.NO_TABLE: "Il faut au moins trois colonnes : Date, RCP, Nombre de dossiers.",
-    Rule.LONG_PERIODS: "Il faut une ligne par séance, ou des totaux qui tiennent chacun dans une quinzaine.",
+REMEDY_BY_RULE = {
+    RejectionRule.UNREADABLE: "",
+    RejectionRule.PIVOT_CACHE: COPY_VALUES_ADVICE,
+    RejectionRule.HIDDEN_SHEET: COPY_VALUES_ADVICE,
+    RejectionRule.EXTRA_PART: COPY_VALUES_ADVICE,
+    RejectionRule.UNKNOWN_HEADING: "Renommez cette colonne avec un titre du modèle ou une date, "
+    "ou supprimez-la.",
+    RejectionRule.UNKNOWN_BOARD: "Si c’est bien une RCP, ajoutez ce nom dans « Autres noms des RCP ».",
+    RejectionRule.FREE_TEXT: "Ce texte pourrait identifier une personne : effacez-le, ou ne gardez "
+    "que le tableau, en CSV.",
+    RejectionRule.WRONG_VALUE: "Corrigez-la, ou laissez la case vide si elle n’est pas connue.",
+    RejectionRule.NO_TABLE: "Il faut au moins trois colonnes : Date, RCP, Nombre de dossiers.",
+    RejectionRule.LONG_PERIODS: "Il faut une ligne par séance, ou des totaux qui tiennent "
+    "chacun dans une quinzaine.",
 }
 
 
@@ -48,12 +50,12 @@ class FileRejectedError(Exception):
         where: A row, a column or a word from the application's own lists. It is never text from the file.
     """
 
-    def __init__(self, rule: Rule, where: str = "") -> None:
+    def __init__(self, rule: RejectionRule, where: str = "") -> None:
         self.rule, self.where = rule, where
         place = f" ({where})" if where else ""
-        super().__init__(f"{rule.label}{place}. {REMEDIES.get(rule, USE_COUNTER_ADVICE)}".strip())
+        super().__init__(f"{rule.label}{place}. {REMEDY_BY_RULE.get(rule, USE_COUNTER_ADVICE)}".strip())
 
-    def __reduce__(self) -> tuple[type[FileRejectedError], tuple[Rule, str]]:
+    def __reduce__(self) -> tuple[type[FileRejectedError], tuple[RejectionRule, str]]:
         """Support pickling, so that the error can be sent back by the subprocess that reads the file."""
         return FileRejectedError, (self.rule, self.where)
 

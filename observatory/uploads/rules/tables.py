@@ -27,9 +27,9 @@ from observatory.uploads.rules.headings import (
     QUORUM,
     TOTAL,
     UNTIL,
-    Measure,
+    ColumnMeasure,
 )
-from observatory.uploads.rules.rejections import FileRejectedError, Rule, format_cell_position
+from observatory.uploads.rules.rejections import FileRejectedError, RejectionRule, format_cell_position
 
 #: The number of rows, and of filled cells per row, allowed above the table or on a cover worksheet.
 MAX_TITLE_ROWS, MAX_TITLE_CELLS = 10, 4
@@ -40,12 +40,18 @@ MAX_BOARD_NAMES = 1000
 MAX_BOARD_NAME_LENGTH, MAX_TABLE_ROWS = 250, 52_000
 #: The column limit applies to numeric and yes/no columns, because the preview asks about each of them.
 MAX_HEADING_LENGTH, MAX_COUNT_COLUMNS = 150, 30
-TOTALS = re.compile(r"(?:sous )?tota(?:l|ux)\b|somme de|ensemble\b")
+TOTAL_LABEL_PATTERN = re.compile(r"(?:sous )?tota(?:l|ux)\b|somme de|ensemble\b")
 KEY_COLUMNS = (BOARD, PLACE, DATE, UNTIL)
-CASE_MEASURES = {Measure.CASES, Measure.FIRST, Measure.NEW, Measure.RECORDED, Measure.DISCUSSED}
+CASE_MEASURES = {
+    ColumnMeasure.CASES,
+    ColumnMeasure.FIRST,
+    ColumnMeasure.NEW,
+    ColumnMeasure.RECORDED,
+    ColumnMeasure.DISCUSSED,
+}
 
 
-class Line(NamedTuple):
+class CountsRow(NamedTuple):
     """A parsed row of counts.
 
     Attributes:
@@ -63,7 +69,7 @@ class Line(NamedTuple):
 
 
 @dataclass
-class Table:
+class CountsTable:
     """The parsed content of a file.
 
     Attributes:
@@ -72,11 +78,11 @@ class Table:
     """
 
     columns: list[tuple[str, str]]
-    lines: list[Line] = field(default_factory=list)
+    lines: list[CountsRow] = field(default_factory=list)
     totals: int = 0
 
 
-def parse_worksheet(rows: Iterable[list[str]], allow_list: WordAllowList, today: date) -> Table | None:
+def parse_worksheet(rows: Iterable[list[str]], allow_list: WordAllowList, today: date) -> CountsTable | None:
     """Parse the rows of a worksheet. Return None for a cover worksheet with only a few allowed words.
 
     Raises:
@@ -113,7 +119,7 @@ def _check_titles(titles: list[tuple[int, list[str]]], allow_list: WordAllowList
         for column, cell in enumerate(row, start=1):
             allow_list.check(cell, format_cell_position(number, column))
     if len(titles) > MAX_TITLE_ROWS or any(sum(map(bool, row)) > MAX_TITLE_CELLS for _, row in titles):
-        raise FileRejectedError(Rule.NO_TABLE)
+        raise FileRejectedError(RejectionRule.NO_TABLE)
 
 
 class _RowParser:
@@ -138,19 +144,21 @@ class _RowParser:
         self.count_columns = [
             index
             for index, column_type in enumerate(self.column_types)
-            if column_type in (*Measure, HELD, QUORUM)
+            if column_type in (*ColumnMeasure, HELD, QUORUM)
         ]
         if len(self.count_columns) > MAX_COUNT_COLUMNS:
-            raise FileRejectedError(Rule.UNREADABLE, f"plus de {MAX_COUNT_COLUMNS} colonnes de chiffres")
+            raise FileRejectedError(
+                RejectionRule.UNREADABLE, f"plus de {MAX_COUNT_COLUMNS} colonnes de chiffres"
+            )
         if self.days:
             self._check_date_columns()
-            self.table = Table([("", Measure.CASES.value)])
+            self.table = CountsTable([("", ColumnMeasure.CASES.value)])
         else:
             if CASE_MEASURES.isdisjoint(self.column_types):
-                raise FileRejectedError(Rule.LINE_PER_FILE)
+                raise FileRejectedError(RejectionRule.LINE_PER_FILE)
             if self.column_types.count(DATE) != 1:
-                raise FileRejectedError(Rule.NO_TABLE)
-            self.table = Table(
+                raise FileRejectedError(RejectionRule.NO_TABLE)
+            self.table = CountsTable(
                 [(names[index], str(self.column_types[index])) for index in self.count_columns]
             )
         self.above: dict[int, str | date | None] = {}
@@ -162,18 +170,18 @@ class _RowParser:
         if not name:
             return ""
         if len(name) > MAX_HEADING_LENGTH:
-            raise FileRejectedError(Rule.FREE_TEXT, where)
+            raise FileRejectedError(RejectionRule.FREE_TEXT, where)
         with suppress(ValueError):
             return cells.parse_date_cell(name, self.today)
         if meaning := headings.detect_column_type(name):
             return meaning
-        raise build_rejection(name, Rule.UNKNOWN_HEADING, where)
+        raise build_rejection(name, RejectionRule.UNKNOWN_HEADING, where)
 
     def _check_date_columns(self) -> None:
         if self.count_columns or DATE in self.column_types:
-            raise FileRejectedError(Rule.NO_TABLE)
+            raise FileRejectedError(RejectionRule.NO_TABLE)
         if len(self.days) > 1 and all(day.day == 1 for day in self.days.values()):
-            raise FileRejectedError(Rule.LONG_PERIODS)
+            raise FileRejectedError(RejectionRule.LONG_PERIODS)
 
     def read(self, number: int, row: list[str]) -> None:
         row = [*row, *[""] * (len(self.column_types) - len(row))]
@@ -184,7 +192,7 @@ class _RowParser:
             try:
                 values.append(self._value(meaning, cell, is_total, (number, index)))
             except ValueError:
-                rule = Rule.WRONG_VALUE if meaning else Rule.FREE_TEXT
+                rule = RejectionRule.WRONG_VALUE if meaning else RejectionRule.FREE_TEXT
                 raise build_rejection(cell, rule, format_cell_position(number, index + 1)) from None
         if is_total:
             self.table.totals += 1
@@ -204,7 +212,7 @@ class _RowParser:
         plain = {
             kind
             for kind, cell in named
-            if cell[0] not in "tTsSeE" or not TOTALS.match(normalize_for_search(cell))
+            if cell[0] not in "tTsSeE" or not TOTAL_LABEL_PATTERN.match(normalize_for_search(cell))
         }
         return not named or (len(plain) < len({kind for kind, _ in named}) and not {DATE, BOARD} <= plain)
 
@@ -217,7 +225,9 @@ class _RowParser:
         if meaning in (BOARD, PLACE, IGNORED_COLUMN) or (is_total and meaning in (DATE, UNTIL)):
             named = meaning in (BOARD, PLACE)
             self.vocabulary.check(
-                cell, format_cell_position(number, index + 1), Rule.UNKNOWN_BOARD if named else Rule.FREE_TEXT
+                cell,
+                format_cell_position(number, index + 1),
+                RejectionRule.UNKNOWN_BOARD if named else RejectionRule.FREE_TEXT,
             )
             return cell
         if meaning in (DATE, UNTIL):
@@ -229,7 +239,7 @@ class _RowParser:
             return None
         if meaning in (HELD, QUORUM):
             return cells.parse_yes_no_cell(cell)
-        value = cells.parse_number_cell(cell, whole=meaning != Measure.MEAN_PHYSICIANS)
+        value = cells.parse_number_cell(cell, whole=meaning != ColumnMeasure.MEAN_PHYSICIANS)
         self.sums[index] += value or 0
         return value
 
@@ -238,7 +248,7 @@ class _RowParser:
         maximum = max(cells.MAX_CELL_VALUE, sum(self.sums.values()))
         for value, (number, index) in self.stated_totals:
             if value > maximum:
-                raise FileRejectedError(Rule.WRONG_VALUE, format_cell_position(number, index + 1))
+                raise FileRejectedError(RejectionRule.WRONG_VALUE, format_cell_position(number, index + 1))
 
     def _keep(self, number: int, values: list) -> None:
         named: dict[str | date, list] = {}
@@ -248,7 +258,7 @@ class _RowParser:
                 named.setdefault(meaning, []).append(self.above[index])
         label = " – ".join(filter(None, [*named[BOARD], *named.get(PLACE, ())]))
         if len(label) > MAX_BOARD_NAME_LENGTH:
-            raise FileRejectedError(Rule.FREE_TEXT, f"ligne {number}")
+            raise FileRejectedError(RejectionRule.FREE_TEXT, f"ligne {number}")
         if self.days:
             entries = [
                 (day, day, (values[index],)) for index, day in self.days.items() if values[index] is not None
@@ -268,25 +278,25 @@ class _RowParser:
             entries = []
         for day, until, counts in entries:
             if not (day and any(named[BOARD])):
-                raise FileRejectedError(Rule.NO_TABLE, f"ligne {number}")
+                raise FileRejectedError(RejectionRule.NO_TABLE, f"ligne {number}")
             if until and (until < day or get_fortnight(until) != get_fortnight(day)):
-                raise FileRejectedError(Rule.LONG_PERIODS, f"ligne {number}")
-            self.table.lines.append(Line(number, day, until, label, counts))
+                raise FileRejectedError(RejectionRule.LONG_PERIODS, f"ligne {number}")
+            self.table.lines.append(CountsRow(number, day, until, label, counts))
 
 
-def check_granularity(table: Table) -> None:
+def check_granularity(table: CountsTable) -> None:
     """Check that the rows are meetings, not individual cases (even anonymous) or monthly totals.
 
     Raises:
         FileRejectedError: They are not, or the table has too many rows or board names.
     """
     if len({line.label for line in table.lines}) > MAX_BOARD_NAMES:
-        raise FileRejectedError(Rule.TOO_MANY_NAMES)
+        raise FileRejectedError(RejectionRule.TOO_MANY_NAMES)
     if len(table.lines) > MAX_TABLE_ROWS:
-        raise FileRejectedError(Rule.UNREADABLE, "trop de séances : importez une année à la fois")
+        raise FileRejectedError(RejectionRule.UNREADABLE, "trop de séances : importez une année à la fois")
     days = [line.day for line in table.lines if line.until is None]
     if all(day.day == 1 for day in days) and (len(set(days)) > 1 or len(days) >= MIN_SUSPICIOUS_ROWS):
-        raise FileRejectedError(Rule.LONG_PERIODS)
+        raise FileRejectedError(RejectionRule.LONG_PERIODS)
     case_columns = [index for index, (_, meaning) in enumerate(table.columns) if meaning in CASE_MEASURES]
     largest = [max(line.values[index] or 0 for index in case_columns) for line in table.lines]
     rows_per_meeting = Counter((line.day, line.label) for line in table.lines)
@@ -299,4 +309,4 @@ def check_granularity(table: Table) -> None:
         or max(rows_per_meeting.values()) > MAX_MEETINGS_PER_DAY
         or max(single_case_rows.values(), default=0) > 1
     ):
-        raise FileRejectedError(Rule.LINE_PER_FILE)
+        raise FileRejectedError(RejectionRule.LINE_PER_FILE)

@@ -9,11 +9,11 @@ from itertools import chain, combinations
 
 from hypothesis import strategies as st
 
-from association.governance.bodies.rules.shares import Share
+from association.governance.bodies.rules.shares import RequiredFraction
 from association.governance.meetings.rules.proxies import (
     GivenProxy,
-    Member,
     ProxyRule,
+    RollMember,
     get_proxy_denial_reason,
 )
 from association.governance.meetings.rules.quorum import QuorumRule
@@ -32,7 +32,7 @@ def rooms(draw, allowed_by=None):
     """
     colleges = st.sampled_from(["Hôpitaux"] * 4 + ["Libéraux"] * 2 + [None])
     voices = st.sampled_from([1] * 6 + [2, 3, 0])
-    roll = [Member(key, draw(colleges), draw(voices)) for key in range(draw(st.sampled_from(SIZES)))]
+    roll = [RollMember(key, draw(colleges), draw(voices)) for key in range(draw(st.sampled_from(SIZES)))]
     present = [member.key for member in roll if draw(st.sampled_from([False, True, False]))]
     absent = [member.key for member in roll if member.key not in present]
     any_member = st.sampled_from([member.key for member in roll] or [None])
@@ -52,7 +52,7 @@ def _given_in_turn(roll, proxies, rule):
 
 proxy_rules = st.builds(ProxyRule, st.sampled_from([1, 2, 1, 2, 3, 0]), st.booleans())
 shares = st.builds(
-    lambda part, whole, strict: Share(min(part, whole), whole, strict),
+    lambda part, whole, strict: RequiredFraction(min(part, whole), whole, strict),
     st.integers(0, 5),
     st.integers(1, 5),
     st.booleans(),

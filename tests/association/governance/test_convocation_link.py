@@ -14,7 +14,10 @@ from association.governance.meetings.convocation_document import (
     render_convocation_pdf,
 )
 from association.governance.meetings.services import convocation, proxies
-from association.governance.meetings.services.document_bundles import FOLDER, build_document_bundles
+from association.governance.meetings.services.document_bundles import (
+    BUNDLE_STORAGE_FOLDER,
+    build_document_bundles,
+)
 from association.governance.meetings.services.meeting_emails import ConvocationLink
 from association.governance.meetings.services.quorum import get_quorum_forecasts
 from association.governance.models import AgendaDocument, Answer, Body, Meeting, Participant, Proxy
@@ -320,7 +323,7 @@ def test_documents_are_merged_into_one_file_with_bookmarks(client, meeting):
     assert client.get(f"{path}documents/").status_code == 404
     for _ in range(2):
         build_document_bundles.call()
-    assert len(storages["private"].listdir(FOLDER)[1]) == 1
+    assert len(storages["private"].listdir(BUNDLE_STORAGE_FOLDER)[1]) == 1
 
 
 def test_documents_too_large_to_merge_are_served_separately(meeting, monkeypatch):

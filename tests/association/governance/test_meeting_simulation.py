@@ -8,7 +8,7 @@ from django.db import transaction
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.governance.meetings.rules.proxies import GivenProxy, Member
+from association.governance.meetings.rules.proxies import GivenProxy, RollMember
 from association.governance.meetings.services import attendance, proxies
 from association.governance.models import Ballot
 from association.governance.votes.result_sheet import get_weighted_totals
@@ -77,7 +77,7 @@ class MeetingSimulation:
         self.ballot = ballots.open_ballot(
             resolution=resolution(self.meeting), secret=bool(index % 2), by_phone=True
         )
-        roll = [Member(rank, participant.college_id) for rank, participant in enumerate(self.lines)]
+        roll = [RollMember(rank, participant.college_id) for rank, participant in enumerate(self.lines)]
         given = [
             GivenProxy(giver, holder)
             for giver, (_, holder) in sorted(self.given.items(), key=lambda row: row[1])

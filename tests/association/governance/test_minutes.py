@@ -118,7 +118,7 @@ def test_word_minutes_match_pdf_and_use_built_in_styles(secretary):
     document = Document(BytesIO(response.content))
     cells = [cell.text for table in document.tables for row in table.rows for cell in row.cells]
     word_text = " ".join([*(element.text for element in document.paragraphs), *cells])
-    network = identity.current()
+    network = identity.get_current_identity()
     header_and_footer = (
         f"Page sur {network.name} {network.postal_address} "
         f"{network.phone} {network.email} {network.legal_details}"

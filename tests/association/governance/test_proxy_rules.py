@@ -5,9 +5,9 @@ from hypothesis import strategies as st
 
 from association.governance.meetings.rules.proxies import (
     GivenProxy,
-    Member,
     ProxyDenialReason,
     ProxyRule,
+    RollMember,
     UncountedReason,
     get_proxy_denial_reason,
     partition_proxies,
@@ -55,7 +55,7 @@ def test_valid_proxies_all_count_when_only_holders_are_present(data, rule):
     assert {reason for _, reason in uncounted} <= {UncountedReason.BLANK}
 
 
-ROLL = {key: Member(key, college) for key, college in [("a", 1), ("b", 1), ("c", 1), ("d", 1), ("e", 2)]}
+ROLL = {key: RollMember(key, college) for key, college in [("a", 1), ("b", 1), ("c", 1), ("d", 1), ("e", 2)]}
 ONE = ProxyRule(cap=1, same_college=True)
 
 

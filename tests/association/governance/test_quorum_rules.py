@@ -6,12 +6,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.governance.bodies.rules.shares import Share
-from association.governance.meetings.rules.proxies import GivenProxy, Member, ProxyRule
+from association.governance.bodies.rules.shares import RequiredFraction
+from association.governance.meetings.rules.proxies import GivenProxy, ProxyRule, RollMember
 from association.governance.meetings.rules.quorum import QuorumRule, compute_quorum, explain_quorum
 from tests.association.governance import oracle
 
-QUARTER = QuorumRule(Share(1, 4), article="article 12")
+QUARTER = QuorumRule(RequiredFraction(1, 4), article="article 12")
 TWO = ProxyRule(cap=2, same_college=True)
 NAMES = {"H": "Hôpitaux", "L": "Libéraux", None: "Sièges de droit"}
 
@@ -60,7 +60,7 @@ def test_fractional_threshold_is_reached_at_exact_count(share, whole):
 
 def test_quorum_of_half_plus_one_is_computed_and_explained():
     """The commonest quorum of French associations."""
-    half = Share(1, 2, strict=True)
+    half = RequiredFraction(1, 2, strict=True)
     assert [half.get_minimum(number) for number in (156, 157, 2, 1)] == [79, 79, 2, 1]
     present = [f"H{rank}" for rank in range(78)]
     assert "78 sur 156 membres ayant voix délibérative (78 présents, 0 représenté)" in read(
@@ -76,7 +76,7 @@ def meeting(hospitals=0, others=0, **fields):
     """Return members H0, H1… and L0, L1…, in two colleges."""
     numbers = {"H": hospitals, "L": others}
     return [
-        Member(f"{college}{rank}", college, **fields)
+        RollMember(f"{college}{rank}", college, **fields)
         for college, size in numbers.items()
         for rank in range(size)
     ]
@@ -110,28 +110,28 @@ def test_explanation_figures_add_up():
         (
             meeting(4, vote_weight=3),
             ["H0"],
-            QuorumRule(Share(1, 2), by_weight=True),
+            QuorumRule(RequiredFraction(1, 2), by_weight=True),
             "3 voix sur 12 (3 présentes, 0 représentée)"
             " · il en faut 6 (au moins la moitié de 12), il en manque 3",
         ),
         (
             meeting(8, 4),
             ["H0", "H1", "H2", "H3"],
-            QuorumRule(Share(1, 3), per_college=True),
+            QuorumRule(RequiredFraction(1, 3), per_college=True),
             "4 sur 12 membres ayant voix délibérative (4 présents, 0 représenté) · il en faut 4 (au moins "
             "un tiers de 12, et un tiers de chaque collège) · Libéraux : 0 sur 4, il en faut 2",
         ),
         (
             meeting(8),
             ["H0"],
-            QuorumRule(Share(0, 1), second_call=True),
+            QuorumRule(RequiredFraction(0, 1), second_call=True),
             "1 sur 8 membres ayant voix délibérative (1 présent, 0 représenté) · sur seconde convocation, "
             "aucun minimum n’est exigé",
         ),
         (
             meeting(8),
             [],
-            QuorumRule(Share(0, 1), second_call=True),
+            QuorumRule(RequiredFraction(0, 1), second_call=True),
             "0 sur 8 membres ayant voix délibérative (0 présent, 0 représenté) · sur seconde convocation, "
             "aucun minimum n’est exigé, mais il faut au moins un votant",
         ),

@@ -5,11 +5,11 @@ from dataclasses import replace
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from association.governance.bodies.rules.shares import Share
+from association.governance.bodies.rules.shares import RequiredFraction
 from association.governance.meetings.rules.proxies import (
     GivenProxy,
-    Member,
     ProxyRule,
+    RollMember,
     choose_blank_proxy_holders,
 )
 from association.governance.meetings.rules.quorum import QuorumRule, compute_quorum
@@ -57,10 +57,10 @@ def test_forecast_matches_quorum_when_members_follow_their_answers(plan, chance)
 
 #: An example in which blank proxies go to attendees in the order given, regardless of college.
 BLANKS = (
-    [Member(0, "Hôpitaux"), Member(1, "Hôpitaux"), Member(2, None), Member(3, "Hôpitaux")],
+    [RollMember(0, "Hôpitaux"), RollMember(1, "Hôpitaux"), RollMember(2, None), RollMember(3, "Hôpitaux")],
     {2: "absent"},
     [GivenProxy(key, None) for key in range(4)],
-    QuorumRule(Share(3, 4), per_college=True),
+    QuorumRule(RequiredFraction(3, 4), per_college=True),
     ProxyRule(cap=2, same_college=False),
 )
 

@@ -5,22 +5,29 @@ from pathlib import Path
 
 import pytest
 
-from association.governance.bodies.rules.shares import Share
-from association.governance.meetings.rules.proxies import GivenProxy, Member, ProxyRule
+from association.governance.bodies.rules.shares import RequiredFraction
+from association.governance.meetings.rules.proxies import GivenProxy, ProxyRule, RollMember
 from association.governance.meetings.rules.quorum import QuorumRule, compute_quorum
-from association.governance.votes.rules.decisions import Outcome, decide_outcome, get_majority_threshold
+from association.governance.votes.rules.decisions import BallotOutcome, decide_outcome, get_majority_threshold
 from association.governance.votes.rules.elections import absolute_majority
 from association.governance.votes.rules.majorities import MajorityBase, MajorityRule
 from association.governance.votes.rules.seat_allocation import ElectionMethod, allocate_seats
 from association.governance.votes.rules.secrecy import get_publishable_tallies
 from association.governance.votes.rules.tallies import AGAINST, FOR, BallotBox, Tally, sum_tallies
 
-SHARES = [Share(*share) for share in [(1, 2), (1, 2, True), (1, 3), (2, 3), (1, 4), (3, 4), (1, 10), (1, 1)]]
+SHARES = [
+    RequiredFraction(*share)
+    for share in [(1, 2), (1, 2, True), (1, 3), (2, 3), (1, 4), (3, 4), (1, 10), (1, 1)]
+]
 QUORUMS = {str(QuorumRule(share, by_weight=voices)): share for share in SHARES for voices in (False, True)}
 MAJORITIES = {
     str(rule): rule for share in SHARES for base in MajorityBase for rule in [MajorityRule(share, base)]
 }
-OUTCOMES = {"adoptée": Outcome.ADOPTED, "rejetée": Outcome.REJECTED, "à départager": Outcome.TIED}
+OUTCOMES = {
+    "adoptée": BallotOutcome.ADOPTED,
+    "rejetée": BallotOutcome.REJECTED,
+    "à départager": BallotOutcome.TIED,
+}
 METHODS = {
     "des personnes": ElectionMethod.PEOPLE,
     "une liste": ElectionMethod.WINNER,
@@ -58,7 +65,7 @@ def weights(cell):
 def test_quorum_matches_worked_example(case):
     voices = {name: int(weight) for name, weight in re.findall(r"(\w+) \d+ × (\d+)", case["Membres"])}
     roll = [
-        Member((college, rank), college, voices.get(college, 1))
+        RollMember((college, rank), college, voices.get(college, 1))
         for college, number in numbers(case["Membres"]).items()
         for rank in range(number)
     ]
@@ -73,7 +80,7 @@ def test_quorum_matches_worked_example(case):
         ]
     share_text, _, option = case["Il faut"].partition(", ")
     rule = QuorumRule(
-        QUORUMS.get(share_text.removesuffix(" des voix"), Share(0, 1)),
+        QUORUMS.get(share_text.removesuffix(" des voix"), RequiredFraction(0, 1)),
         by_weight=share_text.endswith(" des voix"),
         per_college=option == "et dans chaque collège",
         in_person=option == "sans les pouvoirs",

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from association.governance.bodies.backoffice.rule_forms import DraftForm
+from association.governance.bodies.backoffice.rule_forms import DraftRuleSetForm
 from association.governance.bodies.rules.wording import build_chapters
 from association.governance.bodies.services import statutes
 from association.governance.models import Body
@@ -203,12 +203,12 @@ def test_statutes_entered_in_form_give_expected_thresholds_and_wording(text, sec
     default_voices = {"voices": dict.fromkeys((item.pk for item in colleges.values()), 1)}
     types = {OrganisationType(pk=pk, label=label): None for pk, label in TYPES.items()}
     form_kwargs = default_voices | {"instance": draft, "colleges": College.objects.all(), "types": types}
-    unbound_form = DraftForm(**form_kwargs)
+    unbound_form = DraftRuleSetForm(**form_kwargs)
     typed = {name: value for name, value in text.typed.items() if name != "voices"}
     typed |= {f"voices_{colleges[name].pk}": value for name, value in text.typed.get("voices", {}).items()}
     fields = [*unbound_form, *(item for decision in unbound_form.decisions for item in decision)]
     assert {*typed} <= {item.html_name for item in fields}, "the form has no such field"
-    form = DraftForm(data=build_post_data(fields, typed), **form_kwargs)
+    form = DraftRuleSetForm(data=build_post_data(fields, typed), **form_kwargs)
     assert form.is_valid(), form.errors
     parsed_statutes = form.statutes()
     assert {

@@ -7,9 +7,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.governance.bodies.rules.shares import Share
+from association.governance.bodies.rules.shares import RequiredFraction
 from association.governance.votes.redo_result import allocate_list_seats
-from association.governance.votes.rules.decisions import Outcome, decide_outcome
+from association.governance.votes.rules.decisions import BallotOutcome, decide_outcome
 from association.governance.votes.rules.elections import absolute_majority, elect
 from association.governance.votes.rules.electorate import get_electorate
 from association.governance.votes.rules.majorities import MajorityBase, MajorityRule
@@ -48,7 +48,7 @@ def test_resolution_outcome_matches_oracle(rule, cast):
     _, votes = counted(cast)
     present = sum(voices for voices, _ in cast)
     outcome = decide_outcome(rule, votes, present=present, casting=False)
-    assert (outcome == Outcome.ADOPTED) == vote_oracle.is_adopted(rule, cast)
+    assert (outcome == BallotOutcome.ADOPTED) == vote_oracle.is_adopted(rule, cast)
 
 
 @given(st.data(), vote_oracle.ballots)
@@ -64,17 +64,17 @@ def test_tally_ignores_ballot_order_and_equals_sum_of_urns(data, cast):
 @pytest.mark.parametrize(
     ("rule", "outcome"),
     [
-        (MajorityRule(Share(1, 2, strict=True), MajorityBase.CAST), Outcome.TIED),
-        (MajorityRule(Share(2, 4, strict=True), MajorityBase.CAST), Outcome.TIED),
-        (MajorityRule(Share(2, 3), MajorityBase.CAST), Outcome.REJECTED),
-        (MajorityRule(Share(1, 2), MajorityBase.CAST), Outcome.ADOPTED),
-        (MajorityRule(Share(1, 2, strict=True), MajorityBase.PRESENT), Outcome.REJECTED),
+        (MajorityRule(RequiredFraction(1, 2, strict=True), MajorityBase.CAST), BallotOutcome.TIED),
+        (MajorityRule(RequiredFraction(2, 4, strict=True), MajorityBase.CAST), BallotOutcome.TIED),
+        (MajorityRule(RequiredFraction(2, 3), MajorityBase.CAST), BallotOutcome.REJECTED),
+        (MajorityRule(RequiredFraction(1, 2), MajorityBase.CAST), BallotOutcome.ADOPTED),
+        (MajorityRule(RequiredFraction(1, 2, strict=True), MajorityBase.PRESENT), BallotOutcome.REJECTED),
     ],
 )
 def test_casting_vote_applies_only_to_simple_majority(rule, outcome):
     votes = Tally(10, 0, 0, {FOR: 5, AGAINST: 5})
     assert decide_outcome(rule, votes, present=10, casting=True) == outcome
-    assert decide_outcome(rule, Tally(), present=10, casting=True) == Outcome.REJECTED
+    assert decide_outcome(rule, Tally(), present=10, casting=True) == BallotOutcome.REJECTED
 
 
 @given(

@@ -5,13 +5,13 @@ from itertools import product
 
 from hypothesis import strategies as st
 
-from association.governance.bodies.rules.shares import Share
+from association.governance.bodies.rules.shares import RequiredFraction
 from association.governance.votes.rules.majorities import MajorityBase, MajorityRule
 from association.governance.votes.rules.tallies import AGAINST, FOR
 
 CHOICES = [(FOR,), (AGAINST,), ()]
 shares = st.builds(
-    lambda first, other, strict: Share(min(first, other), max(first, other), strict),
+    lambda first, other, strict: RequiredFraction(min(first, other), max(first, other), strict),
     st.integers(1, 4),
     st.integers(1, 4),
     st.booleans(),

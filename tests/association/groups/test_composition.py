@@ -10,9 +10,9 @@ from association.groups.figures.composition import get_composition, get_member_r
 from association.groups.figures.missing_disciplines import get_missing_disciplines
 from association.groups.models import GroupRole, WorkingGroup
 from association.groups.rules.composition import (
-    FACILITIES,
-    FAMILIES,
-    GENDERS,
+    FACILITY_TYPE_LABELS,
+    GENDER_LABELS,
+    SPECIALTY_FAMILY_LABELS,
     MemberProfile,
     build_breakdowns,
     compute_percentages,
@@ -28,11 +28,11 @@ names = st.sampled_from(["", "Gers", "Lot", "Tarn"])
 participants = st.lists(
     st.builds(
         MemberProfile,
-        family=st.sampled_from(list(FAMILIES)),
-        facility=st.sampled_from(list(FACILITIES)),
+        family=st.sampled_from(list(SPECIALTY_FAMILY_LABELS)),
+        facility=st.sampled_from(list(FACILITY_TYPE_LABELS)),
         department=names,
         profession=names,
-        gender=st.sampled_from(list(GENDERS)),
+        gender=st.sampled_from(list(GENDER_LABELS)),
     )
 )
 

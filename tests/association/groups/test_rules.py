@@ -6,8 +6,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from association.groups.rules.periods import (
+    GroupStatus,
     Period,
-    Status,
     StatusAction,
     StatusChangeProblem,
     apply_status_change,
@@ -23,7 +23,7 @@ ACTIONS = st.tuples(st.sampled_from(StatusAction), st.sampled_from(DAYS))
 
 def lived(actions):
     """Return a group's status periods after applying each valid action in order."""
-    periods = [Period(Status.ACTIVE, DAYS[0])]
+    periods = [Period(GroupStatus.ACTIVE, DAYS[0])]
     for action, on in actions:
         change = plan_status_change(periods, action, on)
         if not isinstance(change, StatusChangeProblem):
@@ -57,8 +57,8 @@ def test_transition_changes_only_later_days(actions, last):
         if day < on:
             assert statuses(new_periods, day) == statuses(periods, day)
     expected = {
-        StatusAction.SUSPEND: [Status.SUSPENDED],
-        StatusAction.RESUME: [Status.ACTIVE],
+        StatusAction.SUSPEND: [GroupStatus.SUSPENDED],
+        StatusAction.RESUME: [GroupStatus.ACTIVE],
         StatusAction.CLOSE: [],
     }[action]
     assert statuses(new_periods, DAY + timedelta(days=400)) == expected

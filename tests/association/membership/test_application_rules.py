@@ -12,7 +12,7 @@ from association.membership.joining.rules.applications import (
     APPLICATION_TRANSITIONS,
     FINAL_APPLICATION_STATES,
     ApplicationAction,
-    State,
+    ApplicationState,
     StepStatus,
     get_application_steps,
     is_action_allowed,
@@ -26,7 +26,7 @@ NOW = datetime(2026, 3, 2, 12, tzinfo=UTC)
 
 @given(st.lists(st.sampled_from(ApplicationAction)))
 def test_final_application_state_allows_no_transition(actions):
-    state, is_final = State.UNCONFIRMED, False
+    state, is_final = ApplicationState.UNCONFIRMED, False
     for action in actions:
         if is_action_allowed(state, action):
             assert not is_final
@@ -35,13 +35,15 @@ def test_final_application_state_allows_no_transition(actions):
 
 
 def test_staff_actions_require_confirmed_email():
-    assert {action for action in ApplicationAction if is_action_allowed(State.UNCONFIRMED, action)} == {
+    assert {
+        action for action in ApplicationAction if is_action_allowed(ApplicationState.UNCONFIRMED, action)
+    } == {
         ApplicationAction.CONFIRM,
         ApplicationAction.WITHDRAW,
     }
 
 
-@given(st.sampled_from(State), st.none() | st.sampled_from(Status), st.booleans())
+@given(st.sampled_from(ApplicationState), st.none() | st.sampled_from(Status), st.booleans())
 def test_steps_are_ordered_done_current_upcoming(state, status, signed):
     marks = [step.status for step in get_application_steps(state, status, signed=signed)]
     assert len(marks) == len(applications.STEP_LABELS)
@@ -55,14 +57,14 @@ def test_steps_are_ordered_done_current_upcoming(state, status, signed):
 @pytest.mark.parametrize(
     ("state", "status", "done", "mark"),
     [
-        (State.UNCONFIRMED, None, 1, StepStatus.CURRENT),
-        (State.RECEIVED, None, 2, StepStatus.CURRENT),
-        (State.CORRECTION, None, 2, StepStatus.CURRENT),
-        (State.REFUSED, None, 2, StepStatus.STOPPED),
-        (State.ACCEPTED, Status.CANDIDATE, 3, StepStatus.CURRENT),
-        (State.ACCEPTED, Status.REFUSED, 3, StepStatus.STOPPED),
-        (State.ACCEPTED, Status.ADMITTED, 4, StepStatus.CURRENT),
-        (State.ACCEPTED, Status.ACTIVE, 6, None),
+        (ApplicationState.UNCONFIRMED, None, 1, StepStatus.CURRENT),
+        (ApplicationState.RECEIVED, None, 2, StepStatus.CURRENT),
+        (ApplicationState.CORRECTION, None, 2, StepStatus.CURRENT),
+        (ApplicationState.REFUSED, None, 2, StepStatus.STOPPED),
+        (ApplicationState.ACCEPTED, Status.CANDIDATE, 3, StepStatus.CURRENT),
+        (ApplicationState.ACCEPTED, Status.REFUSED, 3, StepStatus.STOPPED),
+        (ApplicationState.ACCEPTED, Status.ADMITTED, 4, StepStatus.CURRENT),
+        (ApplicationState.ACCEPTED, Status.ACTIVE, 6, None),
     ],
 )
 def test_application_progress_by_state(state, status, done, mark):
@@ -110,7 +112,7 @@ class Exclusion(RuleBasedStateMachine):
     def __init__(self):
         super().__init__()
         self.now = NOW
-        self.procedure = rules.ProcedureSnapshot(rules.State.OPENED)
+        self.procedure = rules.ProcedureSnapshot(rules.ProcedureState.OPENED)
         self.summoned_on = None
 
     @rule(days=st.integers(0, 40))
@@ -122,10 +124,10 @@ class Exclusion(RuleBasedStateMachine):
         hearing = self.now + timedelta(days=days)
         if rules.check_summons(self.procedure, hearing, self.now.date(), self.NOTICE) is None:
             assert days >= self.NOTICE
-            self.procedure = rules.ProcedureSnapshot(rules.State.SUMMONED, hearing)
+            self.procedure = rules.ProcedureSnapshot(rules.ProcedureState.SUMMONED, hearing)
             self.summoned_on = self.now
 
-    @rule(outcome=st.sampled_from([rules.State.HEARD, rules.State.ABSENT]))
+    @rule(outcome=st.sampled_from([rules.ProcedureState.HEARD, rules.ProcedureState.ABSENT]))
     def hear(self, outcome):
         if rules.check_hearing(self.procedure, outcome, self.now) is None:
             self.procedure = rules.ProcedureSnapshot(outcome, self.procedure.hearing_at)
@@ -135,18 +137,18 @@ class Exclusion(RuleBasedStateMachine):
         decided = (self.now + timedelta(days=days)).date()
         before = self.procedure
         if rules.check_exclusion(before, decided, self.now) is None:
-            assert before.state in (rules.State.HEARD, rules.State.ABSENT)
+            assert before.state in (rules.ProcedureState.HEARD, rules.ProcedureState.ABSENT)
             assert before.hearing_at <= self.now
             assert decided >= before.hearing_at.date()
             assert before.hearing_at >= self.summoned_on + timedelta(days=self.NOTICE)
-            self.procedure = rules.ProcedureSnapshot(rules.State.EXCLUDED, before.hearing_at)
+            self.procedure = rules.ProcedureSnapshot(rules.ProcedureState.EXCLUDED, before.hearing_at)
 
     @rule()
     def drop(self):
         was_open = self.procedure.state in rules.OPEN_STATES
         assert (rules.check_drop(self.procedure) is None) == was_open
         if was_open:
-            self.procedure = rules.ProcedureSnapshot(rules.State.DROPPED, self.procedure.hearing_at)
+            self.procedure = rules.ProcedureSnapshot(rules.ProcedureState.DROPPED, self.procedure.hearing_at)
 
 
 TestExclusionInAnyOrder = Exclusion.TestCase

@@ -134,7 +134,7 @@ def test_member_page_shows_details(client, site, colleges):
         website="https://chu.exemple.invalid/",
         latitude=43.6,
         longitude=1.44,
-        source=registers.STRUCTURES,
+        source=registers.FINESS_REGISTER_NAME,
     )
     factories.OrganisationFactory(
         name="Site de Foix", display_name="Site de Foix", kind="site", parent=hospital, city="Foix"
@@ -153,7 +153,7 @@ def test_member_page_shows_details(client, site, colleges):
         "chu.exemple.invalid",
         "Site de Foix",
         "IGN, Admin Express",
-        registers.STRUCTURES,
+        registers.FINESS_REGISTER_NAME,
     ):
         assert expected in page, expected
     assert "Site fermé" not in page

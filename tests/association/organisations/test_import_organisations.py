@@ -54,7 +54,7 @@ def test_every_column_is_imported():
     )
     assert (site.finess, site.siret, site.short_name) == ("310781406", "44306184100047", "CE")
     assert (site.parent, site.sector, site.cancer_status) == (network, "private", "authorised")
-    assert site.regional_pole is True
+    assert site.is_regional_referral_centre is True
     assert (site.postcode, site.department) == ("09110", Department.objects.get(code="09"))
     assert (site.latitude, site.longitude) == (Decimal("42.72005"), Decimal("1.83945"))
     assert (site.phone, site.email) == ("05 61 02 24 00", "accueil@exemple.invalid")
@@ -164,7 +164,7 @@ def test_reimporting_export_changes_nothing(staffer, kind):
         closed_on=date(2020, 12, 31),
         notes="- une ligne\n- « deux » ; trois\ttrois",
         cancer_status="associated",
-        regional_pole=True,
+        is_regional_referral_centre=True,
     )
     # Enough rows for the N+1 query check to detect one query per row.
     OrganisationFactory.create_batch(7, kind="site", parent=entity, name="'GUILLEMET", sector="non_profit")

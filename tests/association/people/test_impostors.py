@@ -3,11 +3,11 @@
 import pytest
 from django.urls import reverse
 
-from association.governance.meetings.backoffice.forms import GuestForm
+from association.governance.meetings.backoffice.forms import InviteGuestForm
 from association.governance.meetings.services import agendas
 from association.governance.models import Body
 from association.governance.votes.services import resolutions
-from association.groups.backoffice.meeting_actions import InviteForm
+from association.groups.backoffice.meeting_actions import InvitePersonForm
 from association.membership.models import Representative
 from association.merging.services.merging import merge
 from association.people.models import Person, PersonEmail
@@ -50,7 +50,7 @@ def test_impostor_cannot_be_trainer(impostor, office):
     )
 
 
-@pytest.mark.parametrize("form", [GuestForm, InviteForm])
+@pytest.mark.parametrize("form", [InviteGuestForm, InvitePersonForm])
 def test_impostor_cannot_be_guest(impostor, form):
     assert DOUBT in form({"person": impostor.pk}).errors["person"][0]
 

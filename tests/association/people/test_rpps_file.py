@@ -16,7 +16,7 @@ from association.organisations.models import Region, TerritorySettings
 from association.people.models import Person, Profession, RppsEntry, RppsLoad
 from association.people.rules.rpps_comparison import capitalize_name, get_register_differences
 from association.people.rules.rpps_file import (
-    COLUMNS,
+    COLUMN_HEADINGS,
     MissingColumns,
     get_column_positions,
     parse_activity_line,
@@ -95,7 +95,7 @@ def test_columns_are_found_by_their_name_in_any_order():
     assert RppsEntry.objects.get().first_name == "Anne"
 
 
-@given(st.sets(st.sampled_from(sorted(COLUMNS.values())), min_size=1, max_size=4))
+@given(st.sets(st.sampled_from(sorted(COLUMN_HEADINGS.values())), min_size=1, max_size=4))
 def test_missing_columns_are_named_in_error(lacking):
     with pytest.raises(MissingColumns) as excinfo:
         get_column_positions("|".join(name for name in NAMES if name not in lacking))

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from association.groups.services import meetings
 from association.membership.confirmations.services import confirmations
-from association.membership.joining.services.applicant_representatives import SOURCE
+from association.membership.joining.services.applicant_representatives import EMAIL_SOURCE
 from association.people.models import Person
 from association.people.services.emails import add_email
 from association.people.services.new_people import create_person
@@ -25,7 +25,7 @@ def paul():
         last_name="Titulaire",
         first_name="Paul",
         email="ailleurs@exemple.invalid",
-        source=SOURCE,
+        source=EMAIL_SOURCE,
         to_confirm=Person.ToConfirm.IDENTITY,
     )
     factories.representative(person, factories.member().organisation)

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from association.privacy.rules import format_time_left, is_request_urgent
-from cms.privacy.mentions import REDACTED, Mentions
+from cms.privacy.mentions import REDACTED_PLACEHOLDER, Mentions
 from cms.privacy.subjects import Subject
 
 ZOE = Mentions(Subject(names=(("Zoé-Marie", "Le Bœuf"),), emails=("zoe@chu.invalid",), rpps="10001234567"))
@@ -53,8 +53,11 @@ def test_similar_address_is_not_matched(mine, theirs):
 
 
 def test_redaction_keeps_surrounding_text():
-    assert ZOE.redact_value("Été : Zoé-Marie Le Bœuf (CHU), œuvre.") == f"Été : {REDACTED} (CHU), œuvre."
-    assert ZOE.redact_value({"à": ["zoe@chu.invalid", 3, None]}) == {"à": [REDACTED, 3, None]}
+    assert (
+        ZOE.redact_value("Été : Zoé-Marie Le Bœuf (CHU), œuvre.")
+        == f"Été : {REDACTED_PLACEHOLDER} (CHU), œuvre."
+    )
+    assert ZOE.redact_value({"à": ["zoe@chu.invalid", 3, None]}) == {"à": [REDACTED_PLACEHOLDER, 3, None]}
 
 
 def test_name_split_across_two_cells_is_matched():

@@ -76,7 +76,7 @@ def test_history_shows_old_and_new_values_in_french(staff_client):
     changes = {
         "sector": ["unknown", "public"],
         "closed_on": [None, "2024-03-01"],
-        "regional_pole": [False, True],
+        "is_regional_referral_centre": [False, True],
     }
     entry = audit.record(organisation, "backoffice.edit", changes=changes)
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)

@@ -12,7 +12,7 @@ from association.groups.backoffice.meeting_actions import MeetingForm as StaffMe
 from association.groups.espace.lead_meeting_forms import MeetingForm
 from association.membership.backoffice import membership_forms
 from association.membership.dues.backoffice import dues_actions
-from association.membership.representatives.backoffice.representative_actions import EndForm
+from association.membership.representatives.backoffice.representative_actions import EndRepresentativeForm
 from association.people.interest_link_forms import InterestLinkForm
 from cms.backoffice.fields import (
     IMPLAUSIBLE_DATE_MESSAGE,
@@ -109,11 +109,11 @@ def test_out_of_range_date_shows_error(superuser, address):
     [
         (MeetingForm, "day"),
         (StaffMeetingForm, "on"),
-        (EndForm, "on"),
+        (EndRepresentativeForm, "on"),
         (InterestLinkForm, "start_on"),
         (membership_forms.EffectiveDateForm, "on"),
         (membership_forms.ResignationForm, "letter_on"),
-        (dues_actions.CallForm, "due_on"),
+        (dues_actions.CallDueForm, "due_on"),
     ],
 )
 def test_form_rejects_out_of_range_date(db, form, field, bad):

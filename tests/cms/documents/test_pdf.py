@@ -126,12 +126,12 @@ def test_unknown_template_name_is_rejected(name):
 
 
 def test_templates_fetch_no_package():
-    for template in Path(pdf.TEMPLATES).glob("*.typ"):
+    for template in Path(pdf.TEMPLATE_FOLDER).glob("*.typ"):
         assert "@preview" not in template.read_text()
 
 
 def test_templates_use_non_breaking_spaces_with_french_punctuation():
     """French needs a non-breaking space (~ in Typst) before : ; ? ! and inside « »."""
-    for template in pdf.TEMPLATES.glob("*.typ"):
+    for template in pdf.TEMPLATE_FOLDER.glob("*.typ"):
         text = re.sub(r"(?m)^//.*", "", template.read_text())
         assert not re.findall(r'.* [:;?!](?=[\s\]"]).*|.*« .*|.* ».*', text), template.name

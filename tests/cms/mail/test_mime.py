@@ -89,7 +89,9 @@ class TestHeaders:
         from cms.mail import identity
 
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(identity, "current", lambda: identity.Identity('Réseau "Onco", Sud\\Ouest'))
+            patch.setattr(
+                identity, "get_current_identity", lambda: identity.SenderIdentity('Réseau "Onco", Sud\\Ouest')
+            )
             parsed = compose_and_parse(make_message())
         assert parsed["From"].addresses[0].display_name == "Réseau ’Onco’, Sud’Ouest"
         assert parsed["From"].addresses[0].addr_spec == "contact@reseau.invalid"

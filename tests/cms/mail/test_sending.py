@@ -14,8 +14,8 @@ from cms.backoffice.mail import dashboard_panels
 from cms.mail import health_checks, services
 from cms.mail.message_queue import MessageQueue, compose_message, message_queue
 from cms.mail.models import Message, MessageEvent, State
-from cms.mail.queues import QUEUES
-from cms.mail.sender import Sender, drain, send_until_stopped, sending_in_background
+from cms.mail.queues import QUEUES_BY_NAME
+from cms.mail.sender import QueueSender, drain, send_until_stopped, sending_in_background
 from cms.mail.transports import ServerUnreachableError, SmtpTransport
 
 pytestmark = pytest.mark.django_db
@@ -285,7 +285,7 @@ def test_erasing_claimed_message_does_not_break_sender(sink, make_message, monke
 
 def test_stop_finishes_current_message_and_releases_others(sink, make_message, monkeypatch):
     messages = [make_message(to=f"p{number}@chu.invalid") for number in range(5)]
-    with Sender(message_queue) as sender:
+    with QueueSender(message_queue) as sender:
         before_step(monkeypatch, "send_data_command", lambda smtp: sender.stop.set())
         sender.drain()
     states = [again(message).state for message in messages]
@@ -359,7 +359,7 @@ def test_lines_starting_with_dot_are_preserved(sink, make_message):
 @pytest.mark.django_db(transaction=True)
 def test_password_reset_is_sent_while_newsletter_sender_is_busy(sink, make_message, monkeypatch):
     busy, sent = threading.Event(), threading.Event()
-    monkeypatch.setattr(QUEUES["letter"], "has_work", lambda: busy.set() or not sent.wait(60))
+    monkeypatch.setattr(QUEUES_BY_NAME["letter"], "has_work", lambda: busy.set() or not sent.wait(60))
     monkeypatch.setattr(MessageQueue, "after_batch", lambda *_: sent.set())
     with sending_in_background():
         assert busy.wait(30)

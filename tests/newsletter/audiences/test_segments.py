@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from association.organisations.models import Department
 from association.people.models import Person, Profession, Specialty
-from newsletter.audiences.criteria import CRITERIA, build_segment_filter, get_criteria_values
+from newsletter.audiences.criteria import CRITERIA_BY_CODE, build_segment_filter, get_criteria_values
 from newsletter.audiences.rules import (
     build_condition_tree,
     evaluate_tree,
@@ -44,7 +44,7 @@ def world(db):
             factories.affiliation(person, organisation, end_on=end)
         if number % 2:
             factories.group_role(groups[number % 4 // 2], person, ("member", "lead", "guest")[number % 3])
-    return {code: [value for value, _ in CRITERIA[code].choices()][:4] for code in LEAVES}
+    return {code: [value for value, _ in CRITERIA_BY_CODE[code].choices()][:4] for code in LEAVES}
 
 
 def trees(values):

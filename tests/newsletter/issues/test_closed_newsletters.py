@@ -8,7 +8,7 @@ from association.people.models import PersonEmail
 from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
 from newsletter.audiences.services import links
 from newsletter.audiences.services.preferences import record_preference
-from newsletter.audiences.services.recipients import UNCONFIRMED, get_recipients
+from newsletter.audiences.services.recipients import UNCONFIRMED_IDENTITY_REASON, get_recipients
 from tests import factories
 
 pytestmark = pytest.mark.django_db
@@ -37,7 +37,9 @@ def test_self_declared_post_qualifies_only_for_open_newsletter(newsletter, to_co
     everybody_else = naming("group", factories.working_group(), join="except")
     assert outcome(newsletter, segment) == ["oui"]
     newsletter.has_public_form = False
-    assert outcome(newsletter, segment) == outcome(newsletter, everybody_else) == [UNCONFIRMED]
+    assert (
+        outcome(newsletter, segment) == outcome(newsletter, everybody_else) == [UNCONFIRMED_IDENTITY_REASON]
+    )
 
 
 def test_pending_confirmation_does_not_remove_group_newsletter(closed):

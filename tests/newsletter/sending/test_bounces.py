@@ -20,7 +20,7 @@ from newsletter.audiences.services.recipients import get_recipients
 from newsletter.audiences.services.suppression_list import get_suppression_reason
 from newsletter.sending.backoffice import dashboard
 from newsletter.sending.mail_queue import newsletter_queue
-from newsletter.sending.mime import NEWSLETTER_QUEUE_NAME, Composer
+from newsletter.sending.mime import NEWSLETTER_QUEUE_NAME, CampaignEmailBuilder
 from newsletter.sending.models import Bounce, Delivery
 from newsletter.sending.services.bounce_suppression import record_delivery_bounce
 from newsletter.sending.services.preparing import prepare_campaign
@@ -244,7 +244,7 @@ def test_brevo_soft_bounce_that_reads_like_a_dead_mailbox_suppresses_nothing(sen
 
 
 def test_message_carries_identifier_echoed_by_relay(sent, by_brevo):
-    composer = Composer(sent.campaign)
+    composer = CampaignEmailBuilder(sent.campaign)
     assert f'X-Mailin-custom: {{"letter": "{sent.pk}"}}\r\n'.encode() in composer.message(sent, sent.address)
     assert b"X-Mailin-custom" not in composer.message(sent, sent.address, copy=True)
 

@@ -19,7 +19,7 @@ from newsletter.audiences.services.recipients import get_recipients
 from newsletter.audiences.services.suppression_list import suppress
 from newsletter.issues.models import Newsletter
 from newsletter.sending.mail_queue import newsletter_queue
-from newsletter.sending.mime import Composer
+from newsletter.sending.mime import CampaignEmailBuilder
 from newsletter.sending.models import Campaign, Delivery
 from newsletter.sending.rules import CampaignAction
 from newsletter.sending.services.bounce_suppression import record_delivery_bounce
@@ -223,7 +223,7 @@ def test_exclusion_view_explains_segment_and_finds_contacts(manager, newsletter,
 def test_programming_error_pauses_the_mailing_and_keeps_its_messages(issue, press, sink, monkeypatch):
     campaign = approved(prepare_campaign(issue=issue, segments=[press]))
     with monkeypatch.context() as patched:
-        patched.setattr(Composer, "message", lambda *_: len(None))
+        patched.setattr(CampaignEmailBuilder, "message", lambda *_: len(None))
         drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.state == "paused" and "erreur technique" in campaign.pause_reason
@@ -232,10 +232,12 @@ def test_programming_error_pauses_the_mailing_and_keeps_its_messages(issue, pres
 
 def test_message_that_keeps_failing_does_not_pause_the_mailing_again(issue, press, sink, monkeypatch):
     campaign = approved(prepare_campaign(issue=issue, segments=[press]))
-    broken, compose = Delivery.objects.first(), Composer.message
+    broken, compose = Delivery.objects.first(), CampaignEmailBuilder.message
     Delivery.objects.filter(pk=broken.pk).update(attempts=1)
     monkeypatch.setattr(
-        Composer, "message", lambda self, row, to: len(None) if row == broken else compose(self, row, to)
+        CampaignEmailBuilder,
+        "message",
+        lambda self, row, to: len(None) if row == broken else compose(self, row, to),
     )
     drain(newsletter_queue)
     campaign.refresh_from_db()

@@ -21,7 +21,7 @@ def dead(issue, press, settings, tmp_path):
     settings.DATA_DIR = tmp_path
     journalists(*(f"p{number}@chu.invalid" for number in range(6)))
     approved(prepare_campaign(issue=issue, segments=[press]))
-    sender_journal = journal.Journal(newsletter_queue.name, "mort")
+    sender_journal = journal.SenderJournal(newsletter_queue.name, "mort")
     keys = [delivery.pk for delivery in newsletter_queue.claim("mort", 6)]
     newsletter_queue.mark_sending("mort", keys[:4])
     sender_journal.clear_entries()

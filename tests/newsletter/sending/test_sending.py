@@ -16,7 +16,7 @@ from association.people.models import Profession
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
-from cms.mail.sender import Sender, drain
+from cms.mail.sender import QueueSender, drain
 from cms.mail.transports import ServerUnreachableError
 from cms.privacy.retention import get_retention_rules
 from newsletter.audiences.models import Segment, SubscriptionPreference
@@ -138,7 +138,7 @@ def test_headers_preserve_accents(issue, segment, sink):
 
 def test_database_failure_during_sending_loses_no_message(campaign, sink, monkeypatch):
     approved(campaign)
-    with monkeypatch.context() as broken, Sender(newsletter_queue) as sender:
+    with monkeypatch.context() as broken, QueueSender(newsletter_queue) as sender:
         broken.setattr("cms.mail.transports.SmtpTransport.send", Mock(side_effect=OperationalError))
         with pytest.raises(OperationalError):
             sender.drain()

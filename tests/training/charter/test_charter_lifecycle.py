@@ -13,7 +13,7 @@ from tests.cms.mail.reading import link_in, mailed
 from tests.factories import UserFactory
 from tests.training import making
 from training.charter.models import FundingCharter, FundingLine, IndependenceThresholds
-from training.charter.rules.checksum import checksum
+from training.charter.rules.checksum import compute_checksum
 from training.charter.services import approval, funding, interests, texts
 from training.charter.services.content import build_content_to_sign, get_unmet_requirements, latest_charter
 from training.charter.services.versions import abandon, open_version, update_charter
@@ -39,7 +39,7 @@ def test_funder_must_sign_charter_before_funding():
 def test_text_changed_since_display_is_not_adopted():
     making.adopted_text()
     text = texts.prepare()
-    fingerprint = texts.fingerprint(text)
+    fingerprint = texts.hash_text(text)
     text.commitments.update(sentence="Le financeur choisit les orateurs.")
     with pytest.raises(BusinessRuleError, match="vient d’être modifié"):
         texts.adopt(text=text, on=today(), decision="CA, n° 9", read_as=fingerprint)
@@ -172,7 +172,7 @@ def test_signed_version_is_immutable():
 def test_review_is_refused_if_content_changed_since_display():
     course = making.course()
     charter = making.ready(course)
-    displayed_checksum = checksum(build_content_to_sign(charter))
+    displayed_checksum = compute_checksum(build_content_to_sign(charter))
     course.title = "Un titre que personne n’a relu"
     course.save()
     with pytest.raises(BusinessRuleError, match="a été modifié pendant votre lecture"):

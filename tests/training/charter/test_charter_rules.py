@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from association.records.working_days import is_working_day, working_days_before
 from training.charter.rules import completeness
-from training.charter.rules.checksum import checksum
+from training.charter.rules.checksum import compute_checksum
 from training.charter.rules.completeness import (
     CharterChecklist,
     CharterRequirement,
@@ -19,18 +19,18 @@ from training.charter.rules.completeness import (
 )
 from training.charter.rules.independence import (
     FunderContribution,
-    Level,
-    Limit,
-    Share,
+    IndustryShare,
+    ShareLevel,
+    ShareLimit,
+    get_percentage_rounded_up,
     measure_industry_funding,
-    percentage,
 )
-from training.charter.rules.legal_filing import FilingFigures, Regime, get_required_filing
+from training.charter.rules.legal_filing import FilingFigures, FilingKind, get_required_filing
 from training.charter.rules.lifecycle import (
-    TRANSITIONS,
+    CHARTER_TRANSITIONS,
     ChangedPart,
     CharterAction,
-    State,
+    CharterState,
     get_state_after_change,
     next_state,
 )
@@ -41,13 +41,13 @@ WHOLE = CharterChecklist(
     team_members=(TeamMemberStatus("Dr Martin", True, True, True),),
 )  # fmt: skip
 PAID_BY_A_COMPANY = {"industry": True, "nothing_received": False}
-FINE = Share(Decimal(100), Decimal(1000), Limit(blocking=Decimal(40)))
-BLOCKED = Share(Decimal(459), Decimal(1000), Limit(blocking=Decimal(40)))
+FINE = IndustryShare(Decimal(100), Decimal(1000), ShareLimit(blocking_threshold_percent=Decimal(40)))
+BLOCKED = IndustryShare(Decimal(459), Decimal(1000), ShareLimit(blocking_threshold_percent=Decimal(40)))
 
 
 def get_states_reachable_without(skipped_action):
     """Return every state that a charter can reach without the given action."""
-    reached, pending = {State.DRAFT}, [State.DRAFT]
+    reached, pending = {CharterState.DRAFT}, [CharterState.DRAFT]
     while pending:
         state = pending.pop()
         for action in set(CharterAction) - {skipped_action}:
@@ -69,22 +69,22 @@ def get_states_reachable_without(skipped_action):
     ],
 )
 def test_no_transition_path_to_publication_skips_a_step(skipped_action):
-    assert State.PUBLISHED not in get_states_reachable_without(skipped_action)
+    assert CharterState.PUBLISHED not in get_states_reachable_without(skipped_action)
 
 
 def test_every_state_is_reachable():
-    assert {target for _, target in TRANSITIONS.values()} | {State.DRAFT} == set(State)
+    assert {target for _, target in CHARTER_TRANSITIONS.values()} | {CharterState.DRAFT} == set(CharterState)
 
 
-@pytest.mark.parametrize("state", sorted(State.signed_states()))
+@pytest.mark.parametrize("state", sorted(CharterState.signed_states()))
 def test_signed_charter_never_returns_to_earlier_state(state):
     with pytest.raises(ValueError, match="sealed"):
         get_state_after_change(state, ChangedPart.FUNDING)
 
 
-@given(st.sampled_from(sorted(State.unsigned_states())), st.sampled_from(ChangedPart))
+@given(st.sampled_from(sorted(CharterState.unsigned_states())), st.sampled_from(ChangedPart))
 def test_change_always_requires_new_review(state, touched):
-    assert get_state_after_change(state, touched) in (State.DRAFT, State.FUNDING_DECLARED)
+    assert get_state_after_change(state, touched) in (CharterState.DRAFT, CharterState.FUNDING_DECLARED)
 
 
 def test_complete_charter_has_no_missing_item():
@@ -153,7 +153,12 @@ def test_company_name_inside_longer_word_is_not_a_match():
 
 
 def test_later_step_includes_requirements_of_earlier_steps():
-    assert completeness.FUNDING < completeness.INTERESTS < completeness.SIGNATURE == set(CharterRequirement)
+    assert (
+        completeness.FUNDING_REQUIREMENTS
+        < completeness.INTERESTS_REQUIREMENTS
+        < completeness.SIGNATURE_REQUIREMENTS
+        == set(CharterRequirement)
+    )
 
 
 amounts = st.decimals(0, 100_000, places=2)
@@ -162,7 +167,7 @@ amounts = st.decimals(0, 100_000, places=2)
 @given(amounts, amounts)
 def test_percentage_is_rounded_up(part, whole):
     """Rounding must not hide a share that exceeds a limit by one cent."""
-    share = percentage(part, whole)
+    share = get_percentage_rounded_up(part, whole)
     if whole:
         assert share * whole >= part * 100 > (share - Decimal("0.1")) * whole or part == 0
     assert (share == 0) == (part == 0)
@@ -176,11 +181,11 @@ def test_largest_company_share_is_part_of_total_company_share(payments):
 
 
 def test_share_equal_to_limit_is_allowed():
-    limit = Limit(Decimal(20), Decimal(30))
+    limit = ShareLimit(Decimal(20), Decimal(30))
     assert [limit.level(Decimal(share)) for share in ("20", "20.1", "30", "30.1")] == [
-        Level.FINE, Level.WARNING, Level.WARNING, Level.BLOCKED,
+        ShareLevel.FINE, ShareLevel.WARNING, ShareLevel.WARNING, ShareLevel.BLOCKED,
     ]  # fmt: skip
-    assert Limit().level(Decimal(100)) == Level.FINE
+    assert ShareLimit().level(Decimal(100)) == ShareLevel.FINE
 
 
 FIGURES = FilingFigures(Decimal(1000), 8, 2)
@@ -189,16 +194,16 @@ FIGURES = FilingFigures(Decimal(1000), 8, 2)
 def test_gift_up_to_limit_is_declared_eight_working_days_before():
     """The count skips Ascension Day (6 May 2027). The 8 May holiday falls on a Saturday."""
     procedure = get_required_filing(Decimal(1000), date(2027, 5, 13), FIGURES)
-    assert (procedure.regime, procedure.deadline) == (Regime.DECLARATION, date(2027, 4, 30))
+    assert (procedure.regime, procedure.deadline) == (FilingKind.DECLARATION, date(2027, 4, 30))
 
 
 def test_gift_above_limit_needs_authorisation_two_months_before():
     procedure = get_required_filing(Decimal("1000.01"), date(2027, 4, 30), FIGURES)
-    assert (procedure.regime, procedure.deadline) == (Regime.AUTHORISATION, date(2027, 2, 28))
+    assert (procedure.regime, procedure.deadline) == (FilingKind.AUTHORISATION, date(2027, 2, 28))
 
 
 def test_unknown_limit_uses_stricter_procedure():
-    assert get_required_filing(Decimal(1), None, FilingFigures(None, 8, 2)).regime == Regime.AUTHORISATION
+    assert get_required_filing(Decimal(1), None, FilingFigures(None, 8, 2)).regime == FilingKind.AUTHORISATION
 
 
 def test_a_filing_after_its_deadline_is_late():
@@ -220,6 +225,6 @@ words = st.text(max_size=9)
 @given(st.dictionaries(words, words | st.lists(words, max_size=3), min_size=2, max_size=5))
 def test_content_digest_is_independent_of_order(content):
     reversed_content = dict(reversed(content.items()))
-    assert checksum(content) == checksum(reversed_content)
+    assert compute_checksum(content) == compute_checksum(reversed_content)
     name = next(iter(content))
-    assert checksum(content) != checksum(content | {name: [content[name]]})
+    assert compute_checksum(content) != compute_checksum(content | {name: [content[name]]})

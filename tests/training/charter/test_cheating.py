@@ -25,8 +25,8 @@ from training.charter import register
 from training.charter.backoffice.funder_kind import FunderForm
 from training.charter.backoffice.funders import funders as screens
 from training.charter.models import FundingLine, IndependenceThresholds
-from training.charter.rules.checksum import checksum
-from training.charter.rules.independence import percentage
+from training.charter.rules.checksum import compute_checksum
+from training.charter.rules.independence import get_percentage_rounded_up
 from training.charter.rules.year_funding import get_counted_amount
 from training.charter.services import approval, funders, funding, interests, received
 from training.charter.services.content import build_content_to_sign, get_unmet_requirements, latest_charter
@@ -85,7 +85,7 @@ def of_another_nature(scene, second):
     funders.decide_kind_change(
         funder=funder,
         agrees=True,
-        expected_checksum=checksum(funders.get_kind_change_request(funder)),
+        expected_checksum=compute_checksum(funders.get_kind_change_request(funder)),
         user=second,
     )
     making.published_again(scene.course)
@@ -93,7 +93,7 @@ def of_another_nature(scene, second):
 
 def changed_while_read(scene):
     charter = making.ready_again(scene.course)
-    displayed_checksum = checksum(build_content_to_sign(charter))
+    displayed_checksum = compute_checksum(build_content_to_sign(charter))
     FundingLine.objects.filter(charter=charter).update(amount=1)
     approval.review(charter=charter, expected_checksum=displayed_checksum, user=scene.reader)
 
@@ -317,4 +317,6 @@ def test_public_share_is_never_below_signed_and_received_amounts(history):
         for key in not_received
     )
     assert public >= max(signed, received, ever_signed)
-    assert percentage(public, Decimal(BUDGET)) >= percentage(max(signed, received), Decimal(BUDGET))
+    assert get_percentage_rounded_up(public, Decimal(BUDGET)) >= get_percentage_rounded_up(
+        max(signed, received), Decimal(BUDGET)
+    )

@@ -20,8 +20,8 @@ from tests.training import making
 from training.catalogue import offer
 from training.catalogue.models import CataloguePage, Course, CourseTrainer
 from training.charter.models import FundingCharter
-from training.charter.rules.checksum import checksum
-from training.charter.rules.lifecycle import State
+from training.charter.rules.checksum import compute_checksum
+from training.charter.rules.lifecycle import CharterState
 from training.charter.services import approval, funding, interests, versions
 from training.charter.services.content import latest_charter
 from training.charter.services.verification import verify_signed_charters
@@ -33,14 +33,14 @@ def assert_published_courses_are_signed():
     """Assert that published content was signed, reviewed by another person, and is still in force."""
     now = timezone.now()
     for offered in offer.get_offered_courses(Course.objects.online(), now).values():
-        charter = FundingCharter.objects.get(course=offered.course, state=State.PUBLISHED)
+        charter = FundingCharter.objects.get(course=offered.course, state=CharterState.PUBLISHED)
         assert charter.signatory and charter.signed_at and charter.reviewed_at
         assert len({charter.opened_by_id, charter.reviewed_by_id, charter.signed_by_id}) == 3
         assert charter.valid_until > today()
         assert bool(charter.content["nothing_received"]) != any(
             line["industry"] for line in charter.content["funding"]
         )
-        assert checksum(charter.content) == charter.checksum
+        assert compute_checksum(charter.content) == charter.checksum
         assert offered.title == charter.content["title"]
 
 
@@ -88,7 +88,7 @@ def _with_another_trainer(course):
 
 
 def _saved_as_published(charter):
-    charter.state, charter.published_at = State.PUBLISHED, timezone.now()
+    charter.state, charter.published_at = CharterState.PUBLISHED, timezone.now()
     charter.save()
 
 

@@ -10,7 +10,7 @@ from tests.queries import CapturedQueries
 from tests.training import making
 from training.quality import board
 from training.quality.models import AddedProof, WelcomeDocument
-from training.quality.national_reference import CRITERIA, indicators
+from training.quality.national_reference import CRITERION_TITLES, get_indicators
 from training.quality.results import results_by_course
 from training.quality.rules import IndicatorStatus, get_indicator_status
 from training.quality.session_proofs import get_past_year_proofs
@@ -24,9 +24,9 @@ def line(number):
 
 
 def test_national_standard_has_33_indicators_of_which_23_apply():
-    rows = indicators().values()
+    rows = get_indicators().values()
     assert [board_row.number for board_row in rows] == list(range(1, 34))
-    assert {board_row.criterion for board_row in rows} == set(CRITERIA)
+    assert {board_row.criterion for board_row in rows} == set(CRITERION_TITLES)
     assert sum(not board_row.not_applicable_reason for board_row in rows) == 23
 
 

@@ -23,7 +23,7 @@ from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Trainer
 from training.quality.models import Complaint
 from training.quality.rules import SessionEvidence, find_missing_proofs
-from training.quality.session_folder import DOCUMENTS
+from training.quality.session_folder import GENERATED_DOCUMENTS
 from training.quality.session_proofs import get_past_year_proofs
 from training.registration.models import SessionDocument, SlotSignature
 from training.registration.rules.signed_documents import SignedDocumentKind
@@ -185,14 +185,14 @@ def test_session_page_file_and_board_report_same_missing_items(staff_client, for
     Complaint.objects.create(session=forgotten, subject="Convocation reçue trop tard")
     [proofs] = get_past_year_proofs()
     page = manager.get(forgotten.get_backoffice_url()).text
-    [summary] = DOCUMENTS["sommaire"][1](proofs.session)
+    [summary] = GENERATED_DOCUMENTS["sommaire"][1](proofs.session)
     assert summary["text"] == "Ce dossier est incomplet."
     assert "1 réclamation sans réponse" in dict(proofs.todo_links)
     for sentence, url in proofs.todo_links:
         assert f'href="{url}"' in page
         assert sentence in dict(summary["rows"]).values()
     assert "Convocation reçue trop tard" in manager.get(proofs.todo_links[-1][1]).text
-    for name in DOCUMENTS:
+    for name in GENERATED_DOCUMENTS:
         url = reverse("training_session_folder", args=[forgotten.pk], query={"piece": name})
         assert manager.get(url).content.startswith(b"%PDF"), name
 
@@ -208,7 +208,7 @@ def test_convocation_method_is_recorded_and_missing_ones_reported(site):
     mark_as_notified(registration=phoned)
     with time_machine.travel(session.ends_at + timedelta(days=1)):
         assert "Convocation à joindre pour 1 personne" in dict(get_past_year_proofs()[0].todo_links)
-    part, _ = DOCUMENTS["convocations"][1](session)
+    part, _ = GENERATED_DOCUMENTS["convocations"][1](session)
     assert [row[1].partition(",")[0] for row in part["rows"]] == ["Par e-mail", "De vive voix", "Aucune"]
 
 

@@ -21,7 +21,7 @@ from tests.training import making
 from tests.training.registration.writing import professional, signed_up
 from training.catalogue.models import CourseSession
 from training.catalogue.services import cancel_session as cancel_session
-from training.quality.session_folder import MANIFEST, build_session_zip
+from training.quality.session_folder import MANIFEST_FILE_NAME, build_session_zip
 from training.quality.yearly_figures import get_trainee_rows
 from training.registration.documents import certificate_pdf
 from training.registration.models import AttendanceMark, Certificate, FeedbackAnswer, SlotSignature
@@ -309,8 +309,10 @@ def test_session_archive_has_all_evidence_and_matching_checksums(session):
             session=session, kind="agreement", file=ContentFile(b"%PDF-1.4 signed", "x.pdf")
         )
         archive = zipfile.ZipFile(io.BytesIO(build_session_zip(session)))
-    checksums = dict(reversed(line.split("  ", 1)) for line in archive.read(MANIFEST).decode().splitlines())
-    assert checksums.keys() == set(archive.namelist()) - {MANIFEST}
+    checksums = dict(
+        reversed(line.split("  ", 1)) for line in archive.read(MANIFEST_FILE_NAME).decode().splitlines()
+    )
+    assert checksums.keys() == set(archive.namelist()) - {MANIFEST_FILE_NAME}
     for name, checksum in checksums.items():
         assert hashlib.sha256(archive.read(name)).hexdigest() == checksum
     assert {

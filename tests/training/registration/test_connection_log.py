@@ -13,7 +13,7 @@ from tests import factories
 from training.catalogue.models import SessionSlot
 from training.registration.connection_log import read_log
 from training.registration.models import Registration
-from training.registration.rules.connection_durations import MINUTE, Connection, count_minutes
+from training.registration.rules.connection_durations import ONE_MINUTE, Connection, count_minutes
 
 pytestmark = pytest.mark.django_db
 
@@ -209,7 +209,7 @@ def test_log_with_unreadable_line_is_refused(read, line, message):
 def test_each_minute_of_the_half_day_counts_once_however_many_devices(spans):
     start = datetime(2027, 1, 29, 9, tzinfo=UTC)
     connections = [
-        Connection(start + first * MINUTE, start + (first + length) * MINUTE, length * MINUTE)
+        Connection(start + first * ONE_MINUTE, start + (first + length) * ONE_MINUTE, length * ONE_MINUTE)
         for first, length in spans
     ]
     covered = {minute for first, length in spans for minute in range(first, first + length)} & set(range(210))

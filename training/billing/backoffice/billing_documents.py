@@ -23,7 +23,7 @@ from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import euros, french_date
-from training.billing.backoffice.fee_form import FeeView
+from training.billing.backoffice.fee_form import EditFeeView
 from training.billing.backoffice.session_sales import SessionSalesView
 from training.billing.documents import render_billing_pdf
 from training.billing.models import BillingDocument, BillingDocumentLine, InvoicePayment
@@ -38,7 +38,7 @@ class BillingDocumentTransition(TransitionView):
     service_argument = "document"
 
 
-class PayView(BillingDocumentTransition):
+class RecordPaymentView(BillingDocumentTransition):
     slug, label, icon = "payer", "Enregistrer un paiement", "plus"
     service = staticmethod(payments.record_payment)
     form_class = PaymentForm
@@ -128,7 +128,7 @@ class ResendDocumentView(BillingDocumentTransition):
         return [f"Le document sera envoyé par e-mail à {recipient.address}."]
 
 
-class CreditForm(forms.Form):
+class CreditNoteForm(forms.Form):
     lines = forms.ModelMultipleChoiceField(
         label="Participants concernés par l’avoir", queryset=None, widget=forms.CheckboxSelectMultiple
     )
@@ -141,10 +141,10 @@ class CreditForm(forms.Form):
         self.fields["lines"].label_from_instance = lambda line: f"{line.label}, {euros(line.total)}"
 
 
-class CreditView(BillingDocumentTransition):
+class IssueCreditNoteView(BillingDocumentTransition):
     slug, label, icon = "avoir", "Créer un avoir", "rotate"
     service = staticmethod(issuing.issue_credit_note)
-    form_class = CreditForm
+    form_class = CreditNoteForm
     is_destructive = True
     success_message = "l’avoir est établi."
     consequences = [
@@ -162,7 +162,13 @@ class CreditView(BillingDocumentTransition):
         }
 
 
-TRANSITIONS = (PayView, RecordAcceptanceView, AttachSignedCopyView, ResendDocumentView, CreditView)
+BILLING_DOCUMENT_ACTION_VIEWS = (
+    RecordPaymentView,
+    RecordAcceptanceView,
+    AttachSignedCopyView,
+    ResendDocumentView,
+    IssueCreditNoteView,
+)
 
 
 class CancelPaymentView(ActionView):
@@ -194,7 +200,7 @@ class CancelPaymentView(ActionView):
         return self.payment.invoice
 
 
-class PdfView(PermissionCheckedMixin, View):
+class BillingDocumentPdfView(PermissionCheckedMixin, View):
     model = BillingDocument
     permission_required = "view"
 
@@ -351,13 +357,13 @@ class BillingDocumentViewSet(RecordViewSet):
     filterset_class = BillingDocumentFilterSet
     search_fields = ("payer", "session__course__search_text")
     ordering = ("-issued_on", "-pk")
-    transitions = TRANSITIONS
+    transitions = BILLING_DOCUMENT_ACTION_VIEWS
     extra_views = (
-        ("pdf/<int:pk>/", PdfView, "pdf"),
+        ("pdf/<int:pk>/", BillingDocumentPdfView, "pdf"),
         ("signe/<int:pk>/", SignedCopyDownloadView, "signed"),
         ("paiements/<int:pk>/annuler/", CancelPaymentView, "cancel_payment"),
         ("session/<int:pk>/", SessionSalesView, "session"),
-        ("place/<int:pk>/", FeeView, "fee"),
+        ("place/<int:pk>/", EditFeeView, "fee"),
     )
     form_fields = []
     list_display = [

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils.html import format_html
 
 from cms.backoffice.views.inspection import FieldsSection, Notice
-from cms.core.french import ZERO, euros, format_count
+from cms.core.french import ZERO_EUROS, euros, format_count
 from training.billing.models import BillingDocument, BillingDocumentLine, Fee
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.fees import get_outdated_invoice_lines
@@ -68,9 +68,9 @@ class SalesPart(DetailPart):
         ).with_balance()
         balances = [document.balance for document in invoices]
         sums = {
-            "Places vendues": sum((payer.total for payer in self.payers), ZERO),
-            "Facturé": sum((balance.total - balance.credited for balance in balances), ZERO),
-            "Reste à payer": sum((balance.outstanding for balance in balances), ZERO),
+            "Places vendues": sum((payer.total for payer in self.payers), ZERO_EUROS),
+            "Facturé": sum((balance.total - balance.credited for balance in balances), ZERO_EUROS),
+            "Reste à payer": sum((balance.outstanding for balance in balances), ZERO_EUROS),
         }
         return [FieldsSection("Facturation", [(label, euros(amount)) for label, amount in sums.items()])]
 

@@ -17,7 +17,7 @@ class FeeForm(PayerFields):
     complete = False
 
 
-class FeeView(ActionView):
+class EditFeeView(ActionView):
     label, icon = "Prix et payeur", "tag"
     button_label = "Enregistrer"
     permission_required = "manage"

@@ -8,18 +8,18 @@ from django.utils import timezone
 from cms.backoffice import reports
 from cms.core.french import euros
 from training.billing.models import BillingDocument
-from training.billing.rules import Amount, BillingDocumentKind, sum_amounts
+from training.billing.rules import BillingDocumentKind, TaxedAmount, sum_amounts
 
-HEADINGS = [
+COLUMN_HEADINGS = [
     "Date", "Numéro", "Nature", "Facture d’origine", "Client", "N° SIRET", "Formation", "Hors taxes",
     "TVA", "Total", "Échéance", "Reste à payer",
 ]  # fmt: skip
 
 
-def get_signed_amount(document: BillingDocument) -> Amount:
+def get_signed_amount(document: BillingDocument) -> TaxedAmount:
     """Return the amount that a document adds to sales, which is negative for a credit note."""
     sign = -1 if document.kind == BillingDocumentKind.CREDIT else 1
-    return Amount(sign * document.net, sign * document.vat)
+    return TaxedAmount(sign * document.net, sign * document.vat)
 
 
 class SalesReport(reports.ReportView):
@@ -65,7 +65,7 @@ class SalesReport(reports.ReportView):
             ]
             for document in self.documents
         ]
-        return f"Ventes de formations {self.year}", HEADINGS, rows
+        return f"Ventes de formations {self.year}", COLUMN_HEADINGS, rows
 
     def get_context_data(self, **kwargs):
         documents = list(self.documents)

@@ -17,9 +17,9 @@ from cms.documents.numbering import lock_number_series
 from cms.site.pages.models import NetworkSettings
 from training.billing.content import build_document_content, describe_attendance
 from training.billing.models import BillingDocument, BillingDocumentLine, BillingSettings, NumberSequence
-from training.billing.rules import Amount, BillingDocumentKind, Vat, split_vat, sum_amounts
+from training.billing.rules import BillingDocumentKind, TaxedAmount, VatRegime, split_vat, sum_amounts
 from training.billing.services.payers import get_session_payers
-from training.billing.services.sending import notify_agreement_recorded, recipient_for, send
+from training.billing.services.sending import notify_agreement_recorded, recipient_for, send_document
 from training.registration.services.seats import lock_session
 
 if TYPE_CHECKING:
@@ -85,7 +85,7 @@ def issue(
             **get_amount_fields(amount),
         )
         for fee in fees
-        for amount in [split_vat(fee.amount_due if is_invoice else fee.price, Vat(settings.vat))]
+        for amount in [split_vat(fee.amount_due if is_invoice else fee.price, VatRegime(settings.vat))]
     ]
     document = _create_numbered_document(
         kind,
@@ -103,7 +103,7 @@ def issue(
         issued_by=user,
     )
     if sent:
-        send(document=document)
+        send_document(document=document)
     return document
 
 
@@ -180,11 +180,11 @@ def issue_credit_note(
         issued_by=user,
         **{name: getattr(invoice, name) for name in copied},
     )
-    send(document=credit_note)
+    send_document(document=credit_note)
     return credit_note
 
 
-def get_amount_fields(amount: Amount | BillingDocumentLine) -> dict[str, Decimal]:
+def get_amount_fields(amount: TaxedAmount | BillingDocumentLine) -> dict[str, Decimal]:
     """Return the `net`, `vat` and `total` field values for a document or a line."""
     return {"net": amount.net, "vat": amount.vat, "total": amount.total}
 
@@ -197,7 +197,7 @@ def _create_numbered_document(
     if not (network.siren and network.address.strip()):
         raise BusinessRuleError(NO_SIREN)
     sequence = lock_number_series(NumberSequence, kind=kind, year=day.year)
-    total = sum_amounts(Amount(line.net, line.vat) for line in lines)
+    total = sum_amounts(TaxedAmount(line.net, line.vat) for line in lines)
     number = sequence.documents.count() + 1
     document = BillingDocument.objects.create(
         kind=kind,

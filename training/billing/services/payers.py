@@ -9,11 +9,11 @@ from typing import TYPE_CHECKING
 
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person
-from association.people.rules.names import TITLE, make_person_name_key
-from cms.core.french import ZERO
+from association.people.rules.names import TITLE_PATTERN, make_person_name_key
+from cms.core.french import ZERO_EUROS
 from training.billing.models import ATTENDANCE_LOOKUPS, BillingDocumentLine, Fee
 from training.billing.rules import ELIGIBLE_STATES_BY_KIND, BillingDocumentKind
-from training.charter.rules.checksum import checksum
+from training.charter.rules.checksum import compute_checksum
 from training.registration.rules.lifecycle import State
 
 if TYPE_CHECKING:
@@ -52,7 +52,7 @@ class Payer:
 
     @property
     def total(self) -> Decimal:
-        return sum((fee.amount_due for fee in self.fees), ZERO)
+        return sum((fee.amount_due for fee in self.fees), ZERO_EUROS)
 
     @property
     def missing_details_message(self) -> str:
@@ -129,7 +129,7 @@ def get_session_payers(session: CourseSession) -> list[Payer]:
         people = [
             [fee.pk, fee.registration.participant.formal_name, str(fee.amount_due)] for fee in payer.fees
         ]
-        payer.key = checksum([payer.key, payer.lines, people])
+        payer.key = compute_checksum([payer.key, payer.lines, people])
     return sorted(payers_by_key.values(), key=lambda payer: (not payer.lines, str(payer).casefold()))
 
 
@@ -191,7 +191,8 @@ def _build_payer(fee: Fee, organisations_by_siret: Mapping[str, Organisation]) -
         return Payer("", "", [])
     if fee.payer == Fee.Payer.PERSON:
         starts_with_name = (
-            entered_lines and make_person_name_key(TITLE.sub("", entered_lines[0]), "") == person.name_key
+            entered_lines
+            and make_person_name_key(TITLE_PATTERN.sub("", entered_lines[0]), "") == person.name_key
         )
         address_lines = entered_lines if starts_with_name else [person.formal_name, *entered_lines]
         return Payer(
@@ -201,7 +202,7 @@ def _build_payer(fee: Fee, organisations_by_siret: Mapping[str, Organisation]) -
     employer = entered_lines or (organisation.billing_lines if organisation else [])
     siret = fee.siret or (organisation and organisation.siret) or ""
     printed = [employer, split_address_lines(fee.fund)]
-    key = checksum(
+    key = compute_checksum(
         [fee.payer, siret, printed, fee.order_number, organisation and organisation.pk, fee.billing_email]
     )
     payer = Payer(

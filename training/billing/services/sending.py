@@ -30,7 +30,7 @@ def _get_recipient_on_file(document: BillingDocument) -> Recipient | None:
     return get_organisation_recipient(document.organisation) if document.organisation else None
 
 
-def send(*, document: BillingDocument) -> Message | None:
+def send_document(*, document: BillingDocument) -> Message | None:
     """Queue an e-mail with the document attached as a PDF. Return None if there is no recipient."""
     recipient = recipient_for(document)
     if recipient is None:
@@ -60,7 +60,7 @@ def send_again(*, document: BillingDocument, user: User | None = None) -> None:
     Raises:
         BusinessRuleError: No e-mail address is known for the payer.
     """
-    if send(document=document) is None:
+    if send_document(document=document) is None:
         raise BusinessRuleError(
             "Aucune adresse e-mail n’est enregistrée : imprimez le document et envoyez-le par courrier."
         )

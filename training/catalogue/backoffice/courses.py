@@ -28,7 +28,7 @@ from training.charter.backoffice.course_part import CharterPart
 from training.charter.services.versions import update_charter
 from training.registration.backoffice.detail_parts import TermsPart
 
-PANELS = [
+COURSE_FORM_PANELS = [
     MultiFieldPanel(
         [
             "title",
@@ -193,7 +193,7 @@ class CourseViewSet(RecordViewSet):
     search_fields = ("search_text",)
     select_related = ("provider",)
     ordering = ("search_text", "pk")
-    panels = PANELS
+    panels = COURSE_FORM_PANELS
     list_display = [
         "title",
         Column("provider", label="Organisme", sort_key="provider__name", classname="bo-wide"),

@@ -9,7 +9,7 @@ from cms.backoffice import reports
 from training.catalogue.models import TrainingNeed
 from training.catalogue.needs_and_offer import get_session_departments, get_theme_balances
 
-HEADINGS = ["Thème", "Besoins", "Personnes", "Formations en ligne", "Sessions à venir"]
+COLUMN_HEADINGS = ["Thème", "Besoins", "Personnes", "Formations en ligne", "Sessions à venir"]
 
 
 class NeedsAndOfferFilterForm(forms.Form):
@@ -58,13 +58,13 @@ class NeedsAndOfferReport(reports.ReportView):
             for balance in self.rows
         ]
         name = f"Besoins et offre de formation {timezone.localdate():%Y-%m-%d}"
-        return name, HEADINGS, rows
+        return name, COLUMN_HEADINGS, rows
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
             "form": self.form,
             "rows": self.rows,
-            "headings": HEADINGS,
+            "headings": COLUMN_HEADINGS,
         }
 
 

@@ -147,7 +147,7 @@ class SessionForm(WagtailAdminModelForm):
                 )
 
 
-PANELS = [
+SESSION_FORM_PANELS = [
     MultiFieldPanel([FieldPanel("course", widget=course_chooser.widget_class), "code"], heading="Formation"),
     HalfDaysPanel(heading="Demi-journées"),
     MultiFieldPanel(
@@ -171,4 +171,4 @@ PANELS = [
     ),
 ]
 
-EDIT_HANDLER = ObjectList(PANELS, base_form_class=SessionForm)
+EDIT_HANDLER = ObjectList(SESSION_FORM_PANELS, base_form_class=SessionForm)

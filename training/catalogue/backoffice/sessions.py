@@ -32,14 +32,14 @@ from training.registration.backoffice.notification_recipients import describe_no
 # The actions on a session: repeat and cancel.
 
 
-class RepeatForm(forms.Form):
+class RepeatSessionForm(forms.Form):
     first_day = DatePickerField("Premier jour")
 
 
-class RepeatView(TransitionView):
+class RepeatSessionView(TransitionView):
     slug, label, icon = "reprendre", "Dupliquer la session", "copy"
     permission_required = "add"
-    form_class = RepeatForm
+    form_class = RepeatSessionForm
     success_message = "la session est programmée."
     consequences = [
         "Les demi-journées, le lieu et le nombre de places sont repris ; vous pourrez les changer.",
@@ -68,7 +68,7 @@ CANCELLATION_REASONS = (
 )
 
 
-class CancelForm(forms.Form):
+class CancelSessionForm(forms.Form):
     reason = forms.ChoiceField(
         label="Motif",
         choices=[(cause, cause) for cause in CANCELLATION_REASONS],
@@ -79,10 +79,10 @@ class CancelForm(forms.Form):
     )
 
 
-class CancelView(TransitionView):
+class CancelSessionView(TransitionView):
     slug, label, icon = "annuler", "Annuler la session", "cross"
     is_destructive = True
-    form_class = CancelForm
+    form_class = CancelSessionForm
     service, service_argument = staticmethod(services.cancel_session), "session"
     success_message = "la session est annulée."
 
@@ -98,7 +98,7 @@ class CancelView(TransitionView):
         return session.cancelled_on is None and not (session.status() == "past" and session.taken)
 
 
-TRANSITIONS = (RepeatView, CancelView)
+SESSION_ACTION_VIEWS = (RepeatSessionView, CancelSessionView)
 
 
 VENUE_DISPLAY_FIELDS = ("modality", "place", "address", "city", "department", "room_seats")
@@ -257,7 +257,7 @@ class SessionViewSet(RecordViewSet):
     search_fields = ("course__search_text", "city")
     select_related = ("course", "department")
     ordering = ("rank", "starts_at", "pk")
-    transitions = TRANSITIONS
+    transitions = SESSION_ACTION_VIEWS
     edit_handler = EDIT_HANDLER
     list_display = [
         "course",

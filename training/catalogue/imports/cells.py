@@ -7,13 +7,15 @@ from cms.backoffice.fields import IMPLAUSIBLE_DATE_MESSAGE, parse_plausible_date
 from cms.core.cleaners import normalize_unicode
 from cms.imports.widgets import CellWidget, DateCellWidget, DecimalCellWidget, MultilineTextCellWidget
 
-REFERENCE = re.compile(r"F0*([1-9]\d{0,9})(?:\s*[–-].*)?", re.IGNORECASE)
-DAY = r"(\d{1,4}[/.-]\d{1,2}[/.-]\d{1,4}|(?:[^\W\d]+\s+)?\d{1,2}(?:er)?\s+[^\W\d]+\.?\s+\d{4})"
-HOUR = r"(\d{1,2})(?:\s*[h:]\s*(\d{2})?)?"
-MOMENT = re.compile(rf"{DAY}(?:\s*(?:T|à|,)?\s*{HOUR}(?::\d\d)?)?", re.IGNORECASE)
+COURSE_REFERENCE_PATTERN = re.compile(r"F0*([1-9]\d{0,9})(?:\s*[–-].*)?", re.IGNORECASE)
+DATE_PATTERN = r"(\d{1,4}[/.-]\d{1,2}[/.-]\d{1,4}|(?:[^\W\d]+\s+)?\d{1,2}(?:er)?\s+[^\W\d]+\.?\s+\d{4})"
+TIME_PATTERN = r"(\d{1,2})(?:\s*[h:]\s*(\d{2})?)?"
+DATE_AND_TIME_PATTERN = re.compile(
+    rf"{DATE_PATTERN}(?:\s*(?:T|à|,)?\s*{TIME_PATTERN}(?::\d\d)?)?", re.IGNORECASE
+)
 
-DURATION = re.compile(r"(\d{1,3})\s*h(?:eures?)?\s*(\d\d)?", re.IGNORECASE)
-BULLET = re.compile(r"^\s{0,20}[•·*–-]\s+", re.MULTILINE)
+DURATION_PATTERN = re.compile(r"(\d{1,3})\s*h(?:eures?)?\s*(\d\d)?", re.IGNORECASE)
+BULLET_PATTERN = re.compile(r"^\s{0,20}[•·*–-]\s+", re.MULTILINE)
 
 
 class CourseReference(CellWidget):
@@ -22,7 +24,7 @@ class CourseReference(CellWidget):
     def clean(self, value, row=None, **kwargs):
         if not value:
             return None
-        if not (match := REFERENCE.fullmatch(value)):
+        if not (match := COURSE_REFERENCE_PATTERN.fullmatch(value)):
             raise ValueError(
                 "La référence d’une formation est la lettre F suivie d’un numéro, par exemple F00012."
             )
@@ -61,20 +63,20 @@ class WholeNumber(DecimalCellWidget):
         return int(super().clean(value))
 
 
-class Hours(DecimalCellWidget):
+class HoursCellWidget(DecimalCellWidget):
     """A duration in hours, written as « 3,5 » or « 3 h 30 »."""
 
     def clean(self, value, row=None, **kwargs):
-        if match := DURATION.fullmatch(value):
+        if match := DURATION_PATTERN.fullmatch(value):
             value = f"{int(match[1]) + int(match[2] or 0) / 60:.2f}"
         return super().clean(value)
 
 
-class Objectives(MultilineTextCellWidget):
+class ObjectivesCellWidget(MultilineTextCellWidget):
     """A list of objectives, one per line. Leading bullets are removed."""
 
     def clean(self, value, row=None, **kwargs):
-        return super().clean(BULLET.sub("", value))
+        return super().clean(BULLET_PATTERN.sub("", value))
 
 
 class LocalDateTime(CellWidget):
@@ -90,7 +92,7 @@ class LocalDateTime(CellWidget):
     def clean(self, value, row=None, **kwargs):
         if not value:
             return None
-        if not (match := MOMENT.fullmatch(" ".join(value.split()))):
+        if not (match := DATE_AND_TIME_PATTERN.fullmatch(" ".join(value.split()))):
             raise ValueError("Indiquez la date puis l’heure, par exemple 01/02/2027 9:00.")
         day, hour, minute = match.groups()
         return datetime.combine(parse_day(day), parse_time(hour, minute) if hour else self.alone).isoformat()

@@ -26,7 +26,12 @@ from cms.imports.widgets import (
     ValidatedCellWidget,
 )
 from cms.site.pages.models import Theme
-from training.catalogue.imports.cells import CourseReference, Hours, Objectives, clean_code
+from training.catalogue.imports.cells import (
+    CourseReference,
+    HoursCellWidget,
+    ObjectivesCellWidget,
+    clean_code,
+)
 from training.catalogue.imports.recorded_courses import CourseIdentifier, RecordedCourses
 from training.catalogue.models import Course, TrainingProvider
 from training.catalogue.rules import as_text, get_changed_values, is_formatted, text_to_html
@@ -99,7 +104,7 @@ class CourseResource(resources.Resource):
     objectives = Column(
         "Objectifs",
         "objectives",
-        widget=Objectives(2000),
+        widget=ObjectivesCellWidget(2000),
         help="Un objectif par ligne dans la cellule.",
         example="Choisir ses mots",
     )
@@ -131,7 +136,7 @@ class CourseResource(resources.Resource):
     hours = Column(
         "Durée en heures",
         "hours",
-        widget=Hours(2, Decimal("0.25"), 999),
+        widget=HoursCellWidget(2, Decimal("0.25"), 999),
         help="Exemples : 7 ; 3,5 ; 3 h 30.",
         example="7",
         aliases=("durée", "heures"),
@@ -187,10 +192,10 @@ class CourseResource(resources.Resource):
 
 
 #: The course fields in the spreadsheet, apart from the network's reference.
-FIELDS = tuple(name for name in CourseResource.fields if name != "reference")
+IMPORTED_FIELDS = tuple(name for name in CourseResource.fields if name != "reference")
 M2M_FIELDS = ("themes", "professions")
 #: The values used for a new course's empty cells, and for any cell that contains « (vide) ».
-BLANK = {name: [] if name in M2M_FIELDS else "" for name in FIELDS} | {
+BLANK_VALUES = {name: [] if name in M2M_FIELDS else "" for name in IMPORTED_FIELDS} | {
     "provider": None,
     "hours": None,
     "kind": Course.Kind.TRAINING.value,
@@ -325,9 +330,10 @@ class CourseReader(LineReader):
         return key
 
     def _compare(self, line_result: LineResult, cells: dict, course: Course | None) -> None:
-        current = _get_current_values(course) if course else BLANK
+        current = _get_current_values(course) if course else BLANK_VALUES
         imported = {
-            name: BLANK[name] if value is None else to_json_value(value) for name, value in cells.items()
+            name: BLANK_VALUES[name] if value is None else to_json_value(value)
+            for name, value in cells.items()
         }
         imported.pop("reference", None)
         changed = get_changed_values(current, imported)
@@ -400,7 +406,9 @@ def _get_unique_keys(line_result: LineResult, course: Course | None) -> list[str
 def _get_current_values(course: Course) -> dict[str, object]:
     """Return a course's spreadsheet values, in the format of staged rows."""
     values = {
-        name: to_json_value(getattr(course, name)) for name in FIELDS if name not in (*M2M_FIELDS, "provider")
+        name: to_json_value(getattr(course, name))
+        for name in IMPORTED_FIELDS
+        if name not in (*M2M_FIELDS, "provider")
     }
     lists = {name: sorted(related.pk for related in getattr(course, name).all()) for name in M2M_FIELDS}
     return values | lists | {"provider": course.provider_id, "programme": as_text(course.programme)}

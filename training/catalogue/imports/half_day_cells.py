@@ -19,12 +19,15 @@ from cms.imports.widgets import (
     split_cell_values,
 )
 from training.catalogue import rules
-from training.catalogue.imports.cells import DAY, HOUR, WholeNumber, parse_day, parse_time
+from training.catalogue.imports.cells import DATE_PATTERN, TIME_PATTERN, WholeNumber, parse_day, parse_time
 from training.catalogue.models.venues import Venue
 
-HALF_DAY = re.compile(rf"(?:(?:le\s+)?{DAY}\s*[,:]?\s+)?(?:de\s+)?{HOUR}\s*(?:-|–|à)\s*{HOUR}", re.IGNORECASE)
+HALF_DAY_PATTERN = re.compile(
+    rf"(?:(?:le\s+)?{DATE_PATTERN}\s*[,:]?\s+)?(?:de\s+)?{TIME_PATTERN}\s*(?:-|–|à)\s*{TIME_PATTERN}",
+    re.IGNORECASE,
+)
 
-MODALITIES = {
+MODALITY_BY_LABEL = {
     "Présentiel": Venue.Modality.ON_SITE,
     "Distanciel": Venue.Modality.REMOTE,
     "Visioconférence": Venue.Modality.REMOTE,
@@ -34,7 +37,7 @@ MODALITIES = {
 }
 
 
-class Names(TextCellWidget):
+class NamesCellWidget(TextCellWidget):
     """A comma-separated list of people's names."""
 
     def clean(self, value, row=None, **kwargs):
@@ -52,7 +55,7 @@ def get_override_widgets() -> dict[str, tuple[str, CellWidget]]:
         "city": ("commune", TextCellWidget(100)),
         "department": ("département", DepartmentWidget()),
         "room_seats": ("places", WholeNumber(1, 10_000)),
-        "trainers": ("intervenants", Names()),
+        "trainers": ("intervenants", NamesCellWidget()),
     }
 
 
@@ -61,7 +64,7 @@ class SlotOverrides:
 
     def __init__(self):
         self.widgets = get_override_widgets()
-        self.modality = ChoiceCellWidget(Venue.Modality, synonyms=MODALITIES)
+        self.modality = ChoiceCellWidget(Venue.Modality, synonyms=MODALITY_BY_LABEL)
 
     def clean(self, text: str) -> dict[str, object]:
         """Parse the text between brackets. Raise ValueError, with a French message, for an invalid value."""
@@ -101,7 +104,7 @@ class HalfDays(CellWidget):
         slots, day, overrides = [], None, re.findall(r"\[([^][]*)\]", value)
         value = re.sub(r"\[[^][]*\]", " []", value)
         for text in split_cell_values(re.sub(r"\s(?:/|et)\s", ";", value)):
-            match = HALF_DAY.fullmatch(" ".join(text.removesuffix(" []").split()))
+            match = HALF_DAY_PATTERN.fullmatch(" ".join(text.removesuffix(" []").split()))
             if not match or not (match[1] or day):
                 raise ValueError(
                     f"« {text[:60]} » n’est pas reconnu. Indiquez la date puis les horaires : "

@@ -30,7 +30,9 @@ def get_slot_overrides(slot: SessionSlot) -> dict[str, object]:
     return {name: value for name, value in overrides.items() if value}
 
 
-def complete(imported: Iterable[list], current: Iterable[list], team: Mapping[str, Trainer]) -> list[list]:
+def complete_half_days(
+    imported: Iterable[list], current: Iterable[list], team: Mapping[str, Trainer]
+) -> list[list]:
     """Complete imported half-days with what a cell cannot hold.
 
     The existing video-conference link is kept if the modality is unchanged, and trainer names take their
@@ -69,7 +71,7 @@ def get_teams_by_course(course_ids: Collection[int]) -> dict[int, dict[str, Trai
     return teams
 
 
-def write(sessions: Mapping[CourseSession, list[list]]) -> None:
+def replace_half_days(sessions: Mapping[CourseSession, list[list]]) -> None:
     """Replace the half-days of each session with its staged half-days."""
     SessionSlot.objects.filter(session__in=sessions).delete()
     teams = get_teams_by_course({session.course_id for session in sessions})

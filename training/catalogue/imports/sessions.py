@@ -27,7 +27,7 @@ from training.catalogue.imports.cells import (
     clean_code,
 )
 from training.catalogue.imports.courses import provider_column
-from training.catalogue.imports.half_day_cells import MODALITIES, HalfDays
+from training.catalogue.imports.half_day_cells import MODALITY_BY_LABEL, HalfDays
 from training.catalogue.imports.recorded_courses import CourseIdentifier, RecordedCourses, RecordedSessions
 from training.catalogue.models import CourseSession, SessionSlot
 from training.catalogue.rules import get_changed_values
@@ -87,7 +87,7 @@ class SessionResource(resources.Resource):
     modality = Column(
         "Modalité",
         "modality",
-        widget=ChoiceCellWidget(CourseSession.Modality, synonyms=MODALITIES),
+        widget=ChoiceCellWidget(CourseSession.Modality, synonyms=MODALITY_BY_LABEL),
         help=", ".join(CourseSession.Modality.labels) + ". Vide : Sur place.",
         example="Sur place",
     )
@@ -142,13 +142,13 @@ class SessionResource(resources.Resource):
 
 
 #: The session fields in the spreadsheet, apart from those that identify the course.
-FIELDS = (
+IMPORTED_FIELDS = (
     "code", "slots", "modality", "place", "address", "city", "department", "room_seats", "capacity",
     "external_seats_taken", "opens_at", "closes_at", "registration_url",
 )  # fmt: skip
 DATETIME_FIELDS = ("opens_at", "closes_at")
 #: The values used for a new session's empty cells, and for any cell that contains « (vide) ».
-BLANK = dict.fromkeys(FIELDS, "") | {
+BLANK_VALUES = dict.fromkeys(IMPORTED_FIELDS, "") | {
     "slots": [],
     "modality": CourseSession.Modality.ON_SITE.value,
     "department": None,
@@ -206,7 +206,9 @@ class SessionsFormat(RecordFormat):
             set_dates(session, [half_days.build_slot(session, *slot) for slot in said["slots"]])
 
     def write_related(self, written, user):
-        half_days.write({session: values["slots"] for session, values in written if "slots" in values})
+        half_days.replace_half_days(
+            {session: values["slots"] for session, values in written if "slots" in values}
+        )
 
     def export_rows(self):
         sessions = CourseSession.objects.select_related("course").prefetch_related("slots__trainers__person")
@@ -252,13 +254,15 @@ class SessionReader(LineReader):
         )
         if line_result.is_rejected:
             return
-        current = _get_current_values(session) if session else BLANK
+        current = _get_current_values(session) if session else BLANK_VALUES
         imported = {
-            name: BLANK[name] if cells[name] is None else cells[name] for name in FIELDS if name in cells
+            name: BLANK_VALUES[name] if cells[name] is None else cells[name]
+            for name in IMPORTED_FIELDS
+            if name in cells
         }
         if imported.get("slots"):
             try:
-                imported["slots"] = half_days.complete(
+                imported["slots"] = half_days.complete_half_days(
                     imported["slots"], current["slots"], sessions.teams[course_id]
                 )
             except ValueError as error:
@@ -341,7 +345,7 @@ def _get_current_values(session: CourseSession) -> dict[str, object]:
     """Return a session's spreadsheet values, in the format of staged rows."""
     values = {
         name: getattr(session, name)
-        for name in FIELDS
+        for name in IMPORTED_FIELDS
         if name not in ("slots", "department", *DATETIME_FIELDS)
     }
     return values | {

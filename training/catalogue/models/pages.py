@@ -20,7 +20,7 @@ class CataloguePage(RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "catalogue/catalogue_page.html"
-    cacheable_query_params = (*offer.FACETS, "q", "page")
+    cacheable_query_params = (*offer.CATALOGUE_FACETS, "q", "page")
     max_count = 1
     subpage_types = []
     content_panels = [*BasePage.content_panels, "intro"]

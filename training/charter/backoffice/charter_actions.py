@@ -12,8 +12,8 @@ from training.charter.backoffice.content_approval import ContentApprovalView
 from training.charter.backoffice.missing_items import describe_missing_item
 from training.charter.backoffice.points_to_check import get_points_to_check
 from training.charter.backoffice.received_actions import RecordReceivedView, ReviewReceivedView
-from training.charter.rules.completeness import FUNDING, INTERESTS, filter_for_step
-from training.charter.rules.lifecycle import CharterAction, State, next_state
+from training.charter.rules.completeness import FUNDING_REQUIREMENTS, INTERESTS_REQUIREMENTS, filter_for_step
+from training.charter.rules.lifecycle import CharterAction, CharterState, next_state
 from training.charter.services import approval, funding, interests, versions
 from training.charter.services.content import (
     build_content_to_sign,
@@ -29,7 +29,7 @@ from training.registration.models import Registration
 class CharterActionView(TransitionView):
     """The base view for an action available in some `states`, by default those before signing."""
 
-    states = State.unsigned_states()
+    states = CharterState.unsigned_states()
     service_argument = "charter"
 
     @classmethod
@@ -48,7 +48,7 @@ class CharterTransitionView(TransitionView):
         return next_state(charter.state, cls.transition) is not None
 
 
-class BudgetView(CharterActionView):
+class DeclareBudgetView(CharterActionView):
     slug, label, icon = "budget", "Budget et engagements", "edit"
     form_class = forms.BudgetForm
     service = staticmethod(funding.declare_budget)
@@ -76,8 +76,8 @@ class AddLineView(CharterActionView):
     """The action that adds a funding line. On a signed charter, it opens an amendment and redirects there."""
 
     slug, label, icon = "financement", "Ajouter un financement", "plus"
-    states = State.unpublished_states() | {State.PUBLISHED}
-    form_class = forms.LineForm
+    states = CharterState.unpublished_states() | {CharterState.PUBLISHED}
+    form_class = forms.FundingLineForm
     success_message = "le financement est ajouté."
 
     def get_consequences(self):
@@ -128,7 +128,7 @@ class DeclareFundingView(CharterTransitionView):
     success_message = "le financement est validé."
 
     def get_consequences(self):
-        missing = filter_for_step(FUNDING, get_unmet_requirements(self.object))
+        missing = filter_for_step(FUNDING_REQUIREMENTS, get_unmet_requirements(self.object))
         return _describe_missing(missing) or [
             "Toute modification d’un financement ramène le dossier à cette étape."
         ]
@@ -142,7 +142,7 @@ class CompleteInterestsView(CharterTransitionView):
     success_message = "le dossier peut maintenant être relu par une autre personne."
 
     def get_consequences(self):
-        missing = filter_for_step(INTERESTS, get_unmet_requirements(self.object))
+        missing = filter_for_step(INTERESTS_REQUIREMENTS, get_unmet_requirements(self.object))
         return _describe_missing(missing) or [
             "Le dossier sera ensuite relu par une personne qui ne l’a pas préparé."
         ]
@@ -171,12 +171,12 @@ class CharterApprovalView(ContentApprovalView, CharterTransitionView):
         }
 
 
-class ReviewView(CharterApprovalView):
+class ReviewCharterView(CharterApprovalView):
     slug, label, icon = "relire", "Relire", "glasses"
     transition = CharterAction.REVIEW
     permission_required = "review"
     is_primary = True
-    form_class = forms.ReviewForm
+    form_class = forms.ReviewCharterForm
     success_message = "la relecture est enregistrée."
 
     @classmethod
@@ -198,12 +198,12 @@ class ReviewView(CharterApprovalView):
         return approval.review(expected_checksum=data["seen"], **arguments)
 
 
-class SignView(CharterApprovalView):
+class SignCharterView(CharterApprovalView):
     slug, label, icon = "signer", "Signer", "check"
     transition = CharterAction.SIGN
     permission_required = "sign"
     is_primary = True
-    form_class = forms.SignForm
+    form_class = forms.SignCharterForm
     success_message = "le dossier est signé. La formation peut être mise en ligne."
 
     @classmethod
@@ -239,7 +239,7 @@ class SignView(CharterApprovalView):
         return approval.sign(charter=self.object, user=self.request.user, **arguments)
 
 
-class PublishView(CharterTransitionView):
+class PublishCharterView(CharterTransitionView):
     slug, label, icon = "publier", "Mettre en ligne", "view"
     transition = CharterAction.PUBLISH
     is_primary = True
@@ -263,11 +263,11 @@ class PublishView(CharterTransitionView):
         return sentences
 
 
-class AmendView(CharterActionView):
+class AmendCharterView(CharterActionView):
     """The action that opens the next version, which also lets a closed charter's course go back online."""
 
     slug, label, icon = "avenant", "Créer une nouvelle version", "copy"
-    states = (State.PUBLISHED, State.CLOSED)
+    states = (CharterState.PUBLISHED, CharterState.CLOSED)
     success_message = "la nouvelle version est créée."
     consequences = [
         "La nouvelle version reprend le contenu signé : modifiez uniquement ce qui a changé.",
@@ -278,10 +278,10 @@ class AmendView(CharterActionView):
         return versions.open_version(course=self.object.course, user=self.request.user)
 
 
-class RenewView(CharterActionView):
+class RenewCharterView(CharterActionView):
     slug, label, icon = "renouveler", "Préparer une autre année", "date"
-    states = (State.PUBLISHED, State.CLOSED)
-    form_class = forms.RenewForm
+    states = (CharterState.PUBLISHED, CharterState.CLOSED)
+    form_class = forms.RenewCharterForm
     success_message = "le dossier de l’année est créé."
     consequences = ["Le budget, les engagements et les financements sont à déclarer de nouveau."]
 
@@ -297,11 +297,11 @@ class RenewView(CharterActionView):
         )
 
 
-class CloseView(CharterActionView):
+class CloseCharterView(CharterActionView):
     slug, label, icon = "clore", "Retirer du site", "cross"
-    states = (State.PUBLISHED,)
+    states = (CharterState.PUBLISHED,)
     is_destructive = True
-    form_class = forms.CloseForm
+    form_class = forms.CloseCharterForm
     service = staticmethod(approval.close)
     success_message = "la formation n’est plus en ligne."
     consequences = [
@@ -311,7 +311,7 @@ class CloseView(CharterActionView):
     ]
 
     def get_consequences(self):
-        if self.object.state != State.PUBLISHED:
+        if self.object.state != CharterState.PUBLISHED:
             return super().get_consequences()
         registrations = Registration.objects.filter(session__course=self.object.course_id)
         return [
@@ -320,14 +320,14 @@ class CloseView(CharterActionView):
         ]
 
 
-class DiscardSignedVersionView(CloseView):
+class DiscardSignedVersionView(CloseCharterView):
     slug, label = "renoncer", "Renoncer à cette version"
-    states = (State.SIGNED,)
+    states = (CharterState.SIGNED,)
     success_message = "cette version ne sera pas mise en ligne."
     consequences = ["Le site reste inchangé. Une nouvelle version devra être relue et signée."]
 
 
-class AbandonView(CharterActionView):
+class AbandonCharterVersionView(CharterActionView):
     slug, label, icon = "abandonner", "Abandonner cette version", "bin"
     is_destructive = True
     success_message = "la version en préparation est abandonnée."
@@ -341,20 +341,20 @@ class AbandonView(CharterActionView):
         return versions.abandon(charter=self.object, user=self.request.user)
 
 
-TRANSITIONS = (
+CHARTER_ACTION_VIEWS = (
     DeclareFundingView,
     CompleteInterestsView,
-    ReviewView,
-    SignView,
-    PublishView,
-    BudgetView,
+    ReviewCharterView,
+    SignCharterView,
+    PublishCharterView,
+    DeclareBudgetView,
     AddLineView,
     RequestInterestsView,
-    AmendView,
-    RenewView,
+    AmendCharterView,
+    RenewCharterView,
     ReviewReceivedView,
     RecordReceivedView,
-    CloseView,
+    CloseCharterView,
     DiscardSignedVersionView,
-    AbandonView,
+    AbandonCharterVersionView,
 )

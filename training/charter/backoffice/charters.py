@@ -24,14 +24,14 @@ from cms.core.dated import today as this_day
 from cms.core.french import euros, format_count, french_date
 from training.catalogue.models import CourseSession
 from training.charter.backoffice import row_actions
-from training.charter.backoffice.charter_actions import TRANSITIONS
+from training.charter.backoffice.charter_actions import CHARTER_ACTION_VIEWS
 from training.charter.backoffice.legal_routes import describe_legal_route
 from training.charter.backoffice.missing_items import render_missing_item_link
 from training.charter.backoffice.signed_documents import CharterPdfView
 from training.charter.documents import format_interest, format_line_amount, format_percent
 from training.charter.models import Funder, FundingCharter, ProgrammeInterest
-from training.charter.rules.independence import Level
-from training.charter.rules.lifecycle import State
+from training.charter.rules.independence import ShareLevel
+from training.charter.rules.lifecycle import CharterState
 from training.charter.services import approval
 from training.charter.services.content import (
     get_charter_lines,
@@ -48,9 +48,13 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-LEVEL_SUFFIXES = {Level.FINE: "", Level.WARNING: " (à surveiller)", Level.BLOCKED: " (au-delà du seuil)"}
+LEVEL_SUFFIXES = {
+    ShareLevel.FINE: "",
+    ShareLevel.WARNING: " (à surveiller)",
+    ShareLevel.BLOCKED: " (au-delà du seuil)",
+}
 #: The states that wait for someone other than the author, with the French participle of the next step.
-AWAITED_STEPS = {State.INTERESTS_COMPLETE: "relu", State.REVIEWED: "signé"}
+AWAITED_STEPS = {CharterState.INTERESTS_COMPLETE: "relu", CharterState.REVIEWED: "signé"}
 LINE_ACTIONS = (("fundingcharter:line", "Modifier"), ("fundingcharter:drop", "Retirer"))
 
 
@@ -62,7 +66,7 @@ class CharterInspectView(RecordInspectView):
     def get_notices(self):
         charter, notices = self.object, []
         if (
-            charter.state == State.PUBLISHED
+            charter.state == CharterState.PUBLISHED
             and FundingCharter.objects.filter(course=charter.course, version__gt=charter.version).exists()
         ):
             notices.append(Notice("Un avenant est en préparation. Le site affiche cette version.", "info"))
@@ -74,7 +78,7 @@ class CharterInspectView(RecordInspectView):
                 else "Aucun autre compte n’a les droits nécessaires."
             )
             notices.append(Notice(f"Ce dossier doit être {step}. {sentence}", "info"))
-        if charter.state == State.SIGNED and charter.year > today().year:
+        if charter.state == CharterState.SIGNED and charter.year > today().year:
             notices.append(
                 Notice(f"Ce dossier pourra être mis en ligne à partir du 1er janvier {charter.year}.", "info")
             )
@@ -129,7 +133,7 @@ class CharterInspectView(RecordInspectView):
 
     def lines(self, funding: list[dict]) -> TableSection:
         """List the funding lines under their funders' signed names, followed by the withdrawn lines."""
-        is_final = self.object.state in (State.AMENDED, State.CLOSED)
+        is_final = self.object.state in (CharterState.AMENDED, CharterState.CLOSED)
         actions = () if is_final or not self.user_has_permission("change") else LINE_ACTIONS
         payer_names = {line["reference"]: line["payer"] for line in funding}
         rows = [
@@ -233,7 +237,7 @@ def pdf_link(charter: FundingCharter) -> str:
 
 
 class CharterFilterSet(WagtailFilterSet):
-    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=CharterState, widget=CHECKBOXES)
     year = django_filters.NumberFilter(label="Année")
 
 
@@ -250,13 +254,13 @@ class CharterViewSet(RecordViewSet):
     search_fields = ("course__search_text",)
     select_related = ("course__provider", "text")
     ordering = ("-year", "course__search_text", "-version")
-    transitions = TRANSITIONS
+    transitions = CHARTER_ACTION_VIEWS
     extra_views = (
         ("financement/<int:pk>/modifier/", row_actions.ChangeLineView, "line"),
         ("financement/<int:pk>/retirer/", row_actions.RemoveLineView, "drop"),
         ("liens/<int:pk>/ecrire/", row_actions.RequestDeclarationView, "ask"),
         ("liens/<int:pk>/papier/", row_actions.UsePaperDeclarationView, "paper_declaration"),
-        ("liens/<int:pk>/examiner/", row_actions.ExamineView, "examine"),
+        ("liens/<int:pk>/examiner/", row_actions.ExamineInterestsView, "examine"),
         ("signee/<int:pk>/", CharterPdfView, "pdf"),
     )
     form_fields = []
@@ -269,7 +273,7 @@ class CharterViewSet(RecordViewSet):
             label="Statut",
             accessor="get_state_display",
             sort_key="state",
-            primary=lambda charter: charter.state == State.PUBLISHED,
+            primary=lambda charter: charter.state == CharterState.PUBLISHED,
         ),
         AbsoluteDateColumn(
             "valid_until", label="Valable jusqu’au", sort_key="valid_until", classname="bo-wide"
@@ -327,28 +331,28 @@ def charters_to_complete_panel(user: User) -> dashboard.DashboardPanel:
     dated = CourseSession.objects.not_cancelled().filter(
         course=OuterRef("course"), starts_at__gt=timezone.now()
     )
-    waiting = FundingCharter.objects.filter(Exists(dated), state=State.DRAFT)
+    waiting = FundingCharter.objects.filter(Exists(dated), state=CharterState.DRAFT)
     return _build_panel(
-        "Dossiers de financement à compléter", waiting.order_by("opened_at"), state=State.DRAFT
+        "Dossiers de financement à compléter", waiting.order_by("opened_at"), state=CharterState.DRAFT
     )
 
 
 @dashboard.register(permission="charter.review_fundingcharter")
 def charters_to_review_panel(user: User) -> dashboard.DashboardPanel:
     """List the charters awaiting review that someone else prepared."""
-    waiting = FundingCharter.objects.filter(state=State.INTERESTS_COMPLETE)
+    waiting = FundingCharter.objects.filter(state=CharterState.INTERESTS_COMPLETE)
     reviewable = approval.exclude_own_charters(waiting, user)
     return _build_panel(
-        "Dossiers de financement à relire", reviewable, "relire", state=State.INTERESTS_COMPLETE
+        "Dossiers de financement à relire", reviewable, "relire", state=CharterState.INTERESTS_COMPLETE
     )
 
 
 @dashboard.register(permission="charter.sign_fundingcharter")
 def charters_to_sign_panel(user: User) -> dashboard.DashboardPanel:
     """List the charters awaiting signature that other people prepared and reviewed."""
-    waiting = FundingCharter.objects.filter(state=State.REVIEWED)
+    waiting = FundingCharter.objects.filter(state=CharterState.REVIEWED)
     signable = approval.exclude_own_charters(waiting, user).exclude(reviewed_by=user)
-    return _build_panel("Dossiers de financement à signer", signable, "signer", state=State.REVIEWED)
+    return _build_panel("Dossiers de financement à signer", signable, "signer", state=CharterState.REVIEWED)
 
 
 @dashboard.register(permission="charter.review_fundingcharter")
@@ -374,8 +378,8 @@ def funder_kinds_panel(user: User) -> dashboard.DashboardPanel:
 @dashboard.register(permission="charter.change_fundingcharter")
 def charters_to_publish_panel(user: User) -> dashboard.DashboardPanel:
     """List the signed charters to publish, except those for a future year."""
-    waiting = FundingCharter.objects.filter(state=State.SIGNED, year__lte=this_day().year)
-    return _build_panel("Formations à mettre en ligne", waiting, "publier", state=State.SIGNED)
+    waiting = FundingCharter.objects.filter(state=CharterState.SIGNED, year__lte=this_day().year)
+    return _build_panel("Formations à mettre en ligne", waiting, "publier", state=CharterState.SIGNED)
 
 
 @dashboard.register(permission="charter.change_fundingcharter")
@@ -383,10 +387,10 @@ def expiring_charters_panel(user: User) -> dashboard.DashboardPanel:
     """List the published charters that expire soon or have expired, which takes their course offline."""
     day = this_day()
     expiring = FundingCharter.objects.filter(
-        state=State.PUBLISHED, valid_until__lte=day + EXPIRY_NOTICE_PERIOD
+        state=CharterState.PUBLISHED, valid_until__lte=day + EXPIRY_NOTICE_PERIOD
     )
     panel = _build_panel(
-        "Dossiers de financement à renouveler", expiring.order_by("valid_until"), state=State.PUBLISHED
+        "Dossiers de financement à renouveler", expiring.order_by("valid_until"), state=CharterState.PUBLISHED
     )
     panel.is_urgent = expiring.filter(valid_until__lte=day + EXPIRY_URGENT_PERIOD).exists()
     return panel

@@ -3,7 +3,7 @@
 from django import forms
 
 from cms.backoffice.transitions import TransitionView
-from training.charter.rules.checksum import checksum
+from training.charter.rules.checksum import compute_checksum
 
 
 class ContentApprovalForm(forms.Form):
@@ -18,12 +18,12 @@ class ContentApprovalView(TransitionView):
     content = None
 
     def get_initial(self):
-        return {"seen": checksum(self.content)}
+        return {"seen": compute_checksum(self.content)}
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
         if context["form"].is_bound:
             # The form is shown again with the current content, so the checksum must be that of this content.
             context["form"].data = context["form"].data.copy()
-            context["form"].data["seen"] = checksum(self.content)
+            context["form"].data["seen"] = compute_checksum(self.content)
         return context

@@ -7,7 +7,7 @@ from cms.core.french import format_count, french_date
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.charter.backoffice.missing_items import render_missing_item_link
 from training.charter.models import FundingCharter
-from training.charter.rules.lifecycle import State
+from training.charter.rules.lifecycle import CharterState
 from training.charter.services.content import get_unmet_requirements, latest_charter
 
 
@@ -31,7 +31,7 @@ class CharterPart(DetailPart):
                 "info",
             )
         ]
-        if self.latest.state in State.unpublished_states():
+        if self.latest.state in CharterState.unpublished_states():
             reason = self.latest.reason.rstrip(".")
             detail = f" ({reason[:1].lower()}{reason[1:]})" if reason else ""
             notices.append(
@@ -43,13 +43,13 @@ class CharterPart(DetailPart):
         charter = self.latest
         if charter is None:
             return "le dossier de financement n’est pas créé."
-        if charter.state == State.SIGNED:
+        if charter.state == CharterState.SIGNED:
             return "le dossier de financement est signé, il reste à le mettre en ligne."
-        if charter.state == State.PUBLISHED:
+        if charter.state == CharterState.PUBLISHED:
             return (
                 f"le dossier de financement n’est plus valable depuis le {french_date(charter.valid_until)}."
             )
-        if charter.state in (State.CLOSED, State.AMENDED):
+        if charter.state in (CharterState.CLOSED, CharterState.AMENDED):
             return "le dossier de financement est clôturé."
         if self.unmet_requirements:
             missing = format_count(len(self.unmet_requirements), "élément")

@@ -55,7 +55,7 @@ class BudgetForm(forms.Form):
             del self.fields["reason"]
 
 
-class LineForm(forms.ModelForm):
+class FundingLineForm(forms.ModelForm):
     given_on = DatePickerField(
         "Accordé le", required=False, help_text="Par défaut : date de la prochaine session."
     )
@@ -77,7 +77,7 @@ class LineForm(forms.ModelForm):
         self.fields["funder"].widget = funder_chooser.widget_class()
 
 
-class ExamineForm(forms.Form):
+class ExamineInterestsForm(forms.Form):
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
     relevance = forms.ChoiceField(
         label="Rapport avec le sujet de la formation", choices=Relevance, widget=forms.RadioSelect
@@ -95,7 +95,7 @@ class ExamineForm(forms.Form):
     )
 
 
-class ReviewForm(ContentApprovalForm):
+class ReviewCharterForm(ContentApprovalForm):
     agrees = forms.ChoiceField(
         label="Décision",
         choices=[
@@ -115,7 +115,7 @@ class ReviewForm(ContentApprovalForm):
         return data
 
 
-class SignForm(ContentApprovalForm):
+class SignCharterForm(ContentApprovalForm):
     signatory = forms.ChoiceField(
         label="Au nom de",
         widget=forms.RadioSelect,
@@ -129,13 +129,13 @@ class SignForm(ContentApprovalForm):
         self.fields["signatory"].choices = [(key, str(signatory)) for key, signatory in signatories.items()]
 
 
-class CloseForm(forms.Form):
+class CloseCharterForm(forms.Form):
     note = forms.CharField(
         label="Bilan ou motif", max_length=300, required=False, widget=forms.Textarea(attrs={"rows": 3})
     )
 
 
-class ReceivedForm(forms.Form):
+class ReceivedAmountsForm(forms.Form):
     source = forms.CharField(
         label="Justificatif des montants",
         max_length=300,
@@ -168,5 +168,5 @@ class ReviewReceivedForm(ContentApprovalForm):
     )
 
 
-class RenewForm(forms.Form):
+class RenewCharterForm(forms.Form):
     year = forms.IntegerField(label="Année", min_value=2000, max_value=2100)

@@ -4,7 +4,7 @@ from cms.backoffice import reports
 from training.charter import register
 from training.charter.models import FundingCharter, IndependenceThresholds
 
-HEADINGS = [
+COLUMN_HEADINGS = [
     "Année", "Formation", "Budget", "Entreprises", "Part (%)", "Principal financeur",
     "Part du principal financeur (%)",
 ]  # fmt: skip
@@ -32,7 +32,7 @@ class IndependenceReport(reports.ReportView):
 
     def get_export_table(self):
         rows = [self._row(dossier) for dossier in self.year_dossiers]
-        return f"Indépendance des formations {self.year or ''}", HEADINGS, rows
+        return f"Indépendance des formations {self.year or ''}", COLUMN_HEADINGS, rows
 
     def _row(self, dossier):
         meter = register.measure_dossiers([dossier])

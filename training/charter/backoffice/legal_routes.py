@@ -6,13 +6,13 @@ from typing import TYPE_CHECKING
 
 from cms.core.dated import today
 from cms.core.french import french_date
-from training.charter.rules.legal_filing import Regime, RequiredFiling
+from training.charter.rules.legal_filing import FilingKind, RequiredFiling
 
 if TYPE_CHECKING:
     from training.charter.models import FundingLine
 
 
-REGIME_LABELS = {Regime.DECLARATION: "Déclaration", Regime.AUTHORISATION: "Autorisation"}
+REGIME_LABELS = {FilingKind.DECLARATION: "Déclaration", FilingKind.AUTHORISATION: "Autorisation"}
 
 
 def describe_legal_route(line: FundingLine, route: RequiredFiling) -> str:
@@ -20,7 +20,7 @@ def describe_legal_route(line: FundingLine, route: RequiredFiling) -> str:
 
     For example: « Déclaration avant le 2 mars 2027 » or « Autorisation déposée le 3 janvier 2027 ».
     """
-    if route.regime == Regime.NONE:
+    if route.regime == FilingKind.NONE:
         return "Aucune"
     label = REGIME_LABELS[route.regime]
     if route.deadline is None:

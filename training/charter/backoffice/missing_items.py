@@ -10,7 +10,7 @@ from cms.backoffice.link_permissions import link_if_allowed
 from cms.core.french import euros
 from training.charter.documents import format_percent
 from training.charter.rules.completeness import CharterRequirement, UnmetRequirement
-from training.charter.rules.independence import Share
+from training.charter.rules.independence import IndustryShare
 
 if TYPE_CHECKING:
     from training.charter.models import FundingCharter
@@ -63,18 +63,19 @@ def describe_missing_item(item: UnmetRequirement) -> str:
     sentence, *_ = MISSING_ITEM_MESSAGES[item.requirement]
     return (
         _describe_excess(item.subject, sentence)
-        if isinstance(item.subject, Share)
+        if isinstance(item.subject, IndustryShare)
         else sentence.format(item.subject)
     )
 
 
-def _describe_excess(share: Share, total: str) -> str:
+def _describe_excess(share: IndustryShare, total: str) -> str:
     """Describe in French a share that exceeds the board's threshold, and by how many euros to reduce it."""
     payer = f"{share.payer} finance" if share.payer else "Les entreprises financent"
     possessive = "ses" if share.payer else "leurs"
     return (
         f"{payer} {format_percent(share.percentage)} {total}, alors que le conseil a fixé un maximum de "
-        f"{format_percent(share.limit.blocking)} : réduire {possessive} financements de {euros(share.excess)}"
+        f"{format_percent(share.limit.blocking_threshold_percent)} : "
+        f"réduire {possessive} financements de {euros(share.excess)}"
     )
 
 

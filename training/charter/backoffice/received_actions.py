@@ -8,18 +8,21 @@ from cms.backoffice.transitions import TransitionView
 from cms.core.french import euros
 from training.charter.backoffice import forms
 from training.charter.backoffice.content_approval import ContentApprovalView
-from training.charter.rules.lifecycle import State
+from training.charter.rules.lifecycle import CharterState
 from training.charter.services import received
 
 
 class RecordReceivedView(TransitionView):
     slug, label, icon = "recu", "Saisir les montants reçus", "edit"
-    form_class = forms.ReceivedForm
+    form_class = forms.ReceivedAmountsForm
     success_message = "les montants doivent maintenant être relus par une autre personne."
 
     @classmethod
     def is_possible(cls, charter):
-        return charter.state in (State.PUBLISHED, State.CLOSED) and charter.published_at is not None
+        return (
+            charter.state in (CharterState.PUBLISHED, CharterState.CLOSED)
+            and charter.published_at is not None
+        )
 
     @cached_property
     def lines(self):

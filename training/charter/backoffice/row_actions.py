@@ -59,7 +59,7 @@ class FundingLineActionView(CharterRowActionView):
 
 class ChangeLineView(FundingLineActionView):
     label, icon = "Modifier ce financement", "edit"
-    form_class = forms.LineForm
+    form_class = forms.FundingLineForm
     success_message = "le financement est modifié."
 
     def get_form_kwargs(self):
@@ -119,9 +119,9 @@ class UsePaperDeclarationView(InterestActionView):
         return interests.use_paper_declaration(interest=self.row, user=self.request.user).charter
 
 
-class ExamineView(InterestActionView):
+class ExamineInterestsView(InterestActionView):
     label, icon = "Examiner ses liens", "glasses"
-    form_class = forms.ExamineForm
+    form_class = forms.ExamineInterestsForm
     success_message = "les liens sont examinés."
 
     def get_initial(self):

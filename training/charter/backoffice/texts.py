@@ -19,7 +19,7 @@ from training.charter.models import CharterText, IndependenceThresholds, LegalFi
 from training.charter.services import texts
 
 
-class PrepareView(ActionView):
+class PrepareCharterTextView(ActionView):
     model = CharterText
     label = "Créer une version"
     permission_required = "add"
@@ -33,7 +33,7 @@ class PrepareView(ActionView):
         return texts.prepare(user=self.request.user)
 
 
-class AdoptForm(forms.Form):
+class AdoptCharterTextForm(forms.Form):
     on = DatePickerField("Adoptée le", initial=today)
     decision = forms.CharField(
         label="Décision", max_length=200, help_text="Exemple : « CA du 12 mars 2026, n° 2026-08 »."
@@ -41,11 +41,11 @@ class AdoptForm(forms.Form):
     read_as = forms.CharField(widget=forms.HiddenInput, required=False, empty_value=None)
 
 
-class AdoptView(TransitionView):
+class AdoptCharterTextView(TransitionView):
     slug, label, icon = "adopter", "Enregistrer l’adoption", "check"
     permission_required = "adopt"
     is_primary = True
-    form_class = AdoptForm
+    form_class = AdoptCharterTextForm
     service, service_argument = staticmethod(texts.adopt), "text"
     success_message = "la version est en vigueur."
     consequences = [
@@ -59,7 +59,7 @@ class AdoptView(TransitionView):
         return text.adopted_on is None
 
     def get_initial(self):
-        return super().get_initial() | {"read_as": texts.fingerprint(self.object)}
+        return super().get_initial() | {"read_as": texts.hash_text(self.object)}
 
 
 class TextEditView(RecordEditView):
@@ -111,11 +111,11 @@ class CharterTextViewSet(RecordViewSet):
     menu_label = "Texte de la charte"
     menu_order = 800
     add_label = "Créer une version"
-    add_view_class = PrepareView
+    add_view_class = PrepareCharterTextView
     edit_view_class = TextEditView
     inspect_view_class = TextInspectView
     ordering = "-version"
-    transitions = (AdoptView,)
+    transitions = (AdoptCharterTextView,)
     panels = [
         "body",
         InlinePanel("commitments", heading="Engagements pris pour chaque formation", label="engagement"),

@@ -13,8 +13,8 @@ from cms.storage.private_storage import private_storage
 from training.catalogue.models import Course
 from training.charter.models.texts import CharterText
 from training.charter.querysets import FundingCharterQuerySet
-from training.charter.rules.checksum import checksum
-from training.charter.rules.lifecycle import State
+from training.charter.rules.checksum import compute_checksum
+from training.charter.rules.lifecycle import CharterState
 
 
 class FundingCharter(models.Model):
@@ -41,7 +41,9 @@ class FundingCharter(models.Model):
         editable=False,
         help_text="Texte en vigueur, jusqu’à la signature du dossier.",
     )
-    state = models.CharField("statut", max_length=20, choices=State, default=State.DRAFT, editable=False)
+    state = models.CharField(
+        "statut", max_length=20, choices=CharterState, default=CharterState.DRAFT, editable=False
+    )
     reason = models.CharField("objet de cette version", max_length=200, blank=True, editable=False)
     opened_by = account_field("créé par")
     opened_at = models.DateTimeField("créé le", auto_now_add=True)
@@ -113,15 +115,15 @@ class FundingCharter(models.Model):
         constraints = [
             models.UniqueConstraint(fields=["course", "version"], name="charter_version_once"),
             models.UniqueConstraint(
-                fields=["course"], condition=Q(state=State.PUBLISHED), name="charter_one_online"
+                fields=["course"], condition=Q(state=CharterState.PUBLISHED), name="charter_one_online"
             ),
             models.UniqueConstraint(
                 fields=["course"],
-                condition=Q(state__in=sorted(State.unpublished_states())),
+                condition=Q(state__in=sorted(CharterState.unpublished_states())),
                 name="charter_one_prepared",
             ),
             models.CheckConstraint(
-                condition=Q(state__in=sorted(State.unsigned_states()))
+                condition=Q(state__in=sorted(CharterState.unsigned_states()))
                 | Q(
                     signed_at__isnull=False,
                     reviewed_at__isnull=False,
@@ -135,7 +137,7 @@ class FundingCharter(models.Model):
                 name="charter_sealed_when_signed",
             ),
             models.CheckConstraint(
-                condition=~Q(state__in=sorted(State.public_states() - {State.CLOSED}))
+                condition=~Q(state__in=sorted(CharterState.public_states() - {CharterState.CLOSED}))
                 | Q(published_at__isnull=False),
                 name="charter_online_since_a_day",
             ),
@@ -164,7 +166,7 @@ class FundingCharter(models.Model):
     @property
     def is_signed(self) -> bool:
         """Whether the charter has been signed, so that its content can no longer change."""
-        return self.state in State.signed_states()
+        return self.state in CharterState.signed_states()
 
     @property
     def signed_content(self) -> dict:
@@ -174,7 +176,7 @@ class FundingCharter(models.Model):
     @property
     def matches_signature(self) -> bool:
         """Whether `content` matches the checksum taken at signing, and `valid_until` is the signed date."""
-        checksum_matches = checksum(self.content) == self.checksum
+        checksum_matches = compute_checksum(self.content) == self.checksum
         return checksum_matches and self.content["valid_until"] == self.valid_until.isoformat()
 
     def get_backoffice_url(self) -> str:

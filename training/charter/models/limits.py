@@ -6,7 +6,7 @@ from django.db.models import F, Q
 
 from association.reference.models import ReferenceEntry
 from training.charter.querysets import LegalFigureQuerySet, ThresholdsQuerySet
-from training.charter.rules.independence import Limit
+from training.charter.rules.independence import ShareLimit
 
 
 def percentage_field(name: str, **options) -> models.DecimalField:
@@ -66,12 +66,12 @@ class IndependenceThresholds(models.Model):
         return f"Seuils à partir du {self.start_on:%d/%m/%Y}"
 
     @property
-    def share_limits(self) -> list[Limit]:
+    def share_limits(self) -> list[ShareLimit]:
         """The limits on the industry share of a course, of the year, and of the year's largest funder."""
         return [
-            Limit(self.course_warning, self.course_blocking),
-            Limit(self.year_warning, self.year_blocking),
-            Limit(self.payer_warning, self.payer_blocking),
+            ShareLimit(self.course_warning, self.course_blocking),
+            ShareLimit(self.year_warning, self.year_blocking),
+            ShareLimit(self.payer_warning, self.payer_blocking),
         ]
 
 

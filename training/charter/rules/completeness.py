@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from enum import StrEnum
 
-from training.charter.rules.independence import Level, Share
+from training.charter.rules.independence import IndustryShare, ShareLevel
 
 
 class CharterRequirement(StrEnum):
@@ -38,7 +38,7 @@ class CharterRequirement(StrEnum):
 
 
 #: The requirements of each step. A step includes those of the earlier steps.
-FUNDING = frozenset(
+FUNDING_REQUIREMENTS = frozenset(
     {
         CharterRequirement.TEXT,
         CharterRequirement.THEMES,
@@ -54,13 +54,17 @@ FUNDING = frozenset(
         CharterRequirement.AGREEMENT,
     }
 )
-INTERESTS = FUNDING | {
+INTERESTS_REQUIREMENTS = FUNDING_REQUIREMENTS | {
     CharterRequirement.DECLARATION,
     CharterRequirement.EXAMINATION,
     CharterRequirement.MITIGATION,
 }
-SHARES = (CharterRequirement.COURSE_SHARE, CharterRequirement.YEAR_SHARE, CharterRequirement.PAYER_SHARE)
-SIGNATURE = INTERESTS | set(SHARES)
+SHARE_REQUIREMENTS = (
+    CharterRequirement.COURSE_SHARE,
+    CharterRequirement.YEAR_SHARE,
+    CharterRequirement.PAYER_SHARE,
+)
+SIGNATURE_REQUIREMENTS = INTERESTS_REQUIREMENTS | set(SHARE_REQUIREMENTS)
 
 
 @dataclass(frozen=True)
@@ -68,12 +72,12 @@ class UnmetRequirement:
     """A requirement that a charter does not meet.
 
     Attributes:
-        subject: What it concerns: a funder's name, a trainer's name, a commitment sentence or a Share.
+        subject: What it concerns: a funder's or trainer's name, a commitment sentence or an IndustryShare.
         key: Primary key of the row to edit to fix it, if there is one.
     """
 
     requirement: CharterRequirement
-    subject: str | Share = ""
+    subject: str | IndustryShare = ""
     key: int | None = None
 
 
@@ -126,7 +130,7 @@ class CharterChecklist:
         lines: The FundingLineStatus of each funding line.
         companies: The names of all industry funders. None may appear in the title.
         team_members: The TeamMemberStatus of each team member.
-        shares: The industry Share of the course, of the year, and of the year's largest funder.
+        shares: The IndustryShare of the course, of the year, and of the year's largest funder.
         company_line: Primary key of the largest industry funding line.
     """
 
@@ -162,8 +166,8 @@ def find_unmet_requirements(checklist: CharterChecklist) -> list[UnmetRequiremen
             unmet.append(UnmetRequirement(CharterRequirement.MITIGATION, member.name, member.key))
     return unmet + [
         UnmetRequirement(requirement, share, checklist.company_line)
-        for requirement, share in zip(SHARES, checklist.shares, strict=False)
-        if checklist.industry and share.level == Level.BLOCKED
+        for requirement, share in zip(SHARE_REQUIREMENTS, checklist.shares, strict=False)
+        if checklist.industry and share.level == ShareLevel.BLOCKED
     ]
 
 
@@ -210,5 +214,5 @@ def _check_funding(checklist: CharterChecklist) -> list[UnmetRequirement]:
 def filter_for_step(
     step: Collection[CharterRequirement], unmet: Iterable[UnmetRequirement]
 ) -> list[UnmetRequirement]:
-    """Return the unmet requirements that block a step (FUNDING, INTERESTS, SHARES or SIGNATURE)."""
+    """Return the unmet requirements that block a step (a set such as FUNDING_REQUIREMENTS)."""
     return [item for item in unmet if item.requirement in step]

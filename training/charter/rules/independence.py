@@ -13,29 +13,29 @@ from fractions import Fraction
 from math import ceil
 
 
-class Level(StrEnum):
+class ShareLevel(StrEnum):
     FINE = "fine"
     WARNING = "warning"
     BLOCKED = "blocked"
 
 
 @dataclass(frozen=True)
-class Limit:
+class ShareLimit:
     """The percentages above which a share raises a warning or blocks a course. None means no threshold."""
 
-    warning: Decimal | None = None
-    blocking: Decimal | None = None
+    warning_threshold_percent: Decimal | None = None
+    blocking_threshold_percent: Decimal | None = None
 
-    def level(self, share: Decimal) -> Level:
-        if self.blocking is not None and share > self.blocking:
-            return Level.BLOCKED
-        if self.warning is not None and share > self.warning:
-            return Level.WARNING
-        return Level.FINE
+    def level(self, share: Decimal) -> ShareLevel:
+        if self.blocking_threshold_percent is not None and share > self.blocking_threshold_percent:
+            return ShareLevel.BLOCKED
+        if self.warning_threshold_percent is not None and share > self.warning_threshold_percent:
+            return ShareLevel.WARNING
+        return ShareLevel.FINE
 
 
 @dataclass(frozen=True)
-class Share:
+class IndustryShare:
     """The industry-funded part of a budget, both in euros, with the board's limit for it.
 
     Attributes:
@@ -44,23 +44,23 @@ class Share:
 
     part: Decimal
     budget: Decimal
-    limit: Limit = Limit()
+    limit: ShareLimit = ShareLimit()
     payer: str = ""
 
     @property
     def percentage(self) -> Decimal:
-        return percentage(self.part, self.budget)
+        return get_percentage_rounded_up(self.part, self.budget)
 
     @property
-    def level(self) -> Level:
+    def level(self) -> ShareLevel:
         return self.limit.level(self.percentage)
 
     @property
     def excess(self) -> Decimal:
         """The amount by which industry funding exceeds the blocking threshold, rounded up to the euro."""
-        if self.limit.blocking is None or self.level != Level.BLOCKED:
+        if self.limit.blocking_threshold_percent is None or self.level != ShareLevel.BLOCKED:
             return Decimal(0)
-        allowed = self.budget * self.limit.blocking / 100
+        allowed = self.budget * self.limit.blocking_threshold_percent / 100
         return (self.part - allowed).quantize(Decimal(1), ROUND_CEILING)
 
 
@@ -90,14 +90,14 @@ class IndustryFunding:
 
     @property
     def share(self) -> Decimal:
-        return percentage(self.industry, self.budget)
+        return get_percentage_rounded_up(self.industry, self.budget)
 
     @property
     def largest_share(self) -> Decimal:
-        return percentage(self.largest_amount, self.budget)
+        return get_percentage_rounded_up(self.largest_amount, self.budget)
 
 
-def percentage(part: Decimal, whole: Decimal) -> Decimal:
+def get_percentage_rounded_up(part: Decimal, whole: Decimal) -> Decimal:
     """Return a percentage rounded up to one decimal, so that rounding never brings it within a limit.
 
     If `whole` is zero, the result is 0 when `part` is zero too, and 100 otherwise.

@@ -16,7 +16,7 @@ from dateutil.relativedelta import relativedelta
 from association.records.working_days import working_days_before
 
 
-class Regime(StrEnum):
+class FilingKind(StrEnum):
     NONE = "none"
     DECLARATION = "declaration"
     AUTHORISATION = "authorisation"
@@ -45,7 +45,7 @@ class RequiredFiling:
         deadline: The last day to file. None if no filing is required or the date of the benefit is unknown.
     """
 
-    regime: Regime
+    regime: FilingKind
     limit: Decimal | None = None
     deadline: date | None = None
 
@@ -67,7 +67,7 @@ def get_required_filing(
         department: INSEE code of the department whose public holidays are not working days.
     """
     declared = figures.limit is not None and amount <= figures.limit
-    regime = Regime.DECLARATION if declared else Regime.AUTHORISATION
+    regime = FilingKind.DECLARATION if declared else FilingKind.AUTHORISATION
     if given_on is None:
         return RequiredFiling(regime, figures.limit)
     if declared:

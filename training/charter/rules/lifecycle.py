@@ -7,7 +7,7 @@ from enum import StrEnum
 from django.db.models import TextChoices
 
 
-class State(TextChoices):
+class CharterState(TextChoices):
     DRAFT = "draft", "En préparation"
     FUNDING_DECLARED = "funding_declared", "Financement validé"
     INTERESTS_COMPLETE = "interests_complete", "Liens d’intérêts validés"
@@ -18,22 +18,22 @@ class State(TextChoices):
     CLOSED = "closed", "Clôturé"
 
     @classmethod
-    def unsigned_states(cls) -> frozenset[State]:
+    def unsigned_states(cls) -> frozenset[CharterState]:
         """Return the unsigned states, in which the content can still change."""
         return frozenset({cls.DRAFT, cls.FUNDING_DECLARED, cls.INTERESTS_COMPLETE, cls.REVIEWED})
 
     @classmethod
-    def signed_states(cls) -> frozenset[State]:
+    def signed_states(cls) -> frozenset[CharterState]:
         """Return the signed states, in which the content never changes again."""
         return frozenset(cls) - cls.unsigned_states()
 
     @classmethod
-    def unpublished_states(cls) -> frozenset[State]:
+    def unpublished_states(cls) -> frozenset[CharterState]:
         """Return the states that precede publication. A course has at most one charter in these states."""
         return cls.unsigned_states() | {cls.SIGNED}
 
     @classmethod
-    def public_states(cls) -> frozenset[State]:
+    def public_states(cls) -> frozenset[CharterState]:
         """Return the states listed in the public register: currently or formerly published."""
         return frozenset({cls.PUBLISHED, cls.AMENDED, cls.CLOSED})
 
@@ -49,15 +49,21 @@ class CharterAction(TextChoices):
 
 
 #: {action: (source states, target state)}
-TRANSITIONS = {
-    CharterAction.DECLARE_FUNDING: (frozenset({State.DRAFT}), State.FUNDING_DECLARED),
-    CharterAction.COMPLETE_INTERESTS: (frozenset({State.FUNDING_DECLARED}), State.INTERESTS_COMPLETE),
+CHARTER_TRANSITIONS = {
+    CharterAction.DECLARE_FUNDING: (frozenset({CharterState.DRAFT}), CharterState.FUNDING_DECLARED),
+    CharterAction.COMPLETE_INTERESTS: (
+        frozenset({CharterState.FUNDING_DECLARED}),
+        CharterState.INTERESTS_COMPLETE,
+    ),
     # A charter can be reviewed again if its content has changed since: a name, a title, the text in force.
-    CharterAction.REVIEW: (frozenset({State.INTERESTS_COMPLETE, State.REVIEWED}), State.REVIEWED),
-    CharterAction.SIGN: (frozenset({State.REVIEWED}), State.SIGNED),
-    CharterAction.PUBLISH: (frozenset({State.SIGNED}), State.PUBLISHED),
-    CharterAction.REPLACE: (frozenset({State.PUBLISHED}), State.AMENDED),
-    CharterAction.CLOSE: (frozenset({State.SIGNED, State.PUBLISHED}), State.CLOSED),
+    CharterAction.REVIEW: (
+        frozenset({CharterState.INTERESTS_COMPLETE, CharterState.REVIEWED}),
+        CharterState.REVIEWED,
+    ),
+    CharterAction.SIGN: (frozenset({CharterState.REVIEWED}), CharterState.SIGNED),
+    CharterAction.PUBLISH: (frozenset({CharterState.SIGNED}), CharterState.PUBLISHED),
+    CharterAction.REPLACE: (frozenset({CharterState.PUBLISHED}), CharterState.AMENDED),
+    CharterAction.CLOSE: (frozenset({CharterState.SIGNED, CharterState.PUBLISHED}), CharterState.CLOSED),
 }
 
 
@@ -68,20 +74,20 @@ class ChangedPart(StrEnum):
     PROGRAMME = "programme"  # The title, themes, team or declared interests.
 
 
-def next_state(state: str, action: CharterAction) -> State | None:
+def next_state(state: str, action: CharterAction) -> CharterState | None:
     """Return the state that an action leads to, or None if it is not allowed from this state."""
-    sources, target = TRANSITIONS[action]
+    sources, target = CHARTER_TRANSITIONS[action]
     return target if state in sources else None
 
 
-def get_state_after_change(state: str, changed_part: ChangedPart) -> State:
+def get_state_after_change(state: str, changed_part: ChangedPart) -> CharterState:
     """Return the state that a charter goes back to after a change, so that it is checked again.
 
     Raises:
         ValueError: The charter is signed. Changes belong in the next version.
     """
-    if state in State.signed_states():
+    if state in CharterState.signed_states():
         raise ValueError("a sealed charter does not change")
-    if changed_part == ChangedPart.FUNDING or state == State.DRAFT:
-        return State.DRAFT
-    return State.FUNDING_DECLARED
+    if changed_part == ChangedPart.FUNDING or state == CharterState.DRAFT:
+        return CharterState.DRAFT
+    return CharterState.FUNDING_DECLARED

@@ -20,8 +20,8 @@ from cms.mail.services import AttachmentFile, queue_email
 from training.charter.documents import charter_pdf
 from training.charter.models import CharterText, FundingCharter, IndependenceThresholds
 from training.charter.rules import completeness
-from training.charter.rules.checksum import checksum
-from training.charter.rules.lifecycle import ChangedPart, CharterAction, State
+from training.charter.rules.checksum import compute_checksum
+from training.charter.rules.lifecycle import ChangedPart, CharterAction, CharterState
 from training.charter.rules.programme_changes import describe_programme_changes
 from training.charter.services.content import (
     build_content_to_sign,
@@ -69,7 +69,7 @@ def get_next_approvers(charter: FundingCharter) -> list[User]:
 
     Only group permissions count: being a superuser is not enough.
     """
-    action = "sign" if charter.state == State.REVIEWED else "review"
+    action = "sign" if charter.state == CharterState.REVIEWED else "review"
     excluded_ids = _get_preparer_ids(charter) | set(charter.interests.values_list("person__user", flat=True))
     if action == "sign":
         excluded_ids.add(charter.reviewed_by_id)
@@ -119,7 +119,7 @@ def get_possible_signatories(charter: FundingCharter) -> dict[int, Signatory]:
 
 def _check_unchanged(content: dict, expected_checksum: str | None) -> None:
     """Raise BusinessRuleError if the content no longer has the checksum of what was shown."""
-    if expected_checksum is not None and checksum(content) != expected_checksum:
+    if expected_checksum is not None and compute_checksum(content) != expected_checksum:
         raise BusinessRuleError("Le dossier a été modifié pendant votre lecture : relisez la version à jour.")
 
 
@@ -141,7 +141,7 @@ def review(
     charter = lock_charter(charter)
     if reason := get_review_objection(charter, user):
         raise BusinessRuleError(reason)
-    check_complete(charter, completeness.INTERESTS)
+    check_complete(charter, completeness.INTERESTS_REQUIREMENTS)
     content = build_content_to_sign(charter)
     _check_unchanged(content, expected_checksum)
     return apply_charter_action(
@@ -151,7 +151,7 @@ def review(
         reviewed_by=user,
         reviewed_at=timezone.now(),
         review_note=note.strip()[:1000],
-        reviewed_checksum=checksum(content),
+        reviewed_checksum=compute_checksum(content),
     )
 
 
@@ -159,7 +159,7 @@ def review(
 def send_back(*, charter: FundingCharter, note: str, user: User) -> FundingCharter:
     """Reject a charter under review: return it to draft with the reviewer's reason."""
     charter = lock_charter(charter)
-    if charter.state not in (State.INTERESTS_COMPLETE, State.REVIEWED):
+    if charter.state not in (CharterState.INTERESTS_COMPLETE, CharterState.REVIEWED):
         raise BusinessRuleError("Ce dossier n’est pas en cours de relecture.")
     if not note.strip():
         raise BusinessRuleError("Indiquez les corrections à apporter.")
@@ -190,10 +190,10 @@ def sign(
     check_action_allowed(charter, CharterAction.SIGN)
     if reason := get_signing_objection(charter, user):
         raise BusinessRuleError(reason)
-    check_complete(charter, completeness.SIGNATURE)
+    check_complete(charter, completeness.SIGNATURE_REQUIREMENTS)
     reviewed_content = build_content_to_sign(charter)
     _check_unchanged(reviewed_content, expected_checksum)
-    if checksum(reviewed_content) != charter.reviewed_checksum:
+    if compute_checksum(reviewed_content) != charter.reviewed_checksum:
         raise BusinessRuleError("Le dossier a été modifié depuis la relecture : faites-le relire.")
     signer = get_possible_signatories(charter).get(signatory)
     if signer is None:
@@ -206,7 +206,7 @@ def sign(
         "signature": [signer.person.formal_name, signer.capacity, today().isoformat()],
         "valid_until": valid_until.isoformat(),
     }
-    content_checksum = checksum(content)
+    content_checksum = compute_checksum(content)
     pdf = charter_pdf(content, content_checksum)
     charter.document.save(f"charte-{charter.pk}.pdf", ContentFile(pdf), save=False)
     _notify_signatory(signer, charter, content, pdf, user)
@@ -272,11 +272,11 @@ def publish(*, charter: FundingCharter, user: User | None = None) -> FundingChar
         raise BusinessRuleError(
             f"Ce dossier concerne l’année {charter.year} : il ne peut être mis en ligne que cette année-là."
         )
-    if completeness.filter_for_step(completeness.SHARES, get_unmet_requirements(charter)):
+    if completeness.filter_for_step(completeness.SHARE_REQUIREMENTS, get_unmet_requirements(charter)):
         raise BusinessRuleError(
             "Depuis la signature, la part des entreprises dépasse un seuil fixé par le conseil."
         )
-    previous = FundingCharter.objects.filter(course=charter.course, state=State.PUBLISHED).first()
+    previous = FundingCharter.objects.filter(course=charter.course, state=CharterState.PUBLISHED).first()
     if previous:
         closing_action = CharterAction.REPLACE if previous.year == charter.year else CharterAction.CLOSE
         apply_charter_action(previous, closing_action, user=user, closed_at=timezone.now())
@@ -297,7 +297,7 @@ def close(*, charter: FundingCharter, note: str = "", user: User | None = None) 
             course off the site unintentionally.
     """
     state_before_lock, charter = charter.state, lock_charter(charter)
-    if (state_before_lock, charter.state) == (State.SIGNED, State.PUBLISHED):
+    if (state_before_lock, charter.state) == (CharterState.SIGNED, CharterState.PUBLISHED):
         raise BusinessRuleError("Cette version vient d’être mise en ligne.")
     return apply_charter_action(
         charter, CharterAction.CLOSE, user=user, closed_at=timezone.now(), closing_note=note.strip()[:300]

@@ -22,7 +22,7 @@ from training.charter.models import (
     ProgrammeInterest,
 )
 from training.charter.rules import completeness
-from training.charter.rules.independence import FunderContribution, Share, measure_industry_funding
+from training.charter.rules.independence import FunderContribution, IndustryShare, measure_industry_funding
 from training.charter.rules.year_funding import get_counted_amount, merge_earlier_lines
 
 if TYPE_CHECKING:
@@ -242,7 +242,7 @@ def _has_nothing_to_declare(interest: ProgrammeInterest) -> bool:
 
 def get_industry_shares(
     charter: FundingCharter, contributions: list[FunderContribution]
-) -> tuple[Share, Share, Share]:
+) -> tuple[IndustryShare, IndustryShare, IndustryShare]:
     """Return the industry share of the course, of its year, and of the year's largest funder.
 
     The yearly figures count this charter instead of its previous version. They leave out the courses of other
@@ -266,9 +266,11 @@ def get_industry_shares(
     )
     course_limit, year_limit, payer_limit = IndependenceThresholds.objects.in_force().share_limits
     return (
-        Share(course_funding.industry, budget, course_limit),
-        Share(year_funding.industry, year_funding.budget, year_limit),
-        Share(year_funding.largest_amount, year_funding.budget, payer_limit, year_funding.largest or ""),
+        IndustryShare(course_funding.industry, budget, course_limit),
+        IndustryShare(year_funding.industry, year_funding.budget, year_limit),
+        IndustryShare(
+            year_funding.largest_amount, year_funding.budget, payer_limit, year_funding.largest or ""
+        ),
     )
 
 

@@ -11,7 +11,7 @@ from django.utils import timezone
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from training.charter.models import CharterText, Funder, FunderSignature
-from training.charter.rules.checksum import checksum
+from training.charter.rules.checksum import compute_checksum
 
 if TYPE_CHECKING:
     from django.core.files import File
@@ -116,7 +116,7 @@ def decide_kind_change(
         raise BusinessRuleError(
             "Vous avez demandé ce changement : il doit être confirmé par une autre personne."
         )
-    if expected_checksum != checksum(get_kind_change_request(funder)):
+    if expected_checksum != compute_checksum(get_kind_change_request(funder)):
         raise BusinessRuleError("La demande a changé depuis que vous avez ouvert cette page : relisez-la.")
     changes = _get_audit_changes(funder)
     if agrees:

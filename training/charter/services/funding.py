@@ -207,5 +207,5 @@ def _reset_after_funding_change(charter: FundingCharter, funder: Funder | None =
 def declare_funding(*, charter: FundingCharter, user: User | None = None) -> FundingCharter:
     """Declare the funding complete, or raise BusinessRuleError if a requirement is unmet."""
     charter = lock_charter(charter)
-    check_complete(charter, completeness.FUNDING)
+    check_complete(charter, completeness.FUNDING_REQUIREMENTS)
     return apply_charter_action(charter, CharterAction.DECLARE_FUNDING, user=user)

@@ -10,7 +10,7 @@ from django.db import transaction
 
 from cms.core import audit
 from training.charter.models import FundingCharter
-from training.charter.rules.lifecycle import State
+from training.charter.rules.lifecycle import CharterState
 from training.charter.services.content import build_content_to_sign
 
 if TYPE_CHECKING:
@@ -32,7 +32,7 @@ def delete_unused_versions(
     amendment that replaced a signed but unpublished charter is kept, because the course would have no version
     left to continue from.
     """
-    opened = FundingCharter.objects.filter(course__in=courses, state=State.DRAFT, opened_at__gte=since)
+    opened = FundingCharter.objects.filter(course__in=courses, state=CharterState.DRAFT, opened_at__gte=since)
     blank = opened.filter(
         version=1, budget=None, nothing_received=False, commitments={}, lines=None, interests=None
     )
@@ -41,7 +41,7 @@ def delete_unused_versions(
     online = {
         charter.course_id: charter
         for charter in FundingCharter.objects.filter(
-            course__in=amendments.values("course"), state=State.PUBLISHED
+            course__in=amendments.values("course"), state=CharterState.PUBLISHED
         )
     }
     unused += [

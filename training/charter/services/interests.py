@@ -244,5 +244,5 @@ def examine(
 def complete(*, charter: FundingCharter, user: User | None = None) -> FundingCharter:
     """Mark the declarations of interests complete, or raise BusinessRuleError if a requirement is unmet."""
     charter = lock_charter(charter)
-    check_complete(charter, completeness.INTERESTS)
+    check_complete(charter, completeness.INTERESTS_REQUIREMENTS)
     return apply_charter_action(charter, CharterAction.COMPLETE_INTERESTS, user=user)

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from django.utils import timezone
 
 from training.charter.models import Funder, FundingLine, LegalFigure
-from training.charter.rules.legal_filing import FilingFigures, Regime, RequiredFiling, get_required_filing
+from training.charter.rules.legal_filing import FilingFigures, FilingKind, RequiredFiling, get_required_filing
 
 if TYPE_CHECKING:
     from training.catalogue.models import CourseSession
@@ -51,7 +51,7 @@ def get_required_filings(lines: Sequence[FundingLine]) -> list[tuple[FundingLine
     filings = []
     for line in lines:
         if line.funder.kind != Funder.Kind.INDUSTRY:
-            filings.append((line, RequiredFiling(Regime.NONE)))
+            filings.append((line, RequiredFiling(FilingKind.NONE)))
             continue
         use, day = LIMIT_BY_CATEGORY[line.category], line.given_on or next_day
         if day not in figures:

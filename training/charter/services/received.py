@@ -11,7 +11,7 @@ from django.db import transaction
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from training.charter import register
-from training.charter.rules.checksum import checksum
+from training.charter.rules.checksum import compute_checksum
 from training.charter.services.transitions import lock_charter
 
 if TYPE_CHECKING:
@@ -79,7 +79,7 @@ def review_received_amounts(
         raise BusinessRuleError(
             "Vous avez saisi ces montants : ils doivent être relus par une autre personne."
         )
-    if expected_checksum is not None and expected_checksum != checksum(charter.received_pending):
+    if expected_checksum is not None and expected_checksum != compute_checksum(charter.received_pending):
         raise BusinessRuleError("Ces montants ont changé pendant que vous les lisiez : relisez-les.")
     if agrees:
         charter.received = charter.received | charter.received_pending

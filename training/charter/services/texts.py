@@ -33,7 +33,7 @@ def prepare(*, user: User | None = None) -> CharterText:
     return text
 
 
-def fingerprint(text: CharterText) -> str:
+def hash_text(text: CharterText) -> str:
     """Return a hash of the body and commitments of a version."""
     parts = [text.body, *text.commitments.values_list("sentence", flat=True)]
     return sha256(repr(parts).encode()).hexdigest()[:16]
@@ -49,7 +49,7 @@ def adopt(
     charters stay published until they expire.
 
     Args:
-        read_as: The fingerprint() of the text when it was shown to the user.
+        read_as: The hash_text() of the text when it was shown to the user.
 
     Raises:
         BusinessRuleError: The text is already adopted or has changed since it was shown; the body,
@@ -59,7 +59,7 @@ def adopt(
     text = CharterText.objects.select_for_update().get(pk=text.pk)
     if text.adopted_on:
         raise BusinessRuleError("Cette version est déjà adoptée.")
-    if read_as not in (None, fingerprint(text)):
+    if read_as not in (None, hash_text(text)):
         raise BusinessRuleError("Ce texte vient d’être modifié : relisez-le, puis rouvrez cette page.")
     if not text.body.strip() or not text.commitments.exists():
         raise BusinessRuleError("Écrivez le texte et au moins un engagement avant de le faire adopter.")

@@ -11,7 +11,7 @@ from training.charter.models import FundingCharter
 from training.charter.rules.lifecycle import (
     ChangedPart,
     CharterAction,
-    State,
+    CharterState,
     get_state_after_change,
     next_state,
 )
@@ -39,10 +39,10 @@ def lock_unsigned_charter(charter: FundingCharter) -> FundingCharter:
     return charter
 
 
-def check_action_allowed(charter: FundingCharter, action: CharterAction) -> State:
+def check_action_allowed(charter: FundingCharter, action: CharterAction) -> CharterState:
     """Return the state that the action leads to, or raise BusinessRuleError if it is not allowed."""
     if (target := next_state(charter.state, action)) is None:
-        state = State(charter.state).label.lower()
+        state = CharterState(charter.state).label.lower()
         raise BusinessRuleError(
             f"L’action « {action.label.lower()} » n’est pas possible pour un dossier au statut « {state} »."
         )
@@ -62,7 +62,7 @@ def apply_charter_action(
     for name, value in values.items():
         setattr(charter, name, value)
     charter.save()
-    changes = {"state": [State(before).label, after.label]}
+    changes = {"state": [CharterState(before).label, after.label]}
     audit.record(charter, f"charter.{action}", user=user, changes=changes)
     return charter
 

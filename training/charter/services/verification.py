@@ -3,7 +3,7 @@
 import hashlib
 
 from training.charter.models import FundingCharter
-from training.charter.rules.lifecycle import State
+from training.charter.rules.lifecycle import CharterState
 
 
 def verify_signed_charters() -> tuple[list[tuple[FundingCharter, str]], int]:
@@ -14,7 +14,7 @@ def verify_signed_charters() -> tuple[list[tuple[FundingCharter, str]], int]:
         checked.
     """
     problems, checked_count = [], 0
-    for charter in FundingCharter.objects.filter(state__in=State.signed_states()).iterator():
+    for charter in FundingCharter.objects.filter(state__in=CharterState.signed_states()).iterator():
         checked_count += 1
         if problem := _find_problem(charter):
             problems.append((charter, problem))

@@ -13,8 +13,8 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from training.catalogue.models import Course
 from training.charter.models import FundingCharter, FundingLine, ProgrammeInterest
-from training.charter.rules.checksum import checksum
-from training.charter.rules.lifecycle import ChangedPart, CharterAction, State
+from training.charter.rules.checksum import compute_checksum
+from training.charter.rules.lifecycle import ChangedPart, CharterAction, CharterState
 from training.charter.services.content import (
     build_content_to_sign,
     get_charter_interests,
@@ -72,7 +72,7 @@ def open_version(
     year = year or (previous.year if previous else today().year)
     if year < (previous.year if previous else today().year - 1):
         raise BusinessRuleError("Impossible de créer un dossier pour une année déjà clôturée.")
-    if previous and previous.state == State.SIGNED:
+    if previous and previous.state == CharterState.SIGNED:
         apply_charter_action(
             previous, CharterAction.CLOSE, user=user, closing_note="Version remplacée avant sa mise en ligne."
         )
@@ -185,7 +185,7 @@ def update_charters(
     published_instead = {
         course_id: online[course_id]
         for course_id, record in latest.items()
-        if record.state == State.CLOSED and course_id in online
+        if record.state == CharterState.CLOSED and course_id in online
     }
     latest |= published_instead
     first_versions = _create_first_versions(
@@ -220,12 +220,12 @@ def _sync_with_course(
         }:
             sync_interests_with_team(charter)
         if (
-            charter.state == State.REVIEWED
-            and checksum(build_content_to_sign(charter)) != charter.reviewed_checksum
+            charter.state == CharterState.REVIEWED
+            and compute_checksum(build_content_to_sign(charter)) != charter.reviewed_checksum
         ):
             reset_checks(charter, ChangedPart.PROGRAMME)
         return charter
-    changed = get_changed_programme_labels(charter) if charter.state != State.CLOSED else []
+    changed = get_changed_programme_labels(charter) if charter.state != CharterState.CLOSED else []
     if not changed:
         return None
     reason = f"Changement du programme : {', '.join(changed)}."

@@ -5,11 +5,11 @@ from django.utils import timezone
 from cms.backoffice import reports
 from training.quality import board
 from training.quality.models import AddedProof
-from training.quality.national_reference import VERSION
+from training.quality.national_reference import REFERENCE_VERSION_LABEL
 from training.quality.rules import IndicatorStatus
 from training.quality.session_proofs import get_past_year_proofs
 
-HEADINGS = [
+COLUMN_HEADINGS = [
     "N°",
     "Indicateur",
     "Texte du référentiel",
@@ -19,7 +19,7 @@ HEADINGS = [
 ]
 
 
-class BoardView(reports.ReportView):
+class QualiopiOverviewView(reports.ReportView):
     """The Qualiopi overview. `?voir=manque` shows only open indicators; `?export=csv|xlsx` exports all."""
 
     model = AddedProof
@@ -40,7 +40,7 @@ class BoardView(reports.ReportView):
             ]
             for line in board.get_indicator_rows(get_past_year_proofs())
         ]
-        return f"Qualiopi {timezone.localdate():%Y-%m-%d}", HEADINGS, rows
+        return f"Qualiopi {timezone.localdate():%Y-%m-%d}", COLUMN_HEADINGS, rows
 
     def get_context_data(self, **kwargs):
         sessions = get_past_year_proofs()
@@ -49,7 +49,7 @@ class BoardView(reports.ReportView):
         unsettled = [line for line in applicable if not line.is_settled]
         only_unsettled = self.request.GET.get("voir") == "manque"
         return super().get_context_data(**kwargs) | {
-            "version": VERSION,
+            "version": REFERENCE_VERSION_LABEL,
             "number": len(applicable),
             "proved": len(applicable) - len(unsettled),
             "left": len(unsettled),
@@ -64,4 +64,4 @@ class BoardView(reports.ReportView):
         }
 
 
-reports.register(BoardView, "qualiopi", order=310)
+reports.register(QualiopiOverviewView, "qualiopi", order=310)

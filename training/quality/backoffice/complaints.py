@@ -21,7 +21,7 @@ from training.quality import services
 from training.quality.models import Complaint
 
 
-class AnswerForm(forms.Form):
+class AnswerComplaintForm(forms.Form):
     answer = forms.CharField(
         label="Réponse",
         max_length=3000,
@@ -30,10 +30,10 @@ class AnswerForm(forms.Form):
     )
 
 
-class AnswerView(TransitionView):
+class AnswerComplaintView(TransitionView):
     slug, label, icon = "repondre", "Répondre", "mail"
     is_primary = True
-    form_class = AnswerForm
+    form_class = AnswerComplaintForm
     service, service_argument = staticmethod(services.answer_complaint), "complaint"
     success_message = "la réponse est enregistrée."
 
@@ -111,7 +111,7 @@ class ComplaintViewSet(RecordViewSet):
     search_fields = ("subject", "details")
     select_related = ("person", "organisation", "session__course")
     ordering = ("-received_on", "-pk")
-    transitions = (AnswerView,)
+    transitions = (AnswerComplaintView,)
     panels = [
         MultiFieldPanel(
             ["subject", FieldRowPanel(["kind", "received_on"]), "details"], heading="Description"

@@ -10,7 +10,7 @@ from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.primary_keys import parse_pk
 from training.quality.models import AddedProof, WelcomeDocument
-from training.quality.national_reference import indicators
+from training.quality.national_reference import get_indicators
 
 
 class WelcomeDocumentAddView(RecordCreateView):
@@ -51,7 +51,7 @@ class ProofForm(FileForm):
     indicator = forms.TypedChoiceField(
         label="Indicateur",
         coerce=int,
-        choices=lambda: [(number, str(indicator)) for number, indicator in indicators().items()],
+        choices=lambda: [(number, str(indicator)) for number, indicator in get_indicators().items()],
     )
 
 
@@ -60,7 +60,11 @@ class ProofAddView(RecordCreateView):
 
     def get_initial_form_instance(self):
         number = parse_pk(self.request.GET.get("indicateur"))
-        return AddedProof(indicator=number) if number in indicators() else super().get_initial_form_instance()
+        return (
+            AddedProof(indicator=number)
+            if number in get_indicators()
+            else super().get_initial_form_instance()
+        )
 
 
 class ProofViewSet(RecordViewSet):

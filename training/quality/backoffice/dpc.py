@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-HEADINGS = ["N° RPPS", "Nom", "Prénom", "Profession", "Heures suivies"]
+COLUMN_HEADINGS = ["N° RPPS", "Nom", "Prénom", "Profession", "Heures suivies"]
 
 
 def get_attendees(session: CourseSession) -> QuerySet[Registration]:
@@ -50,7 +50,7 @@ def get_attendee_row(registration: Registration) -> list[str | Decimal]:
     return [person.rpps or "", person.last_name, person.first_name, str(registration.profession or ""), hours]
 
 
-class NumberForm(forms.Form):
+class DpcNumberForm(forms.Form):
     number = forms.CharField(
         label="N° de session",
         max_length=30,
@@ -58,13 +58,13 @@ class NumberForm(forms.Form):
     )
 
 
-class DpcView(CourseSessionActionView):
+class SessionDpcView(CourseSessionActionView):
     """The DPC number form and the attendee list of a session. `?export=csv|xlsx` downloads the list."""
 
     model = Registration
     label, icon = "Liste pour l’ANDPC", "group"
     template_name = "backoffice/quality/dpc.html"
-    form_class = NumberForm
+    form_class = DpcNumberForm
     index_url_name = "coursesession:index"
     success_message = "le numéro est enregistré."
 
@@ -79,7 +79,7 @@ class DpcView(CourseSessionActionView):
         ]
         name = f"DPC {course.dpc_action} {number}".strip()
         return exports.spreadsheet_response(
-            kind, name, ["N° d’action", "N° de session", *HEADINGS], rows, in_memory=True
+            kind, name, ["N° d’action", "N° de session", *COLUMN_HEADINGS], rows, in_memory=True
         )
 
     def number(self):
@@ -92,7 +92,7 @@ class DpcView(CourseSessionActionView):
     def get_context_data(self, **kwargs):
         registrations = list(get_attendees(self.session))
         return super().get_context_data(**kwargs) | {
-            "headings": HEADINGS,
+            "headings": COLUMN_HEADINGS,
             "rows": [get_attendee_row(registration) for registration in registrations],
             "action": self.session.course.dpc_action,
             "without_number": [
@@ -117,7 +117,7 @@ class DpcView(CourseSessionActionView):
 
 @hooks.register("register_admin_urls")
 def register_dpc_urls():
-    return [path("dpc/<int:pk>/", DpcView.as_view(), name="training_dpc")]
+    return [path("dpc/<int:pk>/", SessionDpcView.as_view(), name="training_dpc")]
 
 
 @detail_buttons.register
@@ -128,5 +128,10 @@ def dpc_button(record: Model, user: User) -> list[Button]:
     if not user.has_perm("registration.change_registration"):
         return []
     return [
-        Button(DpcView.label, url=reverse("training_dpc", args=[record.pk]), icon_name="group", priority=20)
+        Button(
+            SessionDpcView.label,
+            url=reverse("training_dpc", args=[record.pk]),
+            icon_name="group",
+            priority=20,
+        )
     ]

@@ -50,7 +50,7 @@ class ImprovementAddView(RecordCreateView):
         return improvement
 
 
-class FinishForm(forms.Form):
+class FinishImprovementForm(forms.Form):
     effect = forms.CharField(
         label="Résultat",
         max_length=1000,
@@ -59,10 +59,10 @@ class FinishForm(forms.Form):
     )
 
 
-class FinishView(TransitionView):
+class FinishImprovementView(TransitionView):
     slug, label, icon = "faite", "Marquer comme réalisée", "check"
     is_primary = True
-    form_class = FinishForm
+    form_class = FinishImprovementForm
     service, service_argument = staticmethod(services.finish_improvement), "improvement"
     success_message = "l’action est marquée comme réalisée."
 
@@ -71,7 +71,7 @@ class FinishView(TransitionView):
         return improvement.done_on is None
 
 
-class ReopenView(TransitionView):
+class ReopenImprovementView(TransitionView):
     slug, label, icon = "rouvrir", "Rouvrir", "resubmit"
     service, service_argument = staticmethod(services.reopen_improvement), "improvement"
     success_message = "l’action est de nouveau à faire."
@@ -109,7 +109,7 @@ class ImprovementViewSet(RecordViewSet):
     search_fields = ("action",)
     select_related = ("responsible", "complaint", "course")
     ordering = ("due_on", "pk")
-    transitions = (FinishView, ReopenView)
+    transitions = (FinishImprovementView, ReopenImprovementView)
     edit_handler = ObjectList(
         [
             "action",

@@ -22,8 +22,8 @@ if TYPE_CHECKING:
     from training.quality.models import NeedsAnswer
 
 
-LABEL = "Répondre à la demande d’aménagement"
-HEADINGS = ["Personne", "Session", "Demande", "Réponse", "Date de réponse"]
+ANSWER_ACTION_LABEL = "Répondre à la demande d’aménagement"
+COLUMN_HEADINGS = ["Personne", "Session", "Demande", "Réponse", "Date de réponse"]
 MAX_DISPLAYED_ROWS = 200
 
 
@@ -56,7 +56,7 @@ class NeedsReport(reports.ReportView):
             rows.append(
                 [registration.person.formal_name, str(registration.session), registration.needs, *answer]
             )
-        return "Aménagements demandés", HEADINGS, rows
+        return "Aménagements demandés", COLUMN_HEADINGS, rows
 
     def get_context_data(self, **kwargs):
         can_edit = self.request.user.has_perm("registration.change_registration")
@@ -64,10 +64,10 @@ class NeedsReport(reports.ReportView):
             (registration, last_answer(registration), can_edit and services.can_answer_needs(registration))
             for registration in get_needs_requests()[:MAX_DISPLAYED_ROWS]
         ]
-        return super().get_context_data(**kwargs) | {"rows": rows, "headings": HEADINGS}
+        return super().get_context_data(**kwargs) | {"rows": rows, "headings": COLUMN_HEADINGS}
 
 
-class AnswerForm(forms.Form):
+class AnswerAccessibilityNeedForm(forms.Form):
     answer = forms.CharField(
         label="Votre réponse",
         max_length=1000,
@@ -76,11 +76,11 @@ class AnswerForm(forms.Form):
     )
 
 
-class AnswerView(ActionView):
+class AnswerAccessibilityNeedView(ActionView):
     model = Registration
     permission_required = "change"
-    label, icon = LABEL, "mail"
-    form_class = AnswerForm
+    label, icon = ANSWER_ACTION_LABEL, "mail"
+    form_class = AnswerAccessibilityNeedForm
     index_url_name, inspect_url_name = "training_needs", "registration:inspect"
     success_message = "la réponse est enregistrée."
 
@@ -111,7 +111,9 @@ reports.register(NeedsReport, "amenagements-formation", order=315)
 
 @hooks.register("register_admin_urls")
 def register_answer_urls():
-    return [path("amenagement/<int:pk>/", AnswerView.as_view(), name="training_needs_answer")]
+    return [
+        path("amenagement/<int:pk>/", AnswerAccessibilityNeedView.as_view(), name="training_needs_answer")
+    ]
 
 
 @detail_buttons.register
@@ -121,5 +123,10 @@ def answer_button(record: Model, user: User) -> list[Button]:
     if not (record.person_id and services.can_answer_needs(record)):
         return []
     return [
-        Button(LABEL, url=reverse("training_needs_answer", args=[record.pk]), icon_name="mail", priority=20)
+        Button(
+            ANSWER_ACTION_LABEL,
+            url=reverse("training_needs_answer", args=[record.pk]),
+            icon_name="mail",
+            priority=20,
+        )
     ]

@@ -6,9 +6,9 @@ from cms.backoffice import reports
 from training.catalogue.models import Course
 from training.quality.models import AddedProof, PartnerOpinion
 from training.quality.results import CourseResults, results_by_course
-from training.registration.services.feedback import QUESTIONS, Stage
+from training.registration.services.feedback import QUESTIONS_BY_STAGE, Stage
 
-RATING_FIELDS = QUESTIONS[Stage.HOT]
+RATING_FIELDS = QUESTIONS_BY_STAGE[Stage.HOT]
 RESULTS_HEADINGS = [
     "Formation",
     "Avis",

@@ -11,13 +11,13 @@ from cms.backoffice.display import display_value, link
 from cms.backoffice.views.inspection import TableSection
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.backoffice.sessions import SESSION_PARTS
-from training.quality.rules import Proof
-from training.quality.session_folder import DOCUMENTS, build_session_zip, render_session_document
+from training.quality.rules import ProofKind
+from training.quality.session_folder import GENERATED_DOCUMENTS, build_session_zip, render_session_document
 from training.quality.session_proofs import SessionProofs, get_session_proofs
 from training.registration.backoffice.attendance_views import SessionDownloadView
 
 #: The registration app already lists the tasks for this evidence on the same page.
-LISTED_ALREADY = (Proof.NAMES, Proof.ATTENDANCE, Proof.INVOICES)
+LISTED_ALREADY = (ProofKind.NAMES, ProofKind.ATTENDANCE, ProofKind.INVOICES)
 COMPLETE, LACKING = "Complet", format_html("<strong>{}</strong>", "À compléter")
 
 
@@ -55,12 +55,12 @@ class ProofsPart(DetailPart):
             rows.append([capfirst(proof.label), self.state(proof), display_value([*files, links])])
         return [TableSection("Preuves pour l’audit", ["Pièce", "Statut", "Documents"], rows)]
 
-    def state(self, proof: Proof) -> str:
+    def state(self, proof: ProofKind) -> str:
         if proof not in self.proofs.gaps:
             return COMPLETE
         return LACKING if self.proofs.gaps[proof] else "En attente des noms des participants"
 
-    def get_proof_links(self) -> dict[Proof, str | list]:
+    def get_proof_links(self) -> dict[ProofKind, str | list]:
         """Return the links to the pages and PDFs that show each kind of evidence."""
         url_args = [self.record.pk]
         has_sales = (
@@ -70,26 +70,28 @@ class ProofsPart(DetailPart):
         sales = link("Conventions et factures", reverse("billingdocument:session", args=url_args))
         sales = sales if has_sales else "Aucune place payante."
         registrations_url = reverse("registration:session", args=url_args)
-        upload_url = reverse("registration:add_document", args=url_args, query={"nature": Proof.LEVELS.value})
+        upload_url = reverse(
+            "registration:add_document", args=url_args, query={"nature": ProofKind.LEVELS.value}
+        )
         return {
-            Proof.NAMES: link("Inscrits", registrations_url),
-            Proof.CONVOCATIONS: self.pdf("convocations"),
-            Proof.AGREEMENT: sales,
-            Proof.ATTENDANCE: [self.pdf("presences"), link("Certificats", registrations_url)],
-            Proof.INVOICES: sales,
-            Proof.LEVELS: [
+            ProofKind.NAMES: link("Inscrits", registrations_url),
+            ProofKind.CONVOCATIONS: self.pdf("convocations"),
+            ProofKind.AGREEMENT: sales,
+            ProofKind.ATTENDANCE: [self.pdf("presences"), link("Certificats", registrations_url)],
+            ProofKind.INVOICES: sales,
+            ProofKind.LEVELS: [
                 self.pdf("avis", "Auto-évaluations"),
                 link("Joindre d’autres évaluations", upload_url),
             ],
-            Proof.OPINIONS: self.pdf("avis"),
-            Proof.TRAINERS: [*self.proofs.trainers, self.pdf("intervenants")],
-            Proof.COMPLAINTS: self.pdf("reclamations"),
+            ProofKind.OPINIONS: self.pdf("avis"),
+            ProofKind.TRAINERS: [*self.proofs.trainers, self.pdf("intervenants")],
+            ProofKind.COMPLAINTS: self.pdf("reclamations"),
         }
 
     def pdf(self, name: str, label: str = "") -> str:
-        """Return the link to one of the generated DOCUMENTS."""
+        """Return the link to one of the generated GENERATED_DOCUMENTS."""
         url = reverse("training_session_folder", args=[self.record.pk], query={"piece": name})
-        return link(f"{label or DOCUMENTS[name][0]} (PDF)", url)
+        return link(f"{label or GENERATED_DOCUMENTS[name][0]} (PDF)", url)
 
 
 SESSION_PARTS.insert(0, ProofsPart)
@@ -102,7 +104,7 @@ class SessionFolderView(SessionDownloadView):
         starts_at = self.session.starts_at
         day = f"{timezone.localdate(starts_at):%Y-%m-%d}" if starts_at else "sans-date"
         piece = self.request.GET.get("piece")
-        if piece in DOCUMENTS:
+        if piece in GENERATED_DOCUMENTS:
             return (
                 f"{piece}-{day}-{self.session.pk}.pdf",
                 "application/pdf",

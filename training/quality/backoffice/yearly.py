@@ -41,10 +41,10 @@ if TYPE_CHECKING:
     from training.catalogue.models import CourseSession
 
 
-OBJECTIVE = "d. Autres formations professionnelles"
-SPECIALITY = "331. Santé"
+TRAINING_OBJECTIVE_LABEL = "d. Autres formations professionnelles"
+TRAINING_SPECIALITY_LABEL = "331. Santé"
 INTERNAL, EXTERNAL = "Personnes de votre organisme", "Personnes extérieures, en sous-traitance"
-UNKNOWN = "Statut à préciser"
+UNKNOWN_STATUS_LABEL = "Statut à préciser"
 
 
 def build_form_parts(
@@ -55,7 +55,7 @@ def build_form_parts(
     by_internal = get_totals_by(trainer_rows, lambda item: item.internal)
     remote = get_totals_by((row for row in trainees if row.remote), lambda row: None).get(None)
     statuses = [_line(item.label, by_status.get(item)) for item in TraineeCategory]
-    statuses += [_line(UNKNOWN, by_status[None])] if None in by_status else []
+    statuses += [_line(UNKNOWN_STATUS_LABEL, by_status[None])] if None in by_status else []
     # The form adds up the rounded figures, and requires the same total in parts F-1, F-3 and F-4.
     total = (sum(line[1] for line in statuses), sum(line[2] for line in statuses), None)
     sums = [
@@ -72,8 +72,8 @@ def build_form_parts(
         ("F-1. Type de stagiaires", [
             *statuses, ("Total", *total), _line("Dont en tout ou partie à distance", remote),
         ]),
-        ("F-3. Objectif général des prestations", [(OBJECTIVE, *total)]),
-        ("F-4. Spécialités de formation", [(SPECIALITY, *total)]),
+        ("F-3. Objectif général des prestations", [(TRAINING_OBJECTIVE_LABEL, *total)]),
+        ("F-4. Spécialités de formation", [(TRAINING_SPECIALITY_LABEL, *total)]),
     ]  # fmt: skip
 
 
@@ -154,7 +154,7 @@ def get_employer_link(row: TraineeRow) -> str:
     return link_to_record(Organisation(pk=row.employer), row.employer_name)
 
 
-class StatusForm(forms.Form):
+class TraineeStatusForm(forms.Form):
     """A form with one category field per trainee."""
 
     def __init__(self, *args, rows, **kwargs):
@@ -162,20 +162,20 @@ class StatusForm(forms.Form):
         for row in rows:
             self.fields[f"status_{row.registration}"] = forms.ChoiceField(
                 label=f"{row.name}, {row.course}",
-                choices=[("", UNKNOWN), *TraineeCategory.choices],
+                choices=[("", UNKNOWN_STATUS_LABEL), *TraineeCategory.choices],
                 initial=row.status or "",
                 help_text=display_value([f"Profession : {row.profession}", get_employer_link(row)]),
                 required=False,
             )
 
 
-class StatusesView(ActionView):
+class TraineeStatusesView(ActionView):
     """The form for a year's trainees whose category is unknown. `?tous=1` includes all trainees."""
 
     model = Registration
     permission_required = "change"
     label = "Préciser les statuts"
-    form_class = StatusForm
+    form_class = TraineeStatusForm
     index_url_name = "training_yearly"
     success_message = "les statuts sont enregistrés."
     consequences = [
@@ -217,4 +217,6 @@ reports.register(YearlyReport, "bilan-pedagogique", order=320)
 
 @hooks.register("register_admin_urls")
 def register_status_urls():
-    return [path("bilan-pedagogique/<int:year>/statuts/", StatusesView.as_view(), name="training_statuses")]
+    return [
+        path("bilan-pedagogique/<int:year>/statuts/", TraineeStatusesView.as_view(), name="training_statuses")
+    ]

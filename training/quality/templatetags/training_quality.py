@@ -9,7 +9,7 @@ from django.conf import settings
 
 from training.quality.models import WelcomeDocument
 from training.quality.results import get_course_results
-from training.registration.rules.feedback import STATEMENTS
+from training.registration.rules.feedback import STATEMENT_BY_FIELD
 
 if TYPE_CHECKING:
     from training.catalogue.models import Course
@@ -30,5 +30,5 @@ def course_results(course: Course) -> dict:
     results = get_course_results(course)
     if not results.is_published:
         return {"number": 0}
-    marks = [(STATEMENTS[name], mark) for name, mark in results.averages.items()]
+    marks = [(STATEMENT_BY_FIELD[name], mark) for name, mark in results.averages.items()]
     return {"number": results.number, "marks": marks, "progress": results.progress}

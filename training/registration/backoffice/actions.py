@@ -3,7 +3,7 @@
 from django import forms
 
 from cms.backoffice.transitions import TransitionView
-from training.registration.backoffice.seat_assignment import ReplaceView
+from training.registration.backoffice.seat_assignment import ReplaceParticipantView
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import RegistrationTransition, is_transition_allowed
 from training.registration.services import cancelling, certificates, changes, registering, waiting_list
@@ -40,7 +40,7 @@ class RegistrationTransitionView(TransitionView):
         return is_transition_allowed(registration.state, cls.transition)
 
 
-class ApproveView(RegistrationTransitionView):
+class ApproveRegistrationView(RegistrationTransitionView):
     slug, label, icon = "valider", "Valider", "check"
     transition = RegistrationTransition.APPROVE
     service = staticmethod(registering.approve)
@@ -89,7 +89,7 @@ class GiveSeatView(RegistrationTransitionView):
     consequences = ["La personne passe avant les autres de la liste d’attente."]
 
 
-class RefuseView(RegistrationTransitionView):
+class RefuseRegistrationView(RegistrationTransitionView):
     slug, label, icon = "refuser", "Refuser", "cross"
     transition = RegistrationTransition.REFUSE
     service = staticmethod(registering.refuse)
@@ -98,7 +98,7 @@ class RefuseView(RegistrationTransitionView):
     consequences = ["La demande ne sera pas retenue. La personne pourra écrire au contact de la formation."]
 
 
-class CancelView(RegistrationTransitionView):
+class CancelRegistrationView(RegistrationTransitionView):
     slug, label, icon = "annuler", "Annuler l’inscription", "bin"
     transition = RegistrationTransition.CANCEL
     is_destructive = True
@@ -139,4 +139,11 @@ class ReissueCertificateView(TransitionView):
         return certificate is not None and certificates.is_outdated(certificate)
 
 
-TRANSITIONS = (ApproveView, GiveSeatView, MarkNotifiedView, RefuseView, ReplaceView, CancelView)
+REGISTRATION_ACTION_VIEWS = (
+    ApproveRegistrationView,
+    GiveSeatView,
+    MarkNotifiedView,
+    RefuseRegistrationView,
+    ReplaceParticipantView,
+    CancelRegistrationView,
+)

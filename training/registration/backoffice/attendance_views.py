@@ -93,7 +93,7 @@ class AttendanceSheetPdfView(SessionDownloadView):
         return f"emargement-{self.session.pk}.pdf", "application/pdf", attendance_pdf(self.session)
 
 
-class CertificateView(PermissionCheckedMixin, View):
+class CertificateDownloadView(PermissionCheckedMixin, View):
     """The download of a registration's valid certificate."""
 
     model = Registration

@@ -19,7 +19,7 @@ from training.registration.rules.lifecycle import State
 from training.registration.services import certificates, walk_ins
 from training.registration.services.attendance_sheet_link import is_attendance_sheet_open
 from training.registration.services.changes import get_notification_time, get_unnotified_changes
-from training.registration.services.feedback import QUESTIONS, Stage, get_feedback_summary
+from training.registration.services.feedback import QUESTIONS_BY_STAGE, Stage, get_feedback_summary
 from training.registration.services.registering import OPEN_TO_STAFF_ONLY
 from training.registration.services.seats import is_online
 
@@ -150,7 +150,7 @@ class RegistrationsPart(DetailPart):
     @cached_property
     def summaries(self):
         """{questionnaire stage: feedback summary}, empty if the user cannot view registrations."""
-        stages = [stage for stage in Stage if QUESTIONS[stage]] if self.can_view else []
+        stages = [stage for stage in Stage if QUESTIONS_BY_STAGE[stage]] if self.can_view else []
         return {stage: get_feedback_summary(self.record, stage) for stage in stages}
 
     def get_feedback_sections(self):

@@ -15,7 +15,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from training.billing.backoffice.detail_sections import get_fee_section
 from training.catalogue.models import Course
 from training.registration.backoffice import attendance_views, session_documents
-from training.registration.backoffice.actions import TRANSITIONS, ReissueCertificateView
+from training.registration.backoffice.actions import REGISTRATION_ACTION_VIEWS, ReissueCertificateView
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
 from training.registration.backoffice.roll_call import RollCallView
 from training.registration.backoffice.seat_assignment import WalkInView
@@ -156,9 +156,9 @@ class RegistrationViewSet(RecordViewSet):
     search_fields = ("person__search_text", "session__course__search_text")
     select_related = ("session__course", "person", "organisation", "profession")
     ordering = ("-asked_at", "-pk")
-    transitions = TRANSITIONS
+    transitions = REGISTRATION_ACTION_VIEWS
     extra_views = (
-        ("certificat/<int:pk>/", attendance_views.CertificateView, "certificate"),
+        ("certificat/<int:pk>/", attendance_views.CertificateDownloadView, "certificate"),
         ("refaire-le-certificat/<int:pk>/", ReissueCertificateView, "certify_again"),
         ("session/<int:pk>/", SessionRegistrationsView, "session"),
         ("session/<int:pk>/inscrire/", StaffRegistrationView, "sign_up"),

@@ -12,13 +12,13 @@ from training.registration.backoffice.session_views import CourseSessionActionVi
 from training.registration.services import attendance, replacing, walk_ins
 
 
-class ReplaceForm(forms.Form):
+class ReplaceParticipantForm(forms.Form):
     person = PersonField("Personne remplaçante")
 
 
-class ReplaceView(TransitionView):
+class ReplaceParticipantView(TransitionView):
     slug, label, icon = "remplacer", "Remplacer par un collègue", "rotate"
-    form_class = ReplaceForm
+    form_class = ReplaceParticipantForm
     success_message = "la place est transférée."
     consequences = [
         "La place sera attribuée à cette personne, sans passer par la liste d’attente.",

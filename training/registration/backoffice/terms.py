@@ -6,7 +6,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from training.catalogue.backoffice.courses import CreateForCourseView, course_chooser
 from training.registration.models import SignUpTerms
 
-PANELS = [
+TERMS_FORM_PANELS = [
     FieldPanel("course", widget=course_chooser.widget_class),
     MultiFieldPanel(["is_moderated", "asks_diet", "reminders"], heading="Inscription"),
     MultiFieldPanel(
@@ -30,7 +30,7 @@ class TermsViewSet(RecordViewSet):
     menu_order = 260
     add_label = "Modifier les conditions d’une formation"
     add_view_class = CreateForCourseView
-    panels = PANELS
+    panels = TERMS_FORM_PANELS
     select_related = ("course",)
     search_fields = ("course__search_text",)
     ordering = ("course__search_text",)

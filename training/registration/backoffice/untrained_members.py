@@ -14,12 +14,12 @@ from cms.core.french import format_count, french_date
 from training.catalogue.models import Course
 from training.registration.models import Certificate, Registration
 
-YEARS = 2
-HEADINGS = ["Membre", "Commune", "Dernière personne formée"]
+LOOKBACK_YEARS = 2
+COLUMN_HEADINGS = ["Membre", "Commune", "Dernière personne formée"]
 
 
 def get_untrained_members() -> list[tuple[Organisation, date | None]]:
-    """Return the members with no certificate in the last YEARS years, each with its latest one's date.
+    """Return the members with no certificate in the last LOOKBACK_YEARS, each with its latest one's date.
 
     Certificates of people at a member's sites count for the member. The date is None if there has never been
     one.
@@ -34,7 +34,7 @@ def get_untrained_members() -> list[tuple[Organisation, date | None]]:
             last_certified_on[key] = max(
                 timezone.localdate(issued_at), last_certified_on.get(key) or timezone.localdate(issued_at)
             )
-    since = timezone.localdate() - relativedelta(years=YEARS)
+    since = timezone.localdate() - relativedelta(years=LOOKBACK_YEARS)
     members = [
         (member, last_certified_on.get(member.pk))
         for member in Organisation.objects.members().order_by("search_text")
@@ -52,7 +52,7 @@ class UntrainedReport(reports.ReportView):
     def get_export_table(self):
         return (
             self.page_title,
-            HEADINGS,
+            COLUMN_HEADINGS,
             [[str(member), member.city, day] for member, day in get_untrained_members()],
         )
 
@@ -66,12 +66,12 @@ class UntrainedReport(reports.ReportView):
             CollapsedTableSection("Formations à proposer", ["Au catalogue"], offer, "Aucune n’est en ligne."),
             TableSection(
                 format_count(len(rows), "membre"),
-                HEADINGS,
+                COLUMN_HEADINGS,
                 rows,
                 "Tous les membres ont au moins une personne formée.",
             ),
         ]
-        return super().get_context_data(**kwargs) | {"sections": sections, "years": YEARS}
+        return super().get_context_data(**kwargs) | {"sections": sections, "years": LOOKBACK_YEARS}
 
 
 reports.register(UntrainedReport, "membres-sans-formation", order=301)

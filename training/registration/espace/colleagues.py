@@ -17,7 +17,7 @@ from cms.core.errors import BusinessRuleError
 from training.billing.models import Fee
 from training.billing.payer_fields import PayerFields
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
-from training.registration.espace.registering import RegisterView
+from training.registration.espace.registering import RegisterForSessionView
 from training.registration.forms import ColleagueOrKnownForm
 from training.registration.services import colleagues, replacing
 
@@ -26,7 +26,7 @@ MAX_PEOPLE_LISTED = 40
 MAX_PEOPLE_PER_REQUEST = 30
 
 
-class ColleaguesForm(PayerFields, ColleagueOrKnownForm):
+class RegisterColleaguesForm(PayerFields, ColleagueOrKnownForm):
     known = "people"
 
     organisation = forms.ModelChoiceField(label="Établissement", queryset=None, empty_label=None)
@@ -52,10 +52,10 @@ class ColleaguesForm(PayerFields, ColleagueOrKnownForm):
         return people
 
 
-class ColleaguesView(RegisterView):
+class RegisterColleaguesView(RegisterForSessionView):
     title = "Inscrire des collègues"
     template_name = "registration/espace/colleagues.html"
-    form_class = ColleaguesForm
+    form_class = RegisterColleaguesForm
 
     @cached_property
     def organisations(self) -> QuerySet[Organisation]:
@@ -74,7 +74,7 @@ class ColleaguesView(RegisterView):
         return employees.distinct()
 
     def get_form_kwargs(self):
-        kwargs = super(RegisterView, self).get_form_kwargs()
+        kwargs = super(RegisterForSessionView, self).get_form_kwargs()
         self.asked = normalize_text(self.request.GET.get("q", ""))[:80]
         shown = search_words(self.people, ("search_text",), self.asked) if self.asked else self.people
         kwargs |= {

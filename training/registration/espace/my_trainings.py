@@ -17,7 +17,7 @@ from training.registration.rules.lifecycle import State
 MAX_PAST_REGISTRATIONS = 50
 
 
-class TrainingsView(PersonalAreaMixin, TemplateView):
+class MyTrainingsView(PersonalAreaMixin, TemplateView):
     title = "Mes formations"
     template_name = "registration/espace/mine.html"
 
@@ -60,7 +60,7 @@ class RegistrationView(PersonalAreaMixin, RegistrationActionsMixin, TemplateView
         return redirect("espace_registration", pk=self.registration.pk)
 
 
-class CertificateView(LoginRequiredMixin, View):
+class CertificateDownloadView(LoginRequiredMixin, View):
     def get(self, request, pk):
         registration = get_object_or_404(Registration.objects.visible_to(request.user), pk=pk)
         return certificate_pdf_response(get_object_or_404(registration.certificates, revoked_at=None))

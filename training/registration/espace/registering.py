@@ -30,7 +30,7 @@ SUCCESS_MESSAGES = {
 }
 
 
-class RegisterView(PersonalAreaMixin, FormView):
+class RegisterForSessionView(PersonalAreaMixin, FormView):
     title = "S’inscrire à une formation"
     template_name = "registration/espace/register.html"
     form_class = SignUpForm

@@ -18,7 +18,7 @@ from training.registration.models import Registration
 from training.registration.services import replacing
 
 
-class ReplaceForm(ColleagueOrKnownForm):
+class ReplaceParticipantForm(ColleagueOrKnownForm):
     person = forms.ModelChoiceField(
         label="Un de vos professionnels", queryset=None, required=False, empty_label="Choisir"
     )
@@ -28,10 +28,10 @@ class ReplaceForm(ColleagueOrKnownForm):
         self.fields["person"].queryset = people
 
 
-class ReplaceView(PersonalAreaMixin, FormView):
+class ReplaceParticipantView(PersonalAreaMixin, FormView):
     title = "Remplacer un inscrit"
     template_name = "registration/espace/replace.html"
-    form_class = ReplaceForm
+    form_class = ReplaceParticipantForm
 
     @cached_property
     def registration(self) -> Registration:

@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from association.organisations.models import Organisation
 from association.people.models import Person, Profession
-from cms.core.french import ZERO, french_date
+from cms.core.french import ZERO_EUROS, french_date
 from training.catalogue.models import CourseSession, SessionSlot
 from training.registration.querysets import RegistrationQuerySet
 from training.registration.rules.lifecycle import State
@@ -165,7 +165,7 @@ class Registration(models.Model):
     @property
     def agreed_price(self) -> Decimal:
         """The price agreed for this place, in euros. A place that was free at sign-up has no fee."""
-        return self.fee.price if hasattr(self, "fee") else ZERO
+        return self.fee.price if hasattr(self, "fee") else ZERO_EUROS
 
     def get_attended_slots(self) -> list[SessionSlot]:
         """Return the half-days whose latest attendance mark says that the person was present, in order."""

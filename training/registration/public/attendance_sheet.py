@@ -28,7 +28,7 @@ from training.registration.models import AttendanceMark
 from training.registration.rules.attendance import is_check_in_open
 from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink
-from training.registration.services.offline_attendance import Tap, record_offline_taps
+from training.registration.services.offline_attendance import AttendanceTap, record_offline_taps
 
 if TYPE_CHECKING:
     from training.catalogue.models import SessionSlot
@@ -46,11 +46,11 @@ def get_requested_slot(request: HttpRequest, slots: Iterable[SessionSlot]) -> Se
     return next((slot for slot in slots if str(slot.pk) == slot_id), None)
 
 
-#: The format in which static/js/attendance-sheet.js sends a tap: the fields of Tap, with `ago` in seconds.
+#: How static/js/attendance-sheet.js sends a tap: the fields of AttendanceTap, with `ago` in seconds.
 TAP_PATTERN = re.compile(r"(\d{1,17}) (\d{1,17}) (present|absent) (\d{1,17}) (\d{1,7})", re.ASCII)
 
 
-def parse_tap(line: str) -> Tap:
+def parse_tap(line: str) -> AttendanceTap:
     """Parse a tap sent by a phone, or raise BusinessRuleError if it is malformed."""
     match = TAP_PATTERN.fullmatch(line)
     if match is None:
@@ -58,7 +58,9 @@ def parse_tap(line: str) -> Tap:
             "Une présence envoyée par ce téléphone n’a pas pu être lue : vérifiez la liste."
         )
     slot, registration, word, seen, ago = match.groups()
-    return Tap(int(slot), int(registration), word == "present", int(seen), timedelta(seconds=int(ago)))
+    return AttendanceTap(
+        int(slot), int(registration), word == "present", int(seen), timedelta(seconds=int(ago))
+    )
 
 
 def get_seen_mark_id(data: Mapping[str, str]) -> int | None:
@@ -169,7 +171,7 @@ class AttendanceSheetView(PersonalLinkMixin, TemplateView):
         )
 
 
-class BadgeView(TemplateView):
+class ScannedBadgeView(TemplateView):
     """The page opened by scanning a badge: a check-in button for the trainer, an explanation for others."""
 
     template_name = "registration/badge.html"
@@ -227,6 +229,6 @@ service_worker = TemplateView.as_view(
 
 urlpatterns = [
     path("hors-ligne.js", service_worker, name="training_attendance_service_worker"),
-    path("code/<str:code>/", BadgeView.as_view(), name="training_badge"),
+    path("code/<str:code>/", ScannedBadgeView.as_view(), name="training_badge"),
     path("<str:token>/", AttendanceSheetView.as_view(), name="training_sheet"),
 ]

@@ -39,7 +39,7 @@ class VerifyCertificateView(TemplateView):
 
     def get_context_data(self, **kwargs):
         code = self.kwargs.get("code") or self.request.GET.get("code", "")
-        certificate = certificates.find(code)
+        certificate = certificates.find_certificate(code)
         return super().get_context_data(**kwargs) | {
             "asked": normalize_text(code)[:40],
             "certificate": certificate,

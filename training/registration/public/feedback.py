@@ -5,12 +5,12 @@ from django.urls import path
 
 from cms.core.cleaners import normalize_line
 from training.registration.public.questionnaires import QuestionnaireForm, QuestionnaireView
-from training.registration.rules.feedback import STATEMENTS
+from training.registration.rules.feedback import STATEMENT_BY_FIELD
 from training.registration.services import feedback
 from training.registration.services.feedback import FeedbackLink
 
 
-class OpinionForm(QuestionnaireForm):
+class CourseFeedbackForm(QuestionnaireForm):
     influence = forms.TypedChoiceField(
         label="Avez-vous ressenti l’influence d’une entreprise dans le contenu ?",
         choices=[("non", "Non"), ("oui", "Oui")],
@@ -29,7 +29,7 @@ class OpinionForm(QuestionnaireForm):
     def __init__(self, *args, stage, objectives, **kwargs):
         """Add a rating field for each statement of the stage and for each course objective."""
         self.objectives = {f"objective_{rank}": text for rank, text in enumerate(objectives)}
-        statements = {name: STATEMENTS[name] for name in feedback.QUESTIONS[stage]}
+        statements = {name: STATEMENT_BY_FIELD[name] for name in feedback.QUESTIONS_BY_STAGE[stage]}
         statements |= {name: f"Je sais : {text}" for name, text in self.objectives.items()}
         super().__init__(*args, statements=statements, **kwargs)
         if stage == feedback.Stage.BEFORE:
@@ -49,7 +49,7 @@ class OpinionForm(QuestionnaireForm):
 
 class OpinionPage(QuestionnaireView):
     link_class = FeedbackLink
-    form_class = OpinionForm
+    form_class = CourseFeedbackForm
 
     def get_form_kwargs(self):
         stage = self.invitation.stage

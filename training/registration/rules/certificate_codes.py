@@ -3,19 +3,19 @@
 import secrets
 
 #: The look-alike characters 0, O, 1, I and L are left out.
-ALPHABET = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
+CODE_ALPHABET = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
 LENGTH, GROUP = 12, 4
 
 
 def generate_code() -> str:
     """Return a random code, out of 31^12 (about 8 × 10^17) possible ones."""
-    return "".join(secrets.choice(ALPHABET) for _ in range(LENGTH))
+    return "".join(secrets.choice(CODE_ALPHABET) for _ in range(LENGTH))
 
 
 def normalize_code(text: str) -> str:
     """Return a typed code in upper case without separators, or an empty string if it is malformed."""
     code = "".join(character for character in text.upper() if character.isalnum())
-    return code if len(code) == LENGTH and set(code) <= set(ALPHABET) else ""
+    return code if len(code) == LENGTH and set(code) <= set(CODE_ALPHABET) else ""
 
 
 def format_certificate_code(code: str) -> str:

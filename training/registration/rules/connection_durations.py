@@ -5,11 +5,11 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-MINUTE = timedelta(minutes=1)
+ONE_MINUTE = timedelta(minutes=1)
 #: Zoom and Teams round durations, which therefore differ slightly from the time between joining and leaving.
-ROUNDING = 2 * MINUTE
-CLOCK_DURATION = re.compile(r"(\d{1,2}):(\d{2})(?::\d{2})?")
-DURATION_WITH_UNITS = re.compile(
+ROUNDING_TOLERANCE = 2 * ONE_MINUTE
+CLOCK_DURATION_PATTERN = re.compile(r"(\d{1,2}):(\d{2})(?::\d{2})?")
+DURATION_WITH_UNITS_PATTERN = re.compile(
     r"(?:(\d{1,2})\s*h(?:rs?|eures?|ours?)?)?[\s,]*"
     r"(?:(\d{1,4})\s*m(?:ins?|inutes?|n)?)?[\s,.]*"
     r"(?:(\d{1,6})\s*s(?:ecs?|econde?s?)?)?[.]?",
@@ -28,9 +28,9 @@ def parse_duration_minutes(text: str) -> int | None:
     text = " ".join(text.split())
     if text.isascii() and text.isdecimal() and len(text) <= 4:
         return int(text)
-    if clock := CLOCK_DURATION.fullmatch(text):
+    if clock := CLOCK_DURATION_PATTERN.fullmatch(text):
         return int(clock[1]) * 60 + int(clock[2])
-    match = len(text) <= MAX_DURATION_LENGTH and DURATION_WITH_UNITS.fullmatch(text)
+    match = len(text) <= MAX_DURATION_LENGTH and DURATION_WITH_UNITS_PATTERN.fullmatch(text)
     if not match or not any(match.groups()):
         return None
     hours, minutes, seconds = (int(part or 0) for part in match.groups())
@@ -62,10 +62,10 @@ def count_minutes(connections: Iterable[Connection], start: datetime, end: datet
         if last <= first:
             continue
         breaks = connection.end - connection.start - connection.duration
-        if breaks > ROUNDING:
+        if breaks > ROUNDING_TOLERANCE:
             minimum = max(minimum, last - first - breaks)
             uncertain += min(last - first, connection.duration)
         elif last > counted_until:
             certain += last - max(first, counted_until)
             counted_until = last
-    return max(certain, minimum) // MINUTE, min(certain + uncertain, end - start) // MINUTE
+    return max(certain, minimum) // ONE_MINUTE, min(certain + uncertain, end - start) // ONE_MINUTE

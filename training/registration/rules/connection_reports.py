@@ -17,28 +17,28 @@ from training.registration.rules.connection_durations import Connection, parse_d
 #: The columns that matter come first; those of a webinar's registration form may follow.
 MAX_COLUMNS = 50
 MAX_TIMESTAMP_LENGTH = 50
-SECTION_TITLE = re.compile(r"\d\. ")
+SECTION_TITLE_PATTERN = re.compile(r"\d\. ")
 #: Patterns matched against column headings, after case and accents are removed.
-NAME = re.compile(r"\b(nom|name)\b|^participants?$")
-OTHER_NAME = re.compile(r"\b(salle|room|pays|country|region)\b")
-FIRST_NAME = re.compile(r"^(prenom|first name)$")
-LAST_NAME = re.compile(r"^(nom|nom de famille|last name)$")
-ORIGINAL_NAME = re.compile(r"\b(nom|name)\b.*\borigin")
-EMAIL = re.compile(r"mail|courrie[lr]|messagerie")
-DURATION = re.compile(r"\b(minutes|duree|duration)\b")
-OTHER_DURATION = re.compile(r"\b(heures|hours|seconde?s|attente|waiting)\b")
-WAITING_ROOM = re.compile(r"^(in |en |dans la )?(waiting room|salle d ?attente)$")
-REGISTRATION = re.compile(r"regist|inscri")
-MEETING = re.compile(r"^(topic|sujet|(meeting|webinar) id)$")
+NAME_HEADING_PATTERN = re.compile(r"\b(nom|name)\b|^participants?$")
+OTHER_NAME_HEADING_PATTERN = re.compile(r"\b(salle|room|pays|country|region)\b")
+FIRST_NAME_HEADING_PATTERN = re.compile(r"^(prenom|first name)$")
+LAST_NAME_HEADING_PATTERN = re.compile(r"^(nom|nom de famille|last name)$")
+ORIGINAL_NAME_HEADING_PATTERN = re.compile(r"\b(nom|name)\b.*\borigin")
+EMAIL_HEADING_PATTERN = re.compile(r"mail|courrie[lr]|messagerie")
+DURATION_HEADING_PATTERN = re.compile(r"\b(minutes|duree|duration)\b")
+OTHER_DURATION_HEADING_PATTERN = re.compile(r"\b(heures|hours|seconde?s|attente|waiting)\b")
+WAITING_ROOM_HEADING_PATTERN = re.compile(r"^(in |en |dans la )?(waiting room|salle d ?attente)$")
+REGISTRATION_HEADING_PATTERN = re.compile(r"regist|inscri")
+MEETING_HEADING_PATTERN = re.compile(r"^(topic|sujet|(meeting|webinar) id)$")
 IN_WAITING_ROOM = {"yes": True, "oui": True, "no": False, "non": False, "": False}
 
-TIMESTAMP = re.compile(
+TIMESTAMP_PATTERN = re.compile(
     r"(?P<day>.*?)[ ,T]*(?<!\d)(?P<hour>\d{1,2})(?::| ?h ?)(?P<minute>\d\d)(?::(?P<second>\d\d)(?:\.\d+)?)?"
     r" ?(?:(?P<half>[ap])\.? ?m\.?)? ?(?P<offset>Z|[+-]\d\d:\d\d)?",
     re.IGNORECASE,
 )
 #: How the name of each month begins, in English or in French.
-MONTHS = (
+MONTH_PREFIXES = (
     "jan", "feb|fev", "mar", "apr|avr", "may|mai", "jun|juin",
     "jul|juil", "aug|aou", "sep", "oct", "nov", "dec",
 )  # fmt: skip
@@ -61,7 +61,7 @@ class ReportLine:
 
 
 @dataclass
-class Report:
+class ConnectionReport:
     """The lines about participants, and the timestamps found in the summary above them."""
 
     lines: list[ReportLine] = field(default_factory=list)
@@ -74,7 +74,7 @@ class Report:
 
 
 @dataclass(frozen=True)
-class Columns:
+class ColumnPositions:
     """The positions of the columns in a table of participants."""
 
     names: list[int]
@@ -85,19 +85,19 @@ class Columns:
     others: list[int]
 
 
-def parse_report(rows: list[tuple[int, list[str]]]) -> Report:
+def parse_report(rows: list[tuple[int, list[str]]]) -> ConnectionReport:
     """Find the participants in the rows of a report, given as (line number, cells).
 
     Raises:
         UnreadableReportError: No table gives names and durations, or a line of the table is unreadable.
     """
-    report, columns, in_new_section = Report(), None, False
+    report, columns, in_new_section = ConnectionReport(), None, False
     for number, row in rows:
         cells = row[:MAX_COLUMNS] + [""] * (MAX_COLUMNS - len(row))
         headings = [
             normalize_for_search(cell) if cell and not re.search(r"\d", cell) else "" for cell in cells
         ]
-        if SECTION_TITLE.match(cells[0]) and not any(cells[1:]):
+        if SECTION_TITLE_PATTERN.match(cells[0]) and not any(cells[1:]):
             columns, in_new_section = None, True
         elif new_columns := _find_columns(headings):
             if in_new_section:  # The next section of Teams lists the same people, connection by connection.
@@ -116,7 +116,7 @@ def parse_report(rows: list[tuple[int, list[str]]]) -> Report:
     return report
 
 
-def _find_columns(headings: list[str]) -> Columns | None:
+def _find_columns(headings: list[str]) -> ColumnPositions | None:
     """Return the columns if a row holds the headings of a table of participants."""
 
     def find(pattern: re.Pattern, unless: re.Pattern | None = None, start: int = 0) -> int | None:
@@ -126,15 +126,25 @@ def _find_columns(headings: list[str]) -> Columns | None:
         return None
 
     # Zoom's summary also has an e-mail and a duration, those of the host. It may be repeated on each line.
-    start = 0 if find(MEETING) is None else find(ORIGINAL_NAME)
-    if start is None or (duration := find(DURATION, OTHER_DURATION, start)) is None:
+    start = 0 if find(MEETING_HEADING_PATTERN) is None else find(ORIGINAL_NAME_HEADING_PATTERN)
+    if (
+        start is None
+        or (duration := find(DURATION_HEADING_PATTERN, OTHER_DURATION_HEADING_PATTERN, start)) is None
+    ):
         return None
-    first_name, last_name = find(FIRST_NAME, start=start), find(LAST_NAME, start=start)
+    first_name, last_name = (
+        find(FIRST_NAME_HEADING_PATTERN, start=start),
+        find(LAST_NAME_HEADING_PATTERN, start=start),
+    )
     if first_name is not None and last_name is not None:
         names = [first_name, last_name]
     else:
-        names = [position for position in [find(NAME, OTHER_NAME, start)] if position is not None]
-    email = find(EMAIL, start=start)
+        names = [
+            position
+            for position in [find(NAME_HEADING_PATTERN, OTHER_NAME_HEADING_PATTERN, start)]
+            if position is not None
+        ]
+    email = find(EMAIL_HEADING_PATTERN, start=start)
     if duration in names or (not names and email is None):
         return None
     known = (*names, email, duration)
@@ -143,12 +153,12 @@ def _find_columns(headings: list[str]) -> Columns | None:
         for position, heading in enumerate(headings[start:], start)
         if heading
         and position not in known
-        and not (REGISTRATION.search(heading) or DURATION.search(heading))
+        and not (REGISTRATION_HEADING_PATTERN.search(heading) or DURATION_HEADING_PATTERN.search(heading))
     ]
-    return Columns(names, email, duration, find(WAITING_ROOM, start=start), others)
+    return ColumnPositions(names, email, duration, find(WAITING_ROOM_HEADING_PATTERN, start=start), others)
 
 
-def _parse_line(number: int, cells: list[str], columns: Columns) -> ReportLine | None:
+def _parse_line(number: int, cells: list[str], columns: ColumnPositions) -> ReportLine | None:
     """Return None for a subtitle, or for somebody who registered for a webinar and never joined it."""
     duration = cells[columns.duration]
     timestamps = [cells[position] for position in columns.others if _is_timestamp(cells[position])][:2]
@@ -168,7 +178,9 @@ def _parse_line(number: int, cells: list[str], columns: Columns) -> ReportLine |
 
 
 def _match_timestamp(text: str) -> re.Match | None:
-    match = TIMESTAMP.fullmatch(" ".join(text.split())) if 0 < len(text) <= MAX_TIMESTAMP_LENGTH else None
+    match = (
+        TIMESTAMP_PATTERN.fullmatch(" ".join(text.split())) if 0 < len(text) <= MAX_TIMESTAMP_LENGTH else None
+    )
     return match if match and (not match["day"] or len(re.findall(r"\d+", match["day"])) > 1) else None
 
 
@@ -235,7 +247,7 @@ def _parse_day(text: str, month_first: bool) -> date:
     numbers = [int(number) for number in re.findall(r"\d{1,4}", text)]
     words = normalize_for_search(text).split()
     # The last name wins, because « mardi » begins like « mars ».
-    months = [rank for word in words for rank, name in enumerate(MONTHS, 1) if re.match(name, word)]
+    months = [rank for word in words for rank, name in enumerate(MONTH_PREFIXES, 1) if re.match(name, word)]
     if months:
         (day, year), month = numbers, months[-1]
     elif numbers[0] > 31:
@@ -251,7 +263,7 @@ def _parse_day(text: str, month_first: bool) -> date:
 
 
 def get_connections(
-    report: Report, moments: dict[str, datetime], default_start: datetime
+    report: ConnectionReport, moments: dict[str, datetime], default_start: datetime
 ) -> dict[ReportLine, Connection]:
     """Place each line of a report in time, leaving out the time spent in the waiting room.
 

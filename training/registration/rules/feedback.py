@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 #: The wording of each statement, by field of FeedbackAnswer.
-STATEMENTS = {
+STATEMENT_BY_FIELD = {
     "useful": "Cette formation est utile à ma pratique",
     "reached": "Les objectifs annoncés sont atteints",
     "organised": "L’accueil et l’organisation étaient bons",
@@ -53,7 +53,8 @@ class FeedbackSummary:
     def rows(self) -> list[tuple[str, str]]:
         """The label and the value of each figure, or nothing if there are too few answers."""
         marks = [
-            (STATEMENTS[name], f"{mark} sur 5".replace(".", ",")) for name, mark in self.averages.items()
+            (STATEMENT_BY_FIELD[name], f"{mark} sur 5".replace(".", ","))
+            for name, mark in self.averages.items()
         ]
         influence = ("Ont ressenti l’influence d’une entreprise", f"{self.influenced} sur {self.number}")
         return [*marks, influence] if self.is_shown else []

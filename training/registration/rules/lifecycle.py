@@ -45,7 +45,7 @@ class RegistrationTransition(TextChoices):
 
 
 #: {transition: (source states, possible target states)}. Where there are two targets, the service chooses.
-TRANSITIONS = {
+REGISTRATION_TRANSITIONS = {
     RegistrationTransition.APPROVE: (frozenset({State.PENDING}), frozenset({State.CONFIRMED, State.WAITING})),
     RegistrationTransition.REFUSE: (frozenset({State.PENDING, State.WAITING}), frozenset({State.REFUSED})),
     RegistrationTransition.OFFER: (frozenset({State.WAITING}), frozenset({State.OFFERED})),
@@ -61,10 +61,10 @@ TRANSITIONS = {
 
 
 def is_transition_allowed(state: str, transition: RegistrationTransition) -> bool:
-    return state in TRANSITIONS[transition][0]
+    return state in REGISTRATION_TRANSITIONS[transition][0]
 
 
 def can_lead_to(state: str, transition: RegistrationTransition, target: str) -> bool:
     """Return whether a transition can take a registration from `state` to `target`."""
-    sources, targets = TRANSITIONS[transition]
+    sources, targets = REGISTRATION_TRANSITIONS[transition]
     return state in sources and target in targets

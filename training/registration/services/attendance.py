@@ -303,14 +303,14 @@ def close(*, session: CourseSession, user: User | None = None) -> int:
 
 
 def conclude_and_request_feedback(registration: Registration, user: User | None) -> bool:
-    """Call conclude(), send the questionnaire if the person attended, and return whether they did."""
-    attended = conclude(registration, user)
+    """Conclude a registration, send the questionnaire if the person attended, and return whether they did."""
+    attended = conclude_registration(registration, user)
     if attended:
         feedback.send_questionnaire(registration=registration, stage="hot")
     return attended
 
 
-def conclude(registration: Registration, user: User | None = None) -> bool:
+def conclude_registration(registration: Registration, user: User | None = None) -> bool:
     """Set a registration's state and certificate from its marks, and return whether the person attended.
 
     The session must be locked.

@@ -179,7 +179,7 @@ def withdraw_registrations(registrations: QuerySet[Registration], user: User | N
     for registration in registrations.filter(state__in=State.upcoming()).order_by("session"):
         if registration.marks.exists():
             registration.session = seats.lock_session(registration.session_id)
-            attendance.conclude(registration)
+            attendance.conclude_registration(registration)
         else:
             cancel(registration=registration, reason=CancellationReason.PERSONAL, by_staff=True, user=user)
 

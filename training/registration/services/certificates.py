@@ -13,7 +13,7 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from training.catalogue.models import Course, CourseSession, SessionSlot
 from training.catalogue.timetable import count_hours, get_attended_timetable
-from training.charter.rules.checksum import checksum
+from training.charter.rules.checksum import compute_checksum
 from training.registration.models import Certificate, Registration
 from training.registration.rules import certificate_codes
 from training.registration.services.notifications import send_registration_email
@@ -97,7 +97,7 @@ def _issue(registration: Registration, slots: list[SessionSlot], user: User | No
         registration=registration,
         code=certificate_codes.generate_code(),
         content=content,
-        checksum=checksum(content),
+        checksum=compute_checksum(content),
     )
     audit.record(registration, "registration.certify", user=user)
     return certificate
@@ -150,7 +150,7 @@ def build_certificate_content(registration: Registration, slots: list[SessionSlo
     }
 
 
-def find(text: str) -> Certificate | None:
+def find_certificate(text: str) -> Certificate | None:
     """Return the certificate for a typed code.
 
     The result is None if the code is unknown, the holder was erased, or the content fails its checksum.
@@ -159,4 +159,6 @@ def find(text: str) -> Certificate | None:
     certificate = (
         Certificate.objects.filter(code=code, registration__person__isnull=False).first() if code else None
     )
-    return certificate if certificate and checksum(certificate.content) == certificate.checksum else None
+    return (
+        certificate if certificate and compute_checksum(certificate.content) == certificate.checksum else None
+    )

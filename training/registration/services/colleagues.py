@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from training.catalogue.models import CourseSession
 
 
-SOURCE = PersonEmail.FROM_TRAINING
+EMAIL_SOURCE = PersonEmail.FROM_TRAINING
 #: Daily limits per account on registrations and on newly created people, because each one triggers an e-mail.
 MAX_REGISTRATIONS_PER_DAY, MAX_NEW_PEOPLE_PER_DAY = 200, 20
 STATE_COUNT_LABELS = {
@@ -113,7 +113,7 @@ def check_daily_limits(user: User | None, number: int, newcomers: bool, giving: 
     )
     recent = Registration.objects.filter(by_requester, asked_at__gte=since)
     new_people = (
-        recent.filter(person__source=SOURCE, person__created_at__gte=since).values("person").distinct()
+        recent.filter(person__source=EMAIL_SOURCE, person__created_at__gte=since).values("person").distinct()
     )
     if recent.count() + number > MAX_REGISTRATIONS_PER_DAY or (
         newcomers and new_people.count() >= MAX_NEW_PEOPLE_PER_DAY
@@ -152,7 +152,7 @@ def get_or_create_colleague(
         profession=profession,
         email=email,
         organisation=organisation if vouched else None,
-        source=SOURCE,
+        source=EMAIL_SOURCE,
         to_confirm=Person.ToConfirm.IDENTITY,
         user=user,
     )

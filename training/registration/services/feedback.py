@@ -26,12 +26,12 @@ Stage = FeedbackInvitation.Stage
 FOLLOW_UP_DELAY, RESPONSE_PERIOD = timedelta(days=90), timedelta(days=60)
 #: How long before a session the self-assessment questionnaire is sent.
 PRE_SESSION_LEAD_TIME = timedelta(days=5)
-QUESTIONS: dict[str, tuple[str, ...]] = {
+QUESTIONS_BY_STAGE: dict[str, tuple[str, ...]] = {
     Stage.BEFORE: (),
     Stage.HOT: ("useful", "reached", "organised"),
     Stage.COLD: ("useful", "applied"),
 }
-TEMPLATES: dict[str, str] = {Stage.BEFORE: "before", Stage.HOT: "thanks", Stage.COLD: "afterwards"}
+TEMPLATE_BY_STAGE: dict[str, str] = {Stage.BEFORE: "before", Stage.HOT: "thanks", Stage.COLD: "afterwards"}
 
 
 class FeedbackLink(PersonalLink):
@@ -55,7 +55,7 @@ def send_questionnaire(*, registration: Registration, stage: str) -> FeedbackInv
     invitation, created = FeedbackInvitation.objects.get_or_create(registration=registration, stage=stage)
     if created:
         notifications.send_registration_email(
-            registration, TEMPLATES[stage], stage, token=FeedbackLink(invitation).token
+            registration, TEMPLATE_BY_STAGE[stage], stage, token=FeedbackLink(invitation).token
         )
     return invitation
 
@@ -120,5 +120,7 @@ def send_follow_up_questionnaires() -> int:
 
 def get_feedback_summary(session: CourseSession, stage: str) -> FeedbackSummary:
     """Return the aggregate answers of a session for one questionnaire stage."""
-    answers = list(session.feedback_answers.filter(stage=stage).values(*QUESTIONS[stage], "influence"))
-    return summarize_feedback(answers, QUESTIONS[stage])
+    answers = list(
+        session.feedback_answers.filter(stage=stage).values(*QUESTIONS_BY_STAGE[stage], "influence")
+    )
+    return summarize_feedback(answers, QUESTIONS_BY_STAGE[stage])

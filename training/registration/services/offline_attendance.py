@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 MAX_TAPS_PER_PERSON_AND_SLOT = 4
 
 
-class Tap(NamedTuple):
+class AttendanceTap(NamedTuple):
     """One tap on « Présent » or « Absent ».
 
     Attributes:
@@ -38,7 +38,7 @@ class Tap(NamedTuple):
     ago: timedelta
 
 
-def record_offline_taps(*, session: CourseSession, taps: Sequence[Tap]) -> list[str]:
+def record_offline_taps(*, session: CourseSession, taps: Sequence[AttendanceTap]) -> list[str]:
     """Record the taps stored on a trainer's phone, in order, and return the distinct error messages.
 
     Receiving the same taps again changes nothing.
@@ -48,7 +48,7 @@ def record_offline_taps(*, session: CourseSession, taps: Sequence[Tap]) -> list[
     now = timezone.now()
     own_mark_ids: dict[tuple[int, int], int] = {}
 
-    def record_tap(tap: Tap) -> None:
+    def record_tap(tap: AttendanceTap) -> None:
         key = tap.registration, tap.slot
         if tap.slot not in slots or tap.registration not in registrations:
             raise BusinessRuleError(
@@ -69,7 +69,7 @@ def record_offline_taps(*, session: CourseSession, taps: Sequence[Tap]) -> list[
     return list(dict.fromkeys(reason for _, reason in failures))
 
 
-def _keep_latest_taps(taps: Sequence[Tap]) -> Iterator[Tap]:
+def _keep_latest_taps(taps: Sequence[AttendanceTap]) -> Iterator[AttendanceTap]:
     remaining = Counter((tap.registration, tap.slot) for tap in taps)
     for tap in taps:
         remaining[tap.registration, tap.slot] -= 1

@@ -22,7 +22,7 @@ from training.registration.services.walk_ins import add_past_participant
 ANONYMOUS_SEATS_KEY = "unnamed"
 
 
-def write(
+def register_rows(
     rows: Sequence[ImportRow], audit_builder: ImportAuditBuilder
 ) -> tuple[list[ImportEffect], list[AuditEntry]]:
     """Register the people in row order and return (unsaved ImportEffects, unsaved AuditEntries).
@@ -60,7 +60,7 @@ def write(
     return effects, entries
 
 
-def blockers(effects: Sequence[ImportEffect]) -> list[str]:
+def get_undo_blockers(effects: Sequence[ImportEffect]) -> list[str]:
     """Return a French message for each effect that cannot be undone because attendance has been recorded."""
     registrations = Registration.objects.filter(pk__in=[effect.object_id for effect in effects])
     with_marks = registrations.exclude(marks=None).distinct().in_bulk()
@@ -72,7 +72,9 @@ def blockers(effects: Sequence[ImportEffect]) -> list[str]:
     ]
 
 
-def restore(effects: Sequence[ImportEffect], audit_builder: ImportAuditBuilder) -> list[AuditEntry]:
+def cancel_imported_registrations(
+    effects: Sequence[ImportEffect], audit_builder: ImportAuditBuilder
+) -> list[AuditEntry]:
     """Cancel the imported registrations and return unsaved AuditEntries.
 
     People were notified of their seat, so they are notified of the cancellation. For a past session, no

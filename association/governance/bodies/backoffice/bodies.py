@@ -14,7 +14,7 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, Obj
 from wagtail.admin.ui.tables import BooleanColumn, Column
 from wagtail.admin.widgets.button import HeaderButton
 
-from association.governance.bodies.backoffice.composition_page import CompositionView
+from association.governance.bodies.backoffice.composition_page import BodyCompositionView
 from association.governance.bodies.backoffice.seat_actions import CreateSeatsForm, get_suggested_seat_counts
 from association.governance.bodies.backoffice.seat_chart import SeatChart
 from association.governance.bodies.composition import get_body_seat_states, get_members_by_college
@@ -136,12 +136,12 @@ class CreateSeatsView(TransitionView):
         return self.object
 
 
-TRANSITIONS = (CreateSeatsView,)
+BODY_ACTION_VIEWS = (CreateSeatsView,)
 
 
 #: The number of meetings on the detail page of a body: about two years for a board.
 MAX_MEETINGS_SHOWN = 10
-PANELS = [
+BODY_FORM_PANELS = [
     MultiFieldPanel(
         [
             FieldRowPanel([NamePanel("name"), FieldPanel("short_name")]),
@@ -293,8 +293,8 @@ class BodyViewSet(RecordViewSet):
     inspect_view_class = BodyInspectView
     search_fields = ("name", "short_name")
     ordering = ("order", "name")
-    transitions = TRANSITIONS
-    edit_handler = ObjectList(PANELS, base_form_class=BodyForm)
+    transitions = BODY_ACTION_VIEWS
+    edit_handler = ObjectList(BODY_FORM_PANELS, base_form_class=BodyForm)
     list_display = [
         "name",
         Column("get_kind_display", label="Nature", sort_key="kind", classname="bo-wide"),
@@ -322,7 +322,7 @@ class BodyViewSet(RecordViewSet):
         return [
             *super().get_urlpatterns(),
             path("proposer/", self.construct_view(CreateDefaultBodiesView), name="proposer"),
-            path("composition/<int:pk>/", self.construct_view(CompositionView), name="composition"),
+            path("composition/<int:pk>/", self.construct_view(BodyCompositionView), name="composition"),
         ]
 
 

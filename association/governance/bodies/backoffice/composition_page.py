@@ -19,7 +19,7 @@ from cms.core.dated import today
 from cms.core.french import french_date
 from cms.documents import exports
 
-FORMATS = {"pdf": "PDF", "xlsx": "Excel", "csv": "CSV"}
+EXPORT_FORMAT_LABELS = {"pdf": "PDF", "xlsx": "Excel", "csv": "CSV"}
 INVALID_DATE_MESSAGE = "Cette date n’est pas valide."
 
 
@@ -33,7 +33,7 @@ class CompositionDateForm(forms.Form):
         return self.cleaned_data.get("le") or today()
 
 
-class CompositionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+class BodyCompositionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
     model = Body
     any_permission_required = ["view", "change"]
     page_title = "Composition"
@@ -61,7 +61,7 @@ class CompositionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Templat
 
     def get(self, request, *args, **kwargs):
         export_format = request.GET.get("export", "")
-        if export_format not in FORMATS:
+        if export_format not in EXPORT_FORMAT_LABELS:
             return super().get(request, *args, **kwargs)
         if not self.form.is_valid():
             return HttpResponseBadRequest(INVALID_DATE_MESSAGE, content_type="text/plain; charset=utf-8")
@@ -80,7 +80,12 @@ class CompositionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Templat
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
-        context |= {"form": self.form, "formats": FORMATS, "valid": self.form.is_valid(), "body": self.body}
+        context |= {
+            "form": self.form,
+            "formats": EXPORT_FORMAT_LABELS,
+            "valid": self.form.is_valid(),
+            "body": self.body,
+        }
         if not context["valid"]:
             return context
         on = self.form.on

@@ -14,7 +14,7 @@ from association.people.backoffice import term_actions
 from cms.core.dated import today
 
 
-class ReplaceView(term_actions.UnfinishedTermActionView):
+class ReplaceMandateView(term_actions.UnfinishedTermActionView):
     """The action that replaces a holder or deputy, possibly from a day after this mandate ends."""
 
     slug, label, icon = "remplacer", "Remplacer", "resubmit"
@@ -61,9 +61,9 @@ class ReplaceView(term_actions.UnfinishedTermActionView):
         )
 
 
-class EndView(term_actions.EndView):
+class EndMandateView(term_actions.BaseEndTermView):
     terms = mandates
-    form_class = forms.EndForm
+    form_class = forms.EndMandateForm
 
     def get_consequences(self):
         sentences = [
@@ -75,9 +75,9 @@ class EndView(term_actions.EndView):
         return [*sentences, HOLDERS_NOTIFIED_NOTE]
 
 
-class CorrectView(term_actions.CorrectView):
+class CorrectMandateView(term_actions.BaseCorrectTermView):
     terms = mandates
-    form_class = forms.CorrectForm
+    form_class = forms.CorrectMandateForm
     instead = "terminez le mandat ou remplacez la personne."
 
     def get_form_kwargs(self):
@@ -87,4 +87,4 @@ class CorrectView(term_actions.CorrectView):
         return [*super().get_consequences(), HOLDERS_NOTIFIED_NOTE]
 
 
-TRANSITIONS = (ReplaceView, EndView, CorrectView)
+MANDATE_ACTION_VIEWS = (ReplaceMandateView, EndMandateView, CorrectMandateView)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from wagtail.admin.ui.tables import Column
 
 from association.governance.bodies import seat_status
-from association.governance.bodies.backoffice.mandate_actions import TRANSITIONS
+from association.governance.bodies.backoffice.mandate_actions import MANDATE_ACTION_VIEWS
 from association.governance.bodies.backoffice.seats import MandateFilterSet
 from association.governance.models import Mandate
 from association.organisations.backoffice import sections as organisation_sections
@@ -74,7 +74,7 @@ class MandateViewSet(RecordViewSet):
     filterset_class = MandateFilterSet
     search_fields = ("person__search_text", "organisation__search_text", "seat__label")
     ordering = ("seat__body__order", "person__search_text", "-start_on", "pk")
-    transitions = TRANSITIONS
+    transitions = MANDATE_ACTION_VIEWS
     form_fields = []
     list_display = [
         "person",
@@ -112,7 +112,7 @@ class MandateViewSet(RecordViewSet):
         return rows.prefetch_related("person__emails").with_organisation_link(on).with_membership(on)
 
 
-@person_sections.register
+@person_sections.register_section
 def build_person_section(person: Person, user: User) -> TableSection | None:
     """Build the section that lists all of a person's mandates, current ones first."""
     if not user.has_perm(VIEW_PERMISSION):
@@ -131,7 +131,7 @@ def build_person_section(person: Person, user: User) -> TableSection | None:
     return TableSection("Mandats dans les instances", headings, cells, "Dans aucune instance.")
 
 
-@organisation_sections.register
+@organisation_sections.register_section
 def build_organisation_section(organisation: Organisation, user: User) -> TableSection | None:
     """Build the section that lists the mandates held today on behalf of an organisation."""
     if not user.has_perm(VIEW_PERMISSION):

@@ -81,7 +81,7 @@ class EditDraftView(DraftActionView):
 
     slug, label, icon = "modifier", "Modifier les règles", "edit"
     is_primary = True
-    form_class = forms.DraftForm
+    form_class = forms.DraftRuleSetForm
     template_name = "backoffice/governance/edit_rules.html"
     success_message = "les règles sont enregistrées. Elles ne s’appliquent qu’une fois adoptées."
     consequences = [
@@ -129,10 +129,10 @@ class EditDraftView(DraftActionView):
         return context | {"readable": readable, "groups": groups}
 
 
-class AdoptView(DraftActionView):
+class AdoptRuleSetView(DraftActionView):
     slug, label, icon = "adopter", "Adopter", "check"
     permission_required = "adopt"
-    form_class = forms.AdoptForm
+    form_class = forms.AdoptRuleSetForm
     template_name = "backoffice/governance/adopt.html"
     success_message = "la version est adoptée. Elle n’est plus modifiable."
     consequences = [
@@ -156,7 +156,7 @@ class AdoptView(DraftActionView):
         )
 
 
-class DiscardView(DraftActionView):
+class DiscardDraftRuleSetView(DraftActionView):
     slug, label, icon = "abandonner", "Abandonner cette version", "bin"
     is_destructive = True
     service, service_argument = staticmethod(services.discard_rules), "rule_set"
@@ -174,4 +174,4 @@ class DiscardView(DraftActionView):
         return reverse("ruleset:inspect", args=[self.object.pk])
 
 
-TRANSITIONS = (EditDraftView, AdoptView, CreateNextDraftView, DiscardView)
+RULE_SET_ACTION_VIEWS = (EditDraftView, AdoptRuleSetView, CreateNextDraftView, DiscardDraftRuleSetView)

@@ -127,7 +127,7 @@ def limit_numbers_and_help_texts(form: forms.BaseForm) -> None:
             form_field.help_text = ""
 
 
-class DecisionForm(forms.ModelForm):
+class DecisionRuleForm(forms.ModelForm):
     """The form for the quorum and majority of one kind of decision.
 
     The `ruled` checkbox says whether this kind has its own rules. Ordinary decisions always do.
@@ -159,7 +159,7 @@ class DecisionForm(forms.ModelForm):
         return {name: value for name, value in self.cleaned_data.items() if name != "ruled"}
 
 
-class DraftForm(forms.ModelForm):
+class DraftRuleSetForm(forms.ModelForm):
     """The form for a whole draft. `read_as` holds its hash when opened, to detect concurrent edits."""
 
     read_as = forms.CharField(widget=forms.HiddenInput, required=False)
@@ -190,12 +190,12 @@ class DraftForm(forms.ModelForm):
             )
         rules = {rule.regime: rule for rule in instance.decision_rules.all()}
         self.decisions = [
-            DecisionForm(*args, regime=regime, instance=rules.get(regime), **_get_bound_data(kwargs))
+            DecisionRuleForm(*args, regime=regime, instance=rules.get(regime), **_get_bound_data(kwargs))
             for regime in Regime.values
         ]
 
     @property
-    def enabled_decision_forms(self) -> list[DecisionForm]:
+    def enabled_decision_forms(self) -> list[DecisionRuleForm]:
         return [form for form in self.decisions if form.has_own_rules]
 
     def is_valid(self):
@@ -289,7 +289,7 @@ class CreateDraftForm(forms.Form):
         self.fields["body"].queryset = Body.objects.in_use().without_draft_rules()
 
 
-class AdoptForm(forms.Form):
+class AdoptRuleSetForm(forms.Form):
     """The form that adopts a draft. `read_as` is the hash of the text shown, so no other is adopted."""
 
     read_as = forms.CharField(widget=forms.HiddenInput)

@@ -6,7 +6,7 @@ from django.utils.functional import cached_property
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column, StatusTagColumn
 
-from association.governance.bodies.backoffice.rule_actions import TRANSITIONS, CreateDraftView
+from association.governance.bodies.backoffice.rule_actions import RULE_SET_ACTION_VIEWS, CreateDraftView
 from association.governance.bodies.backoffice.rule_sections import (
     ArticlesSection,
     RuleChangesSection,
@@ -146,7 +146,7 @@ class RuleSetViewSet(RecordViewSet):
     filterset_class = RuleSetFilterSet
     search_fields = ("body__name", "body__short_name", "adopted_by")
     ordering = ("body__order", "body__name", "-version")
-    transitions = TRANSITIONS
+    transitions = RULE_SET_ACTION_VIEWS
     form_fields = []
     list_display = [
         "__str__",

@@ -128,7 +128,7 @@ class AppointmentForm(MandateForm):
         return None
 
 
-class EndForm(forms.Form):
+class EndMandateForm(forms.Form):
     on = DatePickerField("Date de fin", initial=today, help_text=LAST_DAY_HELP)
     reason = forms.ChoiceField(
         label="Motif",
@@ -137,7 +137,7 @@ class EndForm(forms.Form):
     )
 
 
-class CorrectForm(MandateForm):
+class CorrectMandateForm(MandateForm):
     field_order = ("kind", "organisation", "start_on", "end_on", "end_reason")
 
     kind = forms.ChoiceField(label="Qualité", choices=Mandate.Kind)
@@ -202,7 +202,7 @@ def get_office_warnings(seat: Seat, kind: str) -> list[str]:
     ]
 
 
-class AppointView(TransitionView):
+class BaseAppointToSeatView(TransitionView):
     """The base action that appoints a holder or a deputy to a seat that is free, or soon will be."""
 
     kind = None
@@ -263,20 +263,20 @@ class AppointView(TransitionView):
         return get_seat_chart_url(self.object)
 
 
-class HolderView(AppointView):
+class AppointHolderView(BaseAppointToSeatView):
     slug, label, icon = "titulaire", "Nommer un titulaire", "user"
     kind = Kind.HOLDER
     is_primary = True
     success_message = "le titulaire est enregistré."
 
 
-class DeputyView(AppointView):
+class AppointDeputyView(BaseAppointToSeatView):
     slug, label, icon = "suppleant", "Nommer un suppléant", "plus"
     kind = Kind.DEPUTY
     success_message = "le suppléant est enregistré."
 
 
-class CloseView(TransitionView):
+class CloseSeatView(TransitionView):
     slug, label, icon = "supprimer", "Supprimer le siège", "circle-xmark"
     is_destructive = True
     form_class = CloseSeatForm
@@ -296,4 +296,4 @@ class CloseView(TransitionView):
             return mandates.close_seat(seat=self.object, user=self.request.user, **data)
 
 
-TRANSITIONS = (HolderView, DeputyView, CloseView)
+SEAT_ACTION_VIEWS = (AppointHolderView, AppointDeputyView, CloseSeatView)

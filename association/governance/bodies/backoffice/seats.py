@@ -17,7 +17,7 @@ from wagtail.admin.ui.tables import Column, StatusTagColumn
 
 from association.governance.bodies import seat_status
 from association.governance.bodies.backoffice.bodies import get_default_seat_start
-from association.governance.bodies.backoffice.seat_actions import TRANSITIONS
+from association.governance.bodies.backoffice.seat_actions import SEAT_ACTION_VIEWS
 from association.governance.bodies.rules.seats import SeatStatus
 from association.governance.bodies.services.mandates import can_hold_seat
 from association.governance.bodies.services.seat_notifications import (
@@ -121,7 +121,7 @@ def _describe_status(state: seat_status.SeatState) -> str:
 
 #: These fields become read-only once the seat has had a mandate.
 LOCKED_FIELDS = ("body", "college")
-PANELS = [
+SEAT_FORM_PANELS = [
     MultiFieldPanel(
         [
             FieldRowPanel([FieldPanel("body"), FieldPanel("college")]),
@@ -331,8 +331,8 @@ class SeatViewSet(RecordViewSet):
     filterset_class = SeatFilterSet
     search_fields = ("label", "mandates__person__search_text", "mandates__organisation__search_text")
     ordering = ("body__order", "college__order", "order", "pk")
-    transitions = TRANSITIONS
-    edit_handler = ObjectList(PANELS, base_form_class=SeatForm)
+    transitions = SEAT_ACTION_VIEWS
+    edit_handler = ObjectList(SEAT_FORM_PANELS, base_form_class=SeatForm)
     list_display = [
         "label",
         Column("body", label="Instance", accessor="body.short_name", sort_key="body__order"),

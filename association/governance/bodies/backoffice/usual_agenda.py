@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.views.generic.base import BaseObjectMixin
 
-from association.governance.bodies.services.usual_agenda import FIELDS, save_usual_agenda
+from association.governance.bodies.services.usual_agenda import AGENDA_ITEM_FIELDS, save_usual_agenda
 from association.governance.meetings.backoffice.agenda import format_agenda_duration
 from association.governance.models import Body, ItemKind, RuleSet, UsualItem
 from cms.backoffice.transitions import ActionView
@@ -20,13 +20,13 @@ INITIAL_BLANK_ROWS = 3
 MAX_ROWS = 200
 #: An item lasts at most one day.
 MAX_ITEM_MINUTES = 24 * 60
-PREFIX = "points"
+FORMSET_PREFIX = "points"
 
 
 class UsualItemForm(forms.ModelForm):
     class Meta:
         model = UsualItem
-        fields = FIELDS
+        fields = AGENDA_ITEM_FIELDS
 
     def __init__(self, *args, regimes, **kwargs):
         super().__init__(*args, **kwargs)
@@ -45,14 +45,14 @@ class AgendaForm(forms.Form):
     def __init__(self, *args, items, regimes, data=None, files=None, **kwargs):
         super().__init__(*args, data=data, files=files, **kwargs)
         lines = forms.formset_factory(UsualItemForm, extra=0, max_num=MAX_ROWS, absolute_max=MAX_ROWS)
-        self.lines = lines(data, initial=items, prefix=PREFIX, form_kwargs={"regimes": regimes})
+        self.lines = lines(data, initial=items, prefix=FORMSET_PREFIX, form_kwargs={"regimes": regimes})
 
     def is_valid(self):
         return super().is_valid() and self.lines.is_valid()
 
     def items(self) -> list[dict]:
         return [
-            {name: line.cleaned_data[name] for name in FIELDS}
+            {name: line.cleaned_data[name] for name in AGENDA_ITEM_FIELDS}
             for line in self.lines
             if line.cleaned_data.get("title", "").strip()
         ]
@@ -84,7 +84,9 @@ class UsualAgendaView(BaseObjectMixin, ActionView):
 
     @cached_property
     def items(self) -> list[dict]:
-        saved_items = [{name: getattr(row, name) for name in FIELDS} for row in self.object.usual_items.all()]
+        saved_items = [
+            {name: getattr(row, name) for name in AGENDA_ITEM_FIELDS} for row in self.object.usual_items.all()
+        ]
         return saved_items or [{}] * INITIAL_BLANK_ROWS
 
     def get_form_kwargs(self):
@@ -139,10 +141,10 @@ def rearrange_rows(data: QueryDict) -> list[dict]:
 
     The button's value is "haut-2" (up), "bas-2" (down), "retirer-2" (remove) or "ajouter" (add).
     """
-    row_count = min(parse_pk(data.get(f"{PREFIX}-TOTAL_FORMS")) or 0, MAX_ROWS)
+    row_count = min(parse_pk(data.get(f"{FORMSET_PREFIX}-TOTAL_FORMS")) or 0, MAX_ROWS)
     lines = [
-        {name: data.get(f"{PREFIX}-{position}-{name}", "") for name in FIELDS}
-        | {"expects_documents": f"{PREFIX}-{position}-expects_documents" in data}
+        {name: data.get(f"{FORMSET_PREFIX}-{position}-{name}", "") for name in AGENDA_ITEM_FIELDS}
+        | {"expects_documents": f"{FORMSET_PREFIX}-{position}-expects_documents" in data}
         for position in range(row_count)
     ]
     action, _, position = data["ranger"].partition("-")

@@ -6,7 +6,7 @@ from django.db.models import F, Q
 from django.urls import reverse
 
 from association.governance.bodies.models.bodies import Body
-from association.governance.bodies.rules.shares import Share
+from association.governance.bodies.rules.shares import RequiredFraction
 from association.governance.meetings.rules.proxies import ProxyRule
 from association.governance.meetings.rules.quorum import QuorumRule
 from association.governance.querysets import RuleSetQuerySet
@@ -155,9 +155,9 @@ class RuleSet(models.Model):
         return self.blank_proxies != self.BlankProxies.REFUSED
 
     @property
-    def callers(self) -> Share | None:
+    def callers(self) -> RequiredFraction | None:
         """Return the share of the members that can call a meeting, or None if members cannot call one."""
-        share = Share(self.callers_numerator, self.callers_denominator, self.callers_strict)
+        share = RequiredFraction(self.callers_numerator, self.callers_denominator, self.callers_strict)
         return share if share else None
 
     def get_backoffice_url(self) -> str:
@@ -239,8 +239,8 @@ class DecisionRule(models.Model):
         A second call has no quorum per college: its purpose is to stop an absent college from blocking the
         others.
         """
-        first = Share(self.quorum_numerator, self.quorum_denominator, self.quorum_strict)
-        second = Share(self.second_numerator, self.second_denominator, self.second_strict)
+        first = RequiredFraction(self.quorum_numerator, self.quorum_denominator, self.quorum_strict)
+        second = RequiredFraction(self.second_numerator, self.second_denominator, self.second_strict)
         return QuorumRule(
             second if second_call else first,
             by_weight=self.quorum_base == self.QuorumBase.VOTES,
@@ -252,7 +252,7 @@ class DecisionRule(models.Model):
 
     @property
     def majority_rule(self) -> MajorityRule:
-        share = Share(self.majority_numerator, self.majority_denominator, self.majority_strict)
+        share = RequiredFraction(self.majority_numerator, self.majority_denominator, self.majority_strict)
         return MajorityRule(share, self.majority_base)
 
 

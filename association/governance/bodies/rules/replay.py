@@ -9,7 +9,7 @@ from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from association.governance.bodies.rules.statutes import Statutes, get_vote_weight
-from association.governance.meetings.rules.proxies import GivenProxy, Member
+from association.governance.meetings.rules.proxies import GivenProxy, RollMember
 from association.governance.meetings.rules.quorum import Quorum, QuorumCount, QuorumRule, compute_quorum
 from cms.core.french import format_count
 
@@ -25,7 +25,7 @@ class AttendanceSnapshot:
         advisory_members: The members who have no vote, whatever their college.
     """
 
-    members: Sequence[Member]
+    members: Sequence[RollMember]
     present: Mapping[int, bool]
     given: Sequence[GivenProxy]
     auto_assigned: frozenset[int] = frozenset()

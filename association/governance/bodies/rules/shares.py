@@ -5,7 +5,7 @@ from fractions import Fraction
 
 
 @dataclass(frozen=True)
-class Share:
+class RequiredFraction:
     """A required fraction of a total, with 0 ≤ numerator ≤ denominator and denominator ≥ 1.
 
     Attributes:

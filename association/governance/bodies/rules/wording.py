@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 #: The label of each clause, by key. Keys are the same in every version, so versions are compared by key.
-SUBJECTS = {
+CLAUSE_LABELS = {
     "notice": "Délai",
     "callers": "Auteur de la convocation",
     "speaking": "Parole des patients",
@@ -38,7 +38,7 @@ class Clause:
     """One rule as a French sentence, with its article.
 
     Attributes:
-        topic: A key of SUBJECTS.
+        topic: A key of CLAUSE_LABELS.
         regime: The regime (kind of decision) that the rule applies to, if any.
     """
 
@@ -53,7 +53,7 @@ class Clause:
 
     @property
     def subject(self) -> str:
-        return SUBJECTS[self.topic]
+        return CLAUSE_LABELS[self.topic]
 
 
 def get_clause_labels() -> dict[str, str]:
@@ -63,7 +63,7 @@ def get_clause_labels() -> dict[str, str]:
         "extraordinary": "décisions extraordinaires",
         "dissolution": "dissolution",
     }
-    names = {about: subject[0].lower() + subject[1:] for about, subject in SUBJECTS.items()}
+    names = {about: subject[0].lower() + subject[1:] for about, subject in CLAUSE_LABELS.items()}
     by_regime = {
         f"{regime}_{about}": f"{names[about]} ({regime_label})"
         for regime, regime_label in regimes.items()
@@ -73,14 +73,14 @@ def get_clause_labels() -> dict[str, str]:
 
 
 @dataclass(frozen=True)
-class Chapter:
+class StatutesChapter:
     key: str
     heading: str
     clauses: tuple[Clause, ...]
 
 
 @dataclass(frozen=True)
-class Change:
+class ClauseChange:
     """A clause that differs between two versions. `before` or `after` is None if that version lacks it."""
 
     heading: str
@@ -100,18 +100,18 @@ class Change:
         return self._clause.subject
 
 
-def build_chapters(statutes: Statutes) -> list[Chapter]:
+def build_chapters(statutes: Statutes) -> list[StatutesChapter]:
     """Return all the rules in French, in the order of a meeting: convocation, quorum, proxies, voting."""
     rules = statutes.rules
     return [
-        Chapter(
+        StatutesChapter(
             "calling",
             "Convocation",
             (_describe_notice(rules), _describe_callers(rules), _describe_patient_slot(statutes)),
         ),
         *(_build_decision_chapter(rule) for rule in statutes.decisions),
-        Chapter("proxies", "Pouvoirs", _describe_proxies(rules)),
-        Chapter(
+        StatutesChapter("proxies", "Pouvoirs", _describe_proxies(rules)),
+        StatutesChapter(
             "voting",
             "Vote",
             (
@@ -126,7 +126,7 @@ def build_chapters(statutes: Statutes) -> list[Chapter]:
     ]
 
 
-def compare_statutes(before: Statutes, after: Statutes) -> list[Change]:
+def compare_statutes(before: Statutes, after: Statutes) -> list[ClauseChange]:
     """Return the clauses that differ between two versions, in chapter order, with removed clauses last."""
     old, new = _index_clauses(before), _index_clauses(after)
     differences = []
@@ -134,7 +134,7 @@ def compare_statutes(before: Statutes, after: Statutes) -> list[Change]:
         heading, new_clause = new.get(key, ("", None))
         former_heading, old_clause = old.get(key, ("", None))
         if old_clause != new_clause:
-            differences.append(Change(heading or former_heading, old_clause, new_clause))
+            differences.append(ClauseChange(heading or former_heading, old_clause, new_clause))
     return differences
 
 
@@ -183,7 +183,7 @@ def _describe_patient_slot(statutes: Statutes) -> Clause:
     return Clause("speaking", text, statutes.rules.speaking_article)
 
 
-def _build_decision_chapter(rule: DecisionRule) -> Chapter:
+def _build_decision_chapter(rule: DecisionRule) -> StatutesChapter:
     first, majority = rule.quorum_rule(), rule.majority_rule
     clauses = [Clause("quorum", _describe_quorum(first), rule.quorum_article, rule.regime)]
     if first.share:
@@ -196,7 +196,7 @@ def _build_decision_chapter(rule: DecisionRule) -> Chapter:
     }[majority.base]
     text = f"Une décision est adoptée avec {majority}{base_note}."
     clauses.append(Clause("majority", text, rule.majority_article, rule.regime))
-    return Chapter(rule.regime, rule.get_regime_display(), tuple(clauses))
+    return StatutesChapter(rule.regime, rule.get_regime_display(), tuple(clauses))
 
 
 def _describe_quorum(rule: QuorumRule) -> str:

@@ -21,7 +21,7 @@ PROPOSED_RULES_NOTE = "Règles proposées à la création du site, à vérifier 
 
 
 @dataclass(frozen=True)
-class Proposal:
+class ProposedBody:
     #: The field values of the Body and of its RuleSet.
     body: dict
     rules: dict
@@ -33,20 +33,20 @@ class Proposal:
 
 #: The rules of the executive board, and of any body without a proposal (scientific council, committee).
 OTHER_RULES = {"notice_days": 8, "proxy_cap": 1, "proxies_same_college": False, "remote_attendance": True}
-HALF = {"quorum_numerator": 1, "quorum_denominator": 2}
+HALF_QUORUM = {"quorum_numerator": 1, "quorum_denominator": 2}
 TWO_THIRDS = {"majority_numerator": 2, "majority_denominator": 3, "majority_strict": False}
 PATIENT_SLOT_ITEM = ("Parole des associations de patients", ItemKind.PATIENTS, 15, False)
 MINUTES_APPROVAL_ITEM = ("Approbation du procès-verbal de la séance précédente", ItemKind.DECISION, 5, True)
 OTHER_BUSINESS_ITEM = ("Questions diverses", ItemKind.OTHER_BUSINESS, 10, False)
 
-PROPOSALS = {
-    Kind.ASSEMBLY: Proposal(
+PROPOSED_BODIES = {
+    Kind.ASSEMBLY: ProposedBody(
         {"name": "Assemblée générale", "short_name": "AG", "slug": "assemblee-generale"},
         {"notice_days": 15, "proxy_cap": 2},
         {
             Regime.ORDINARY: {},
             Regime.EXTRAORDINARY: TWO_THIRDS,
-            Regime.DISSOLUTION: HALF | TWO_THIRDS,
+            Regime.DISSOLUTION: HALF_QUORUM | TWO_THIRDS,
         },
         [
             MINUTES_APPROVAL_ITEM,
@@ -62,10 +62,10 @@ PROPOSALS = {
             ("Date de la prochaine assemblée générale", ItemKind.INFORMATION, 5, False),
         ],
     ),
-    Kind.BOARD: Proposal(
+    Kind.BOARD: ProposedBody(
         {"name": "Conseil d’administration", "short_name": "CA", "slug": "conseil-d-administration"},
         {"notice_days": 8, "proxy_cap": 1},
-        {Regime.ORDINARY: HALF},
+        {Regime.ORDINARY: HALF_QUORUM},
         [
             MINUTES_APPROVAL_ITEM,
             ("Point d’activité", ItemKind.INFORMATION, 15, False),
@@ -74,10 +74,10 @@ PROPOSALS = {
             OTHER_BUSINESS_ITEM,
         ],
     ),
-    Kind.EXECUTIVE_BOARD: Proposal(
+    Kind.EXECUTIVE_BOARD: ProposedBody(
         {"name": "Bureau", "short_name": "Bureau", "slug": "bureau", "role": Body.Role.EXECUTES},
         OTHER_RULES,
-        {Regime.ORDINARY: HALF},
+        {Regime.ORDINARY: HALF_QUORUM},
         [
             MINUTES_APPROVAL_ITEM,
             ("Préparation du conseil d’administration", ItemKind.DISCUSSION, 30, False),
@@ -111,15 +111,15 @@ def create_default_bodies(*, on: date) -> dict[Body.Kind, Body]:
         raise BusinessRuleError("Ce site a déjà des instances : créez les autres une à une.")
     return {
         kind: _create_body(kind, proposal, order, on)
-        for order, (kind, proposal) in enumerate(PROPOSALS.items(), start=1)
+        for order, (kind, proposal) in enumerate(PROPOSED_BODIES.items(), start=1)
     }
 
 
 def get_proposed_rules(kind: str) -> tuple[dict, dict[str, dict]]:
     """Return the default rules of a kind of body, as (RuleSet values, {regime: DecisionRule values})."""
-    proposal = PROPOSALS.get(Kind(kind))
+    proposal = PROPOSED_BODIES.get(Kind(kind))
     values, decisions = (
-        (proposal.rules, proposal.decisions) if proposal else (OTHER_RULES, {Regime.ORDINARY: HALF})
+        (proposal.rules, proposal.decisions) if proposal else (OTHER_RULES, {Regime.ORDINARY: HALF_QUORUM})
     )
     articles = dict.fromkeys(("quorum_article", "majority_article"), ARTICLE_PLACEHOLDER)
     return (
@@ -128,7 +128,7 @@ def get_proposed_rules(kind: str) -> tuple[dict, dict[str, dict]]:
     )
 
 
-def _create_body(kind: Body.Kind, proposal: Proposal, order: int, on: date) -> Body:
+def _create_body(kind: Body.Kind, proposal: ProposedBody, order: int, on: date) -> Body:
     body = Body.objects.create(kind=kind, order=order, **proposal.body)
     values, decisions = get_proposed_rules(kind)
     rules = RuleSet.objects.create(

@@ -20,7 +20,7 @@ from association.governance.bodies.rules.replay import (
     rescale_quorum,
 )
 from association.governance.bodies.services.statutes import load_statutes
-from association.governance.meetings.rules.proxies import GivenProxy, Member, ProxyRule
+from association.governance.meetings.rules.proxies import GivenProxy, ProxyRule, RollMember
 from association.governance.meetings.rules.quorum import Quorum, QuorumCount, QuorumRule, compute_quorum
 from association.governance.meetings.services.quorum import get_college_names
 from association.governance.models import (
@@ -36,7 +36,7 @@ from association.governance.models import (
     RuleSet,
 )
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
-from association.governance.votes.rules.decisions import Outcome, decide_outcome
+from association.governance.votes.rules.decisions import BallotOutcome, decide_outcome
 from association.governance.votes.rules.majorities import MajorityBase, MajorityRule, count_base_votes
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.membership.models import College
@@ -123,7 +123,7 @@ def _get_attendance_snapshot(meeting: Meeting, at: datetime) -> AttendanceSnapsh
     proxies = [row for row in proxies if row.given_at <= at and not _has_ended(row.ended_at, at)]
     assigned_givers = {row.giver_id for row in proxies if row.assigned_at and row.assigned_at <= at}
     return AttendanceSnapshot(
-        members=[Member(row.pk, row.college_id, row.vote_weight if row.has_vote else 0) for row in roll],
+        members=[RollMember(row.pk, row.college_id, row.vote_weight if row.has_vote else 0) for row in roll],
         present={row.participant_id: row.remote for row in present},
         given=[
             GivenProxy(
@@ -265,9 +265,9 @@ def _has_ended(end: datetime | None, at: datetime) -> bool:
 #: The number of characters of a resolution that are quoted, enough to recognise it.
 MAX_EXCERPT_LENGTH = 80
 OUTCOME_LABELS: dict[str, str] = {
-    Outcome.ADOPTED: "adoptée",
-    Outcome.REJECTED: "rejetée",
-    Outcome.TIED: "à égalité des voix",
+    BallotOutcome.ADOPTED: "adoptée",
+    BallotOutcome.REJECTED: "rejetée",
+    BallotOutcome.TIED: "à égalité des voix",
 }
 
 
@@ -300,7 +300,7 @@ def get_changed_decisions(
         new_outcome = _replay_ballot(ballot, rule.majority_rule, statutes.rules.casting_vote)
         if new_outcome != ballot.outcome:
             message = _describe_changed_outcome(ballot, rule.majority_rule, new_outcome)
-            changed[item.meeting_id].append((message, new_outcome == Outcome.ADOPTED))
+            changed[item.meeting_id].append((message, new_outcome == BallotOutcome.ADOPTED))
     return changed
 
 
@@ -312,17 +312,17 @@ def _has_incompatible_base(recorded_rule: dict, rule: DecisionRule) -> bool:
     return (recorded_rule["base"] == MajorityBase.MEMBERS) != (rule.majority_base == MajorityBase.MEMBERS)
 
 
-def _replay_ballot(ballot: Ballot, rule: MajorityRule, casting: bool) -> Outcome:
+def _replay_ballot(ballot: Ballot, rule: MajorityRule, casting: bool) -> BallotOutcome:
     result = ballot.result_sheet
     new_outcome = decide_outcome(
         rule, get_weighted_totals(result), present=result["present"], casting=casting and not ballot.secret
     )
-    if new_outcome == Outcome.TIED and "casting_vote" in result:
-        return Outcome.ADOPTED if result["casting_vote"] == "for" else Outcome.REJECTED
+    if new_outcome == BallotOutcome.TIED and "casting_vote" in result:
+        return BallotOutcome.ADOPTED if result["casting_vote"] == "for" else BallotOutcome.REJECTED
     return new_outcome
 
 
-def _describe_changed_outcome(ballot: Ballot, rule: MajorityRule, new_outcome: Outcome) -> str:
+def _describe_changed_outcome(ballot: Ballot, rule: MajorityRule, new_outcome: BallotOutcome) -> str:
     votes = get_weighted_totals(ballot.result_sheet)
     for_, against, blank = votes.get_votes(FOR), votes.get_votes(AGAINST), votes.blank + votes.void
     whole = count_base_votes(

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from association.governance.bodies.seat_status import SeatState
 
 
-KIND = "governance.seats_digest"
+MAIL_KIND = "governance.seats_digest"
 #: The digest is held until this local time, so that it does not arrive at night.
 EARLIEST_SEND_TIME = time(7, 30)
 
@@ -42,7 +42,7 @@ def send_digest(on: date | None = None) -> int:
     year, week, _ = on.isocalendar()
     for user in secretaries:
         queue_email(
-            kind=KIND,
+            kind=MAIL_KIND,
             to=user.email,
             template="governance/seats_digest",
             context={
@@ -52,7 +52,7 @@ def send_digest(on: date | None = None) -> int:
                 "site": settings.SITE_URL,
                 "address": f"{settings.SITE_URL}{reverse('seat:index', query={'status': 'watch'})}",
             },
-            key=f"{KIND}:{year}-{week}:{user.pk}",
+            key=f"{MAIL_KIND}:{year}-{week}:{user.pk}",
             not_before=timezone.make_aware(datetime.combine(on, EARLIEST_SEND_TIME)),
         )
     return len(secretaries)

@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-FIELDS = ("title", "kind", "minutes", "expects_documents", "regime")
+AGENDA_ITEM_FIELDS = ("title", "kind", "minutes", "expects_documents", "regime")
 
 
 @transaction.atomic
@@ -22,7 +22,7 @@ def save_usual_agenda(*, body: Body, items: list[dict], user: User | None = None
     """Replace the usual agenda of a body, and return the body. Existing draft meetings keep their agenda.
 
     Args:
-        items: One dict per item, in order, with the keys in FIELDS.
+        items: One dict per item, in order, with the keys in AGENDA_ITEM_FIELDS.
 
     Raises:
         BusinessRuleError: Nothing changes, or the speaking slot for patients' associations is missing in a
@@ -35,7 +35,7 @@ def save_usual_agenda(*, body: Body, items: list[dict], user: User | None = None
             "Les associations de patients ont la parole à chaque séance de cette instance : gardez un "
             f"point de nature « {ItemKind.PATIENTS.label} »."
         )
-    before = [{name: getattr(row, name) for name in FIELDS} for row in body.usual_items.all()]
+    before = [{name: getattr(row, name) for name in AGENDA_ITEM_FIELDS} for row in body.usual_items.all()]
     if before == items:
         raise BusinessRuleError("Rien ne change.")
     body.usual_items.all().delete()

@@ -15,7 +15,7 @@ from association.governance.meetings.services import agendas, convocation
 from association.governance.meetings.services.meeting_emails import Recipient, get_meeting_recipients
 from association.governance.meetings.services.meeting_state import is_action_allowed
 from association.governance.models import EX_OFFICIO, GUESTS, Body, Meeting
-from association.meetings.backoffice import Addressee, BaseCancelView, NotifyingView
+from association.meetings.backoffice import Addressee, BaseCancelView, NotifyInviteesView
 from association.membership.models import College
 from cms.backoffice import detail_buttons
 from cms.backoffice.transitions import ActionView, TransitionView
@@ -42,7 +42,7 @@ class MeetingActionView(TransitionView):
         return is_action_allowed(meeting, cls.meeting_action)
 
 
-class NotifyParticipantsView(NotifyingView, MeetingActionView):
+class NotifyParticipantsView(NotifyInviteesView, MeetingActionView):
     """An action that e-mails `recipients`, by default all the participants."""
 
     @cached_property
@@ -65,13 +65,13 @@ def _make_addressee(recipient: Recipient, colleges: dict[int, str]) -> Addressee
     return Addressee(str(person), member, recipient.email, person.phone, heading)
 
 
-class PlanView(ActionView):
+class PlanMeetingView(ActionView):
     """The view that creates a meeting as a draft. Nobody is e-mailed yet."""
 
     model = Meeting
     label = "Préparer une séance"
     permission_required = "add"
-    form_class = forms.PlanForm
+    form_class = forms.PlanMeetingForm
     success_message = "la séance est préparée. Relisez son ordre du jour, puis convoquez."
     consequences = [
         "La séance reprend l’ordre du jour habituel de l’instance, que vous pourrez modifier.",
@@ -95,7 +95,7 @@ def get_plan_meeting_buttons(record: Model, user: User) -> list[Button]:
     return [Button("Préparer une séance", url=url, icon_name="date", priority=15)]
 
 
-class ChangeView(MeetingActionView):
+class EditMeetingView(MeetingActionView):
     slug, label, icon = "modifier", "Modifier la séance", "edit"
     meeting_action = MeetingAction.PREPARE
     form_class = forms.MeetingForm
@@ -109,11 +109,11 @@ class ChangeView(MeetingActionView):
         return agendas.update_draft_meeting(meeting=self.object, user=self.request.user, **data)
 
 
-class InviteView(NotifyParticipantsView):
+class InviteGuestView(NotifyParticipantsView):
     """The action that invites a guest, who attends without a vote."""
 
     slug, label, icon = "inviter", "Ajouter un invité", "user"
-    form_class = forms.GuestForm
+    form_class = forms.InviteGuestForm
     service = staticmethod(convocation.invite_guest)
     success_message = "l’invité est ajouté."
 
@@ -132,7 +132,7 @@ class InviteView(NotifyParticipantsView):
         return [*sentences, "La convocation est envoyée immédiatement, à l’invité uniquement."]
 
 
-class CancelView(BaseCancelView, NotifyParticipantsView):
+class CancelMeetingView(BaseCancelView, NotifyParticipantsView):
     label = "Annuler la séance"
     meeting_action = MeetingAction.CANCEL
     service = staticmethod(convocation.cancel)

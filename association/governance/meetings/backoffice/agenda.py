@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from django.core.files.uploadedfile import UploadedFile
 
 
-class ItemForm(forms.ModelForm):
+class AgendaItemForm(forms.ModelForm):
     """The form to add or edit an agenda item.
 
     `parts` gives the regime choices of the rule set. The regime field is shown only if there are several.
@@ -71,7 +71,7 @@ class MultipleFileField(forms.FileField):
             raise forms.ValidationError([f"« {name} » : {message}" for message in error.messages]) from None
 
 
-class DocumentsForm(forms.Form):
+class AgendaDocumentsForm(forms.Form):
     files = MultipleFileField()
 
 
@@ -90,9 +90,9 @@ class AgendaRow:
     starts_at: datetime
     first: bool
     last: bool
-    edit_form: ItemForm | None
-    insert_form: ItemForm | None
-    documents_form: DocumentsForm
+    edit_form: AgendaItemForm | None
+    insert_form: AgendaItemForm | None
+    documents_form: AgendaDocumentsForm
 
     @property
     def hour(self) -> str:
@@ -111,7 +111,7 @@ class AgendaRow:
         return " · ".join(part for part in labels if part)
 
 
-class AgendaView(MeetingActionView):
+class EditAgendaView(MeetingActionView):
     """The agenda editor.
 
     The POST field "act" selects a handler. It returns the URL fragment to redirect to, or None to show the
@@ -155,7 +155,9 @@ class AgendaView(MeetingActionView):
     def add(self) -> str | None:
         """Add an item after the one named in the request, or at the end."""
         after = self.get_posted_item() if "item" in self.request.POST else None
-        form = ItemForm(self.request.POST, prefix=f"after-{after.pk}" if after else "new", parts=self.regimes)
+        form = AgendaItemForm(
+            self.request.POST, prefix=f"after-{after.pk}" if after else "new", parts=self.regimes
+        )
         if not form.is_valid():
             return self.redisplay(form)
         item = agendas.add_item(meeting=self.object, after=after, user=self.request.user, **form.cleaned_data)
@@ -170,7 +172,7 @@ class AgendaView(MeetingActionView):
 
     def change(self) -> str | None:
         item = self.get_posted_item()
-        form = ItemForm(self.request.POST, instance=item, prefix=f"item-{item.pk}", parts=self.regimes)
+        form = AgendaItemForm(self.request.POST, instance=item, prefix=f"item-{item.pk}", parts=self.regimes)
         if not form.is_valid():
             return self.redisplay(form)
         if form.has_changed():
@@ -198,7 +200,7 @@ class AgendaView(MeetingActionView):
     def join(self) -> str | None:
         """Attach the uploaded documents to an item."""
         item = self.get_posted_item()
-        form = DocumentsForm(self.request.POST, self.request.FILES, prefix=f"paper-{item.pk}")
+        form = AgendaDocumentsForm(self.request.POST, self.request.FILES, prefix=f"paper-{item.pk}")
         if not form.is_valid():
             return self.redisplay(form)
         for title, upload in form.cleaned_data["files"]:
@@ -273,14 +275,14 @@ class AgendaView(MeetingActionView):
         change, follow, join = f"item-{item.pk}", f"after-{item.pk}", f"paper-{item.pk}"
         edit_form = insert_form = None
         if self.editable:
-            edit_form = self.invalid_forms.get(change) or ItemForm(
+            edit_form = self.invalid_forms.get(change) or AgendaItemForm(
                 instance=item, prefix=change, parts=self.regimes
             )
             same_part = {"regime": item.regime}
-            insert_form = self.invalid_forms.get(follow) or ItemForm(
+            insert_form = self.invalid_forms.get(follow) or AgendaItemForm(
                 initial=same_part, prefix=follow, parts=self.regimes
             )
-        documents_form = self.invalid_forms.get(join) or DocumentsForm(prefix=join)
+        documents_form = self.invalid_forms.get(join) or AgendaDocumentsForm(prefix=join)
         return AgendaRow(
             item,
             begins,
@@ -303,7 +305,7 @@ class AgendaView(MeetingActionView):
             "editable": self.editable,
             "rule_error": self.rule_error,
             "removed": self.removed.annotate(document_count=Count("documents")) if self.editable else [],
-            "new": self.invalid_forms.get("new") or ItemForm(prefix="new", parts=self.regimes),
+            "new": self.invalid_forms.get("new") or AgendaItemForm(prefix="new", parts=self.regimes),
             "planned": format_agenda_duration(planned),
             "length": format_agenda_duration(length),
             "too_long": format_agenda_duration(planned - length) if planned > length else "",

@@ -65,7 +65,7 @@ class RecordAnswerForm(forms.Form):
         return data
 
 
-class AnswerView(MeetingActionView):
+class RecordConvocationAnswerView(MeetingActionView):
     """The action that records an answer. Its URL holds the meeting's id, then the participant's."""
 
     slug, label, icon = "reponse", "Saisir une réponse", "edit"

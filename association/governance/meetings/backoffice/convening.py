@@ -12,7 +12,7 @@ from association.governance.meetings.rules.meetings import MeetingAction, get_co
 from association.governance.meetings.services import convocation, rescheduling
 from association.governance.meetings.services.meeting_emails import get_meeting_recipients
 from association.governance.meetings.services.participants import build_participants, get_roll_differences
-from association.meetings.backoffice import BaseRemindView, RecipientListView, ScheduleForm
+from association.meetings.backoffice import BaseRemindView, MeetingScheduleForm, RecipientListView
 from association.meetings.schedule import format_long_date, format_meeting_place, format_meeting_time
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 
@@ -40,7 +40,7 @@ class ParticipantListView(RecipientListView, NotifyParticipantsView):
         return super().get_context_data(**kwargs) | {"without_vote": without_vote}
 
 
-class ConveneView(ParticipantListView):
+class ConveneMeetingView(ParticipantListView):
     slug, label, icon = "convoquer", "Convoquer", "mail"
     meeting_action = MeetingAction.CONVENE
     service = staticmethod(convocation.convene)
@@ -122,7 +122,7 @@ class UpdateParticipantsView(ParticipantListView):
         return sentences
 
 
-class RemindView(BaseRemindView, ParticipantListView):
+class RemindParticipantsView(BaseRemindView, ParticipantListView):
     meeting_action = MeetingAction.REMIND
     service = staticmethod(convocation.send_meeting_reminders)
     is_primary = True
@@ -132,11 +132,11 @@ class RemindView(BaseRemindView, ParticipantListView):
         return get_meeting_recipients(self.object, convocation.get_participants_without_answer(self.object))
 
 
-class RescheduleView(NotifyParticipantsView):
+class RescheduleMeetingView(NotifyParticipantsView):
     slug, label, icon = "deplacer", "Changer la date ou le lieu", "date"
     meeting_action = MeetingAction.MOVE
     service = staticmethod(rescheduling.move_meeting)
-    form_class = ScheduleForm
+    form_class = MeetingScheduleForm
     success_message = "la séance est modifiée."
 
     def get_initial(self):

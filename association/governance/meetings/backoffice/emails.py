@@ -30,7 +30,7 @@ class EmailProgressSection:
         return cls(batch) if batch else None
 
 
-class ProgressView(PermissionCheckedMixin, View):
+class EmailProgressView(PermissionCheckedMixin, View):
     """The read-only fragment that the detail page polls."""
 
     model = Meeting

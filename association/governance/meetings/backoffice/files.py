@@ -8,19 +8,19 @@ from wagtail.admin.views.generic import PermissionCheckedMixin
 from association.governance.meetings.convocation_document import render_convocation_pdf
 from association.governance.meetings.minutes_document import render_minutes_pdf
 from association.governance.meetings.minutes_word import render_minutes_docx
-from association.governance.meetings.rules.meetings import State
+from association.governance.meetings.rules.meetings import MeetingState
 from association.governance.models import AgendaDocument, Meeting
 from cms.backoffice.private_files import NO_STORE_HEADERS, generated_file_response, stored_file_response
 from cms.backoffice.uploaded_documents import document_response
 from cms.documents.word import DOCX_CONTENT_TYPE
 
 
-class FileView(PermissionCheckedMixin, View):
+class BaseMeetingFileView(PermissionCheckedMixin, View):
     model = Meeting
     any_permission_required = ["view", "change"]
 
 
-class ConvocationView(FileView):
+class ConvocationDownloadView(BaseMeetingFileView):
     """The convocation PDF, for proofreading and for people who have no e-mail address."""
 
     def get(self, request, pk):
@@ -28,11 +28,11 @@ class ConvocationView(FileView):
         return generated_file_response(render_convocation_pdf(meeting), f"convocation-{pk}.pdf")
 
 
-class MinutesView(FileView):
+class MinutesDownloadView(BaseMeetingFileView):
     """The minutes of a closed meeting, or a draft preview if they are not generated yet."""
 
     def get(self, request, pk):
-        rows = Meeting.objects.filter(state__in=State.held()).select_related("body", "rule_set")
+        rows = Meeting.objects.filter(state__in=MeetingState.held()).select_related("body", "rule_set")
         meeting = get_object_or_404(rows, pk=pk)
         if not meeting.minutes:
             return generated_file_response(
@@ -43,7 +43,7 @@ class MinutesView(FileView):
         )
 
 
-class MinutesDocxView(FileView):
+class MinutesDocxView(BaseMeetingFileView):
     """The minutes as a Word file for manual correction. The signed upload then replaces the generated PDF."""
 
     def get(self, request, pk):
@@ -53,7 +53,7 @@ class MinutesDocxView(FileView):
         )
 
 
-class DocumentView(FileView):
+class MeetingDocumentDownloadView(BaseMeetingFileView):
     def get(self, request, pk):
         document = get_object_or_404(AgendaDocument, pk=pk)
         return document_response(document.file, slugify(document.title) or "document")

@@ -5,14 +5,14 @@ from django.core.exceptions import ValidationError
 from wagtail.admin.widgets import AdminTimeInput
 
 from association.governance.models import Body, Meeting
-from association.meetings.backoffice import ScheduleForm
+from association.meetings.backoffice import MeetingScheduleForm
 from association.people.backoffice.fields import OrganisationField, PersonField, validate_not_impostor
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.uploaded_documents import clean_uploaded_document
 from cms.core.dated import today
 
 
-class MeetingForm(ScheduleForm):
+class MeetingForm(MeetingScheduleForm):
     field_order = ["body", "title"]
 
     title = forms.CharField(label="Objet", max_length=150)
@@ -31,7 +31,7 @@ class MeetingForm(ScheduleForm):
     )
 
 
-class PlanForm(MeetingForm):
+class PlanMeetingForm(MeetingForm):
     body = forms.ModelChoiceField(
         label="Instance", queryset=Body.objects.none(), empty_label="Choisir une instance"
     )
@@ -51,7 +51,7 @@ class ConvocationForm(forms.Form):
     )
 
 
-class GuestForm(forms.Form):
+class InviteGuestForm(forms.Form):
     person = PersonField(validators=[validate_not_impostor])
     organisation = OrganisationField("Organisation", required=False, help_text="Facultatif.")
 
@@ -63,7 +63,7 @@ class SecondCallForm(forms.Form):
     begins = forms.TimeField(label="Heure", widget=AdminTimeInput)
 
 
-class ApproveForm(forms.Form):
+class ApproveMinutesForm(forms.Form):
     on = DatePickerField(
         "Approuvé le",
         initial=today,

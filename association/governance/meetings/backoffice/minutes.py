@@ -8,7 +8,7 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 
 from association.governance.meetings.backoffice.actions import MeetingActionView, State
-from association.governance.meetings.backoffice.forms import ApproveForm, SecondCallForm
+from association.governance.meetings.backoffice.forms import ApproveMinutesForm, SecondCallForm
 from association.governance.meetings.convocation_document import get_agenda_parts
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import minutes, second_call
@@ -29,7 +29,7 @@ CONFIDENTIAL_HELP_TEXT = (
 )
 
 
-class NotesForm(forms.Form):
+class AgendaNotesForm(forms.Form):
     """The notes of each agenda item, each with a hash of its initial text to detect concurrent edits."""
 
     chair = forms.ChoiceField(
@@ -74,10 +74,10 @@ class NotesForm(forms.Form):
             self.data[f"seen_{item.pk}"] = minutes.hash_notes(item.notes)
 
 
-class NotesView(MeetingActionView):
+class EditAgendaNotesView(MeetingActionView):
     slug, label, icon = "notes", "Résumé des débats", "edit"
     is_primary = True
-    form_class = NotesForm
+    form_class = AgendaNotesForm
     template_name = "backoffice/governance/meetings/notes.html"
     success_message = "les notes sont enregistrées."
     #: The items whose notes somebody else changed while the form was open.
@@ -191,11 +191,11 @@ class RecordNonQuorumView(BaseGenerateMinutesView):
     ]
 
 
-class ApproveView(MeetingActionView):
+class ApproveMinutesView(MeetingActionView):
     slug, label, icon = "approuver", "Approuver le procès-verbal", "check"
     meeting_action = MeetingAction.APPROVE_MINUTES
     is_primary = True
-    form_class = ApproveForm
+    form_class = ApproveMinutesForm
     service = staticmethod(minutes.approve_minutes)
     success_message = "le procès-verbal est approuvé."
 

@@ -16,8 +16,8 @@ from wagtail.admin.widgets import AdminDateInput
 
 from association.governance.meetings.backoffice import actions, convening, emails, files, minutes
 from association.governance.meetings.backoffice.actions import MeetingActionView
-from association.governance.meetings.backoffice.agenda import AgendaView
-from association.governance.meetings.backoffice.answers import AnswerView
+from association.governance.meetings.backoffice.agenda import EditAgendaView
+from association.governance.meetings.backoffice.answers import RecordConvocationAnswerView
 from association.governance.meetings.backoffice.detail import MeetingInspectView
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.link_replacement import replace_links
@@ -116,7 +116,7 @@ class MeetingViewSet(RecordViewSet):
     menu_order = 100
     edit_enabled = False
     add_label = "Préparer une séance"
-    add_view_class = actions.PlanView
+    add_view_class = actions.PlanMeetingView
     inspect_view_class = MeetingInspectView
     inspect_template_name = "backoffice/governance/meetings/detail.html"
     filterset_class = MeetingFilterSet
@@ -124,22 +124,22 @@ class MeetingViewSet(RecordViewSet):
     ordering = ("-starts_at", "-pk")
     form_fields = []
     transitions = (
-        convening.ConveneView,
-        AgendaView,
-        convening.RemindView,
+        convening.ConveneMeetingView,
+        EditAgendaView,
+        convening.RemindParticipantsView,
         ReplaceLinkView,
         PrepareTextView,
         PrepareElectionView,
-        minutes.NotesView,
+        minutes.EditAgendaNotesView,
         minutes.GenerateMinutesView,
         minutes.RecordNonQuorumView,
-        minutes.ApproveView,
+        minutes.ApproveMinutesView,
         minutes.SecondCallView,
-        actions.ChangeView,
-        convening.RescheduleView,
+        actions.EditMeetingView,
+        convening.RescheduleMeetingView,
         convening.UpdateParticipantsView,
-        actions.InviteView,
-        actions.CancelView,
+        actions.InviteGuestView,
+        actions.CancelMeetingView,
     )
     list_display = [
         "title",
@@ -181,12 +181,16 @@ class MeetingViewSet(RecordViewSet):
     def get_urlpatterns(self):
         return [
             *super().get_urlpatterns(),
-            path("reponse/<int:pk>/<int:line>/", self.construct_view(AnswerView), name="reponse"),
-            path("envoi/<int:pk>/", emails.ProgressView.as_view(), name="emails"),
-            path("convocation/<int:pk>/", files.ConvocationView.as_view(), name="paper"),
-            path("proces-verbal/<int:pk>/fichier/", files.MinutesView.as_view(), name="minutes"),
+            path(
+                "reponse/<int:pk>/<int:line>/",
+                self.construct_view(RecordConvocationAnswerView),
+                name="reponse",
+            ),
+            path("envoi/<int:pk>/", emails.EmailProgressView.as_view(), name="emails"),
+            path("convocation/<int:pk>/", files.ConvocationDownloadView.as_view(), name="paper"),
+            path("proces-verbal/<int:pk>/fichier/", files.MinutesDownloadView.as_view(), name="minutes"),
             path("proces-verbal/<int:pk>/word/", files.MinutesDocxView.as_view(), name="minutes_in_word"),
-            path("documents/<int:pk>/", files.DocumentView.as_view(), name="document"),
+            path("documents/<int:pk>/", files.MeetingDocumentDownloadView.as_view(), name="document"),
         ]
 
 

@@ -101,7 +101,7 @@ class ConsoleActionView(ConsoleMixin, View):
         return redirect(reverse("sitting:console", args=[self.meeting.pk], query=query))
 
 
-class PresenceView(ConsoleActionView):
+class RecordPresenceView(ConsoleActionView):
     """The action that records arrivals and departures.
 
     The POST field "arrive", "part" (leave) or "annule" (undo) holds a participant id. "arrive" may add the id

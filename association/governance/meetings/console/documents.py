@@ -29,7 +29,7 @@ class AttendanceSheetView(ConsolePdfView):
         )
 
 
-class BadgesView(ConsolePdfView):
+class BadgesPdfView(ConsolePdfView):
     """The badges. With `?pour=attendus`, only for the participants who answered that they will attend."""
 
     name = "badges"

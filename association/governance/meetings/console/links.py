@@ -8,7 +8,7 @@ from django.db.models import Model
 from django.urls import reverse
 from wagtail.admin.widgets.button import Button
 
-from association.governance.meetings.rules.meetings import State
+from association.governance.meetings.rules.meetings import MeetingState
 from association.governance.models import Meeting
 from cms.backoffice import detail_buttons
 
@@ -16,10 +16,10 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-ACTIVE_STATES = frozenset({State.CONVENED, State.OPEN})
+ACTIVE_STATES = frozenset({MeetingState.CONVENED, MeetingState.OPEN})
 #: Each button as (URL name, label, icon, meeting states in which it is shown).
 CONSOLE_BUTTONS = (
-    ("simulator", "Simulateur de quorum", "view", {State.CONVENED}),
+    ("simulator", "Simulateur de quorum", "view", {MeetingState.CONVENED}),
     ("sheet", "Feuille d’émargement", "doc-full", ACTIVE_STATES),
     ("badges", "Badges", "user", ACTIVE_STATES),
     ("codes", "Codes de vote", "key", ACTIVE_STATES),

@@ -12,7 +12,7 @@ from django.utils.functional import cached_property
 from association.governance.meetings.console import participants as rolls
 from association.governance.meetings.rules.meetings import (
     MeetingAction,
-    State,
+    MeetingState,
     get_action_error,
 )
 from association.governance.meetings.services import attendance, officers
@@ -31,7 +31,7 @@ MAX_QUORUM_RECORDS = 4
 
 
 @dataclass(frozen=True)
-class Tab:
+class ParticipantFilterTab:
     """A tab that filters the list of participants."""
 
     key: str
@@ -71,7 +71,7 @@ class LiveMeeting:
 
     Attributes:
         meeting: The meeting, with its body and rule set selected.
-        selected_tab: The key of the selected Tab.
+        selected_tab: The key of the selected ParticipantFilterTab.
     """
 
     def __init__(self, meeting: Meeting, selected_tab: str = "") -> None:
@@ -237,7 +237,7 @@ class LiveMeeting:
             groups.setdefault(line.group, []).append(line)
         return [CollegeGroup(name, lines) for name, lines in groups.items()]
 
-    def tabs(self) -> list[Tab]:
+    def tabs(self) -> list[ParticipantFilterTab]:
         entries = [
             ("", "Tous", len(self.roll.lines)),
             (AWAITED, "Attendus", len(self.awaited)),
@@ -248,7 +248,10 @@ class LiveMeeting:
             ),
             (PROXIES, "Pouvoirs", len(self.roll.proxies)),
         ]
-        return [Tab(key, label, str(number), key == self.selected_tab) for key, label, number in entries]
+        return [
+            ParticipantFilterTab(key, label, str(number), key == self.selected_tab)
+            for key, label, number in entries
+        ]
 
     def displayed_groups(self) -> list[CollegeGroup]:
         """Return the participants of the selected tab, grouped by college."""
@@ -283,7 +286,7 @@ class LiveMeeting:
             "sitting": self,
             "meeting": meeting,
             "remote": rules.remote_attendance and meeting.mode != Meeting.Mode.ON_SITE,
-            "convened": meeting.state == State.CONVENED,
+            "convened": meeting.state == MeetingState.CONVENED,
             "sheet": link_to_record(meeting, "la fiche de la séance"),
             "shows_proxies": self.selected_tab == PROXIES,
             "stamps": meeting.quorum_records.select_related("item").order_by("-pk")[:MAX_QUORUM_RECORDS],

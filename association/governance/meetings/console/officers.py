@@ -7,10 +7,10 @@ from association.governance.models import Meeting, Presence
 from cms.core.primary_keys import get_submitted_record
 
 #: The form value for a secretary who is the console's user, and not a participant.
-MYSELF = "moi"
+CURRENT_USER_VALUE = "moi"
 
 
-class OfficersView(ConsoleFormView):
+class MeetingOfficersView(ConsoleFormView):
     page_title = "Bureau de séance"
     form_template = "backoffice/governance/console/officers.html"
 
@@ -19,11 +19,11 @@ class OfficersView(ConsoleFormView):
 
     def perform(self) -> str:
         data = self.request.POST
-        secretary = data.get("secretaire", MYSELF)
+        secretary = data.get("secretaire", CURRENT_USER_VALUE)
         chair = self.presence(data.get("preside"))
         roles = {
             "chair": chair,
-            "secretary": None if secretary == MYSELF else self.presence(secretary),
+            "secretary": None if secretary == CURRENT_USER_VALUE else self.presence(secretary),
             "assessors": [
                 self.presence(presence_id) for presence_id in data.getlist("assesseur") if presence_id
             ],

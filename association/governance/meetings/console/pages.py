@@ -1,4 +1,4 @@
-"""The console page, its live fragment polled every few seconds, and the participant search."""
+"""The meeting console page, the part of it that refreshes every few seconds, and the participant search."""
 
 from django.http import HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404
@@ -43,11 +43,13 @@ class ConsoleMixin(PermissionCheckedMixin):
         """
         return bool(self.request.POST.get("distance") or self.request.GET.get("distance"))
 
-    def get_poll_shortcut(self, sitting: LiveMeeting) -> HttpResponse | None:
-        """Return an empty response to a poll that needs no fragment, or None if one must be rendered.
+    def get_empty_refresh_response(self, sitting: LiveMeeting) -> HttpResponse | None:
+        """Answer the browser's periodic refresh request without rendering any HTML, when that is possible.
 
-        The response is a 204 if the client has the current version. A page loaded before check-in opened is
-        told to reload once it opens, because the whole page changes while the version does not.
+        Returns:
+            An order to reload the whole page (HX-Refresh) if check-in has opened since the page was loaded;
+            HTTP 204 if the browser already shows the current version of the meeting; otherwise None, and
+            the caller must render the updated HTML.
         """
         if self.request.GET.get("portes") == "fermees" and sitting.is_check_in_open:
             return HttpResponse(headers={"HX-Refresh": "true"})
@@ -92,21 +94,21 @@ class ConsoleView(BaseConsolePageView):
         )
 
 
-class LiveView(ConsoleMixin, TemplateView):
+class ConsoleRefreshView(ConsoleMixin, TemplateView):
     """The live fragment of the console, rendered only if something has changed."""
 
     template_name = "backoffice/governance/console/live.html"
 
     def get(self, request, *args, **kwargs):
         sitting = LiveMeeting(self.meeting, self.selected_tab)
-        if shortcut := self.get_poll_shortcut(sitting):
+        if shortcut := self.get_empty_refresh_response(sitting):
             return shortcut
         response = self.render_to_response(sitting.context() | {"distance": self.is_remote})
         response.headers["Sitting-Version"] = sitting.version
         return response
 
 
-class SearchView(ConsoleMixin, TemplateView):
+class ParticipantSearchView(ConsoleMixin, TemplateView):
     """The participants that match the text typed so far."""
 
     template_name = "backoffice/governance/console/search_results.html"

@@ -68,7 +68,7 @@ class ProjectorLiveView(BaseProjectorView):
     template_name = "backoffice/governance/console/projector_live.html"
 
     def get(self, request, *args, **kwargs):
-        return self.get_poll_shortcut(self.sitting) or super().get(request, *args, **kwargs)
+        return self.get_empty_refresh_response(self.sitting) or super().get(request, *args, **kwargs)
 
 
 def format_quorum_sentence(live: QuorumStatus) -> str:

@@ -4,13 +4,13 @@ from django.utils.functional import cached_property
 
 from association.governance.meetings.console.live_state import LiveMeeting
 from association.governance.meetings.console.pages import BaseConsolePageView
-from association.governance.meetings.rules.meetings import State
+from association.governance.meetings.rules.meetings import MeetingState
 from association.governance.meetings.services.quorum import get_quorum_forecasts
 from association.meetings.schedule import format_meeting_time
 from cms.core.primary_keys import parse_pk
 
 
-class SimulatorView(BaseConsolePageView):
+class QuorumSimulatorView(BaseConsolePageView):
     """The simulator page. Ticked members count as attending; they are in the query string and never saved."""
 
     page_title = "Simulateur de quorum"
@@ -35,7 +35,7 @@ class SimulatorView(BaseConsolePageView):
         return super().get_context_data(**kwargs) | {
             "meeting": self.meeting,
             "when": format_meeting_time(self.meeting),
-            "before": self.meeting.state in (State.DRAFT, State.CONVENED),
+            "before": self.meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED),
             "forecasts": [forecast for forecast, _ in get_quorum_forecasts(self.meeting, self.ticked)]
             if self.ticked
             else [forecast for forecast, _ in baseline],

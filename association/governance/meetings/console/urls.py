@@ -24,15 +24,15 @@ from association.governance.votes.console import (
     vote_forms,
 )
 
-ROUTES = {
+CONSOLE_ROUTES = {
     "console": ("", pages.ConsoleView),
-    "live": ("direct/", pages.LiveView),
-    "search": ("recherche/", pages.SearchView),
-    "presence": ("presences/", actions.PresenceView),
+    "live": ("direct/", pages.ConsoleRefreshView),
+    "search": ("recherche/", pages.ParticipantSearchView),
+    "presence": ("presences/", actions.RecordPresenceView),
     "act": ("actes/", actions.RunMeetingView),
     "proxy": ("pouvoir/", forms.RecordProxyView),
     "hand_on": ("pouvoirs/", proxy_transfer.TransferProxiesView),
-    "officers": ("presidence/", officers.OfficersView),
+    "officers": ("presidence/", officers.MeetingOfficersView),
     "speaking": ("parole/", forms.ItemNotesView),
     "note": ("note/", note_autosave.AutosaveNoteView),
     "ending": ("fin/", forms.CloseMeetingView),
@@ -46,14 +46,14 @@ ROUTES = {
     "roll_call": ("votes/appel/", roll_call_form.RollCallView),
     "take_back": ("votes/annuler/", result_forms.CancelBallotView),
     "equals": ("votes/departager/", result_forms.BreakTieView),
-    "proclaim": ("votes/proclamer/", result_forms.ProclaimView),
+    "proclaim": ("votes/proclamer/", result_forms.ProclaimElectionView),
     "code": ("code/", vote_forms.IssueVotingCodeView),
     "codes": ("codes/", printed_codes.PrintedCodesView),
     "projector": ("ecran/", projector.ProjectorView),
     "projected": ("ecran/direct/", projector.ProjectorLiveView),
-    "simulator": ("simulateur/", simulator.SimulatorView),
+    "simulator": ("simulateur/", simulator.QuorumSimulatorView),
     "sheet": ("emargement/", documents.AttendanceSheetView),
-    "badges": ("badges/", documents.BadgesView),
+    "badges": ("badges/", documents.BadgesPdfView),
 }
 
 
@@ -62,6 +62,6 @@ def register_console_urls():
     # The model is passed to as_view() because the permission table looks there for an object to test with.
     patterns = [
         path(f"<int:pk>/{route}", view.as_view(model=Meeting), name=name)
-        for name, (route, view) in ROUTES.items()
+        for name, (route, view) in CONSOLE_ROUTES.items()
     ]
     return [path("seances/", include((patterns, "sitting")))]

@@ -109,7 +109,7 @@ class ConvocationView(MemberAreaConvocationMixin, BaseConvocationView):
     action_handlers = BaseConvocationView.action_handlers | {"interest": declare_interest}
 
 
-class DocumentView(MemberAreaConvocationMixin, BaseDocumentView):
+class ConvocationDocumentView(MemberAreaConvocationMixin, BaseDocumentView):
     pass
 
 
@@ -117,11 +117,11 @@ class MergedDocumentsView(MemberAreaConvocationMixin, BaseMergedDocumentsView):
     pass
 
 
-class CalendarView(MemberAreaConvocationMixin, BaseCalendarView):
+class ConvocationCalendarView(MemberAreaConvocationMixin, BaseCalendarView):
     pass
 
 
-class MinutesView(MemberAreaConvocationMixin, TemplateView):
+class MinutesDownloadView(MemberAreaConvocationMixin, TemplateView):
     """The download of the minutes, which are marked as a draft until they are approved."""
 
     def get(self, request, *args, **kwargs):

@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from association.governance.bodies.models.bodies import Body
 from association.governance.bodies.models.statutes import DecisionRule, RuleSet
-from association.governance.meetings.rules.meetings import MAX_EARLY_OPENING, ItemKind, State
+from association.governance.meetings.rules.meetings import MAX_EARLY_OPENING, ItemKind, MeetingState
 from association.governance.querysets import AgendaItemQuerySet, MeetingQuerySet
 from association.meetings.models import BaseMeeting
 from cms.backoffice.soft_deletion import NotRemovedManager, SoftDeletable
@@ -29,7 +29,7 @@ class Meeting(BaseMeeting):
     force on its date.
     """
 
-    State = State
+    State = MeetingState
     noun = "séance"
     calendar_uid_prefix = "seance"
 
@@ -52,7 +52,9 @@ class Meeting(BaseMeeting):
         verbose_name="règles appliquées",
         editable=False,
     )
-    state = models.CharField("statut", max_length=12, choices=State, default=State.DRAFT, editable=False)
+    state = models.CharField(
+        "statut", max_length=12, choices=MeetingState, default=MeetingState.DRAFT, editable=False
+    )
     convocation_note = models.TextField(
         "message d’accompagnement", max_length=1000, blank=True, editable=False
     )
@@ -141,7 +143,7 @@ class Meeting(BaseMeeting):
     @property
     def second_call(self) -> Meeting | None:
         """Return the meeting called because this one had no quorum, or None. Cancelled ones are ignored."""
-        return self.second_calls.exclude(state=State.CANCELLED).first()
+        return self.second_calls.exclude(state=MeetingState.CANCELLED).first()
 
     def get_signers(self) -> tuple[str, str]:
         """Return the names of the chair and the secretary: as corrected, or else the last in each role."""

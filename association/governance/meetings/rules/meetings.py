@@ -12,12 +12,12 @@ from typing import Protocol, Self
 
 from django.db.models import TextChoices
 
-from association.governance.bodies.rules.shares import Share
+from association.governance.bodies.rules.shares import RequiredFraction
 from association.governance.bodies.rules.wording import format_article_reference
 from cms.core.french import format_count
 
 
-class State(TextChoices):
+class MeetingState(TextChoices):
     DRAFT = "draft", "En préparation"
     CONVENED = "convened", "Convoquée"
     OPEN = "open", "En cours"
@@ -73,46 +73,46 @@ class MeetingAction(TextChoices):
 
 #: The states in which each action is allowed.
 ALLOWED_STATES = {
-    MeetingAction.PREPARE: {State.DRAFT},
-    MeetingAction.CONVENE: {State.DRAFT},
-    MeetingAction.ANSWER: {State.CONVENED},
+    MeetingAction.PREPARE: {MeetingState.DRAFT},
+    MeetingAction.CONVENE: {MeetingState.DRAFT},
+    MeetingAction.ANSWER: {MeetingState.CONVENED},
     # People arrive before the meeting opens, and bring paper proxies while it is running.
-    MeetingAction.GIVE_PROXY: {State.CONVENED, State.OPEN},
-    MeetingAction.CHECK_IN: {State.CONVENED, State.OPEN},
-    MeetingAction.REMIND: {State.CONVENED},
-    MeetingAction.MOVE: {State.CONVENED},
-    MeetingAction.CANCEL: {State.DRAFT, State.CONVENED},
+    MeetingAction.GIVE_PROXY: {MeetingState.CONVENED, MeetingState.OPEN},
+    MeetingAction.CHECK_IN: {MeetingState.CONVENED, MeetingState.OPEN},
+    MeetingAction.REMIND: {MeetingState.CONVENED},
+    MeetingAction.MOVE: {MeetingState.CONVENED},
+    MeetingAction.CANCEL: {MeetingState.DRAFT, MeetingState.CONVENED},
     # Documents may be added late, although the agenda is frozen once the meeting is convened.
-    MeetingAction.CHANGE_DOCUMENTS: {State.DRAFT, State.CONVENED, State.OPEN},
+    MeetingAction.CHANGE_DOCUMENTS: {MeetingState.DRAFT, MeetingState.CONVENED, MeetingState.OPEN},
     # The agenda announces what is decided, but the wording of a resolution may change until the vote.
-    MeetingAction.PREPARE_VOTE: {State.DRAFT, State.CONVENED, State.OPEN},
-    MeetingAction.OPEN: {State.CONVENED},
-    MeetingAction.RUN: {State.OPEN},
+    MeetingAction.PREPARE_VOTE: {MeetingState.DRAFT, MeetingState.CONVENED, MeetingState.OPEN},
+    MeetingAction.OPEN: {MeetingState.CONVENED},
+    MeetingAction.RUN: {MeetingState.OPEN},
     # After closing, counting is only used to correct a mistyped figure.
-    MeetingAction.COUNT: {State.OPEN, State.CLOSED, State.DRAFTED},
-    MeetingAction.CLOSE: {State.OPEN},
-    MeetingAction.CALL_AGAIN: {State.CLOSED, State.DRAFTED, State.APPROVED},
-    MeetingAction.DRAFT_MINUTES: {State.CLOSED, State.DRAFTED},
-    MeetingAction.APPROVE_MINUTES: {State.DRAFTED},
+    MeetingAction.COUNT: {MeetingState.OPEN, MeetingState.CLOSED, MeetingState.DRAFTED},
+    MeetingAction.CLOSE: {MeetingState.OPEN},
+    MeetingAction.CALL_AGAIN: {MeetingState.CLOSED, MeetingState.DRAFTED, MeetingState.APPROVED},
+    MeetingAction.DRAFT_MINUTES: {MeetingState.CLOSED, MeetingState.DRAFTED},
+    MeetingAction.APPROVE_MINUTES: {MeetingState.DRAFTED},
 }
 #: The state that each transition leads to. Other actions do not change the state.
 TARGET_STATES = {
-    MeetingAction.CONVENE: State.CONVENED,
-    MeetingAction.CANCEL: State.CANCELLED,
-    MeetingAction.OPEN: State.OPEN,
-    MeetingAction.CLOSE: State.CLOSED,
-    MeetingAction.DRAFT_MINUTES: State.DRAFTED,
-    MeetingAction.APPROVE_MINUTES: State.APPROVED,
+    MeetingAction.CONVENE: MeetingState.CONVENED,
+    MeetingAction.CANCEL: MeetingState.CANCELLED,
+    MeetingAction.OPEN: MeetingState.OPEN,
+    MeetingAction.CLOSE: MeetingState.CLOSED,
+    MeetingAction.DRAFT_MINUTES: MeetingState.DRAFTED,
+    MeetingAction.APPROVE_MINUTES: MeetingState.APPROVED,
 }
 #: The error message for an action that the current state does not allow.
 WRONG_STATE_MESSAGES = {
-    State.DRAFT: "Cette séance n’est pas encore convoquée.",
-    State.CONVENED: "Cette séance est convoquée, mais pas encore ouverte.",
-    State.OPEN: "Cette séance est en cours.",
-    State.CLOSED: "Cette séance est levée.",
-    State.DRAFTED: "Cette séance est levée, et son procès-verbal est rédigé.",
-    State.APPROVED: "Le procès-verbal de cette séance est approuvé : elle n’est plus modifiable.",
-    State.CANCELLED: "Cette séance est annulée.",
+    MeetingState.DRAFT: "Cette séance n’est pas encore convoquée.",
+    MeetingState.CONVENED: "Cette séance est convoquée, mais pas encore ouverte.",
+    MeetingState.OPEN: "Cette séance est en cours.",
+    MeetingState.CLOSED: "Cette séance est levée.",
+    MeetingState.DRAFTED: "Cette séance est levée, et son procès-verbal est rédigé.",
+    MeetingState.APPROVED: "Le procès-verbal de cette séance est approuvé : elle n’est plus modifiable.",
+    MeetingState.CANCELLED: "Cette séance est annulée.",
 }
 #: Actions refused once the day of a convened meeting has passed. The meeting can still be cancelled, or
 #: opened to record one that was held on paper.
@@ -133,8 +133,8 @@ def get_action_error(action: MeetingAction, state: str, *, is_day_past: bool = F
         held: The day of the meeting has passed.
     """
     if state not in ALLOWED_STATES[action]:
-        return WRONG_STATE_MESSAGES[State(state)]
-    if is_day_past and state == State.CONVENED and action in ACTIONS_REFUSED_AFTER_MEETING_DAY:
+        return WRONG_STATE_MESSAGES[MeetingState(state)]
+    if is_day_past and state == MeetingState.CONVENED and action in ACTIONS_REFUSED_AFTER_MEETING_DAY:
         return MEETING_DAY_PASSED_MESSAGE
     return None
 
@@ -157,7 +157,7 @@ class ConvocationRules(Protocol):
     board_can_convene: bool
 
     @property
-    def callers(self) -> Share | None: ...
+    def callers(self) -> RequiredFraction | None: ...
 
 
 class ConvocationItem(Protocol):

@@ -3,12 +3,12 @@
 from collections import Counter, defaultdict
 from collections.abc import Collection, Container, Hashable, Iterable, Mapping
 
-from association.governance.meetings.rules.proxies import GivenProxy, Member, ProxyRule, partition_proxies
+from association.governance.meetings.rules.proxies import GivenProxy, ProxyRule, RollMember, partition_proxies
 from association.governance.meetings.rules.quorum import Quorum
 
 
 def get_members_to_call(
-    roll: Mapping[int, Member],
+    roll: Mapping[int, RollMember],
     present: Collection[int],
     given: Collection[GivenProxy],
     quorum: Quorum,
@@ -43,7 +43,7 @@ class CallPlanner:
 
     def __init__(
         self,
-        roll: Mapping[int, Member],
+        roll: Mapping[int, RollMember],
         present: Collection[int],
         given: Collection[GivenProxy],
         *,

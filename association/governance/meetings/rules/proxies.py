@@ -26,7 +26,7 @@ class ProxyRule:
 
 
 @dataclass(frozen=True)
-class Member:
+class RollMember:
     """A member on the roll: an organisation at a general assembly, a seat in other bodies.
 
     Attributes:
@@ -79,7 +79,7 @@ class UncountedReason(TextChoices):
 
 
 def partition_proxies(
-    roll: Mapping[int, Member], present: Iterable[int], given: Iterable[GivenProxy], rule: ProxyRule
+    roll: Mapping[int, RollMember], present: Iterable[int], given: Iterable[GivenProxy], rule: ProxyRule
 ) -> tuple[list[GivenProxy], list[tuple[GivenProxy, UncountedReason]]]:
     """Split proxies into those that count now and those that do not, each of the latter with its reason.
 
@@ -111,7 +111,7 @@ def partition_proxies(
 
 
 def _get_uncounted_reason(
-    roll: Mapping[int, Member], present: set[int], proxy: GivenProxy, rule: ProxyRule
+    roll: Mapping[int, RollMember], present: set[int], proxy: GivenProxy, rule: ProxyRule
 ) -> UncountedReason | None:
     if proxy.holder is None:
         return UncountedReason.BLANK
@@ -148,7 +148,7 @@ class ProxyDenialReason(TextChoices):
 
 
 def get_proxy_denial_reason(
-    roll: Mapping[int, Member], active: Iterable[GivenProxy], wanted: GivenProxy, rule: ProxyRule
+    roll: Mapping[int, RollMember], active: Iterable[GivenProxy], wanted: GivenProxy, rule: ProxyRule
 ) -> ProxyDenialReason | None:
     """Return the reason why the `wanted` proxy cannot be given now, or None.
 
@@ -161,7 +161,7 @@ def get_proxy_denial_reason(
 
 
 def choose_blank_proxy_holders(
-    roll: Mapping[int, Member], present: Iterable[int], given: Iterable[GivenProxy], rule: ProxyRule
+    roll: Mapping[int, RollMember], present: Iterable[int], given: Iterable[GivenProxy], rule: ProxyRule
 ) -> dict[int, int]:
     """Choose a holder for each blank proxy under the published rule, and return {giver: holder}.
 
@@ -195,7 +195,7 @@ def _count_proxies(active: Iterable[GivenProxy], but: int | None = None) -> tupl
 
 
 def _get_denial_reason(
-    roll: Mapping[int, Member], held: Counter[int], gave: set[int], wanted: GivenProxy, rule: ProxyRule
+    roll: Mapping[int, RollMember], held: Counter[int], gave: set[int], wanted: GivenProxy, rule: ProxyRule
 ) -> ProxyDenialReason | None:
     giver = roll.get(wanted.giver)
     if rule.cap == 0:
@@ -210,7 +210,7 @@ def _get_denial_reason(
 
 
 def _get_holder_denial_reason(
-    held: Counter[int], gave: set[int], giver: Member, holder: Member | None, rule: ProxyRule
+    held: Counter[int], gave: set[int], giver: RollMember, holder: RollMember | None, rule: ProxyRule
 ) -> ProxyDenialReason | None:
     if holder is giver:
         return ProxyDenialReason.SELF

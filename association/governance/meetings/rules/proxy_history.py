@@ -8,8 +8,8 @@ from typing import Generic, TypeVar
 
 from association.governance.meetings.rules.proxies import (
     GivenProxy,
-    Member,
     ProxyRule,
+    RollMember,
     UncountedReason,
     partition_proxies,
 )
@@ -35,7 +35,7 @@ class TimedValue(Generic[Value]):
 
 
 def get_proxy_history(
-    roll: Mapping[int, Member],
+    roll: Mapping[int, RollMember],
     presences: Collection[TimedValue[int]],
     given: Collection[TimedValue[GivenProxy]],
     rule: ProxyRule,

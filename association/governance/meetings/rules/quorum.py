@@ -9,11 +9,11 @@ from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass, field
 
-from association.governance.bodies.rules.shares import Share
+from association.governance.bodies.rules.shares import RequiredFraction
 from association.governance.meetings.rules.proxies import (
     GivenProxy,
-    Member,
     ProxyRule,
+    RollMember,
     UncountedReason,
     partition_proxies,
 )
@@ -31,7 +31,7 @@ class QuorumRule:
         in_person: Proxies do not count.
     """
 
-    share: Share
+    share: RequiredFraction
     by_weight: bool = False
     per_college: bool = False
     article: str = ""
@@ -91,7 +91,7 @@ class Quorum:
 
 
 def compute_quorum(
-    members: Iterable[Member],
+    members: Iterable[RollMember],
     present: Iterable[int],
     given: Iterable[GivenProxy],
     *,
@@ -114,7 +114,7 @@ def compute_quorum(
     voters_present = [member for member in roll.values() if member.has_vote and member.key in present]
     counting, uncounted = partition_proxies(roll, present, () if rule.in_person else given, proxies)
 
-    def weighed(group: Iterable[Member]) -> Counter[Hashable]:
+    def weighed(group: Iterable[RollMember]) -> Counter[Hashable]:
         total: Counter[Hashable] = Counter()
         for member in group:
             total[member.college] += member.vote_weight if rule.by_weight else 1

@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from association.governance.meetings.rules.people_to_call import get_members_to_call
 from association.governance.meetings.rules.proxies import (
     GivenProxy,
-    Member,
     ProxyRule,
+    RollMember,
     choose_blank_proxy_holders,
 )
 from association.governance.meetings.rules.quorum import Quorum, QuorumRule, compute_quorum
@@ -20,20 +20,20 @@ ATTENDING_ANSWERS = frozenset({"present", "remote", "deputy"})
 
 
 @dataclass(frozen=True)
-class Forecast:
+class QuorumForecast:
     quorum: Quorum
     #: The members whose attendance would reach the quorum, in the order to call them. Empty if it is reached.
     to_call: list[int]
 
 
 def forecast_quorum(
-    members: Iterable[Member],
+    members: Iterable[RollMember],
     answers: Mapping[int, str],
     given: Iterable[GivenProxy],
     *,
     rule: QuorumRule,
     proxies: ProxyRule,
-) -> Forecast:
+) -> QuorumForecast:
     """Forecast the quorum from the answers and the proxies.
 
     As in the meeting, the proxy of a member who attends ends, then blank proxies are assigned to attendees.
@@ -49,7 +49,7 @@ def forecast_quorum(
     given = [GivenProxy(proxy.giver, assigned.get(proxy.giver, proxy.holder)) for proxy in given]
     result = compute_quorum(roll.values(), present, given, rule=rule, proxies=proxies)
     if result.reached:
-        return Forecast(result, [])
-    return Forecast(
+        return QuorumForecast(result, [])
+    return QuorumForecast(
         result, get_members_to_call(roll, present, given, result, answered=answers, proxies=proxies)
     )

@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from association.governance.models import Meeting
 
 
-DIGITS = 6
+ARRIVAL_CODE_LENGTH = 6
 
 
 def get_arrival_code(meeting: Meeting) -> str:
@@ -25,4 +25,4 @@ def is_arrival_code(meeting: Meeting, typed: str) -> bool:
 
 def _get_valid_codes(meeting: Meeting) -> list[str]:
     digests = make_signatures("governance.door", str(meeting.pk))
-    return [f"{int(digest, 16) % 10**DIGITS:0{DIGITS}d}" for digest in digests]
+    return [f"{int(digest, 16) % 10**ARRIVAL_CODE_LENGTH:0{ARRIVAL_CODE_LENGTH}d}" for digest in digests]

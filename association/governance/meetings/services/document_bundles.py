@@ -16,12 +16,12 @@ from django_tasks import task
 
 from association.governance.meetings.agenda_materials import get_readable_documents
 from association.governance.meetings.convocation_document import get_meeting_header_data
-from association.governance.meetings.rules.meetings import State
+from association.governance.meetings.rules.meetings import MeetingState
 from association.governance.models import AgendaDocument, AgendaItem, Meeting
 from cms.documents.pdf_bundle import build_bundle
 from cms.ops.jobs.recovery import resumable
 
-FOLDER = "governance/bound"
+BUNDLE_STORAGE_FOLDER = "governance/bound"
 #: One bundle is built for guests and one for the members of the body.
 BUNDLE_AUDIENCES = ([AgendaItem.Audience.EVERYONE], [AgendaItem.Audience.EVERYONE, AgendaItem.Audience.BODY])
 
@@ -56,13 +56,15 @@ def build_document_bundles() -> None:
                 ),
             )
     with suppress(FileNotFoundError):  # exists() cannot be used, because an object store has no folders.
-        for path in {f"{FOLDER}/{name}" for name in storage.listdir(FOLDER)[1]} - wanted:
+        for path in {
+            f"{BUNDLE_STORAGE_FOLDER}/{name}" for name in storage.listdir(BUNDLE_STORAGE_FOLDER)[1]
+        } - wanted:
             storage.delete(path)
 
 
 def _iter_bundle_contents() -> Iterator[tuple[Meeting, Iterable[AgendaDocument]]]:
     """Yield (meeting, documents) for each audience that can read more than one document."""
-    upcoming = Meeting.objects.filter(state__in=(State.CONVENED, State.OPEN))
+    upcoming = Meeting.objects.filter(state__in=(MeetingState.CONVENED, MeetingState.OPEN))
     for meeting in upcoming.select_related("body", "rule_set"):
         for audiences in BUNDLE_AUDIENCES:
             if len(documents := get_readable_documents(meeting, audiences)) > 1:
@@ -75,4 +77,4 @@ def _make_bundle_path(meeting: Meeting, documents: Iterable[AgendaDocument]) -> 
         get_meeting_header_data(meeting),
         [[document.file.name, document.title, document.item.title] for document in documents],
     ]
-    return f"{FOLDER}/{sha256(json.dumps(content).encode()).hexdigest()}.pdf"
+    return f"{BUNDLE_STORAGE_FOLDER}/{sha256(json.dumps(content).encode()).hexdigest()}.pdf"

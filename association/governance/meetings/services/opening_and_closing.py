@@ -20,7 +20,7 @@ from association.governance.meetings.services.meeting_state import (
 from association.governance.meetings.services.quorum import get_current_quorums, record_quorum_locked
 from association.governance.meetings.services.roll_updates import update_roll
 from association.governance.models import AgendaItem, Ballot, ItemKind, Meeting, Presence, Proxy, Resolution
-from association.governance.votes.rules.decisions import Outcome
+from association.governance.votes.rules.decisions import BallotOutcome
 from association.meetings.schedule import make_datetime_range
 from association.people.models import User
 from cms.core.errors import BusinessRuleError
@@ -221,7 +221,9 @@ def _check_no_pending_result(meeting: Meeting) -> None:
             raise BusinessRuleError(f"« {resolution} » : départagez d’abord les candidats à égalité.")
     if elected := waiting.filter(candidates__elected=True).first():
         raise BusinessRuleError(f"« {elected} » : proclamez d’abord les élus.")
-    tied = Ballot.objects.filter(resolution__in=waiting, state=Ballot.State.CLOSED, outcome=Outcome.TIED)
+    tied = Ballot.objects.filter(
+        resolution__in=waiting, state=Ballot.State.CLOSED, outcome=BallotOutcome.TIED
+    )
     if ballot := tied.select_related("resolution").first():
         raise BusinessRuleError(f"« {ballot.resolution} » : les voix sont à égalité, départagez-les d’abord.")
 

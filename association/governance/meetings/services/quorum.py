@@ -11,7 +11,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import MeetingAction
-from association.governance.meetings.rules.proxies import GivenProxy, Member
+from association.governance.meetings.rules.proxies import GivenProxy, RollMember
 from association.governance.meetings.rules.quorum import (
     Quorum,
     QuorumCount,
@@ -51,12 +51,12 @@ NO_COLLEGE = None
 class AttendanceSnapshot:
     """The members, attendees and active proxies of a meeting at one instant, as input for the rules."""
 
-    members: list[Member]
+    members: list[RollMember]
     present: set[int]
     given: list[GivenProxy]
 
     @property
-    def roll(self) -> dict[int, Member]:
+    def roll(self) -> dict[int, RollMember]:
         """Return the members by participant ID."""
         return {member.key: member for member in self.members}
 
@@ -84,7 +84,7 @@ def get_attendance_snapshot(meeting: Meeting) -> AttendanceSnapshot:
     """
     rows = Participant.objects.filter(meeting=meeting, is_guest=False).order_by("pk")
     members = [
-        Member(pk, college, 0 if no_vote_reason else weight)
+        RollMember(pk, college, 0 if no_vote_reason else weight)
         for pk, college, weight, no_vote_reason in rows.values_list(
             "pk", "college", "vote_weight", "no_vote_reason"
         )

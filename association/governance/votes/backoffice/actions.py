@@ -193,7 +193,7 @@ class PrepareElectionView(PrepareVoteView):
         return resolutions.prepare_election(**data, user=self.request.user)
 
 
-TRANSITIONS = (
+RESOLUTION_ACTION_VIEWS = (
     AddCandidateView,
     AssignFollowUpView,
     MarkCarriedOutView,

@@ -18,7 +18,7 @@ class DecisionDownloadView(PermissionCheckedMixin, View):
     any_permission_required = ["view", "change"]
 
 
-class ExtractView(DecisionDownloadView):
+class DecisionExtractView(DecisionDownloadView):
     def get(self, request, pk):
         rows = Resolution.objects.decided().select_related("item__meeting__body", "item__meeting__rule_set")
         return generated_file_response(extract_pdf(get_object_or_404(rows, pk=pk)), f"extrait-{pk}.pdf")

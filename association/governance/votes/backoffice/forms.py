@@ -4,7 +4,7 @@ from django import forms
 from django.utils.html import format_html
 
 from association.governance.models import Candidate, ItemKind, Seat
-from association.governance.votes.posts import Post, Voters, get_posts
+from association.governance.votes.posts import ElectedPost, ElectorateChoice, get_posts
 from association.governance.votes.rules.seat_allocation import ElectionMethod
 from association.governance.votes.seats_to_elect import get_seats_to_elect
 from association.people.backoffice.choosers import person_chooser
@@ -41,7 +41,10 @@ class ElectionForm(forms.Form):
         label="Sièges à pourvoir", queryset=None, widget=forms.CheckboxSelectMultiple
     )
     voters = forms.ChoiceField(
-        label="Qui vote ?", choices=Voters, initial=Voters.STATUTES, widget=forms.RadioSelect
+        label="Qui vote ?",
+        choices=ElectorateChoice,
+        initial=ElectorateChoice.STATUTES,
+        widget=forms.RadioSelect,
     )
 
     def __init__(self, *args, meeting, everything, **kwargs):
@@ -99,7 +102,7 @@ class CandidateForm(forms.Form):
             self.fields["list_name"].initial = last.list_name
 
     @staticmethod
-    def describe(post: Post) -> str:
+    def describe(post: ElectedPost) -> str:
         """Name a post, with the college that may stand for it unless the name already says it."""
         college = post.seats[0].college
         if college is None or str(college) in post.name:

@@ -12,7 +12,7 @@ from wagtail.admin.widgets.button import HeaderButton
 
 from association.governance.models import Ballot, Body, Resolution
 from association.governance.votes.backoffice import documents
-from association.governance.votes.backoffice.actions import PASSED_STATES, TRANSITIONS
+from association.governance.votes.backoffice.actions import PASSED_STATES, RESOLUTION_ACTION_VIEWS
 from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.result_wording import (
     describe_ballot_result,
@@ -20,7 +20,7 @@ from association.governance.votes.result_wording import (
     describe_last_result,
     describe_voting_method,
 )
-from association.governance.votes.rules.decisions import Outcome
+from association.governance.votes.rules.decisions import BallotOutcome
 from association.governance.votes.services.corrections import get_recount_error
 from cms.backoffice.display import AbsoluteDateColumn, display_value, link_to_record
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
@@ -191,7 +191,7 @@ class ResolutionInspectView(RecordInspectView):
                 *rows,
                 (
                     "Résultat",
-                    Outcome(ballot.outcome).label
+                    BallotOutcome(ballot.outcome).label
                     if self.object.is_election
                     else describe_ballot_result(ballot),
                 ),
@@ -229,7 +229,7 @@ class ResolutionViewSet(RecordViewSet):
     filterset_class = ResolutionFilterSet
     search_fields = ("text", "item__title", "item__meeting__title")
     ordering = ("-item__meeting__starts_at", "item__order", "order", "pk")
-    transitions = TRANSITIONS
+    transitions = RESOLUTION_ACTION_VIEWS
     select_related = ("item__meeting__body", "college", "owner")
     list_display = [
         "text",
@@ -265,7 +265,7 @@ class ResolutionViewSet(RecordViewSet):
     def get_urlpatterns(self):
         return [
             *super().get_urlpatterns(),
-            path("extrait/<int:pk>/", documents.ExtractView.as_view(), name="extract"),
+            path("extrait/<int:pk>/", documents.DecisionExtractView.as_view(), name="extract"),
             path("resultat/<int:pk>/feuille/", documents.ResultSheetPdfView.as_view(), name="sheet"),
             path("resultat/<int:pk>/donnees/", documents.ResultSheetJsonView.as_view(), name="data"),
             path("resultat/programme/", documents.RecountScriptView.as_view(), name="redo"),

@@ -56,7 +56,7 @@ class BreakTieView(BallotConsoleView):
         return f"{capfirst(chosen.ballot_label)} : siège obtenu ({reason.strip()})."
 
 
-class ProclaimView(ConsoleFormView):
+class ProclaimElectionView(ConsoleFormView):
     """The confirmation form for proclaiming an election, showing who takes each seat and who leaves."""
 
     page_title = "Proclamer l’élection"

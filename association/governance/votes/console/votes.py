@@ -20,7 +20,7 @@ from association.governance.models import (
 )
 from association.governance.votes.choices import build_ballot_options
 from association.governance.votes.result_wording import describe_ballot_result, describe_voting_method
-from association.governance.votes.rules.decisions import Outcome
+from association.governance.votes.rules.decisions import BallotOutcome
 from association.governance.votes.services.corrections import get_recount_error, get_revote_error
 from association.governance.votes.services.counting import get_chair_with_casting_vote
 from association.governance.votes.services.resolutions import get_unannounced_vote_error
@@ -92,7 +92,7 @@ class ResolutionStatus:
     @property
     def tied(self) -> bool:
         """Whether the last vote on a text is a tie that the chair must break."""
-        return self.last is not None and self.last.outcome == Outcome.TIED
+        return self.last is not None and self.last.outcome == BallotOutcome.TIED
 
     @property
     def casting_chair(self) -> Officer | None:

@@ -13,7 +13,7 @@ from association.governance.votes.rules.majorities import (
 from association.governance.votes.rules.tallies import AGAINST, FOR, Tally
 
 
-class Outcome(TextChoices):
+class BallotOutcome(TextChoices):
     """The outcome of a ballot. FILLED and LEFT apply to elections only."""
 
     ADOPTED = "adopted", "Adoptée"
@@ -23,7 +23,7 @@ class Outcome(TextChoices):
     LEFT = "left", "Des sièges restent à pourvoir"
 
 
-def decide_outcome(rule: MajorityRule, votes: Tally, *, present: int, casting: bool) -> Outcome:
+def decide_outcome(rule: MajorityRule, votes: Tally, *, present: int, casting: bool) -> BallotOutcome:
     """Return whether a text is adopted, rejected or tied.
 
     Args:
@@ -34,13 +34,13 @@ def decide_outcome(rule: MajorityRule, votes: Tally, *, present: int, casting: b
     """
     for_, against = votes.get_votes(FOR), votes.get_votes(AGAINST)
     if is_majority_reached(rule, for_=for_, against=against, blank=votes.blank + votes.void, present=present):
-        return Outcome.ADOPTED
+        return BallotOutcome.ADOPTED
     is_strict_of_cast_votes = rule.share.strict and rule.base == MajorityBase.CAST
     is_half = Fraction(rule.share.numerator, rule.share.denominator) == Fraction(1, 2)
     return (
-        Outcome.TIED
+        BallotOutcome.TIED
         if casting and is_strict_of_cast_votes and is_half and for_ == against > 0
-        else Outcome.REJECTED
+        else BallotOutcome.REJECTED
     )
 
 

@@ -4,18 +4,18 @@ from collections.abc import Collection, Hashable, Iterable
 from dataclasses import dataclass, replace
 from typing import cast
 
-from association.governance.meetings.rules.proxies import GivenProxy, Member, ProxyRule, partition_proxies
+from association.governance.meetings.rules.proxies import GivenProxy, ProxyRule, RollMember, partition_proxies
 
 
 @dataclass(frozen=True)
-class Vote:
+class VotingRight:
     """A member's right to vote, and who casts the vote: the member or their proxy holder."""
 
-    member: Member
+    member: RollMember
     caster: int
 
 
-def remove_voting_rights(members: Iterable[Member], withdrawn: Collection[int]) -> list[Member]:
+def remove_voting_rights(members: Iterable[RollMember], withdrawn: Collection[int]) -> list[RollMember]:
     """Return the members with the withdrawn ones' votes set to zero.
 
     As a result, the proxies that a withdrawn member gave or holds do not count either.
@@ -24,14 +24,14 @@ def remove_voting_rights(members: Iterable[Member], withdrawn: Collection[int]) 
 
 
 def get_electorate(
-    members: Iterable[Member],
+    members: Iterable[RollMember],
     present: Iterable[int],
     given: Iterable[GivenProxy],
     *,
     proxies: ProxyRule,
     withdrawn: Collection[int] = (),
     colleges: Collection[Hashable] | None = None,
-) -> list[Vote]:
+) -> list[VotingRight]:
     """Return the votes that can be cast in a ballot opened now, in the order of `members`.
 
     Args:
@@ -47,7 +47,7 @@ def get_electorate(
         key: key for key in present
     }
     return [
-        Vote(member, casters[member.key])
+        VotingRight(member, casters[member.key])
         for member in members_by_key.values()
         if member.has_vote and member.key in casters and (colleges is None or member.college in colleges)
     ]

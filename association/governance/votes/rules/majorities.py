@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from django.db.models import TextChoices
 
-from association.governance.bodies.rules.shares import Share
+from association.governance.bodies.rules.shares import RequiredFraction
 
 
 class MajorityBase(TextChoices):
@@ -20,7 +20,7 @@ class MajorityBase(TextChoices):
 class MajorityRule:
     """The majority that a decision requires: a share (such as two thirds) of the votes in `base`."""
 
-    share: Share
+    share: RequiredFraction
     base: str
 
     def __str__(self) -> str:

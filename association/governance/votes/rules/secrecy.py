@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 
-from association.governance.votes.rules.electorate import Vote
+from association.governance.votes.rules.electorate import VotingRight
 from association.governance.votes.rules.tallies import BallotBox, Tally, sum_tallies
 from cms.core.french import format_list
 
@@ -13,7 +13,7 @@ ALL_VOTERS_LABEL = "Ensemble des votants"
 
 
 def group_into_ballot_boxes(
-    votes: Sequence[Vote], college_names: Mapping[Hashable, str], *, secret: bool
+    votes: Sequence[VotingRight], college_names: Mapping[Hashable, str], *, secret: bool
 ) -> tuple[list[BallotBox], list[int]]:
     """Group the votes into ballot boxes and return (boxes, index of the box of each vote).
 

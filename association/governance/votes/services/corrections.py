@@ -13,7 +13,7 @@ from association.governance.meetings.services.meeting_state import log_meeting_a
 from association.governance.models import Ballot, Meeting, Resolution
 from association.governance.votes.choices import build_ballot_options
 from association.governance.votes.result_wording import describe_ballot_result
-from association.governance.votes.rules.decisions import Outcome
+from association.governance.votes.rules.decisions import BallotOutcome
 from association.governance.votes.services.ballots import lock_ballot, open_ballot
 from association.governance.votes.services.counting import enter_count
 from association.governance.votes.services.results import revert_result
@@ -127,7 +127,7 @@ def correct_show_of_hands(
     if recounted.result_sheet["urns"] == former_figures:
         raise BusinessRuleError("Ces chiffres sont identiques à ceux déjà enregistrés.")
     meeting = recounted.resolution.item.meeting
-    if meeting.state != Meeting.State.OPEN and recounted.outcome == Outcome.TIED:
+    if meeting.state != Meeting.State.OPEN and recounted.outcome == BallotOutcome.TIED:
         raise BusinessRuleError(
             "Correction impossible : les voix seraient à égalité et ne peuvent plus être départagées, la "
             "séance étant levée."

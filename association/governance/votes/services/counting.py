@@ -23,7 +23,7 @@ from association.governance.votes.result_sheet import (
     build_result_sheet,
     get_total_votes,
 )
-from association.governance.votes.rules.decisions import Outcome, decide_outcome
+from association.governance.votes.rules.decisions import BallotOutcome, decide_outcome
 from association.governance.votes.rules.elections import absolute_majority
 from association.governance.votes.rules.seat_allocation import ElectionMethod, allocate_seats
 from association.governance.votes.rules.secrecy import MIN_VOTERS_FOR_SECRECY
@@ -197,12 +197,12 @@ def cast_deciding_vote(*, ballot: Ballot, in_favour: bool, user: User | None = N
         BusinessRuleError: There is no tie, or the vote is in favour while nobody has a casting vote.
     """
     locked_ballot = lock_ballot(ballot)
-    if (locked_ballot.state, locked_ballot.outcome) != (Ballot.State.CLOSED, Outcome.TIED):
+    if (locked_ballot.state, locked_ballot.outcome) != (Ballot.State.CLOSED, BallotOutcome.TIED):
         raise BusinessRuleError("Les voix ne sont pas à égalité.")
     chair = get_chair_with_casting_vote(locked_ballot)
     if in_favour and chair is None:
         raise BusinessRuleError("Personne n’a de voix prépondérante : indiquez d’abord qui préside.")
-    locked_ballot.outcome = Outcome.ADOPTED if in_favour else Outcome.REJECTED
+    locked_ballot.outcome = BallotOutcome.ADOPTED if in_favour else BallotOutcome.REJECTED
     cast, name = "for" if in_favour else "against", chair.name if chair else ""
     locked_ballot.result_sheet |= {
         "outcome": locked_ballot.outcome,
@@ -345,7 +345,7 @@ def _compute_election_result(ballot: Ballot, votes: Tally) -> dict[str, object]:
     }
     elected = [candidate for winners in winners_by_key.values() for candidate in winners]
     result: dict[str, object] = {
-        "outcome": Outcome.LEFT if len(elected) < seats else Outcome.FILLED,
+        "outcome": BallotOutcome.LEFT if len(elected) < seats else BallotOutcome.FILLED,
         "seats": seats,
         "needed": needed,
         "absolute": absolute,
@@ -410,7 +410,7 @@ def choose_among_tied(
         "tied": [] if settled else [key for key in tied if key != str(candidate.pk)],
         "chosen": [*locked_ballot.result_sheet.get("chosen", []), [str(candidate.pk), because.strip()[:200]]],
         "seated": [*locked_ballot.result_sheet["seated"], *(winner.pk for winner in seated)],
-        "outcome": Outcome.FILLED if all_seats_filled else Outcome.LEFT,
+        "outcome": BallotOutcome.FILLED if all_seats_filled else BallotOutcome.LEFT,
     }
     if candidate.list_name:
         sitting = locked_ballot.result_sheet["sitting"]

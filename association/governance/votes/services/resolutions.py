@@ -13,7 +13,13 @@ from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.meetings.services.opening_and_closing import save_item_notes
 from association.governance.models import AgendaItem, Ballot, Candidate, ItemKind, Meeting, Resolution, Seat
-from association.governance.votes.posts import Voters, are_offices, get_posts, get_voting_college, group_seats
+from association.governance.votes.posts import (
+    ElectorateChoice,
+    are_offices,
+    get_posts,
+    get_voting_college,
+    group_seats,
+)
 from association.governance.votes.rules.seat_allocation import ElectionMethod
 from association.people.models import Person, User
 from cms.core import audit
@@ -85,7 +91,7 @@ def prepare_election(
     *,
     item: AgendaItem,
     seats: Iterable[Seat],
-    voters: str = Voters.STATUTES,
+    voters: str = ElectorateChoice.STATUTES,
     text: str = "",
     user: User | None = None,
 ) -> Resolution:

@@ -4,10 +4,13 @@ For an election, `Ballot.result_sheet["seated"]` holds the IDs of the candidates
 """
 
 from association.governance.models import Ballot, Resolution
-from association.governance.votes.rules.decisions import Outcome
+from association.governance.votes.rules.decisions import BallotOutcome
 
 State = Resolution.State
-STATE_BY_OUTCOME: dict[str, str] = {Outcome.ADOPTED: State.ADOPTED, Outcome.REJECTED: State.REJECTED}
+STATE_BY_OUTCOME: dict[str, str] = {
+    BallotOutcome.ADOPTED: State.ADOPTED,
+    BallotOutcome.REJECTED: State.REJECTED,
+}
 
 
 def apply_result(ballot: Ballot) -> None:

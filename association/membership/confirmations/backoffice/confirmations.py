@@ -27,7 +27,7 @@ from cms.core.dated import today
 from cms.core.french import format_count
 
 
-class OpenForm(forms.Form):
+class OpenCampaignForm(forms.Form):
     year = forms.IntegerField(label="Année", min_value=2000, max_value=2100, initial=lambda: today().year)
     deadline = DatePickerField(
         "Date limite de réponse",
@@ -69,11 +69,11 @@ class RecipientPreviewMixin:
         return build_recipient_preview(list(self.get_organisations_to_email()))
 
 
-class OpenView(RecipientPreviewMixin, ActionView):
+class OpenCampaignView(RecipientPreviewMixin, ActionView):
     model = ConfirmationCampaign
     label = "Ouvrir la confirmation annuelle"
     permission_required = "add"
-    form_class = OpenForm
+    form_class = OpenCampaignForm
 
     def get_organisations_to_email(self):
         return services.get_member_organisations()
@@ -119,7 +119,7 @@ class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
         ]
 
 
-class CloseView(TransitionView):
+class CloseCampaignView(TransitionView):
     slug, label, icon = "clore", "Clôturer", "lock"
     service = staticmethod(services.close_campaign)
     service_argument = "campaign"
@@ -204,9 +204,9 @@ class CampaignViewSet(RecordViewSet):
     menu_order = 265
     edit_enabled = False
     add_label = "Ouvrir la confirmation annuelle"
-    add_view_class = OpenView
+    add_view_class = OpenCampaignView
     inspect_view_class = CampaignInspectView
-    transitions = (SendConfirmationRemindersView, CloseView)
+    transitions = (SendConfirmationRemindersView, CloseCampaignView)
     ordering = ("-year",)
     form_fields = []
     list_display = [
@@ -231,18 +231,18 @@ class CampaignViewSet(RecordViewSet):
         return ConfirmationCampaign.objects.with_answer_counts()
 
 
-class SettleForm(forms.Form):
+class SettleRemarksForm(forms.Form):
     settlement = forms.CharField(
         label="Suite donnée", max_length=1000, widget=forms.Textarea(attrs={"rows": 3})
     )
 
 
-class SettleView(TransitionView):
+class SettleRemarksView(TransitionView):
     slug, label, icon = "traiter", "Traiter les changements de personnes", "check"
     service = staticmethod(services.settle)
     service_argument = "confirmation"
     permission_required = "settle"
-    form_class = SettleForm
+    form_class = SettleRemarksForm
     is_primary = True
     success_message = "la suite donnée est enregistrée."
 
@@ -328,7 +328,7 @@ class ConfirmationViewSet(RecordViewSet):
     filterset_class = ConfirmationFilterSet
     search_fields = ("organisation__search_text",)
     ordering = ("-campaign__year", "organisation__search_text", "pk")
-    transitions = (SettleView,)
+    transitions = (SettleRemarksView,)
     form_fields = []
     list_display = [
         "organisation",

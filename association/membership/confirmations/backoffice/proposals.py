@@ -55,7 +55,7 @@ def get_change_rows(proposal: ChangeProposal) -> list[dict[str, object]]:
     ]
 
 
-class AnswerForm(forms.Form):
+class AnswerProposalForm(forms.Form):
     """The answer to a proposal. `seen` is a hash of the values shown, to detect a concurrent change."""
 
     seen = forms.CharField(widget=forms.HiddenInput)
@@ -67,7 +67,7 @@ class AnswerForm(forms.Form):
     )
 
 
-class AcceptForm(AnswerForm):
+class AcceptProposalForm(AnswerProposalForm):
     accepted = forms.MultipleChoiceField(widget=forms.CheckboxSelectMultiple)
 
     def __init__(self, *args, choices, **kwargs):
@@ -80,7 +80,7 @@ class AcceptForm(AnswerForm):
         self.fields["answer"].help_text += " Obligatoire si une modification n’est pas cochée."
 
 
-class AnswerView(TransitionView):
+class BaseAnswerProposalView(TransitionView):
     """The base view for accepting or declining a pending proposal. It displays each proposed change."""
 
     permission_required = "decide"
@@ -130,9 +130,9 @@ class AnswerView(TransitionView):
         )
 
 
-class AcceptView(AnswerView):
+class AcceptProposalView(BaseAnswerProposalView):
     slug, label, icon = "accepter", "Accepter", "check"
-    form_class = AcceptForm
+    form_class = AcceptProposalForm
     is_primary = True
 
     def get_form_kwargs(self):
@@ -161,9 +161,9 @@ class AcceptView(AnswerView):
         return sentences
 
 
-class DeclineView(AnswerView):
+class DeclineProposalView(BaseAnswerProposalView):
     slug, label, icon = "refuser", "Refuser", "cross"
-    form_class = AnswerForm
+    form_class = AnswerProposalForm
     is_destructive = True
 
     def get_consequences(self):
@@ -218,7 +218,7 @@ class ProposalViewSet(RecordViewSet):
     filterset_class = ProposalFilterSet
     search_fields = ("organisation__search_text",)
     ordering = ("rank", "-proposed_at", "-pk")
-    transitions = (AcceptView, DeclineView)
+    transitions = (AcceptProposalView, DeclineProposalView)
     form_fields = []
     list_display = [
         "organisation",

@@ -14,7 +14,7 @@ from django.db.models import Model
 from django.utils import timezone
 
 from association.membership.confirmations.proposal_fields import (
-    CONTACTS,
+    CONTACTS_FIELD_NAME,
     ProposedValue,
     clean_proposed_values,
     format_proposal_value,
@@ -56,8 +56,8 @@ def propose(
     """Create a change proposal for an organisation that the user represents.
 
     Args:
-        values: The wanted values by field name, for PROPOSABLE_FIELDS and CONTACTS. Unchanged values are
-            ignored.
+        values: The wanted values by field name, for PROPOSABLE_FIELDS and CONTACTS_FIELD_NAME. Unchanged
+            values are ignored.
 
     Raises:
         BusinessRuleError: The user does not represent the organisation today, a value is invalid, nothing
@@ -249,7 +249,7 @@ def _apply(organisation: Organisation, changes: Mapping[str, list]) -> dict[str,
         for name, (old, new) in changes.items()
     }
     for name, (_, new) in changes.items():
-        if name == CONTACTS:
+        if name == CONTACTS_FIELD_NAME:
             _replace_contacts(organisation, new)
         else:
             setattr(organisation, name, new)
@@ -257,7 +257,7 @@ def _apply(organisation: Organisation, changes: Mapping[str, list]) -> dict[str,
         logged |= _update_department(organisation)
     if not changes:
         return {}
-    fields = [name for name in changes if name != CONTACTS]
+    fields = [name for name in changes if name != CONTACTS_FIELD_NAME]
     try:
         organisation.clean_fields(
             exclude=[field.name for field in organisation._meta.concrete_fields if field.name not in fields]

@@ -19,7 +19,7 @@ from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undeliv
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.french import ZERO, euros, french_date
+from cms.core.french import ZERO_EUROS, euros, french_date
 
 
 class DueInspectView(RecordInspectView):
@@ -162,7 +162,7 @@ class DueIndexView(RecordIndexView):
 
     def export_rows(self, queryset):
         """Yield the rows of the list, followed by a row of totals."""
-        sums = [ZERO, ZERO, ZERO]
+        sums = [ZERO_EUROS, ZERO_EUROS, ZERO_EUROS]
         for due in queryset:
             sums = [
                 total + value
@@ -185,7 +185,7 @@ class DueViewSet(RecordViewSet):
     filterset_class = DueFilterSet
     search_fields = ("membership__organisation__search_text",)
     ordering = ("-year", "membership__organisation__search_text", "pk")
-    transitions = dues_actions.TRANSITIONS
+    transitions = dues_actions.DUE_ACTION_VIEWS
     form_fields = []
     list_display = [
         "membership",
@@ -235,7 +235,7 @@ class DueViewSet(RecordViewSet):
             path("annee/", view(dues_year.CurrentDuesYearView), name="board"),
             path("annee/<int:year>/", view(dues_year.DuesYearSummaryView), name="year"),
             path("annee/<int:year>/montants/", view(dues_year.CopyRatesView), name="copy_rates"),
-            path("annee/<int:year>/preparer/", view(dues_year.PrepareView), name="prepare"),
+            path("annee/<int:year>/preparer/", view(dues_year.PrepareDuesView), name="prepare"),
             path("annee/<int:year>/appeler/", view(dues_year.CallAllView), name="call_all"),
             path("annee/<int:year>/relancer/", view(dues_year.RemindAllView), name="remind_all"),
             path("appel/<int:pk>/", view(dues_actions.CallPdfView), name="call_paper"),

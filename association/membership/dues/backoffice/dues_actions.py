@@ -50,7 +50,7 @@ def get_default_payment_deadline() -> date:
     return timezone.localdate() + timedelta(days=DuesSettings.current().payment_days)
 
 
-class CallForm(forms.Form):
+class CallDueForm(forms.Form):
     due_on = DatePickerField("À payer au plus tard le", initial=get_default_payment_deadline)
 
 
@@ -132,7 +132,7 @@ class RecordDuePaymentView(DueTransitionView):
 class CallDueView(PaymentInstructionsMixin, DueTransitionView):
     slug, label, icon = "appeler", "Envoyer l’appel", "mail"
     service = staticmethod(dues.call_due)
-    form_class = CallForm
+    form_class = CallDueForm
     success_message = "l’appel de cotisation est enregistré."
 
     @classmethod
@@ -156,7 +156,7 @@ class RemindDueView(PaymentInstructionsMixin, DueTransitionView):
         return [f"Il reste {euros(self.object.outstanding)} à payer.", self.describe_delivery()]
 
 
-class ExemptView(DueTransitionView):
+class ExemptFromDueView(DueTransitionView):
     slug, label, icon = "exonerer", "Exonérer", "minus"
     service = staticmethod(dues.exempt_due)
     form_class = DuesReasonForm
@@ -251,4 +251,4 @@ def receipt_url(receipt: Receipt) -> str:
     return reverse("due:receipt", args=[receipt.pk])
 
 
-TRANSITIONS = (RecordDuePaymentView, CallDueView, RemindDueView, ExemptView, LiftExemptionView)
+DUE_ACTION_VIEWS = (RecordDuePaymentView, CallDueView, RemindDueView, ExemptFromDueView, LiftExemptionView)

@@ -25,7 +25,7 @@ from association.organisations.models import Department
 from cms.backoffice.transitions import ActionView
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
-from cms.core.french import ZERO, euros, format_count
+from cms.core.french import ZERO_EUROS, euros, format_count
 from cms.documents import exports
 
 
@@ -38,12 +38,12 @@ class DuesTotals:
     """
 
     number: int = 0
-    amount: object = ZERO
-    paid: object = ZERO
-    outstanding: object = ZERO
-    late: object = ZERO
+    amount: object = ZERO_EUROS
+    paid: object = ZERO_EUROS
+    outstanding: object = ZERO_EUROS
+    late: object = ZERO_EUROS
     late_number: int = 0
-    exempt: object = ZERO
+    exempt: object = ZERO_EUROS
 
     def add(self, due: Due) -> None:
         self.number += 1
@@ -66,7 +66,7 @@ class DuesTotals:
         ]
 
 
-HEADINGS = ("Collège", "Adhérents", "Dû", "Reçu", "Reste dû", "dont en retard", "Exonéré")
+COLUMN_HEADINGS = ("Collège", "Adhérents", "Dû", "Reçu", "Reste dû", "dont en retard", "Exonéré")
 
 
 def get_totals_by_college(
@@ -147,13 +147,13 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
         rows = [[str(name), *get_export_values(line)] for name, line in [*self.rows, ("Total", self.total)]]
         name = f"Cotisations {self.year} par collège {timezone.localdate():%Y-%m-%d}"
         return exports.spreadsheet_response(
-            export_format, name, HEADINGS, rows, in_memory=True, title=f"Cotisations {self.year}"
+            export_format, name, COLUMN_HEADINGS, rows, in_memory=True, title=f"Cotisations {self.year}"
         )
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
             "year": self.year,
-            "headings": HEADINGS,
+            "headings": COLUMN_HEADINGS,
             "rows": [
                 {"college": college, "cells": line.format_cells(), "url": self.list_url(college=college.pk)}
                 for college, line in self.rows
@@ -174,7 +174,7 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
 
     def get_action_links(self) -> list[dict[str, str]]:
         """Return the URL, label and icon of each bulk action, in the order they are used during a year."""
-        views = [CopyRatesView, PrepareView, CallAllView, RemindAllView]
+        views = [CopyRatesView, PrepareDuesView, CallAllView, RemindAllView]
         return [
             {"url": reverse(f"due:{view.name}", args=[self.year]), "label": view.label, "icon": view.icon}
             for view in views
@@ -257,7 +257,7 @@ def describe_new_rate(current: Decimal | None, previous: Decimal | None) -> str:
     return euros(previous) if previous is not None else "à fixer à la main"
 
 
-class PrepareView(DuesYearActionView):
+class PrepareDuesView(DuesYearActionView):
     name, label, icon = "prepare", "Préparer l’année", "list-ul"
     headings = ("Adhérent", "Collège", "Montant")
 
@@ -328,7 +328,7 @@ class DuesMailingView(forms.PaymentInstructionsMixin, DuesYearActionView):
 
 class CallAllView(DuesMailingView):
     name, label, icon = "call_all", "Appeler les cotisations", "mail"
-    form_class = forms.CallForm
+    form_class = forms.CallDueForm
     headings = ("Adhérent", "Montant", "Destinataire")
     no_email_label = "sans adresse : à imprimer"
 
@@ -344,7 +344,7 @@ class CallAllView(DuesMailingView):
         ]
 
     def get_consequences(self):
-        total = sum((due.outstanding for due in self.selected_dues), ZERO)
+        total = sum((due.outstanding for due in self.selected_dues), ZERO_EUROS)
         return [
             f"{format_count(len(self.selected_dues), 'cotisation appelée')}, {euros(total)} en tout.",
             (

@@ -22,7 +22,7 @@ from association.membership.representatives.services import (
 )
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, apply_to_each
-from cms.core.french import ZERO, euros, format_count, format_list
+from cms.core.french import ZERO_EUROS, euros, format_count, format_list
 from cms.mail.services import AttachmentFile, queue_email
 from cms.reminders import can_remind
 
@@ -53,7 +53,7 @@ class CollegeTotal:
 
     @property
     def total(self) -> Decimal:
-        return (self.amount or ZERO) * len(self.members)
+        return (self.amount or ZERO_EUROS) * len(self.members)
 
 
 @dataclass
@@ -85,7 +85,7 @@ class DuesPreparationPlan:
 
     @property
     def total(self) -> Decimal:
-        return sum((college_total.total for college_total in self.colleges_with_rate), ZERO)
+        return sum((college_total.total for college_total in self.colleges_with_rate), ZERO_EUROS)
 
 
 @transaction.atomic

@@ -14,7 +14,7 @@ from association.membership.dues.services.dues import lock_due
 from association.membership.models import Due, Payment, Receipt, ReceiptBook
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
-from cms.core.french import ZERO, euros
+from cms.core.french import ZERO_EUROS, euros
 from cms.documents.numbering import lock_number_series
 
 if TYPE_CHECKING:
@@ -108,7 +108,7 @@ def cancel_payment(*, payment: Payment, reason: str, user: User | None = None) -
         recorded_by=user,
     )
     data = {"payment": payment.pk, "entry": entry.pk}
-    changes = {"amount": [payment.amount, ZERO], "reason": [None, entry.reason]}
+    changes = {"amount": [payment.amount, ZERO_EUROS], "reason": [None, entry.reason]}
     audit.record(due, "membership.cancel_payment", user=user, data=data, changes=changes)
     return entry
 

@@ -17,7 +17,7 @@ from cms.backoffice.transitions import TransitionView
 NEW_PERSON = "new"
 
 
-class AcceptForm(forms.Form):
+class AcceptApplicationForm(forms.Form):
     """The form that accepts an application. `seen` identifies the data shown, to detect any change."""
 
     seen = forms.CharField(widget=forms.HiddenInput)
@@ -126,11 +126,11 @@ class ApplicationTransition(TransitionView):
         return services.get_wrong_state_message(self.object)
 
 
-class AcceptView(ApplicationTransition):
+class AcceptApplicationView(ApplicationTransition):
     slug, label, icon = "transmettre", "Transmettre pour décision", "check"
     transition = ApplicationAction.ACCEPT
     is_primary = True
-    form_class = AcceptForm
+    form_class = AcceptApplicationForm
     template_name = "backoffice/members/accept.html"
     success_message = "l’organisation est candidate, et ses représentants sont désignés."
 

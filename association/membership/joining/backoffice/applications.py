@@ -12,14 +12,14 @@ from django.utils import timezone
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column, StatusTagColumn
 
-from association.membership.joining.backoffice.acceptance import AcceptView, ApplicationTransition
+from association.membership.joining.backoffice.acceptance import AcceptApplicationView, ApplicationTransition
 from association.membership.joining.rules.applications import ApplicationAction
 from association.membership.joining.services import applications as services
 from association.membership.joining.services.applicant_representatives import find_matching_people
 from association.membership.joining.services.similar_organisations import find_similar_organisations
 from association.membership.models import Application, Membership
 from association.membership.rules.lifecycle import Status
-from association.organisations.rules.duplicates import REASONS
+from association.organisations.rules.duplicates import REASON_LABELS
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record, mailto
 from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 SAME_NUMBER = {"same_number": "même n° FINESS ou SIRET"}
 
 
-class AnswerForm(forms.Form):
+class AnswerApplicantForm(forms.Form):
     answer = forms.CharField(
         label="Message au contact",
         max_length=1500,
@@ -46,7 +46,7 @@ class AskCorrectionView(ApplicationTransition):
     slug, label, icon = "corriger", "Demander une correction", "edit"
     service = staticmethod(services.ask_correction)
     transition = ApplicationAction.ASK_CORRECTION
-    form_class = AnswerForm
+    form_class = AnswerApplicantForm
     success_message = "votre demande est enregistrée."
 
     def get_consequences(self):
@@ -62,7 +62,7 @@ class RefuseApplicationView(ApplicationTransition):
     service = staticmethod(services.refuse)
     transition = ApplicationAction.REFUSE
     is_destructive = True
-    form_class = AnswerForm
+    form_class = AnswerApplicantForm
     success_message = "le refus est enregistré."
 
     def get_consequences(self):
@@ -151,7 +151,7 @@ class ApplicationInspectView(RecordInspectView):
         )
 
     def format_match_reasons(self, organisation: Organisation, reasons: Iterable[str]) -> str:
-        labels = [(REASONS | SAME_NUMBER)[reason] for reason in reasons]
+        labels = [(REASON_LABELS | SAME_NUMBER)[reason] for reason in reasons]
         if organisation.pk == self.object.organisation_id:
             labels.insert(0, "choisie dans le formulaire" if not self.object.is_over else "rattachée")
         return ", ".join(labels)
@@ -195,7 +195,7 @@ class ApplicationViewSet(RecordViewSet):
     filterset_class = ApplicationFilterSet
     search_fields = ("name", "city", "contact_last_name")
     ordering = ("rank", "created_at", "pk")
-    transitions = (AcceptView, AskCorrectionView, RefuseApplicationView)
+    transitions = (AcceptApplicationView, AskCorrectionView, RefuseApplicationView)
     form_fields = []
     list_display = [
         "name",

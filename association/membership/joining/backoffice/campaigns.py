@@ -11,7 +11,7 @@ from wagtail.admin.ui.tables import StatusTagColumn
 from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import Button
 
-from association.membership.joining.rules.campaigns import State, count_signatures_by_college
+from association.membership.joining.rules.campaigns import CampaignState, count_signatures_by_college
 from association.membership.joining.services import campaigns as services
 from association.membership.models import SignatureCampaign
 from cms.backoffice.changes import hash_editable_state
@@ -29,7 +29,7 @@ class CampaignForm(WagtailAdminModelForm):
 
     def clean(self):
         data = super().clean()
-        drafts = SignatureCampaign.objects.filter(state=State.DRAFT)
+        drafts = SignatureCampaign.objects.filter(state=CampaignState.DRAFT)
         if self.instance.pk and not drafts.filter(pk=self.instance.pk).exists():
             raise ValidationError("Cette campagne n’est plus modifiable : ses e-mails ont été envoyés.")
         if data.get("deadline") and data["deadline"] <= today():
@@ -39,7 +39,7 @@ class CampaignForm(WagtailAdminModelForm):
 
 class SignatureCampaignTransitionView(TransitionView):
     service_argument = "campaign"
-    required_state = State.OPEN
+    required_state = CampaignState.OPEN
 
     @classmethod
     def is_possible(cls, campaign):
@@ -65,10 +65,10 @@ class CampaignMailingView(SignatureCampaignTransitionView):
         return self.object
 
 
-class OpenView(CampaignMailingView):
+class OpenCampaignView(CampaignMailingView):
     slug, label, icon = "ouvrir", "Envoyer les e-mails", "mail"
     service = staticmethod(services.open_campaign)
-    required_state = State.DRAFT
+    required_state = CampaignState.DRAFT
     success_prefix = "la campagne est ouverte, "
     reject_stale_preview = True
 
@@ -100,7 +100,7 @@ class OpenView(CampaignMailingView):
         return sentences
 
 
-class RemindView(CampaignMailingView):
+class RemindUnsignedMembersView(CampaignMailingView):
     slug, label, icon = "relancer", "Relancer", "resubmit"
     service = staticmethod(services.remind)
 
@@ -114,7 +114,7 @@ class RemindView(CampaignMailingView):
         ]
 
 
-class CloseView(SignatureCampaignTransitionView):
+class CloseCampaignView(SignatureCampaignTransitionView):
     slug, label, icon = "clore", "Clôturer", "cross"
     service = staticmethod(services.close_campaign)
     is_destructive = True
@@ -132,7 +132,7 @@ class CampaignInspectView(RecordInspectView):
         return f"{self.object.get_state_display()} · à signer avant le {french_date(self.object.deadline)}"
 
     def get_edit_url(self):
-        return super().get_edit_url() if self.object.state == State.DRAFT else None
+        return super().get_edit_url() if self.object.state == CampaignState.DRAFT else None
 
     @cached_property
     def lines(self):
@@ -140,14 +140,14 @@ class CampaignInspectView(RecordInspectView):
 
     def get_notices(self):
         notices = []
-        if self.object.state == State.DRAFT and not self.object.text.document_id:
+        if self.object.state == CampaignState.DRAFT and not self.object.text.document_id:
             notices.append(
                 Notice("Ce texte n’a pas de document publié : ajoutez-le avant d’envoyer les e-mails.")
             )
-        if self.object.state == State.OPEN and self.object.deadline < today():
+        if self.object.state == CampaignState.OPEN and self.object.deadline < today():
             notices.append(Notice("La date limite est passée : envoyez une relance ou clôturez la campagne."))
         without_email = sum(line.recipient is None and not line.signed for line in self.lines)
-        if without_email and self.object.state != State.CLOSED:
+        if without_email and self.object.state != CampaignState.CLOSED:
             notices.append(Notice(f"Sans adresse e-mail : {without_email}. Prévenez-les par courrier."))
         return notices
 
@@ -189,7 +189,7 @@ class CampaignInspectView(RecordInspectView):
             ]
             for line in missing
         ]
-        draft = self.object.state == State.DRAFT
+        draft = self.object.state == CampaignState.DRAFT
         heading = "Destinataires" if draft else "Signatures manquantes"
         headings = ["Adhérent", "Collège", "Destinataire", "Adresse", "Envoi"]
         return TableSection(heading, headings, rows, "Tous les membres ont signé.")
@@ -204,7 +204,7 @@ def format_email_status(line):
     return f"{line.link.email_count} e-mail{plural}, dernier envoi le {line.written_on:%d/%m/%Y}"
 
 
-HEADINGS = (
+COLUMN_HEADINGS = (
     "Organisation",
     "Collège",
     "Signé le",
@@ -237,7 +237,7 @@ class SignatureStatusExportView(PermissionCheckedMixin, View):
             ]
             for line in services.get_campaign_members(campaign)
         )
-        content = write_xlsx(HEADINGS, rows, title="Signatures")
+        content = write_xlsx(COLUMN_HEADINGS, rows, title="Signatures")
         name = f"Signatures {campaign.text.get_kind_display()} {campaign.text.version}.xlsx"
         return HttpResponse(
             content, content_type=XLSX_CONTENT_TYPE, headers={"Content-Disposition": attachment_header(name)}
@@ -253,7 +253,7 @@ class CampaignViewSet(RecordViewSet):
     inspect_view_class = CampaignInspectView
     select_related = ("text__document",)
     ordering = ("-created_at", "-pk")
-    transitions = (OpenView, RemindView, CloseView)
+    transitions = (OpenCampaignView, RemindUnsignedMembersView, CloseCampaignView)
     edit_handler = ObjectList(
         [FieldPanel("text"), FieldPanel("deadline"), FieldPanel("message")], base_form_class=CampaignForm
     )
@@ -262,7 +262,10 @@ class CampaignViewSet(RecordViewSet):
         AbsoluteDateColumn("deadline", label="À signer avant le", sort_key="deadline"),
         AbsoluteDateColumn("opened_at", label="Ouverte le", sort_key="opened_at"),
         StatusTagColumn(
-            "get_state_display", label="Statut", sort_key="state", primary=lambda row: row.state == State.OPEN
+            "get_state_display",
+            label="Statut",
+            sort_key="state",
+            primary=lambda row: row.state == CampaignState.OPEN,
         ),
     ]
     export = [

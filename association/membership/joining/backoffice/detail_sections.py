@@ -9,10 +9,10 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from association.membership.backoffice.dashboard import build_list_panel
-from association.membership.joining.rules.campaigns import State as CampaignState
+from association.membership.joining.rules.campaigns import CampaignState
 from association.membership.leaving.models import ExclusionProcedure
 from association.membership.leaving.rules import OPEN_STATES
-from association.membership.leaving.rules import State as ExclusionState
+from association.membership.leaving.rules import ProcedureState as ExclusionState
 from association.membership.models import Application, Membership, SignatureCampaign
 from cms.backoffice import dashboard
 from cms.backoffice.display import display_value, link_to_record

@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from association.membership.joining.models.texts import FoundingText
 from association.membership.joining.querysets import ApplicationQuerySet
-from association.membership.joining.rules.applications import FINAL_APPLICATION_STATES, State
+from association.membership.joining.rules.applications import FINAL_APPLICATION_STATES, ApplicationState
 from association.membership.models.colleges import College
 from association.membership.models.memberships import Membership
 from association.organisations.models.organisations import Organisation
@@ -19,13 +19,15 @@ class Application(models.Model):
     All its data is unverified, except the contact's e-mail address once `confirmed_at` is set.
     """
 
-    State = State
+    State = ApplicationState
 
     class Joining(models.TextChoices):
         DIRECT = "direct", "Directement"
         NETWORK = "network", "Par un réseau territorial"
 
-    state = models.CharField("statut", max_length=12, choices=State, default=State.UNCONFIRMED)
+    state = models.CharField(
+        "statut", max_length=12, choices=ApplicationState, default=ApplicationState.UNCONFIRMED
+    )
     organisation = models.ForeignKey(
         Organisation,
         models.SET_NULL,

@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from association.membership.joining.models.texts import FoundingText, Signature
 from association.membership.joining.querysets import OnlineSignatureQuerySet
-from association.membership.joining.rules.campaigns import State
+from association.membership.joining.rules.campaigns import CampaignState
 from association.membership.models.memberships import Membership
 from association.people.models import Person
 from cms.core.account_field import account_field
@@ -15,7 +15,7 @@ from cms.core.account_field import account_field
 class SignatureCampaign(models.Model):
     """A request to every member to sign a new version of a founding text before a deadline."""
 
-    State = State
+    State = CampaignState
 
     text = models.ForeignKey(
         FoundingText,
@@ -29,7 +29,9 @@ class SignatureCampaign(models.Model):
         blank=True,
         help_text="Présentez les changements de cette version. Ce texte figure dans l’e-mail.",
     )
-    state = models.CharField("statut", max_length=6, choices=State, default=State.DRAFT, editable=False)
+    state = models.CharField(
+        "statut", max_length=6, choices=CampaignState, default=CampaignState.DRAFT, editable=False
+    )
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
     opened_at = models.DateTimeField("ouverte le", null=True, editable=False)
     closed_at = models.DateTimeField("close le", null=True, editable=False)

@@ -8,7 +8,7 @@ from django.shortcuts import redirect
 from django.utils.cache import add_never_cache_headers
 from django.views.generic import TemplateView
 
-from association.membership.joining.public.forms import CorrectionForm, NewApplicationForm
+from association.membership.joining.public.forms import ApplicationCorrectionForm, NewApplicationForm
 from association.membership.joining.rules.applications import (
     SIGNING_STEP_LABEL,
     ApplicationAction,
@@ -56,7 +56,7 @@ class JoiningPage(TemplateView):
         return self.render_to_response(self.get_context_data(**context))
 
 
-class StartView(TemplateView):
+class StartApplicationView(TemplateView):
     """The first page, where applicants search for their organisation by name, FINESS or SIRET number."""
 
     template_name = "membership/joining/start.html"
@@ -81,7 +81,7 @@ class StartView(TemplateView):
         return get_searchable_organisations().matching(query).order_by("search_text", "pk")
 
 
-class ApplyView(JoiningPage):
+class SubmitApplicationView(JoiningPage):
     template_name = "membership/joining/apply.html"
     title = "Votre demande d’adhésion"
 
@@ -131,7 +131,7 @@ class ApplyView(JoiningPage):
         return redirect("apply_sent")
 
 
-class SentView(JoiningPage):
+class ApplicationSentView(JoiningPage):
     template_name = "membership/joining/sent.html"
     title = "Consultez votre messagerie"
 
@@ -180,28 +180,28 @@ class ApplicationLinkActionView(TrackApplicationView):
         return redirect("follow_application", token=token)
 
 
-class ConfirmView(ApplicationLinkActionView):
+class ConfirmApplicationView(ApplicationLinkActionView):
     service = staticmethod(applications.confirm)
 
 
-class WithdrawView(ApplicationLinkActionView):
+class WithdrawApplicationView(ApplicationLinkActionView):
     service = staticmethod(applications.withdraw)
 
 
-class CorrectView(ApplicationLinkView):
+class CorrectApplicationView(ApplicationLinkView):
     template_name = "membership/joining/correct.html"
     title = "Corriger votre demande"
 
     def get(self, request, token):
         if not is_action_allowed(self.application.state, ApplicationAction.CORRECT):
             return redirect("follow_application", token=token)
-        return self.render_form(form=CorrectionForm(instance=self.application))
+        return self.render_form(form=ApplicationCorrectionForm(instance=self.application))
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(application=self.application, error="", **kwargs)
 
     def post(self, request, token):
-        form = CorrectionForm(request.POST)
+        form = ApplicationCorrectionForm(request.POST)
         if not form.is_valid():
             return self.render_form(form=form)
         try:

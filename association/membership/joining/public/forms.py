@@ -31,7 +31,7 @@ NO_LINK_FIELDS = ("name", "network") + tuple(
     for part in ("first_name", "last_name", "function")
 )
 MAX_MESSAGE_LENGTH = 2000
-AUTOCOMPLETE = {
+AUTOCOMPLETE_BY_FIELD = {
     "name": "organization",
     "street": "street-address",
     "postcode": "postal-code",
@@ -42,7 +42,7 @@ AUTOCOMPLETE = {
     "contact_email": "email",
     "contact_phone": "tel",
 }
-LABELS = {
+FIELD_LABELS = {
     "name": "Nom de l’organisation",
     "type": "Type d’organisation",
     "finess": "N° FINESS",
@@ -94,12 +94,12 @@ class ApplicationForm(forms.ModelForm):
         self.fields["college"].queryset = College.objects.filter(in_use=True)
         self.fields["college"].empty_label = "Choisissez"
         for name, field in self.fields.items():
-            field.label = LABELS.get(name, field.label)
+            field.label = FIELD_LABELS.get(name, field.label)
             field.help_text = HELP_TEXTS.get(name, "")
             if name.endswith("first_name"):  # Some people have only one name.
                 field.required = False
-            if name in AUTOCOMPLETE:
-                field.widget.attrs["autocomplete"] = AUTOCOMPLETE[name]
+            if name in AUTOCOMPLETE_BY_FIELD:
+                field.widget.attrs["autocomplete"] = AUTOCOMPLETE_BY_FIELD[name]
 
     def clean_message(self):
         text = cleaners.normalize_multiline(self.cleaned_data["message"])
@@ -175,7 +175,7 @@ class NewApplicationForm(HoneypotForm, ApplicationForm):
     organisation = forms.CharField(required=False, widget=forms.HiddenInput)
 
 
-class CorrectionForm(ApplicationForm):
+class ApplicationCorrectionForm(ApplicationForm):
     """The form for correcting an application. It omits the confirmed e-mail address."""
 
     class Meta(ApplicationForm.Meta):

@@ -11,7 +11,7 @@ from cms.links.views import PersonalLinkMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 
-class SignView(PersonalLinkMixin, JoiningPage):
+class SignFoundingDocumentView(PersonalLinkMixin, JoiningPage):
     template_name = "membership/joining/sign.html"
     link_class = signing.SignatureLink
     target_name = "link"

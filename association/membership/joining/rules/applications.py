@@ -11,7 +11,7 @@ from django.db.models import TextChoices
 from association.membership.rules.lifecycle import Status
 
 
-class State(TextChoices):
+class ApplicationState(TextChoices):
     UNCONFIRMED = "unconfirmed", "Adresse à confirmer"
     RECEIVED = "received", "À étudier"
     CORRECTION = "correction", "Correction demandée"
@@ -32,17 +32,25 @@ class ApplicationAction(TextChoices):
 #: Action → (the states that allow it, the resulting state). Staff can do nothing with an unconfirmed
 #: application, so that they never e-mail an address that its owner has not confirmed.
 APPLICATION_TRANSITIONS = {
-    ApplicationAction.CONFIRM: (frozenset({State.UNCONFIRMED}), State.RECEIVED),
-    ApplicationAction.ASK_CORRECTION: (frozenset({State.RECEIVED}), State.CORRECTION),
-    ApplicationAction.CORRECT: (frozenset({State.CORRECTION}), State.RECEIVED),
-    ApplicationAction.ACCEPT: (frozenset({State.RECEIVED, State.CORRECTION}), State.ACCEPTED),
-    ApplicationAction.REFUSE: (frozenset({State.RECEIVED, State.CORRECTION}), State.REFUSED),
+    ApplicationAction.CONFIRM: (frozenset({ApplicationState.UNCONFIRMED}), ApplicationState.RECEIVED),
+    ApplicationAction.ASK_CORRECTION: (frozenset({ApplicationState.RECEIVED}), ApplicationState.CORRECTION),
+    ApplicationAction.CORRECT: (frozenset({ApplicationState.CORRECTION}), ApplicationState.RECEIVED),
+    ApplicationAction.ACCEPT: (
+        frozenset({ApplicationState.RECEIVED, ApplicationState.CORRECTION}),
+        ApplicationState.ACCEPTED,
+    ),
+    ApplicationAction.REFUSE: (
+        frozenset({ApplicationState.RECEIVED, ApplicationState.CORRECTION}),
+        ApplicationState.REFUSED,
+    ),
     ApplicationAction.WITHDRAW: (
-        frozenset({State.UNCONFIRMED, State.RECEIVED, State.CORRECTION}),
-        State.WITHDRAWN,
+        frozenset({ApplicationState.UNCONFIRMED, ApplicationState.RECEIVED, ApplicationState.CORRECTION}),
+        ApplicationState.WITHDRAWN,
     ),
 }
-FINAL_APPLICATION_STATES = frozenset({State.ACCEPTED, State.REFUSED, State.WITHDRAWN})
+FINAL_APPLICATION_STATES = frozenset(
+    {ApplicationState.ACCEPTED, ApplicationState.REFUSED, ApplicationState.WITHDRAWN}
+)
 
 
 def is_action_allowed(state: str, action: ApplicationAction) -> bool:
@@ -99,11 +107,11 @@ def get_application_steps(state: str, status: str | None, *, signed: bool = Fals
 
 def _progress(state: str, status: str | None, *, signed: bool) -> tuple[int, bool]:
     """Return the number of completed steps, and whether the process has stopped there for good."""
-    if state in (State.REFUSED, State.WITHDRAWN):
+    if state in (ApplicationState.REFUSED, ApplicationState.WITHDRAWN):
         return 2, True
-    if state == State.UNCONFIRMED:
+    if state == ApplicationState.UNCONFIRMED:
         return 1, False
-    if state != State.ACCEPTED:
+    if state != ApplicationState.ACCEPTED:
         return 2, False
     if status in (Status.ACTIVE, Status.SUSPENDED):
         return 6, False

@@ -10,7 +10,7 @@ from django.db.models import TextChoices
 MIN_DAYS_BETWEEN_SIGNING_EMAILS = 3
 
 
-class State(TextChoices):
+class CampaignState(TextChoices):
     DRAFT = "draft", "En préparation"
     OPEN = "open", "Ouverte"
     CLOSED = "closed", "Close"

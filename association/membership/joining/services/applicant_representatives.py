@@ -20,8 +20,8 @@ if TYPE_CHECKING:
     from association.organisations.models import Organisation
 
 
-SOURCE = PersonEmail.FROM_APPLICATION
-ROLES = (Representative.Kind.HOLDER, Representative.Kind.DEPUTY)
+EMAIL_SOURCE = PersonEmail.FROM_APPLICATION
+REPRESENTATIVE_KINDS = (Representative.Kind.HOLDER, Representative.Kind.DEPUTY)
 
 
 def find_matching_people(first_name: str, last_name: str, email: str) -> QuerySet[Person]:
@@ -54,7 +54,7 @@ def designate_from_application(
         BusinessRuleError: The organisation already has another holder.
     """
     today = timezone.localdate()
-    for kind, existing in zip(ROLES, (holder, deputy), strict=True):
+    for kind, existing in zip(REPRESENTATIVE_KINDS, (holder, deputy), strict=True):
         first_name, last_name, function, email = (
             getattr(application, f"{kind}_{name}")
             for name in ("first_name", "last_name", "function", "email")
@@ -65,7 +65,7 @@ def designate_from_application(
             last_name=last_name,
             first_name=first_name,
             email=email,
-            source=SOURCE,
+            source=EMAIL_SOURCE,
             to_confirm=Person.ToConfirm.IDENTITY,
             user=user,
         )
@@ -75,7 +75,7 @@ def designate_from_application(
                 organisation=organisation,
                 function=function,
                 start_on=today,
-                source=SOURCE,
+                source=EMAIL_SOURCE,
                 user=user,
             )
         if not organisation.representatives.active().filter(person=person).exists():

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 from django.utils import timezone
 
-from association.membership.joining.rules.campaigns import MIN_DAYS_BETWEEN_SIGNING_EMAILS, State
+from association.membership.joining.rules.campaigns import MIN_DAYS_BETWEEN_SIGNING_EMAILS, CampaignState
 from association.membership.joining.services import signing
 from association.membership.models import Membership, Signature, SignatureCampaign, SigningLink
 from cms.core import audit
@@ -84,7 +84,7 @@ def open_campaign(*, campaign: SignatureCampaign, user: User | None) -> int:
             the deadline is today or earlier.
     """
     campaign = _lock_campaign(campaign)
-    _check_state(campaign, State.DRAFT)
+    _check_state(campaign, CampaignState.DRAFT)
     today = timezone.localdate()
     text = campaign.text
     if text.adopted_on > today:
@@ -93,7 +93,7 @@ def open_campaign(*, campaign: SignatureCampaign, user: User | None) -> int:
         raise BusinessRuleError("Une version plus récente de ce texte est adoptée : faites signer celle-là.")
     if campaign.deadline <= today:
         raise BusinessRuleError("La date limite est passée : choisissez-en une autre.")
-    campaign.state, campaign.opened_at = State.OPEN, timezone.now()
+    campaign.state, campaign.opened_at = CampaignState.OPEN, timezone.now()
     campaign.save(update_fields=["state", "opened_at"])
     sent = _send_links(campaign, [member for member in get_campaign_members(campaign) if not member.signed])
     audit.record(campaign, "membership.open_campaign", user=user, data={"letters": sent})
@@ -110,7 +110,7 @@ def remind(*, campaign: SignatureCampaign, user: User | None) -> int:
         BusinessRuleError: The campaign is not open, or there is nobody to remind.
     """
     campaign = _lock_campaign(campaign)
-    _check_state(campaign, State.OPEN)
+    _check_state(campaign, CampaignState.OPEN)
     today = timezone.localdate()
     unsigned = [member for member in get_campaign_members(campaign) if not member.signed]
     reachable = [member for member in unsigned if member.recipient]
@@ -144,9 +144,9 @@ def _explain_no_reminders(without_email: int, recently_emailed: int) -> str:
 def close_campaign(*, campaign: SignatureCampaign, user: User | None) -> SignatureCampaign:
     """Close an open campaign and revoke its links. The signatures are kept."""
     campaign = _lock_campaign(campaign)
-    _check_state(campaign, State.OPEN)
+    _check_state(campaign, CampaignState.OPEN)
     now = timezone.now()
-    campaign.state, campaign.closed_at = State.CLOSED, now
+    campaign.state, campaign.closed_at = CampaignState.CLOSED, now
     campaign.save(update_fields=["state", "closed_at"])
     campaign.links.filter(revoked_at=None).update(revoked_at=now)
     audit.record(campaign, "membership.close_campaign", user=user)
@@ -185,6 +185,6 @@ def _lock_campaign(campaign: SignatureCampaign) -> SignatureCampaign:
     )
 
 
-def _check_state(campaign: SignatureCampaign, state: State) -> None:
+def _check_state(campaign: SignatureCampaign, state: CampaignState) -> None:
     if campaign.state != state:
         raise BusinessRuleError(f"Cette campagne est maintenant « {campaign.get_state_display().lower()} ».")

@@ -10,7 +10,7 @@ from django.db.models import Q, QuerySet
 from association.organisations.models import Organisation
 from association.organisations.rules.duplicates import MIN_DUPLICATE_SCORE, score_organisation_pair
 from association.organisations.services.duplicates import (
-    COLUMNS,
+    COMPARED_COLUMNS,
     build_features_from_input,
     build_features_from_row,
 )
@@ -38,8 +38,8 @@ def find_similar_organisations(application: Application) -> list[tuple[Organisat
         **{name: getattr(application, name) for name in COMPARED_FIELDS},
     )
     matches = {}
-    for row in _get_candidates(application).values_list(*COLUMNS).order_by():
-        row = dict(zip(COLUMNS, row, strict=True))
+    for row in _get_candidates(application).values_list(*COMPARED_COLUMNS).order_by():
+        row = dict(zip(COMPARED_COLUMNS, row, strict=True))
         score, reasons = score_organisation_pair(application_features, build_features_from_row(row))
         same_number = any(
             getattr(application, name) and getattr(application, name) == row[name]

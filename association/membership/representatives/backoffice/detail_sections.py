@@ -38,7 +38,7 @@ def build_representatives_section(rows: Iterable[Representative]) -> TableSectio
     return TableSection("Représentants", headings, cells, "Cette organisation n’a aucun représentant.")
 
 
-@sections.register
+@sections.register_section
 def build_representations_section(person: Person, user: User) -> TableSection | None:
     """Build the section of a person's detail page that lists the organisations they represent."""
     if not user.has_perm(VIEW_PERMISSION):

@@ -24,7 +24,7 @@ class RepresentativeForm(ConfirmWarningsForm):
     asked = ("organisation", "person", "start_on")
 
 
-class DesignateForm(RepresentativeForm):
+class DesignateRepresentativeForm(RepresentativeForm):
     organisation = OrganisationField()
     person = PersonField()
     kind = forms.ChoiceField(label="Qualité", choices=Kind, initial=Kind.HOLDER, widget=forms.RadioSelect)
@@ -33,18 +33,18 @@ class DesignateForm(RepresentativeForm):
     anyway = make_confirmation_field("Désigner quand même cette personne")
 
 
-class ReplaceForm(RepresentativeForm):
+class ReplaceRepresentativeForm(RepresentativeForm):
     person = PersonField("Nouveau titulaire")
     on = DatePickerField("À partir du", initial=today)
     decision = DecisionField()
     anyway = make_confirmation_field("Désigner quand même cette personne")
 
 
-class EndForm(forms.Form):
+class EndRepresentativeForm(forms.Form):
     on = DatePickerField("Jusqu’au", initial=today, help_text="Le mandat prend fin la veille de cette date.")
 
 
-class CorrectForm(forms.Form):
+class CorrectRepresentativeForm(forms.Form):
     kind = forms.ChoiceField(label="Qualité", choices=Kind, widget=forms.RadioSelect)
     start_on = DatePickerField("À partir du")
     end_on = DatePickerField("Jusqu’au", required=False, help_text="Laissez vide si le mandat est en cours.")
@@ -55,10 +55,10 @@ ESPACE_ACCESS_MESSAGE = "voit cette organisation dans son espace et peut propose
 HOLDER_NOTIFIED_MESSAGE = "Le titulaire actuel, s’il y en a un, est prévenu par e-mail."
 
 
-class DesignateView(term_actions.DesignateView):
+class DesignateRepresentativeView(term_actions.BaseStartTermView):
     model, terms = Representative, representatives
     label = "Désigner un représentant"
-    form_class = DesignateForm
+    form_class = DesignateRepresentativeForm
     success_message = "la désignation est enregistrée."
 
     def get_consequences(self):
@@ -70,10 +70,10 @@ class DesignateView(term_actions.DesignateView):
         ]
 
 
-class ReplaceView(term_actions.ReplaceView):
+class ReplaceRepresentativeView(term_actions.BaseReplaceTermView):
     terms = representatives
     label = "Remplacer le titulaire"
-    form_class = ReplaceForm
+    form_class = ReplaceRepresentativeForm
     success_message = "le nouveau titulaire est enregistré."
 
     def get_consequences(self):
@@ -88,9 +88,9 @@ class ReplaceView(term_actions.ReplaceView):
         ]
 
 
-class EndView(term_actions.EndView):
+class EndRepresentativeView(term_actions.BaseEndTermView):
     terms = representatives
-    form_class = EndForm
+    form_class = EndRepresentativeForm
 
     def get_consequences(self):
         sentences = [
@@ -103,9 +103,9 @@ class EndView(term_actions.EndView):
         return [*sentences, HOLDER_NOTIFIED_MESSAGE]
 
 
-class CorrectView(term_actions.CorrectView):
+class CorrectRepresentativeView(term_actions.BaseCorrectTermView):
     terms = representatives
-    form_class = CorrectForm
+    form_class = CorrectRepresentativeForm
     instead = "remplacez le titulaire ou terminez le mandat."
 
     def get_consequences(self):
@@ -113,4 +113,4 @@ class CorrectView(term_actions.CorrectView):
         return [*super().get_consequences(), changes]
 
 
-TRANSITIONS = (ReplaceView, EndView, CorrectView)
+REPRESENTATIVE_ACTION_VIEWS = (ReplaceRepresentativeView, EndRepresentativeView, CorrectRepresentativeView)

@@ -10,8 +10,8 @@ from wagtail.admin.widgets import HeaderButton
 from association.membership.backoffice.filters import college_filter
 from association.membership.representatives import services
 from association.membership.representatives.backoffice.representative_actions import (
-    TRANSITIONS,
-    DesignateView,
+    REPRESENTATIVE_ACTION_VIEWS,
+    DesignateRepresentativeView,
 )
 from association.membership.representatives.models import Representative
 from association.records.names import normalize_for_search
@@ -166,13 +166,13 @@ class RepresentativeViewSet(RecordViewSet):
     menu_label = "Représentants"
     edit_enabled = False
     add_label = "Désigner un représentant"
-    add_view_class = DesignateView
+    add_view_class = DesignateRepresentativeView
     index_view_class = RepresentativeIndexView
     inspect_view_class = RepresentativeInspectView
     filterset_class = RepresentativeFilterSet
     search_fields = ("person__search_text", "organisation__search_text")
     ordering = ("organisation__search_text", "-kind", "pk")
-    transitions = TRANSITIONS
+    transitions = REPRESENTATIVE_ACTION_VIEWS
     extra_views = [("inviter/", InviteAllView, "inviter")]
     form_fields = []
     list_display = [

@@ -42,11 +42,11 @@ class AtomicUserFormMixin:
         return response
 
 
-class CreateView(AtomicUserFormMixin, users.CreateView):
+class CreateUserView(AtomicUserFormMixin, users.CreateView):
     pass
 
 
-class EditView(AtomicUserFormMixin, users.EditView):
+class EditUserView(AtomicUserFormMixin, users.EditView):
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
         if is_active_field := form.fields.get("is_active"):
@@ -68,8 +68,8 @@ class EditView(AtomicUserFormMixin, users.EditView):
 
 
 class UserViewSet(users.UserViewSet):
-    add_view_class = CreateView
-    edit_view_class = EditView
+    add_view_class = CreateUserView
+    edit_view_class = EditUserView
     copy_view_enabled = False  # Wagtail's copy view would save over the copied account and skip the hooks.
 
 

@@ -3652,7 +3652,7 @@ CREATE TABLE public.observatory_definition (
     source character varying(200) NOT NULL,
     adopted_by character varying(120) NOT NULL,
     comparable boolean NOT NULL,
-    adopted_at_id bigint,
+    adoption_meeting_id bigint,
     partnership_id bigint,
     indicator_id bigint NOT NULL,
     CONSTRAINT observatory_definition_from_year_check CHECK ((from_year >= 0)),
@@ -4119,7 +4119,7 @@ CREATE TABLE public.observatory_target (
     number numeric(14,2) NOT NULL,
     ars_on date,
     inca_on date,
-    adopted_at_id bigint,
+    adoption_meeting_id bigint,
     indicator_id bigint NOT NULL,
     CONSTRAINT observatory_target_year_check CHECK ((year >= 0))
 );
@@ -4208,7 +4208,7 @@ CREATE TABLE public.organisations_organisation (
     rna character varying(10),
     sector character varying(12) NOT NULL,
     cancer_status character varying(12) NOT NULL,
-    regional_pole boolean NOT NULL,
+    is_regional_referral_centre boolean NOT NULL,
     street character varying(200) NOT NULL,
     address_extra character varying(200) NOT NULL,
     postcode character varying(5) NOT NULL,
@@ -10456,7 +10456,7 @@ CREATE INDEX observatory_chapter_owner_id_54ecdf14 ON public.observatory_chapter
 CREATE INDEX observatory_chapter_report_id_cfdc14bc ON public.observatory_chapter USING btree (report_id);
 CREATE INDEX observatory_chapter_written_by_id_86993239 ON public.observatory_chapter USING btree (written_by_id);
 CREATE INDEX observatory_cycle_published_by_id_18aa6b2a ON public.observatory_cycle USING btree (published_by_id);
-CREATE INDEX observatory_definition_adopted_at_id_623b0f35 ON public.observatory_definition USING btree (adopted_at_id);
+CREATE INDEX observatory_definition_adoption_meeting_id_21d23bcd ON public.observatory_definition USING btree (adoption_meeting_id);
 CREATE INDEX observatory_definition_indicator_id_8433f8c1 ON public.observatory_definition USING btree (indicator_id);
 CREATE INDEX observatory_definition_partnership_id_e899cacc ON public.observatory_definition USING btree (partnership_id);
 CREATE INDEX observatory_difficulty_answer_id_0ee26265 ON public.observatory_difficulty USING btree (answer_id);
@@ -10492,7 +10492,7 @@ CREATE INDEX observatory_sending_message_id_ca4b1125 ON public.observatory_sendi
 CREATE INDEX observatory_sending_organisation_id_b68f75d9 ON public.observatory_sending USING btree (organisation_id);
 CREATE INDEX observatory_sentinel_organisation_id_474394e1 ON public.observatory_sentinel USING btree (organisation_id);
 CREATE INDEX observatory_sentinel_person_id_fd6faf97 ON public.observatory_sentinel USING btree (person_id);
-CREATE INDEX observatory_target_adopted_at_id_e71ae25d ON public.observatory_target USING btree (adopted_at_id);
+CREATE INDEX observatory_target_adoption_meeting_id_b66fdf8e ON public.observatory_target USING btree (adoption_meeting_id);
 CREATE INDEX observatory_target_indicator_id_8d1af881 ON public.observatory_target USING btree (indicator_id);
 CREATE UNIQUE INDEX officer_one_chair_and_one_secretary ON public.governance_officer USING btree (meeting_id, role) WHERE ((until IS NULL) AND (NOT ((role)::text = 'assessor'::text)));
 CREATE INDEX organisatio_departm_bea0b8_idx ON public.organisations_organisation USING btree (department_id, kind);
@@ -11585,7 +11585,7 @@ ALTER TABLE ONLY public.observatory_chapter
 ALTER TABLE ONLY public.observatory_cycle
     ADD CONSTRAINT observatory_cycle_published_by_id_18aa6b2a_fk_people_user_id FOREIGN KEY (published_by_id) REFERENCES public.people_user(id) DEFERRABLE INITIALLY DEFERRED;
 ALTER TABLE ONLY public.observatory_definition
-    ADD CONSTRAINT observatory_definiti_adopted_at_id_623b0f35_fk_groups_gr FOREIGN KEY (adopted_at_id) REFERENCES public.groups_groupmeeting(id) DEFERRABLE INITIALLY DEFERRED;
+    ADD CONSTRAINT observatory_definiti_adoption_meeting_id_21d23bcd_fk_groups_gr FOREIGN KEY (adoption_meeting_id) REFERENCES public.groups_groupmeeting(id) DEFERRABLE INITIALLY DEFERRED;
 ALTER TABLE ONLY public.observatory_definition
     ADD CONSTRAINT observatory_definiti_indicator_id_8433f8c1_fk_observato FOREIGN KEY (indicator_id) REFERENCES public.observatory_indicator(id) DEFERRABLE INITIALLY DEFERRED;
 ALTER TABLE ONLY public.observatory_definition
@@ -11665,7 +11665,7 @@ ALTER TABLE ONLY public.observatory_sentinel
 ALTER TABLE ONLY public.observatory_sentinel
     ADD CONSTRAINT observatory_sentinel_person_id_fd6faf97_fk_people_person_id FOREIGN KEY (person_id) REFERENCES public.people_person(id) DEFERRABLE INITIALLY DEFERRED;
 ALTER TABLE ONLY public.observatory_target
-    ADD CONSTRAINT observatory_target_adopted_at_id_e71ae25d_fk_groups_gr FOREIGN KEY (adopted_at_id) REFERENCES public.groups_groupmeeting(id) DEFERRABLE INITIALLY DEFERRED;
+    ADD CONSTRAINT observatory_target_adoption_meeting_id_b66fdf8e_fk_groups_gr FOREIGN KEY (adoption_meeting_id) REFERENCES public.groups_groupmeeting(id) DEFERRABLE INITIALLY DEFERRED;
 ALTER TABLE ONLY public.observatory_target
     ADD CONSTRAINT observatory_target_indicator_id_8d1af881_fk_observato FOREIGN KEY (indicator_id) REFERENCES public.observatory_indicator(id) DEFERRABLE INITIALLY DEFERRED;
 ALTER TABLE ONLY public.organisations_authority

@@ -22,7 +22,7 @@ from django.conf import settings
 
 from cms.site.editorial.rules import describe_http_failure
 
-TIMEOUT = 10  # Seconds, to connect and between two reads.
+TIMEOUT_SECONDS = 10  # Seconds, to connect and between two reads.
 #: The time limit for a URL, redirects included, so that a site that sends one byte at a time cannot block the
 #: worker.
 MAX_FETCH_SECONDS = 30
@@ -110,7 +110,7 @@ def _send_request(url: str, method: str, deadline: float, max_bytes: int | None 
     ip_address = resolve_public_ip(host, port)
     try:
         with open_connection(
-            scheme, host, port, ip_address, timeout=TIMEOUT, deadline=deadline
+            scheme, host, port, ip_address, timeout=TIMEOUT_SECONDS, deadline=deadline
         ) as connection:
             connection.request(method, target, headers={"User-Agent": get_user_agent(), "Accept": "*/*"})
             response = connection.getresponse()

@@ -16,12 +16,12 @@ from wagtail.views import serve
 from cms.site.pages.models import FormPage
 from cms.site.pages.navigation import filter_public_pages
 
-UNPUBLISHED = "Cette page n’est plus publiée."
+UNPUBLISHED_PAGE_MESSAGE = "Cette page n’est plus publiée."
 RESTRICTED_FORM = "Ce formulaire est réservé : le bloc ne s’affiche pas."
 DELETED_PAGE = "Cette page a été supprimée."
 DELETED_DOCUMENT = "Ce document a été supprimé."
 UNKNOWN_URL = "Aucune page du site n’est à cette adresse."
-DOCUMENT_PATH = re.compile(r"/documents/(\d+)/")
+DOCUMENT_PATH_PATTERN = re.compile(r"/documents/(\d+)/")
 
 
 class InternalLinkChecker:
@@ -62,7 +62,7 @@ class InternalLinkChecker:
                 return f"Page n° {target}", DELETED_PAGE
             title, live = self.pages[target]
             problem = RESTRICTED_FORM if kind == "form" and target not in self.open_forms else ""
-            return title, problem if live else UNPUBLISHED
+            return title, problem if live else UNPUBLISHED_PAGE_MESSAGE
         if kind == "document":
             if target not in self.documents:
                 return f"Document n° {target}", DELETED_DOCUMENT
@@ -71,7 +71,7 @@ class InternalLinkChecker:
 
     def _check_url(self, url: str) -> str:
         path = unquote(urlsplit(url).path) or "/"
-        if document := DOCUMENT_PATH.match(path):
+        if document := DOCUMENT_PATH_PATTERN.match(path):
             return "" if int(document[1]) in self.documents else DELETED_DOCUMENT
         with_slash = path if path.endswith("/") else f"{path}/"
         served = (

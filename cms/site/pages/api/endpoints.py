@@ -43,7 +43,7 @@ MAX_SEARCH_WORDS = 20
 MAX_FILTER_TAGS = 5
 #: The query parameters that a URL may have and still be stored in the page cache.
 CACHEABLE_PARAMETERS = ("limit", "offset", "type", "order", "child_of", "descendant_of", "fields")
-WORD = re.compile(r"\w+")
+WORD_PATTERN = re.compile(r"\w+")
 #: These are listed after Wagtail's fields: when two fields have the same name, the last serializer wins.
 RIGHTS_FIELDS = [APIField("credit", CreditField()), APIField("licence", LicenceField())]
 FILE_FIELDS = [*RIGHTS_FIELDS, APIField("tags", TagNamesField())]
@@ -85,7 +85,7 @@ class PublicAPIViewSet(BaseAPIViewSet):
             # SQLite treats punctuation as full-text query syntax and fails if it is invalid, so keep only
             # words.
             query = request.GET.copy()
-            query["search"] = " ".join(WORD.findall(query["search"])[:MAX_SEARCH_WORDS])
+            query["search"] = " ".join(WORD_PATTERN.findall(query["search"])[:MAX_SEARCH_WORDS])
             request._request.GET = query
 
     def handle_exception(self, exc):

@@ -54,7 +54,8 @@ def prefetch_api_relations(pages: list[Page]) -> list[Model]:
     """Prefetch the foreign keys that the API exposes (such as the image), per page type and field.
 
     Returns:
-        The related objects, so that the caller can load their rights together with those of the pages.
+        The related objects. The caller can then load the credit and licence of these objects and of the
+        pages together.
     """
     prefetch_related_objects(pages, "locale", "alias_of")
     related = []

@@ -20,7 +20,7 @@ from cms.site.pages.models import NetworkSettings
 
 
 @dataclass(frozen=True)
-class Rights:
+class ReuseTerms:
     """The terms of reuse of an object.
 
     Attributes:
@@ -35,7 +35,7 @@ class Rights:
 _sources = {}
 
 
-def register_rights(model: type[Model], source: Callable[[set[int], str], Mapping[int, Rights]]) -> None:
+def register_rights(model: type[Model], source: Callable[[set[int], str], Mapping[int, ReuseTerms]]) -> None:
     """Register the function that provides the rights of a model's objects.
 
     Args:
@@ -55,7 +55,7 @@ def prefetch_rights(objects: Iterable[Model]) -> None:
     network_name = NetworkSettings.current().name
     for obj in objects:
         obj.api_rights = _with_credit_line(
-            network_name, Rights(licence=settings.CONTENT_LICENCE if _is_page(obj) else "")
+            network_name, ReuseTerms(licence=settings.CONTENT_LICENCE if _is_page(obj) else "")
         )
         if source := _sources.get(type(obj)):
             by_source[source][obj.pk] = obj
@@ -64,15 +64,15 @@ def prefetch_rights(objects: Iterable[Model]) -> None:
             objects_by_id[pk].api_rights = _with_credit_line(network_name, rights)
 
 
-def get_api_rights(obj: Model) -> Rights:
+def get_api_rights(obj: Model) -> ReuseTerms:
     """Return an object's rights, loading them if they were not prefetched."""
     if not hasattr(obj, "api_rights"):
         prefetch_rights([obj])
     return obj.api_rights
 
 
-def _with_credit_line(network_name: str, rights: Rights) -> Rights:
-    return Rights(f"Source : {rights.credit or network_name}", rights.licence)
+def _with_credit_line(network_name: str, rights: ReuseTerms) -> ReuseTerms:
+    return ReuseTerms(f"Source : {rights.credit or network_name}", rights.licence)
 
 
 def _is_page(obj: Model) -> bool:

@@ -4,7 +4,7 @@ from wagtail import blocks
 
 from cms.site.pages import rules
 from cms.site.pages.blocks.figures import PASTE_HELP, clean_pasted_table
-from cms.site.pages.blocks.groups import FIGURES
+from cms.site.pages.blocks.groups import FIGURES_BLOCK_GROUP
 from cms.site.pages.blocks.links import make_block_error
 
 MAX_BARS, MAX_POINTS, MAX_CHART_LINES = 15, 40, 4
@@ -27,7 +27,7 @@ class ChartBlock(blocks.StructBlock):
     class Meta:
         label = "Graphique"
         icon = "order-up"
-        group = FIGURES
+        group = FIGURES_BLOCK_GROUP
         template = "blocks/chart.html"
         description = "Des barres ou des courbes, avec le tableau de leurs chiffres."
         preview_value = {

@@ -3,7 +3,7 @@
 from wagtail import blocks
 
 from cms.site.pages import rules
-from cms.site.pages.blocks.groups import FIGURES
+from cms.site.pages.blocks.groups import FIGURES_BLOCK_GROUP
 from cms.site.pages.blocks.links import make_block_error
 from cms.site.pages.rules import MAX_TABLE_COLUMNS, MAX_TABLE_ROWS
 
@@ -27,7 +27,7 @@ class KeyFiguresBlock(blocks.StructBlock):
     class Meta:
         label = "Chiffres clés"
         icon = "decimal"
-        group = FIGURES
+        group = FIGURES_BLOCK_GROUP
         template = "blocks/figures.html"
         description = "De un à six chiffres à retenir, avec leur source."
         preview_value = {
@@ -75,7 +75,7 @@ class PastedTableBlock(blocks.StructBlock):
     class Meta:
         label = "Tableau"
         icon = "table"
-        group = FIGURES
+        group = FIGURES_BLOCK_GROUP
         template = "blocks/table.html"
         description = "Un tableau collé depuis un tableur ; les nombres sont alignés automatiquement."
         preview_value = {

@@ -3,7 +3,7 @@
 from wagtail import blocks
 
 from cms.site.pages.blocks.documents import OpenDocumentChooserBlock
-from cms.site.pages.blocks.groups import MEDIA
+from cms.site.pages.blocks.groups import MEDIA_BLOCK_GROUP
 from cms.site.pages.blocks.links import make_block_error
 from cms.site.pages.blocks.pictures import SiteImageBlock
 from cms.site.pages.public_documents import get_document_if_public
@@ -20,7 +20,7 @@ class DocumentsBlock(blocks.StructBlock):
     class Meta:
         label = "Documents à télécharger"
         icon = "doc-full"
-        group = MEDIA
+        group = MEDIA_BLOCK_GROUP
         template = "blocks/documents.html"
         description = "Un ou plusieurs documents, avec leur format et leur taille."
         preview_template = "blocks/previews/documents.html"
@@ -68,7 +68,7 @@ class VideoBlock(blocks.StructBlock):
     class Meta:
         label = "Vidéo"
         icon = "media"
-        group = MEDIA
+        group = MEDIA_BLOCK_GROUP
         template = "blocks/video.html"
         description = "Une vidéo hébergée sur ce site, avec sa transcription, ou un lien vers un autre site."
         preview_template = "blocks/previews/video.html"

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from django.db.models import F, QuerySet
 from wagtail import blocks
 
-from cms.site.pages.blocks.groups import LINKS
+from cms.site.pages.blocks.groups import LINKS_BLOCK_GROUP
 from cms.site.pages.page_restrictions import IsUnrestricted
 
 if TYPE_CHECKING:
@@ -58,7 +58,7 @@ class FormBlock(blocks.StructBlock):
     class Meta:
         label = "Formulaire"
         icon = "form"
-        group = LINKS
+        group = LINKS_BLOCK_GROUP
         template = "blocks/form.html"
         description = "Un formulaire du site, que l’on ouvre et remplit sans quitter la page."
         preview_template = "blocks/previews/form.html"

@@ -5,7 +5,7 @@ from django.forms.utils import ErrorList
 from wagtail import blocks
 from wagtail.blocks.struct_block import StructBlockValidationError
 
-from cms.site.pages.blocks.groups import LINKS
+from cms.site.pages.blocks.groups import LINKS_BLOCK_GROUP
 
 PAGE_OR_URL_MESSAGE = "Indiquez soit une page du site, soit une adresse."
 
@@ -41,7 +41,7 @@ class ButtonBlock(LinkBlock):
     class Meta:
         label = "Bouton"
         icon = "arrow-right"
-        group = LINKS
+        group = LINKS_BLOCK_GROUP
         template = "blocks/button.html"
         description = "Un lien mis en avant : un par page suffit souvent."
         preview_value = {"label": "Prendre rendez-vous", "page": None, "url": "https://exemple.invalid/"}

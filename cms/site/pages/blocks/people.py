@@ -2,7 +2,7 @@
 
 from wagtail import blocks
 
-from cms.site.pages.blocks.groups import LINKS
+from cms.site.pages.blocks.groups import LINKS_BLOCK_GROUP
 from cms.site.pages.blocks.text import INLINE_FEATURES
 
 
@@ -22,7 +22,7 @@ class TimelineBlock(blocks.ListBlock):
     class Meta:
         label = "Frise"
         icon = "date"
-        group = LINKS
+        group = LINKS_BLOCK_GROUP
         template = "blocks/timeline.html"
         description = "Des événements par ordre chronologique."
         preview_value = [
@@ -46,7 +46,7 @@ class PeopleBlock(blocks.StructBlock):
     class Meta:
         label = "Équipe"
         icon = "group"
-        group = LINKS
+        group = LINKS_BLOCK_GROUP
         template = "blocks/people.html"
         description = "Les personnes d’un pôle ou d’un site, avec leur fonction."
         preview_value = {

@@ -4,9 +4,9 @@ from django.db.models import prefetch_related_objects
 from wagtail import blocks
 from wagtail.images.blocks import ImageBlock
 
-from cms.site.pages.blocks.groups import MEDIA
+from cms.site.pages.blocks.groups import MEDIA_BLOCK_GROUP
 
-LICENCES = [
+LICENCE_CHOICES = [
     ("cc-by", "CC BY 4.0"),
     ("cc-by-sa", "CC BY-SA 4.0"),
     ("cc0", "CC0, domaine public"),
@@ -33,16 +33,16 @@ class PictureBlock(blocks.StructBlock):
         max_length=120,
         help_text="Auteur de l’image, par exemple « Claire Exemple ».",
     )
-    licence = blocks.ChoiceBlock(label="licence", required=False, choices=LICENCES)
+    licence = blocks.ChoiceBlock(label="licence", required=False, choices=LICENCE_CHOICES)
 
     class Meta:
         label = "Image"
         icon = "image"
-        group = MEDIA
+        group = MEDIA_BLOCK_GROUP
         template = "blocks/picture.html"
         description = "Une image, sa légende, son auteur et sa licence."
         preview_template = "blocks/previews/picture.html"
 
     def get_context(self, value, parent_context=None):
-        licence = dict(LICENCES).get(value.get("licence"), "")
+        licence = dict(LICENCE_CHOICES).get(value.get("licence"), "")
         return super().get_context(value, parent_context) | {"licence": licence}

@@ -4,7 +4,7 @@ from django.core.validators import MaxValueValidator, MinValueValidator
 from wagtail import blocks
 
 from cms.site.pages import map_outlines, rules
-from cms.site.pages.blocks.groups import LINKS
+from cms.site.pages.blocks.groups import LINKS_BLOCK_GROUP
 
 WIDTH, MARGIN = 640, 26
 
@@ -40,7 +40,7 @@ class PlacesBlock(blocks.StructBlock):
     class Meta:
         label = "Carte"
         icon = "globe"
-        group = LINKS
+        group = LINKS_BLOCK_GROUP
         template = "blocks/places.html"
         description = "Des lieux numérotés sur la carte du territoire, avec leur liste."
 

@@ -2,7 +2,7 @@
 
 from wagtail import blocks
 
-from cms.site.pages.blocks.groups import LINKS
+from cms.site.pages.blocks.groups import LINKS_BLOCK_GROUP
 from cms.site.pages.navigation import get_public_page_ids
 
 
@@ -25,7 +25,7 @@ class RelatedPagesBlock(blocks.StructBlock):
     class Meta:
         label = "Pages liées"
         icon = "copy"
-        group = LINKS
+        group = LINKS_BLOCK_GROUP
         template = "blocks/related.html"
         description = "Des cartes vers d’autres pages du site, avec leur titre et leur description."
         preview_template = "blocks/previews/related.html"

@@ -2,7 +2,7 @@
 
 from wagtail import blocks
 
-from cms.site.pages.blocks.groups import TEXT
+from cms.site.pages.blocks.groups import TEXT_BLOCK_GROUP
 
 TEXT_FEATURES = ["h2", "h3", "bold", "italic", "link", "ol", "ul", "document-link"]
 INLINE_FEATURES = ["bold", "italic", "link", "document-link"]
@@ -15,7 +15,7 @@ class ParagraphBlock(blocks.RichTextBlock):
     class Meta:
         label = "Texte"
         icon = "pilcrow"
-        group = TEXT
+        group = TEXT_BLOCK_GROUP
         template = "blocks/paragraph.html"
         description = "Des paragraphes, des intertitres, des listes."
         preview_value = (
@@ -37,7 +37,7 @@ class CalloutBlock(blocks.StructBlock):
     class Meta:
         label = "Encadré"
         icon = "info-circle"
-        group = TEXT
+        group = TEXT_BLOCK_GROUP
         template = "blocks/callout.html"
         description = "Une information à ne pas manquer, sur un fond de couleur."
         preview_value = {
@@ -54,7 +54,7 @@ class QuoteBlock(blocks.StructBlock):
     class Meta:
         label = "Citation"
         icon = "openquote"
-        group = TEXT
+        group = TEXT_BLOCK_GROUP
         template = "blocks/quote.html"
         description = "Une citation et son auteur."
         preview_value = {"text": "Personne ne soigne seul.", "author": "Une infirmière coordinatrice"}
@@ -74,7 +74,7 @@ class AccordionBlock(blocks.StructBlock):
     class Meta:
         label = "Volets à déplier"
         icon = "collapse-down"
-        group = TEXT
+        group = TEXT_BLOCK_GROUP
         template = "blocks/accordion.html"
         description = "Des précisions masquées par défaut. N’y placez pas d’information essentielle."
         preview_value = {

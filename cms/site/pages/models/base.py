@@ -48,7 +48,7 @@ class BasePage(EditableWhenScheduledMixin, Page):
     )
 
     #: The result type under which the site search lists this page type. None excludes it from the search.
-    search_kind = search_kinds.PAGES
+    search_kind = search_kinds.PAGE_SEARCH_KIND
     #: The fields whose text is indexed by the site search. Never list a field that is not public.
     searched_fields = DEFAULT_SEARCHED_FIELDS
     #: The query parameters that a URL may have and still be stored in the page cache. None disables caching.

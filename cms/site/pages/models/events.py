@@ -95,7 +95,7 @@ class EventPage(ThemedPage):
 
     objects = PageManager.from_queryset(EventQuerySet)()
 
-    search_kind = search_kinds.EVENTS
+    search_kind = search_kinds.EVENT_SEARCH_KIND
     searched_fields = (*DEFAULT_SEARCHED_FIELDS, "place", "address", "organiser", "cancelled_note")
 
     template = "pages/event_page.html"

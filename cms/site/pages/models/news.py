@@ -14,7 +14,7 @@ from wagtail.models import PageManager
 from wagtail.query import PageQuerySet
 
 from cms.site.pages import search_kinds
-from cms.site.pages.blocks.pictures import LICENCES
+from cms.site.pages.blocks.pictures import LICENCE_CHOICES
 from cms.site.pages.fields import BodyField, optional_foreign_key
 from cms.site.pages.models.base import IntroducedPage
 from cms.site.pages.models.news_category import NewsCategory
@@ -90,12 +90,12 @@ class NewsPage(ThemedPage):
     image_credit = models.CharField(
         "crédit", max_length=120, blank=True, help_text="Auteur de l’image, par exemple « Claire Exemple »."
     )
-    image_licence = models.CharField("licence", max_length=20, blank=True, choices=LICENCES)
+    image_licence = models.CharField("licence", max_length=20, blank=True, choices=LICENCE_CHOICES)
     body = BodyField(verbose_name="texte", blank=True)
 
     objects = PageManager.from_queryset(NewsQuerySet)()
 
-    search_kind = search_kinds.NEWS
+    search_kind = search_kinds.NEWS_SEARCH_KIND
 
     template = "pages/news_page.html"
     api_fields = [

@@ -13,7 +13,7 @@ NO_BREAK_SPACE = "\u00a0"
 HONORIFICS = {"Dr", "Pr", "Me", "M", "Mme"}
 #: Matches optional spaces, then ; ! or ? at the end of a word. The lookbehinds let a match start only at the
 #: beginning of a run, so that thousands of spaces or marks do not take quadratic time.
-SPACE_BEFORE_PUNCTUATION = re.compile(
+SPACE_BEFORE_PUNCTUATION_PATTERN = re.compile(
     r"(?:(?<![ \u00a0\u202f])[ \u00a0\u202f]+|(?<![ \u00a0\u202f;!?]))([;!?]+)(?=\s|$)"
 )
 
@@ -26,7 +26,7 @@ def typographic(text: object, autoescape: bool = True) -> str:
     """
     text = str(text)
     text = re.sub(r"(?<=\w)'(?=\w)", "’", text)
-    text = SPACE_BEFORE_PUNCTUATION.sub(NARROW_NBSP + r"\1", text)
+    text = SPACE_BEFORE_PUNCTUATION_PATTERN.sub(NARROW_NBSP + r"\1", text)
     text = re.sub(r"(?<=\S)[ \u202f]+:(?=\s|$)", NO_BREAK_SPACE + ":", text)
     text = re.sub(r"«[ \u00a0\u202f]*", "«" + NO_BREAK_SPACE, text)
     text = re.sub(r"(?<![ \u00a0\u202f])[ \u00a0\u202f]*»", NO_BREAK_SPACE + "»", text)

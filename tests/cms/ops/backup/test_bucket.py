@@ -74,5 +74,5 @@ def test_orphan_cleanup_refuses_bucket_of_another_database(store):
     storage = bucket.storages["private"]
     storage.exists, storage.open = lambda name: True, lambda name: BytesIO(b"db1:5432:maillage")
     with pytest.raises(BackupError, match="d’une autre base"):
-        orphan_files.remove()
+        orphan_files.delete_orphan_files()
     assert not store.put_object.called

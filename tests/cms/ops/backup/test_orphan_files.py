@@ -35,9 +35,9 @@ def in_two_days():
 def test_only_orphan_files_are_deleted_after_one_day(site):
     needed = [picture().file.name for _ in range(2)] + [written("autre/logo.png")]
     orphan = written("quality/trainers/cv.pdf", storages["private"])
-    assert orphan_files.remove() == 0
+    assert orphan_files.delete_orphan_files() == 0
     with in_two_days():
-        assert orphan_files.remove() == 1
+        assert orphan_files.delete_orphan_files() == 1
     assert not storages["private"].exists(orphan)
     assert all(map(default_storage.exists, needed))
 
@@ -46,7 +46,7 @@ def test_cleanup_needs_confirmation_when_no_file_is_referenced():
     name, output = written("documents/statuts.pdf"), StringIO()
     with in_two_days():
         with pytest.raises(BackupError, match="est-ce la bonne"):
-            orphan_files.remove()
+            orphan_files.delete_orphan_files()
         call_command("orphan_files", stdout=output)
         assert output.getvalue() == f"default: {name}\n"
         assert default_storage.exists(name)
@@ -61,13 +61,13 @@ def test_scan_needed_to_undo_merge_is_kept():
     )
     journal_entry = {"act": "drop", "model": "membership.signature", "pk": 1, "before": {"scan": name}}
     with in_two_days():
-        assert orphan_files.find()[0] == [("private", name)]
+        assert orphan_files.find_orphan_files()[0] == [("private", name)]
         Merge.objects.update(journal=merge_record.journal | {"entries": [journal_entry]})
-        assert orphan_files.find()[0] == []
+        assert orphan_files.find_orphan_files()[0] == []
 
 
 def test_storage_deletion_failure_fails_job(monkeypatch):
     written("documents/statuts.pdf")
     monkeypatch.setattr(storages["default"], "delete", lambda name: None)
     with in_two_days(), pytest.raises(BackupError, match="pas pu être supprimés"):
-        orphan_files.remove(force=True)
+        orphan_files.delete_orphan_files(force=True)

@@ -26,9 +26,9 @@ def calls(monkeypatch):
         raise ValueError("camille.martin@exemple.invalid n’a pas 18 ans")
 
     jobs = {
-        "a": registry.Job("a", "Premier", "* * * * *", lambda: job_runs.append("a")),
-        "b": registry.Job("b", "Deuxième", "0 3 * * *", failing),
-        "c": registry.Job("c", "Troisième", "0 */6 * * *", lambda: job_runs.append("c")),
+        "a": registry.JobDefinition("a", "Premier", "* * * * *", lambda: job_runs.append("a")),
+        "b": registry.JobDefinition("b", "Deuxième", "0 3 * * *", failing),
+        "c": registry.JobDefinition("c", "Troisième", "0 */6 * * *", lambda: job_runs.append("c")),
     }
     monkeypatch.setattr(registry, "_jobs", jobs)
     return job_runs
@@ -71,7 +71,7 @@ def test_recorded_error_has_location_but_no_personal_data(calls, worker, caplog)
 
 def test_last_error_is_cleared_when_job_succeeds(calls, worker, monkeypatch):
     runner.run_due_jobs(worker)
-    monkeypatch.setitem(registry._jobs, "b", registry.Job("b", "b", "0 3 * * *", lambda: None))
+    monkeypatch.setitem(registry._jobs, "b", registry.JobDefinition("b", "b", "0 3 * * *", lambda: None))
     all_due()
     runner.run_due_jobs(worker)
     assert PeriodicJob.objects.get(pk="b").last_error == ""
@@ -100,7 +100,7 @@ def test_job_that_crashed_two_workers_is_postponed_with_error(calls, worker):
     all_due()
     for _ in range(2):
         other = heartbeat.register_worker(Worker.Kind.WORKER)
-        assert runner.claim(registry._jobs["c"], other)
+        assert runner.claim_job(registry._jobs["c"], other)
         mark_worker_dead(other)
     assert runner.run_due_jobs(worker) == ["a", "b"]
     job = PeriodicJob.objects.get(pk="c")
@@ -117,7 +117,7 @@ def test_former_worker_does_not_release_job_taken_over(calls, worker, monkeypatc
     def slow():
         PeriodicJob.objects.filter(pk="a").update(claimed_by=other.pk)
 
-    monkeypatch.setitem(registry._jobs, "a", registry.Job("a", "a", "* * * * *", slow))
+    monkeypatch.setitem(registry._jobs, "a", registry.JobDefinition("a", "a", "* * * * *", slow))
     runner.run_due_jobs(worker)
     assert PeriodicJob.objects.get(pk="a").claimed_by == other.pk
     assert "taken over while it ran" in caplog.text
@@ -158,7 +158,7 @@ def test_stale_workers_are_purged_when_another_starts(worker):
     ],
 )
 def test_nightly_job_runs_once_a_night_in_local_time(started, next_run):
-    job = registry.Job("nightly", "", "30 2 * * *", print)
+    job = registry.JobDefinition("nightly", "", "30 2 * * *", print)
     assert job.get_next_run(datetime.fromisoformat(started)) == datetime.fromisoformat(next_run)
 
 
@@ -197,4 +197,4 @@ def test_frequent_jobs_do_not_wait_for_nightly_jobs(calls, monkeypatch):
      ("0 * * * *", False), ("0 8,14 * * *", False)],
 )  # fmt: skip
 def test_job_is_frequent_if_its_runs_are_less_than_an_hour_apart(cron, is_frequent):
-    assert registry.Job("job", "Tâche", cron, print).is_frequent is is_frequent
+    assert registry.JobDefinition("job", "Tâche", cron, print).is_frequent is is_frequent

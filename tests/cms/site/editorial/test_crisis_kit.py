@@ -47,7 +47,7 @@ class EmailPart(CrisisPart):
 @pytest.fixture
 def email_part(monkeypatch):
     monkeypatch.setattr(crisis_kit, "_parts", list(crisis_kit._parts))
-    return crisis_kit.register(EmailPart())
+    return crisis_kit.register_kit_part(EmailPart())
 
 
 @pytest.fixture

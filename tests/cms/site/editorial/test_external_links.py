@@ -125,7 +125,7 @@ def test_response_body_size_is_limited(test_server_is_public):
 
 
 def test_unresponsive_site_times_out(test_server_is_public, monkeypatch):
-    monkeypatch.setattr(external_links, "TIMEOUT", 0.2)
+    monkeypatch.setattr(external_links, "TIMEOUT_SECONDS", 0.2)
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
         silent.listen()

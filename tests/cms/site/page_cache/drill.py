@@ -3,8 +3,8 @@
 Usage: python -m tests.cms.site.page_cache.drill MODE
 
 - `write TIMES` renames the site that many times, committing each time.
-- `die` is killed after its commit and before `versions.end()`.
-- `hold` calls `versions.begin()`, prints "held" and waits to be killed.
+- `die` is killed after its commit and before `versions.end_write()`.
+- `hold` calls `versions.begin_write()`, prints "held" and waits to be killed.
 """
 
 import os
@@ -33,11 +33,11 @@ if __name__ == "__main__":
         for number in range(int(sys.argv[2])):
             rename(f"Nom {number}")
     elif what == "die":
-        versions.end = lambda mark: os.kill(os.getpid(), signal.SIGKILL)
+        versions.end_write = lambda mark: os.kill(os.getpid(), signal.SIGKILL)
         rename("Nom d’un mourant")
     else:
-        mark = versions.begin()
+        mark = versions.begin_write()
         sys.stdout.write("held\n")
         sys.stdout.flush()
         time.sleep(60)
-        versions.end(mark)
+        versions.end_write(mark)

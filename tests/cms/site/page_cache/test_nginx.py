@@ -212,11 +212,11 @@ def test_conditional_request_returns_304(visit, site):
 
 def test_page_rendered_during_write_is_not_cached(visit, site, pages_dir):
     wait_until_cached(visit, MISSIONS)
-    mark = versions.begin()
+    mark = versions.begin_write()
     response, _ = visit(MISSIONS)
     assert not is_served_by_nginx(response)
     assert not is_served_by_nginx(visit(MISSIONS)[0])
-    versions.end(mark)
+    versions.end_write(mark)
     assert not is_served_by_nginx(visit(MISSIONS)[0])
 
 

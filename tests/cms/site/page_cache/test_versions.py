@@ -30,9 +30,9 @@ def moved(transactional_db):
     versions.invalidate()
 
     def run(action):
-        before = versions.current()
+        before = versions.get_current_version()
         action()
-        after = versions.current()
+        after = versions.get_current_version()
         assert None not in (before, after)
         return before != after
 
@@ -75,12 +75,12 @@ def test_reads_and_session_writes_keep_version(moved):
 
 def test_version_is_unchanged_until_commit(moved):
     def write():
-        before = versions.current()
+        before = versions.get_current_version()
         with transaction.atomic():
             theme()
             with transaction.atomic():
                 theme("B")
-            assert versions.current() == before
+            assert versions.get_current_version() == before
 
     assert moved(write)
 
@@ -114,12 +114,12 @@ def test_failed_write_reenables_cache(moved):
 
 
 def test_no_version_during_write(moved):
-    first, second = versions.begin(), versions.begin()
-    assert versions.current() is None
-    versions.end(first)
-    assert versions.current() is None
-    versions.end(second)
-    assert versions.current() is not None
+    first, second = versions.begin_write(), versions.begin_write()
+    assert versions.get_current_version() is None
+    versions.end_write(first)
+    assert versions.get_current_version() is None
+    versions.end_write(second)
+    assert versions.get_current_version() is not None
 
 
 def test_writes_from_another_process_bump_version(moved, tmp_path):
@@ -128,29 +128,29 @@ def test_writes_from_another_process_bump_version(moved, tmp_path):
     writer = scratch.python("-m", "tests.cms.site.page_cache.drill", "write", "20", env=env)
     seen = {}
     while writer.poll() is None:
-        version = versions.current()
+        version = versions.get_current_version()
         name = NetworkSettings.objects.get().name
-        if version is not None and versions.current() == version:
+        if version is not None and versions.get_current_version() == version:
             # Reads made under the same version must return the same data.
             assert seen.setdefault(version, name) == name
     assert writer.returncode == 0
-    assert versions.current() is not None
+    assert versions.get_current_version() is not None
     assert NetworkSettings.objects.get().name == "Nom 19"
 
 
 def test_process_killed_after_commit_leaves_no_stale_page(moved, tmp_path):
     NetworkSettings.objects.create()
-    before = versions.current()
+    before = versions.get_current_version()
     env = site_environment(tmp_path, 8000)
     process = scratch.python("-m", "tests.cms.site.page_cache.drill", "die", env=env)
     assert process.wait(timeout=60) == -signal.SIGKILL
     assert NetworkSettings.objects.get().name == "Nom d’un mourant"
-    assert versions.current() is None  # The cache is disabled, so every request reaches Django.
+    assert versions.get_current_version() is None  # The cache is disabled, so every request reaches Django.
     theme()  # Other writes do not re-enable it.
-    assert versions.current() is None
+    assert versions.get_current_version() is None
     expire_pending_writes(tmp_path / "pages")
-    versions.current()
-    assert versions.current() not in (None, before)
+    versions.get_current_version()
+    assert versions.get_current_version() not in (None, before)
 
 
 def test_cache_stays_disabled_while_slow_writer_is_alive(moved, tmp_path):
@@ -158,14 +158,14 @@ def test_cache_stays_disabled_while_slow_writer_is_alive(moved, tmp_path):
     writer = scratch.python("-m", "tests.cms.site.page_cache.drill", "hold", env=env, stdout=subprocess.PIPE)
     assert writer.stdout.readline() == b"held\n"
     expire_pending_writes(tmp_path / "pages")
-    versions.current()
+    versions.get_current_version()
     theme()
-    assert versions.current() is None
+    assert versions.get_current_version() is None
     writer.kill()
     writer.communicate()
     expire_pending_writes(tmp_path / "pages")
-    versions.current()
-    assert versions.current() is not None
+    versions.get_current_version()
+    assert versions.get_current_version() is not None
 
 
 def expire_pending_writes(pages_dir):
@@ -194,7 +194,7 @@ def test_cache_directory_can_be_emptied_at_any_time(moved, tmp_path):
 
 
 def test_old_versions_are_deleted_from_disk(moved, pages_dir):
-    old = pages_dir / versions.current()
+    old = pages_dir / versions.get_current_version()
     (old / "page").mkdir(parents=True)
     tasks.expire_cached_pages()
     assert old.exists()
@@ -228,11 +228,11 @@ def test_flush_command_bumps_version(moved):
 def test_version_changes_on_commit_without_autocommit(moved):
     connection.set_autocommit(False)
     try:
-        before = versions.current()
+        before = versions.get_current_version()
         theme()
-        assert versions.current() == before
+        assert versions.get_current_version() == before
         connection.commit()
-        assert versions.current() != before
+        assert versions.get_current_version() != before
     finally:
         connection.rollback()  # PostgreSQL cannot enable autocommit inside a transaction.
         connection.set_autocommit(True)

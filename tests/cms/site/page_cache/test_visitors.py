@@ -229,7 +229,7 @@ def test_conditional_request_returns_304_until_change(site, visit):
 def test_page_rendered_in_second_of_change_has_no_last_modified(visit, monkeypatch):
     """Two versions within one second would share a date, and browsers would keep the first."""
     versions.invalidate()
-    changed_at = versions.get_start_time(versions.current())
+    changed_at = versions.get_start_time(versions.get_current_version())
     monkeypatch.setattr(versions.time, "time", lambda: changed_at)
     assert "Last-Modified" not in visit(NEWS)[0]
     monkeypatch.setattr(versions.time, "time", lambda: changed_at + 1)
@@ -251,7 +251,7 @@ def test_uncommitted_data_is_not_cached(site, visit):
 
 def test_cache_expires_at_paris_midnight(visit, monkeypatch):
     visit(NEWS)
-    version = versions.current()
+    version = versions.get_current_version()
     midnight = versions.get_expiry_time(version)
     assert (
         timezone.localtime(timezone.datetime.fromtimestamp(midnight, timezone.get_default_timezone())).hour

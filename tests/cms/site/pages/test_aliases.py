@@ -6,7 +6,7 @@ from wagtail.models import Page
 from cms.site.pages.models import NewsPage, StandardPage
 from cms.site.pages.navigation import get_public_page_ids
 from cms.site.search import indexing
-from cms.site.search.page_source import SOURCE
+from cms.site.search.page_source import PAGE_SEARCH_SOURCE
 from cms.site.traffic.buffer_reading import count_lines
 from cms.site.traffic.models import PageVisits
 from tests.public_site import publish, reserve
@@ -22,7 +22,7 @@ def aliased(site):
     other_news = news.create_alias(parent=site.news, update_slug="autre-zirconium")
     site.aliases = [second, third, other_news]
     site.sources = [page, news]
-    indexing.refresh_all(SOURCE)
+    indexing.refresh_all(PAGE_SEARCH_SOURCE)
     return site
 
 

@@ -4,9 +4,9 @@ from hypothesis import given
 from hypothesis import strategies as some
 
 from cms.site.pages.rules import (
+    DARKEST_BACKGROUND_RGB,
     DEFAULT_ACCENT_COLOUR,
     MIN_CONTRAST_RATIO,
-    SAND,
     WHITE,
     get_colour_tokens,
     get_contrast_ratio,
@@ -23,7 +23,7 @@ def rgb(colour):
 def test_any_colour_has_enough_contrast(colour):
     rgb_shades = {name: rgb(shade) for name, shade in get_colour_tokens(colour).items()}
     for foreground in (rgb_shades["teal"], rgb_shades["teal-deep"]):
-        for background in (WHITE, SAND, rgb_shades["teal-pale"]):
+        for background in (WHITE, DARKEST_BACKGROUND_RGB, rgb_shades["teal-pale"]):
             assert get_contrast_ratio(foreground, background) >= MIN_CONTRAST_RATIO
 
 

@@ -1,12 +1,12 @@
 """A fake search source whose entries are defined by each test."""
 
-from cms.site.pages.search_kinds import NEWS, PAGES, SearchKind
+from cms.site.pages.search_kinds import NEWS_SEARCH_KIND, PAGE_SEARCH_KIND, SearchKind
 from cms.site.search import indexing
 from cms.site.search.models import SearchEntry
 from cms.site.search.registry import Entry, Source
 
 GUIDELINES = SearchKind("referentiels", "Référentiels", order=10)
-KINDS = {kind.slug: kind for kind in (NEWS, PAGES, GUIDELINES)}
+KINDS = {kind.slug: kind for kind in (NEWS_SEARCH_KIND, PAGE_SEARCH_KIND, GUIDELINES)}
 
 
 def entry(title):
@@ -23,11 +23,11 @@ class FakeSearchSource:
     def entries(self, ids):
         return [self.things[key] for key in ids if key in self.things]
 
-    def put(self, title, text="", kind=PAGES, key=None, **fields):
+    def put(self, title, text="", kind=PAGE_SEARCH_KIND, key=None, **fields):
         key = key or len(self.things) + 1
         self.things[key] = Entry(key, kind, title, url=f"/essai-{key}/", text=text, **fields)
         return key
 
     def store(self, *keys):
         """Index the given keys, or all entries when none is given."""
-        return indexing.refresh(self.source, keys or range(1, 1 + max(self.things)))
+        return indexing.refresh_entries(self.source, keys or range(1, 1 + max(self.things)))

@@ -71,7 +71,7 @@ def test_wrong_word_counts_are_repaired(site, index):
     SearchWord.objects.filter(word="nouvelle").update(entry_count=40)
     SearchWord.objects.filter(word="resume").delete()
     SearchWord.objects.create(word="fantome", display="fantôme", entry_count=3)
-    assert vocabulary.recount() == 3
+    assert vocabulary.recount_words() == 3
     assert get_word_counts() == expected
 
 
@@ -120,7 +120,7 @@ def test_word_counts_stay_correct_after_any_changes(shelf, steps):
     assert SearchEntry.objects.count() == len(shelf.things)
     indexed = IndexEntry.objects.filter(content_type__model="searchentry").values_list("object_id", flat=True)
     assert set(indexed) == {str(pk) for pk in SearchEntry.objects.values_list("pk", flat=True)}
-    assert vocabulary.recount() == 0
+    assert vocabulary.recount_words() == 0
 
 
 def test_many_changes_in_one_transaction_are_written_once(site, django_capture_on_commit_callbacks):
@@ -142,7 +142,7 @@ def test_index_failure_does_not_undo_publication(
     def broken(source, ids):
         raise RuntimeError("the index is down")
 
-    monkeypatch.setattr(indexing, "refresh", broken)
+    monkeypatch.setattr(indexing, "refresh_entries", broken)
     with django_capture_on_commit_callbacks(execute=True):
         add_news(site, 1)
     assert "the index is down" in caplog.text

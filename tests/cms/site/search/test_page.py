@@ -5,7 +5,7 @@ import pytest
 from cms.site.pages.audiences import Audience
 from cms.site.pages.models import Theme
 from cms.site.search.models import SearchEntry
-from tests.cms.site.search.making import GUIDELINES, NEWS
+from tests.cms.site.search.making import GUIDELINES, NEWS_SEARCH_KIND
 from tests.public_site import add_news
 from tests.queries import count_page_queries
 
@@ -27,7 +27,7 @@ def library(site, shelf, themes):
     shelf.put("Traitement A", kind=GUIDELINES, audience=Audience.PROFESSIONALS, themes=(lung.pk,))
     shelf.put("Traitement B", audience=Audience.PATIENTS, themes=(lung.pk, breast.pk))
     shelf.put("Traitement C", audience=Audience.EVERYONE)
-    shelf.put("Traitement D", kind=NEWS, themes=(breast.pk,))
+    shelf.put("Traitement D", kind=NEWS_SEARCH_KIND, themes=(breast.pk,))
     shelf.store()
     return shelf
 

@@ -7,7 +7,7 @@ import pytest
 from cms.site.search.models import SearchEntry
 from cms.site.search.ranking import run_search
 from cms.site.search.views import SearchParameters
-from tests.cms.site.search.making import GUIDELINES, NEWS
+from tests.cms.site.search.making import GUIDELINES, NEWS_SEARCH_KIND
 
 pytestmark = pytest.mark.both_databases
 
@@ -17,7 +17,7 @@ def library(shelf):
     shelf.put("Dépistage organisé", "La mammographie est proposée tous les deux ans.")
     shelf.put("Préparer une consultation", "L’hôpital d’Évry et le réseau régional vous accueillent.")
     shelf.put("Cancer du sein", "Un parcours de soins.", kind=GUIDELINES)
-    shelf.put("Le cancer du sein en chiffres", "Une nouvelle campagne.", kind=NEWS)
+    shelf.put("Le cancer du sein en chiffres", "Une nouvelle campagne.", kind=NEWS_SEARCH_KIND)
     shelf.put("Soins de support", "Après un cancer du sein, la fatigue se soigne.", kind=GUIDELINES)
     shelf.put("Oncogériatrie", "Les personnes âgées et leurs traitements.")
     shelf.store()
@@ -60,7 +60,7 @@ def test_everyday_words_find_results(shelf, search_titles, asked, title):
     shelf.put("Financement des formations", "Combien, et pour quoi.")
     shelf.put("Se faire aider", "Un lieu d’écoute à Rodez.")
     shelf.put("Un traitement par voie orale")
-    shelf.put("Le président reçoit une subvention", kind=NEWS)
+    shelf.put("Le président reçoit une subvention", kind=NEWS_SEARCH_KIND)
     shelf.store()
     assert title in search_titles(q=asked)[:2]
 
@@ -98,7 +98,7 @@ def get_result_kinds(asked):
 
 
 def test_ties_are_ordered_by_kind(shelf):
-    shelf.put("Chirurgie", kind=NEWS)
+    shelf.put("Chirurgie", kind=NEWS_SEARCH_KIND)
     shelf.put("Chirurgie", "Une page.")
     shelf.put("Chirurgie", kind=GUIDELINES)
     shelf.store()
@@ -106,9 +106,9 @@ def test_ties_are_ordered_by_kind(shelf):
 
 
 def test_the_latest_news_come_first(shelf, search_titles):
-    shelf.put("Congrès 2024", kind=NEWS, date=date(2024, 5, 1))
-    shelf.put("Congrès 2026", kind=NEWS, date=date(2026, 5, 1))
-    shelf.put("Congrès 2025", kind=NEWS, date=date(2025, 5, 1))
+    shelf.put("Congrès 2024", kind=NEWS_SEARCH_KIND, date=date(2024, 5, 1))
+    shelf.put("Congrès 2026", kind=NEWS_SEARCH_KIND, date=date(2026, 5, 1))
+    shelf.put("Congrès 2025", kind=NEWS_SEARCH_KIND, date=date(2025, 5, 1))
     shelf.store()
     assert search_titles(q="congres") == ["Congrès 2026", "Congrès 2025", "Congrès 2024"]
 

@@ -14,10 +14,10 @@ class Command(BaseCommand):
 
     def handle(self, *args, delete, **options):
         if not delete:
-            for alias, name in orphan_files.find()[0]:
+            for alias, name in orphan_files.find_orphan_files()[0]:
                 self.stdout.write(f"{alias}: {name}")
             return
         try:
-            self.stdout.write(f"Fichiers supprimés : {orphan_files.remove(force=True)}.")
+            self.stdout.write(f"Fichiers supprimés : {orphan_files.delete_orphan_files(force=True)}.")
         except BackupError as error:
             raise CommandError(str(error)) from None

@@ -10,7 +10,7 @@ from django.core.management.base import BaseCommand
 from cms.ops.installation.progress import StepReporter
 from cms.ops.installation.quiet import suppress_info_logs
 
-STEPS = {
+STEP_LABELS = {
     "migrate": "Tables de la base",
     "createcachetable": "Cache partagé",
     "sync_roles": "Rôles du personnel",
@@ -27,7 +27,7 @@ class Command(BaseCommand):
         """Write the progress to stderr, so that stdout has only what is worth saving: the demo accounts."""
         started = time.monotonic()
         steps = StepReporter()
-        for command, name in STEPS.items():
+        for command, name in STEP_LABELS.items():
             steps.begin(name)
             call_command(command, verbosity=0)
         steps.end()
