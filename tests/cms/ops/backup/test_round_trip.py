@@ -122,7 +122,7 @@ def changing(house, monkeypatch):
     storage_folders = {"default": changed_path.parent.parent}
     monkeypatch.setattr(storages, "get_storage_folders", lambda: storage_folders)
     original_list_files = storages.list_files
-    monkeypatch.setattr(services, "engine", lambda: NoDatabase)
+    monkeypatch.setattr(services, "get_engine", lambda: NoDatabase)
     # Copying the test database closed its connection. Its migrations are those of the code.
     monkeypatch.setattr(services, "get_applied_migrations", services.get_code_migrations)
 
