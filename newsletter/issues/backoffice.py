@@ -66,7 +66,7 @@ class IssueActionView(ActionView):
         ]
 
 
-PANELS = [
+NEWSLETTER_FORM_PANELS = [
     MultiFieldPanel(
         [
             NamePanel("name"),
@@ -168,7 +168,7 @@ class NewsletterViewSet(RecordViewSet):
     model = Newsletter
     icon = "mail"
     add_label = "Créer une newsletter"
-    panels = PANELS
+    panels = NEWSLETTER_FORM_PANELS
     inspect_view_class = NewsletterInspectView
     search_fields = ("name", "description")
     ordering = ("name",)

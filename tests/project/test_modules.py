@@ -146,7 +146,7 @@ def test_pages_of_module_that_is_off_cannot_be_added_edited_or_found(superuser, 
 
 
 def test_module_that_is_off_runs_no_job_and_sends_no_email(switch_off, monkeypatch):
-    monkeypatch.setattr(runner, "claim", lambda job, worker: True)
+    monkeypatch.setattr(runner, "claim_job", lambda job, worker: True)
     monkeypatch.setattr(runner, "_run", lambda job, worker: None)
     worker = heartbeat.register_worker(Worker.Kind.WORKER)
     for off in (*([module] for module in Module), Module):

@@ -16,7 +16,7 @@ from training.billing.services.fees import fees_to_invoice
 from training.catalogue.models import CourseSession, CourseTrainer, SessionSlot, Trainer
 from training.quality.evidence import get_past_year_sessions
 from training.quality.models import Complaint, TrainerDocument
-from training.quality.rules import Proof, SessionEvidence, find_missing_proofs
+from training.quality.rules import ProofKind, SessionEvidence, find_missing_proofs
 from training.registration.models import FeedbackAnswer, Registration, SessionDocument
 from training.registration.models.feedback import QuestionnaireStage
 from training.registration.rules.lifecycle import State
@@ -42,21 +42,21 @@ class SessionProofs:
         """The missing evidence as (message, URL) pairs."""
         return [(message, self.get_fix_url(proof)) for proof, message in self.gaps.items() if message]
 
-    def get_fix_url(self, proof: Proof) -> str:
+    def get_fix_url(self, proof: ProofKind) -> str:
         """Return the URL of the page where missing evidence is produced or, failing that, uploaded."""
-        if proof == Proof.TRAINERS:
+        if proof == ProofKind.TRAINERS:
             first = next(trainer for trainer in self.trainers if not trainer.has_documents)
             return reverse("trainerdocument:add", query={"intervenant": first.pk})
-        if proof == Proof.COMPLAINTS:
+        if proof == ProofKind.COMPLAINTS:
             return reverse("complaint:index", query={"session": self.session.pk})
         url_name = None
-        if proof == Proof.NAMES:
+        if proof == ProofKind.NAMES:
             url_name = "registration:walk_in"
-        elif proof in (Proof.AGREEMENT, Proof.INVOICES) and is_enabled(Module.BILLING):
+        elif proof in (ProofKind.AGREEMENT, ProofKind.INVOICES) and is_enabled(Module.BILLING):
             url_name = "billingdocument:session"
-        elif proof == Proof.ATTENDANCE and self.evidence.unsigned_slots:
+        elif proof == ProofKind.ATTENDANCE and self.evidence.unsigned_slots:
             url_name = "registration:roll"
-        elif proof == Proof.ATTENDANCE and self.evidence.open_attendances:
+        elif proof == ProofKind.ATTENDANCE and self.evidence.open_attendances:
             url_name = "registration:close"
         if url_name:
             return reverse(url_name, args=[self.session.pk])

@@ -14,7 +14,7 @@ from cms.core.french import format_list
 REPRESENTATION_ENDS_NOTICE = "Les mandats de ses représentants prennent fin, ainsi que les accès associés."
 
 
-class ApplyView(ActionView):
+class RecordApplicationView(ActionView):
     """The form that records an organisation's application, which creates the membership."""
 
     model = Membership
@@ -57,7 +57,7 @@ class MembershipTransition(TransitionView):
         )
 
 
-class SignView(MembershipTransition):
+class RecordSignatureView(MembershipTransition):
     slug = "sign"
     label = "Enregistrer une signature"
     icon = "edit"
@@ -81,7 +81,7 @@ class SignView(MembershipTransition):
         ]
 
 
-class AdmitView(MembershipTransition):
+class AdmitMemberView(MembershipTransition):
     slug = "admit"
     label = "Admettre"
     kind = EventKind.ADMISSION
@@ -130,7 +130,7 @@ class SendLinkView(MembershipTransition):
         ]
 
 
-class RefuseView(MembershipTransition):
+class RefuseMembershipView(MembershipTransition):
     slug = "refuse"
     label = "Refuser la candidature"
     icon = "cross"
@@ -154,7 +154,7 @@ class RefuseView(MembershipTransition):
         return f"Le motif sera envoyé par e-mail à {application.contact_name}, {application.contact_email}."
 
 
-class SuspendView(MembershipTransition):
+class SuspendMembershipView(MembershipTransition):
     slug = "suspend"
     label = "Suspendre"
     icon = "no-view"
@@ -173,7 +173,7 @@ class SuspendView(MembershipTransition):
         ]
 
 
-class ReinstateView(MembershipTransition):
+class ReinstateMembershipView(MembershipTransition):
     slug = "reinstate"
     label = "Lever la suspension"
     icon = "view"
@@ -207,7 +207,7 @@ class ChangeCollegeView(MembershipTransition):
         ]
 
 
-class EndingView(MembershipTransition):
+class BaseEndMembershipView(MembershipTransition):
     """The base of the actions that end a membership permanently."""
 
     is_destructive = True
@@ -221,7 +221,7 @@ class EndingView(MembershipTransition):
         ]
 
 
-class ResignView(EndingView):
+class RecordResignationView(BaseEndMembershipView):
     slug = "resign"
     label = "Enregistrer une démission"
     icon = "logout"
@@ -251,7 +251,7 @@ class OpenExclusionView(MembershipTransition):
         ]
 
 
-class DissolveView(EndingView):
+class RecordDissolutionView(BaseEndMembershipView):
     slug = "dissolve"
     label = "Enregistrer une dissolution"
     icon = "minus"
@@ -261,7 +261,7 @@ class DissolveView(EndingView):
     service = staticmethod(memberships.dissolve)
 
 
-class MergeView(EndingView):
+class RecordMergerView(BaseEndMembershipView):
     slug = "merge"
     label = "Enregistrer une fusion"
     icon = "resubmit"
@@ -293,17 +293,17 @@ class EntryNetworkView(TransitionView):
         return {"territorial_network": self.object.territorial_network}
 
 
-TRANSITIONS = (
-    AdmitView,
-    SignView,
+MEMBERSHIP_ACTION_VIEWS = (
+    AdmitMemberView,
+    RecordSignatureView,
     SendLinkView,
-    ReinstateView,
+    ReinstateMembershipView,
     ChangeCollegeView,
     EntryNetworkView,
-    RefuseView,
-    SuspendView,
-    ResignView,
+    RefuseMembershipView,
+    SuspendMembershipView,
+    RecordResignationView,
     OpenExclusionView,
-    DissolveView,
-    MergeView,
+    RecordDissolutionView,
+    RecordMergerView,
 )

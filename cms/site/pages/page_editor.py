@@ -16,8 +16,8 @@ from wagtail.models import Page
 
 from cms.core.french import french_date
 from cms.core.modules import is_available
-from cms.core.rich_text import BASELINE_SUPERSCRIPT, SCRIPT_CHARACTERS
-from cms.core.symbol_fonts import SYMBOL, UNKNOWN_FONT, WINGDINGS
+from cms.core.rich_text import BASELINE_SUPERSCRIPT_PATTERN, SCRIPT_CHARACTERS
+from cms.core.symbol_fonts import SYMBOL_FONT_TO_UNICODE, UNKNOWN_FONT, WINGDINGS_TO_UNICODE
 from cms.site.pages.navigation import filter_available_pages
 
 
@@ -91,9 +91,13 @@ def hide_unavailable_pages_in_chooser(pages, request):
 def load_paste_scripts():
     """Load the scripts that keep the meaning of what is pasted into any field of the back office."""
     characters = {
-        "fonts": {"symbol": SYMBOL, "wingdings": WINGDINGS, "unknown": UNKNOWN_FONT},
+        "fonts": {
+            "symbol": SYMBOL_FONT_TO_UNICODE,
+            "wingdings": WINGDINGS_TO_UNICODE,
+            "unknown": UNKNOWN_FONT,
+        },
         "scripts": SCRIPT_CHARACTERS,
-        "baseline": BASELINE_SUPERSCRIPT.pattern,
+        "baseline": BASELINE_SUPERSCRIPT_PATTERN.pattern,
     }
     return format_html(
         '<script src="{}" data-characters="{}" defer></script><script src="{}" defer></script>',

@@ -7,7 +7,7 @@ from django.db import connection
 from django.db.models import F, Q
 from django.db.models.functions import Length
 
-from cms.core.words import WORD, get_max_edit_distance, is_vocabulary_word, normalize_word
+from cms.core.words import WORD_PATTERN, get_max_edit_distance, is_vocabulary_word, normalize_word
 from cms.site.search.models import SearchEntry, SearchWord
 
 BATCH_SIZE = 1000
@@ -52,7 +52,7 @@ def _apply_deltas(existing: set[str], deltas: Mapping[str, int]) -> None:
             words.update(entry_count=F("entry_count") + delta)
 
 
-def recount() -> int:
+def recount_words() -> int:
     """Recompute the count of every word, and return how many were wrong or missing."""
     counts = Counter()
     for entry in SearchEntry.objects.only("words").iterator(BATCH_SIZE):
@@ -115,7 +115,7 @@ def _get_display_spellings(entries: Iterable[SearchEntry]) -> dict[str, str]:
     """Map each normalized word of the entries' titles and texts to its lower-case, accented spelling."""
     spellings = {}
     for entry in entries:
-        for word in WORD.findall(f"{entry.title} {entry.text}"):
+        for word in WORD_PATTERN.findall(f"{entry.title} {entry.text}"):
             spellings.setdefault(normalize_word(word), word.lower())
     return spellings
 

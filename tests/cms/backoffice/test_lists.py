@@ -109,7 +109,7 @@ def test_bulk_action_validates_its_form_then_reports_each_record(administrator, 
 
     url, data = reverse("due:exonerer_bulk"), {"selected": [refused.pk, accepted.pk]}
     monkeypatch.setattr(
-        "association.membership.dues.backoffice.dues_actions.ExemptView.service", staticmethod(exempt)
+        "association.membership.dues.backoffice.dues_actions.ExemptFromDueView.service", staticmethod(exempt)
     )
     assert "reason" in administrator.post(url, data).context["form"].errors
     response = administrator.post(url, data | {"reason": "Décision du bureau"})

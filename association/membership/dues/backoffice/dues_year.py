@@ -26,7 +26,7 @@ from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.inspection import ActionButton, arrange_actions
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
-from cms.core.french import ZERO, euros, format_count
+from cms.core.french import ZERO_EUROS, euros, format_count
 from cms.documents import exports
 
 
@@ -39,12 +39,12 @@ class DuesTotals:
     """
 
     number: int = 0
-    amount: object = ZERO
-    paid: object = ZERO
-    outstanding: object = ZERO
-    late: object = ZERO
+    amount: object = ZERO_EUROS
+    paid: object = ZERO_EUROS
+    outstanding: object = ZERO_EUROS
+    late: object = ZERO_EUROS
     late_number: int = 0
-    exempt: object = ZERO
+    exempt: object = ZERO_EUROS
 
     def add(self, due: Due) -> None:
         self.number += 1
@@ -67,7 +67,7 @@ class DuesTotals:
         ]
 
 
-HEADINGS = ("Collège", "Adhérents", "Dû", "Reçu", "Reste dû", "dont en retard", "Exonéré")
+COLUMN_HEADINGS = ("Collège", "Adhérents", "Dû", "Reçu", "Reste dû", "dont en retard", "Exonéré")
 
 
 def get_totals_by_college(
@@ -148,13 +148,13 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
         rows = [[str(name), *get_export_values(line)] for name, line in [*self.rows, ("Total", self.total)]]
         name = f"Cotisations {self.year} par collège {timezone.localdate():%Y-%m-%d}"
         return exports.spreadsheet_response(
-            export_format, name, HEADINGS, rows, in_memory=True, title=f"Cotisations {self.year}"
+            export_format, name, COLUMN_HEADINGS, rows, in_memory=True, title=f"Cotisations {self.year}"
         )
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
             "year": self.year,
-            "headings": HEADINGS,
+            "headings": COLUMN_HEADINGS,
             "rows": [
                 {"college": college, "cells": line.format_cells(), "url": self.list_url(college=college.pk)}
                 for college, line in self.rows
@@ -180,7 +180,7 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
     def get_action_buttons(self) -> list[ActionButton]:
         """Return the bulk actions in the order they are used during a year. The next one is primary."""
         if not self.rows:
-            next_view = PrepareView if self.has_rates else CopyRatesView
+            next_view = PrepareDuesView if self.has_rates else CopyRatesView
         else:
             next_view = RemindAllView if self.total.late_number else CallAllView
         return [
@@ -191,7 +191,7 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
                 "is_destructive": False,
                 "is_primary": view is next_view,
             }
-            for view in (CopyRatesView, PrepareView, CallAllView, RemindAllView)
+            for view in (CopyRatesView, PrepareDuesView, CallAllView, RemindAllView)
         ]
 
 
@@ -271,7 +271,7 @@ def describe_new_rate(current: Decimal | None, previous: Decimal | None) -> str:
     return euros(previous) if previous is not None else "à fixer à la main"
 
 
-class PrepareView(DuesYearActionView):
+class PrepareDuesView(DuesYearActionView):
     name, label, icon = "prepare", "Préparer l’année", "list-ul"
     headings = ("Adhérent", "Collège", "Montant")
 
@@ -342,7 +342,7 @@ class DuesMailingView(forms.PaymentInstructionsMixin, DuesYearActionView):
 
 class CallAllView(DuesMailingView):
     name, label, icon = "call_all", "Appeler les cotisations", "mail"
-    form_class = forms.CallForm
+    form_class = forms.CallDueForm
     headings = ("Adhérent", "Montant", "Destinataire")
     no_email_label = "sans adresse : à imprimer"
 
@@ -358,7 +358,7 @@ class CallAllView(DuesMailingView):
         ]
 
     def get_consequences(self):
-        total = sum((due.outstanding for due in self.selected_dues), ZERO)
+        total = sum((due.outstanding for due in self.selected_dues), ZERO_EUROS)
         return [
             f"{format_count(len(self.selected_dues), 'cotisation appelée')}, {euros(total)} en tout.",
             (
