@@ -11,7 +11,7 @@ from cms.backoffice import dashboard, overview
 from cms.backoffice.dashboard import MAX_PANEL_LINES, DashboardPanel, build_panel
 from cms.core.dated import today
 from observatory.activity import rules, services
-from observatory.activity.series import Series, get_latest_submitted_fortnight
+from observatory.activity.series import FortnightlySeries, get_latest_submitted_fortnight
 from observatory.configuration import ObservatorySettings
 from observatory.models import (
     Alert,
@@ -123,7 +123,7 @@ def count_cases(day: date) -> overview.Figure | None:
     settled = rules.get_last_ended_fortnight(day, ObservatorySettings.current().settling_days + 1)
     if (fortnight := get_latest_submitted_fortnight(settled)) is None:
         return None
-    reference = rules.get_reference_fortnight(fortnight, Series(fortnight).excluded)
+    reference = rules.get_reference_fortnight(fortnight, FortnightlySeries(fortnight).excluded)
     totals = FortnightTotal.objects.delivered().exclude(cases=None)
     now, before = (
         dict(totals.filter(fortnight=number).values_list("board", "cases"))

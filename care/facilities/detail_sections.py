@@ -40,7 +40,7 @@ def _add_creation_link(
     return section if section.rows or section.add_link else None
 
 
-@sections.register
+@sections.register_section
 def build_attachments_section(organisation: Organisation, user: User) -> TableSection | None:
     """List the 3Cs of a facility, or the facilities of a 3C."""
     if not user.has_perm("care.view_centreattachment"):
@@ -60,7 +60,7 @@ def build_attachments_section(organisation: Organisation, user: User) -> TableSe
     return _add_creation_link(section, "centreattachment", "Rattacher à un 3C", organisation, user)
 
 
-@sections.register
+@sections.register_section
 def build_associated_sites_section(organisation: Organisation, user: User) -> TableSection | None:
     """List the agreements in which the organisation is the associated site or the licensed facility."""
     if not user.has_perm("care.view_associatedsite"):
@@ -80,7 +80,7 @@ def build_associated_sites_section(organisation: Organisation, user: User) -> Ta
     return TableSection("Sites associés", headings, rows, tab="Offre de soins") if rows else None
 
 
-@sections.register
+@sections.register_section
 def build_declared_activity_section(organisation: Organisation, user: User) -> TableSection | None:
     if not user.has_perm("care.view_declaredactivity"):
         return None
@@ -99,7 +99,7 @@ def build_declared_activity_section(organisation: Organisation, user: User) -> T
     return _add_creation_link(section, "declaredactivity", "Ajouter une activité", organisation, user)
 
 
-@sections.register
+@sections.register_section
 def build_dcc_section(organisation: Organisation, user: User) -> TableSection | None:
     if not user.has_perm("care.view_dccdeployment"):
         return None

@@ -37,7 +37,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.cleaners import fold_text
 from cms.core.french import french_date
 from cms.core.modules import is_available
-from cms.core.words import WORD, find_closest_word, get_search_terms, normalize_word
+from cms.core.words import WORD_PATTERN, find_closest_word, get_search_terms, normalize_word
 
 #: A shorter text, in letters and digits, would match nearly everything.
 MIN_QUERY_LENGTH = 2
@@ -97,7 +97,7 @@ class LinkSource(Source):
         ]
 
         def count_prefixes(content: str) -> int:
-            words = " ".join(["", *WORD.findall(fold_text(content))])
+            words = " ".join(["", *WORD_PATTERN.findall(fold_text(content))])
             return sum(prefix in words for prefix in prefixes)
 
         matches = [
@@ -298,9 +298,9 @@ def correct_typos(sources: Sequence[Source], text: str) -> str:
     if not terms or "@" in text:
         return text
     content = " ".join(fold_text(" ".join(source.get_texts())) for source in sources)
-    vocabulary = Counter(WORD.findall(content))
+    vocabulary = Counter(WORD_PATTERN.findall(content))
     corrections = {term: find_closest_word(term, vocabulary) for term in terms if term not in content}
-    return WORD.sub(lambda match: corrections.get(normalize_word(match[0])) or match[0], text)
+    return WORD_PATTERN.sub(lambda match: corrections.get(normalize_word(match[0])) or match[0], text)
 
 
 class GlobalSearchView(WagtailAdminTemplateMixin, TemplateView):

@@ -10,7 +10,7 @@ from operator import or_
 from django.db.models import Q, QuerySet
 
 from cms.core.cleaners import compact_number, fold_text, normalize_line
-from cms.core.words import WORD
+from cms.core.words import WORD_PATTERN
 
 #: Add this to the search fields to match words containing "@" against e-mail addresses. Do so only for users
 #: who can view the addresses, because repeated searches reveal an address one character at a time.
@@ -38,7 +38,7 @@ def search_words(queryset: QuerySet, fields: Collection[str], text: str) -> Quer
     words = fold_text(text).split()
     if fields and all(field.endswith("search_text") for field in fields):
         # These columns have no punctuation, except in e-mail addresses.
-        parts = [part for word in words for part in ([word] if "@" in word else WORD.findall(word))]
+        parts = [part for word in words for part in ([word] if "@" in word else WORD_PATTERN.findall(word))]
         for part in parts[:MAX_SEARCH_WORDS]:
             queryset = queryset.filter(reduce(or_, (Q((f"{field}__contains", part)) for field in fields)))
         return queryset

@@ -10,12 +10,17 @@ from django.urls import path, reverse
 from wagtail import hooks
 
 from association.groups.backoffice.participation_report import ParticipationReport
-from association.groups.backoffice.report_pages import GroupField, GroupReportView, KindField, ReportForm
+from association.groups.backoffice.report_pages import (
+    GroupField,
+    GroupReportView,
+    KindField,
+    ReportFilterForm,
+)
 from association.groups.figures.composition import get_composition
 from association.groups.figures.health import get_group_health
 from association.groups.figures.missing_disciplines import get_missing_disciplines
 from association.groups.models import StatusPeriod, WorkingGroup
-from association.groups.rules.health import LABELS
+from association.groups.rules.health import WARNING_LABELS
 from cms.backoffice import dashboard
 
 if TYPE_CHECKING:
@@ -25,7 +30,7 @@ if TYPE_CHECKING:
 # The composition report: the specialties, facilities and departments of group members on a date.
 
 
-class CompositionForm(ReportForm):
+class CompositionFilterForm(ReportFilterForm):
     nature = KindField()
     groupe = GroupField()
 
@@ -49,7 +54,7 @@ class CompositionForm(ReportForm):
 
 
 class CompositionReport(GroupReportView):
-    form_class = CompositionForm
+    form_class = CompositionFilterForm
     page_title = "Composition des groupes"
     header_icon = "group"
     template_name = "backoffice/groups/composition.html"
@@ -85,11 +90,11 @@ class CompositionReport(GroupReportView):
 MAX_PANEL_ITEMS = 5
 
 
-class HealthForm(ReportForm):
+class GroupHealthFilterForm(ReportFilterForm):
     nature = KindField()
     motif = forms.ChoiceField(
         label="Points d’attention",
-        choices=[("", "Tous les groupes"), ("any", "Groupes à surveiller"), *LABELS.items()],
+        choices=[("", "Tous les groupes"), ("any", "Groupes à surveiller"), *WARNING_LABELS.items()],
         required=False,
     )
 
@@ -106,7 +111,7 @@ class HealthForm(ReportForm):
 
 
 class HealthReport(GroupReportView):
-    form_class = HealthForm
+    form_class = GroupHealthFilterForm
     permission_required = "report"  # The report names people.
     page_title = "Suivi des groupes"
     header_icon = "warning"

@@ -13,7 +13,7 @@ from cms.site.pages.models import AlertBanner
 from cms.site.pages.navigation import filter_public_pages
 
 #: The crisis banner takes priority over every other banner.
-ORDER = 10
+CRISIS_BANNER_ORDER = 10
 
 
 def get_crisis_banner(on: datetime | None = None) -> Banner | None:

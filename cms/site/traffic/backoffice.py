@@ -80,7 +80,7 @@ class PeriodForm(forms.Form):
         self.fields["periode"].choices = [(key, period.label) for key, period in self.periods.items()]
 
     @property
-    def period(self) -> figures.Period:
+    def period(self) -> figures.MonthRange:
         return self.periods[self.cleaned_data["periode"]]
 
 
@@ -189,7 +189,7 @@ def count_visits(today: date) -> overview.Figure:
     one_month = relativedelta(months=1)
     month = today.replace(day=1) - one_month
     value, previous = (
-        figures.get_monthly_totals(figures.Period("", start, start + one_month))[0].visits
+        figures.get_monthly_totals(figures.MonthRange("", start, start + one_month))[0].visits
         for start in (month, month - overview.ONE_YEAR)
     )
     period = f"en {french_date(month, 'F Y')}"

@@ -29,7 +29,7 @@ from training.charter.backoffice.course_part import CharterPart
 from training.charter.services.versions import update_charter
 from training.registration.backoffice.detail_parts import TermsPart
 
-PANELS = [
+COURSE_FORM_PANELS = [
     MultiFieldPanel(
         [
             "title",
@@ -195,7 +195,7 @@ class CourseViewSet(RecordViewSet):
     search_order = 40
     select_related = ("provider",)
     ordering = ("search_text", "pk")
-    panels = PANELS
+    panels = COURSE_FORM_PANELS
     list_display = [
         "title",
         Column("provider", label="Organisme", sort_key="provider__name", classname="bo-wide"),
