@@ -230,7 +230,7 @@ class Recipient:
 
     Attributes:
         name: The name for the greeting, or "" for a shared mailbox.
-        record: The Person or Organisation under which the e-mail is logged.
+        record: The Person or Organisation under which the e-mail is logged, if there is one.
     """
 
     address: str

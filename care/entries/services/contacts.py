@@ -5,6 +5,7 @@ from collections.abc import Callable, Collection, Iterable
 from datetime import date
 from typing import cast
 
+from django.db.models import Model
 from django.urls import reverse
 
 from association.membership.representatives.services import Recipient, get_organisation_recipients
@@ -74,7 +75,7 @@ def email_entry_contacts(
             [entry for entry in entries if isinstance(entry.specific, CareService) == by_link]
         )
         for email, (recipient, contact_entries) in by_email.items():
-            to = links.renew_contact_link(email) if by_link else recipient.record
+            to = links.renew_contact_link(email) if by_link else cast(Model, recipient.record)
             path = DirectoryContactLink(to).path if by_link else reverse("espace_boards")
             queue_email(
                 kind=f"care.{name}",

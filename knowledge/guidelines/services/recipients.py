@@ -53,7 +53,7 @@ def dispatch_recipients(audience: str) -> dict[str, Recipient]:
             Person.objects.filter(specialties__code__in=GENERAL_PRACTICE_CODES, departed_on=None)
         )
         opted_out = opt_outs.get_opted_out(
-            {email: recipient.record for email, recipient in practitioners.items()}
+            {email: recipient.record for email, recipient in practitioners.items() if recipient.record}
         )
         return {email: recipient for email, recipient in practitioners.items() if email not in opted_out}
     organisation_ids = Partnership.objects.active().values_list("organisation", flat=True)
