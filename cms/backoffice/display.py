@@ -1,16 +1,19 @@
 """Formatting of values for back-office lists and detail pages."""
 
 import datetime
+from collections.abc import Callable
 from decimal import Decimal
+from typing import Any
 
 from django.db.models import Manager, Model, QuerySet
 from django.urls import reverse
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import mark_safe
-from wagtail.admin.ui.tables import Column
+from wagtail.admin.ui.tables import Column, NumberColumn
 
 from cms.backoffice.link_permissions import can_view_model
-from cms.core.french import french_date
+from cms.core.french import euros, french_date
+from cms.documents.cell_text import format_cell, to_site_timezone
 
 
 def display_value(value: object) -> str:
@@ -68,9 +71,34 @@ def mailto(email: str | None) -> str:
     return format_html('<a href="mailto:{}">{}</a>', email, email) if email else ""
 
 
-class AbsoluteDateColumn(Column):
+class FormattedColumn(Column):
+    """Column that shows `formatter(value)`, but exports the value itself, such as a date or a number."""
+
+    def __init__(self, *args: Any, formatter: Callable[[Any], str], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.formatter = formatter
+
+    def get_raw_value(self, instance: Model) -> Any:
+        return super().get_value(instance)
+
+    def get_value(self, instance: Model) -> str:
+        value = self.get_raw_value(instance)
+        return "" if value in (None, "") else self.formatter(value)
+
+
+class AbsoluteDateColumn(FormattedColumn):
     """Column that shows a date as DD/MM/YYYY, whereas Wagtail's DateColumn shows "8 years ago"."""
 
-    def get_value(self, instance):
-        day = super().get_value(instance)
-        return f"{day:%d/%m/%Y}" if day else ""
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, formatter=format_cell, **kwargs)
+
+    def get_raw_value(self, instance: Model) -> datetime.date | None:
+        value = super().get_raw_value(instance)
+        return to_site_timezone(value).date() if isinstance(value, datetime.datetime) else value or None
+
+
+class EuroColumn(FormattedColumn, NumberColumn):
+    """Column that shows an amount in euros."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, formatter=euros, **kwargs)

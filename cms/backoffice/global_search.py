@@ -26,7 +26,7 @@ from wagtail.contrib.settings.registry import registry as settings_registry
 from wagtail.contrib.settings.views import get_setting_edit_handler
 from wagtail.documents import get_document_model
 from wagtail.images import get_image_model
-from wagtail.models import Page, get_page_models
+from wagtail.models import Page
 from wagtail.permissions import policy_registry
 
 from cms.backoffice.help import get_help_pages
@@ -36,7 +36,7 @@ from cms.backoffice.search import search_words
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.cleaners import fold_text
 from cms.core.french import french_date
-from cms.core.modules import is_available
+from cms.core.modules import filter_available_pages
 from cms.core.words import WORD_PATTERN, find_closest_word, get_search_terms, normalize_word
 
 #: A shorter text, in letters and digits, would match nearly everything.
@@ -224,8 +224,7 @@ def get_content_sources(request: HttpRequest) -> list[ContentSource]:
     def describe_file(file: Model) -> list[str]:
         return [file.filename, f"Ajout le {french_date(file.created_at)}"]
 
-    hidden_types = [model for model in get_page_models() if not is_available(model)]
-    pages = get_editable(Page).filter(depth__gt=1).not_exact_type(*hidden_types).order_by("depth", "-pk")
+    pages = filter_available_pages(get_editable(Page)).filter(depth__gt=1).order_by("depth", "-pk")
     documents, images = (
         get_editable(model).order_by("-pk") for model in (get_document_model(), get_image_model())
     )

@@ -13,10 +13,4 @@ grant(
     "jobs.view_periodicjob",
     "outbox.view_message",
     "outbox.resolve_message",
-    "wagtailcore.add_site",
-    "wagtailcore.change_site",
-    "wagtailcore.add_workflow",
-    "wagtailcore.change_workflow",
-    "wagtailcore.add_task",
-    "wagtailcore.change_task",
 )

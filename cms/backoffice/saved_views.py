@@ -25,7 +25,10 @@ class SavedViewForm(forms.Form):
         return list_name
 
     def clean_query(self) -> QueryDict:
-        return QueryDict(self.cleaned_data["query"].replace("%00", ""))  # PostgreSQL cannot store NUL.
+        query = QueryDict(self.cleaned_data["query"])
+        if any("\x00" in text for name, values in query.lists() for text in (name, *values)):
+            raise forms.ValidationError("Ce texte contient un caractère interdit.")  # PostgreSQL rejects NUL.
+        return query
 
 
 class SaveViewView(View):

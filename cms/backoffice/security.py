@@ -15,6 +15,7 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets import AdminDateInput
 
+from cms.backoffice.display import FormattedColumn
 from cms.backoffice.middleware import FREE_TEXT_PARAMS
 from cms.backoffice.search import search_words
 from cms.backoffice.views.inspection import RecordInspectView
@@ -130,11 +131,12 @@ class SecurityEventViewSet(RecordViewSet):
     select_related = ("user", "actor")
     list_display = [
         "__str__",
-        Column(
+        FormattedColumn(
             "created_at",
             label="Date",
             sort_key="created_at",
-            accessor=lambda event: french_date(event.created_at, "j F Y à H:i"),
+            accessor="created_at",
+            formatter=lambda moment: french_date(moment, "j F Y à H:i"),
         ),
         Column("user", label="Compte", accessor=format_account),
         Column("ip", label="Adresse IP", accessor=lambda event: event.ip or "", classname="bo-wide"),

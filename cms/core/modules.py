@@ -17,7 +17,10 @@ from django.db import models
 from django.dispatch import Signal
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.urls import resolve, reverse
+from wagtail.models import get_page_models
+from wagtail.query import PageQuerySet
 
+from cms.core.french import format_list
 from cms.core.shared_cache import cached
 
 
@@ -189,6 +192,23 @@ def is_url_available(url_name: str) -> bool:
 def is_mail_kind_available(code: str) -> bool:
     """Return whether the modules of a kind of e-mail are on."""
     return is_enabled(*(module for module, prefixes in MAIL_KINDS.items() if _is_under(code, prefixes)))
+
+
+def filter_available_pages(pages: PageQuerySet) -> PageQuerySet:
+    """Exclude from a queryset the page types of the modules that are off."""
+    hidden_types = [model for model in get_page_models() if not is_available(model)]
+    return pages.not_exact_type(*hidden_types) if hidden_types else pages
+
+
+def describe_modules_to_enable(*objects: object) -> str:
+    """Return a French sentence that names the modules to switch on for these objects, or "" if all are on."""
+    needed = {module for obj in objects for module in get_modules(obj)}
+    needed |= {REQUIREMENTS[module] for module in needed if module in REQUIREMENTS}
+    names = [f"« {module.label} »" for module in Module if module in needed and not is_enabled(module)]
+    if not names:
+        return ""
+    noun = "le module" if len(names) == 1 else "les modules"
+    return f"Pour accéder à ces données, activez {noun} {format_list(names)}."
 
 
 def get_modules(obj: object) -> tuple[Module, ...]:

@@ -15,6 +15,7 @@ from django.utils.html import format_html
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.modules import is_available
 from cms.site.editorial.links import external_links
 from cms.site.editorial.links.external_links import UnreachableURLError
 from cms.site.pages.models import NewsIndexPage, NewsPage
@@ -168,8 +169,8 @@ def import_as_draft(*, item: SharedItem, user: User) -> SharedItem:
         The item, with `page` set to the draft.
 
     Raises:
-        BusinessRuleError: The item is already imported or has a warning, or the index page is missing or the
-            user cannot add a page to it.
+        BusinessRuleError: The item is already imported or has a warning, its module is off, or the index
+            page is missing or the user cannot add a page to it.
     """
     item = SharedItem.objects.select_for_update().get(pk=item.pk)
     if item.page_id:
@@ -177,6 +178,8 @@ def import_as_draft(*, item: SharedItem, user: User) -> SharedItem:
     if item.warning:
         raise BusinessRuleError(item.warning)
     is_guideline = item.kind == SharedItem.Kind.GUIDELINE
+    if is_guideline and not is_available(GuidelinePage):
+        raise BusinessRuleError("Pour reprendre un référentiel, activez le module « Référentiels ».")
     index = (GuidelineIndexPage if is_guideline else NewsIndexPage).objects.first()
     if index is None or not index.permissions_for_user(user).can_add_subpage():
         raise BusinessRuleError(

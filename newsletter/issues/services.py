@@ -15,6 +15,7 @@ from wagtail.models import Page, Revision
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from cms.core.modules import is_available
 from cms.site.pages.copying import copy_restrictions
 from cms.site.pages.models import EventPage, NewsPage
 from cms.site.pages.navigation import filter_public_pages
@@ -183,7 +184,7 @@ def find_new_content(
     new_content = NewContent(
         since,
         list(fresh.order_by("-first_published_at").specific()[:MAX_SUGGESTIONS]),
-        list(courses[:MAX_SUGGESTIONS]),
+        list(courses[:MAX_SUGGESTIONS]) if is_available(Course) else [],
     )
     for other in others:
         if other not in received:

@@ -67,6 +67,9 @@ def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(enter, reco
     page.get_by_role("button", name="Autres actions").press("Enter")
     suspend.click()
     page.wait_for_url("**/suspend/*/")
+    page.get_by_role("link", name="Annuler", exact=True).click()
+    expect(dues).to_be_visible()
+    expect(summary).to_be_hidden()
 
 
 def test_detail_page_shows_everything_without_javascript(enter, records):

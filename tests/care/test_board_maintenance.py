@@ -20,6 +20,7 @@ from care.models import BoardCode, CentreAttachment, DirectoryContact, TumorBoar
 from care.tasks import remind_directory_contacts
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
+from cms.core.modules import Module
 from cms.mail.models import Message
 from cms.site.page_cache.sql_statements import may_change_pages
 from tests import factories
@@ -336,3 +337,12 @@ def test_coordinator_of_active_board_is_not_a_former_contact(board):
     assert doctor not in get_former_contacts(at(2031, 1, 1))
     TumorBoard.objects.update(closed_on=date(2028, 1, 1))
     assert doctor in get_former_contacts(at(2031, 1, 1))
+
+
+def test_merge_obstacle_names_the_module_that_is_off(switch_off):
+    survivor, absorbed = making.facility(), making.facility()
+    for facility in (survivor, absorbed):
+        making.centre(facility)
+    switch_off(Module.DIRECTORIES)
+    with pytest.raises(BusinessRuleError, match=r"rattachements\. .*activez le module .+Annuaires de soins"):
+        merge(model="organisations.Organisation", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)

@@ -14,6 +14,7 @@ from wagtail.rich_text import expand_db_html
 
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
+from cms.core.modules import Module
 from cms.site.editorial.links import external_links
 from cms.site.pages.models import NewsPage
 from knowledge.guidelines.models.versions import GuidelineLifecycle
@@ -236,3 +237,10 @@ def test_text_oversized_after_link_expansion_is_not_stored():
     base = f"https://ailleurs.invalid/{'a' * 400}/"
     assert sanitize_imported_html("<a>x</a>" * 100, base).count(base) == 100
     assert sanitize_imported_html("<a>x</a>" * 2_000, base) == ""
+
+
+def test_guideline_is_not_imported_while_its_module_is_off(staff, switch_off):
+    item = follow().items.create(kind=SharedItem.Kind.GUIDELINE, url="https://voisins.invalid/a", title="A")
+    switch_off(Module.GUIDELINES)
+    with pytest.raises(BusinessRuleError, match="activez le module"):
+        import_as_draft(item=item, user=staff(Role.EDITOR_IN_CHIEF))

@@ -3,18 +3,25 @@
 import re
 from datetime import timedelta
 from html import unescape
+from io import BytesIO
 from urllib.parse import urlsplit
+from zipfile import ZipFile
 
 import pytest
 from django.urls import is_valid_path, reverse
+from openpyxl import load_workbook
 from wagtail.models import Page
 
 from association.membership.models import Representative
 from association.people.models import Person
+from association.privacy.services.erasure import erase_person
+from association.privacy.services.export import as_json
+from association.privacy.services.subjects import build_subject
 from cms.core import modules
 from cms.core.modules import Module
 from cms.mail.models import State
 from cms.mail.services import queue_raw_email
+from cms.ops.full_export.archive import write_export_archive
 from cms.ops.jobs import heartbeat, registry, runner
 from cms.ops.jobs.late_jobs import get_late_job_names
 from cms.ops.jobs.models import PeriodicJob, Worker
@@ -25,6 +32,9 @@ from tests import factories
 from tests.project.crawl import render_menu_once
 from tests.project.routes import get_route_pattern
 from tests.project.visitors import ALLOWED, METHOD, MISSING, Visitor, classify_response
+from tests.training import making
+from tests.training.registration.writing import professional, signed_up
+from training.registration.models import Registration
 
 pytestmark = pytest.mark.slow
 
@@ -167,3 +177,19 @@ def test_job_of_module_that_is_off_is_never_late(switch_off):
     PeriodicJob.objects.create(name=job.name, due_at=factories.now() - timedelta(days=1))
     assert runner.run_due_jobs(heartbeat.register_worker(Worker.Kind.WORKER), [job]) == []
     assert job.name not in get_late_job_names()
+
+
+def test_exports_and_erasure_cover_modules_that_are_off(site, switch_off):
+    person, diet = professional(), "Sans sarrasin"
+    (registration,) = signed_up(making.session(making.published_course()), person)
+    Registration.objects.filter(pk=registration.pk).update(diet=diet)
+    switch_off(*Module)
+
+    assert diet in str(as_json(build_subject(person=person)))
+    with ZipFile(BytesIO(), "w") as archive:
+        write_export_archive(archive, user=factories.UserFactory(), progress=lambda done, total: None)
+        (path,) = (name for name in archive.namelist() if name.endswith("/Inscriptions.xlsx"))
+        assert diet in str(list(load_workbook(BytesIO(archive.read(path))).active.values))
+    erase_person(person=person)
+    registration.refresh_from_db()
+    assert (registration.person, registration.diet) == (None, "")

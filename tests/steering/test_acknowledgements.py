@@ -6,7 +6,7 @@ from association.people.models import Person
 from steering.acknowledgements.services import AcknowledgementLink, send_acknowledgement_reminders
 from steering.models import Acknowledgement, AcknowledgementRound
 from tests import factories
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.forms import get_actions, shown
 from tests.knowledge import making as knowing
 from tests.steering import making
 from tests.steering.test_agreements import later
@@ -47,7 +47,7 @@ def test_opening_link_does_not_confirm_and_only_unconfirmed_are_reminded(asked, 
 
 def test_only_newcomer_is_asked_and_staff_record_oral_confirmation(asked, director):
     detail_url = asked.get_backoffice_url()
-    assert "nouveaux arrivants" not in director.get(detail_url).context["actions"][0]["label"]
+    assert "nouveaux arrivants" not in get_actions(director.get(detail_url))[0]["label"]
     factories.group_role(asked.group, factories.person(email="zoe@chu.invalid"))
     director.post(f"/admin/acknowledgementround/nouveaux/{asked.pk}/")
     assert [address for address, _ in making.reminders()[2:]] == ["zoe@chu.invalid"]

@@ -41,7 +41,7 @@ from association.membership.representatives.backoffice.detail_sections import (
 from association.membership.rules.lifecycle import Status
 from association.membership.services import deletion
 from cms.backoffice import detail_buttons
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, FormattedColumn, link_to_record
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
@@ -316,10 +316,10 @@ class MembershipViewSet(RecordViewSet):
             sort_key="status_on",
             primary=lambda membership: membership.status_on == Status.ACTIVE,
         ),
-        Column(
+        FormattedColumn(
             "active_from",
             label="Membre depuis",
-            accessor=lambda row: format_start_date(row.active_from, "d/m/Y"),
+            formatter=lambda day: format_start_date(day, "d/m/Y"),
             sort_key="active_from",
             classname="bo-wide",
         ),

@@ -13,6 +13,7 @@ from association.merging.rules import is_empty
 from association.merging.services.columns import get_attname, get_columns
 from association.merging.steps import ConflictNotice, MergeObstacle, MergeSides, MoveStep, move_all_rows
 from cms.backoffice.display import display_value
+from cms.core.modules import describe_modules_to_enable
 
 SURVIVOR, ABSORBED, BOTH = "survivor", "absorbed", "both"
 
@@ -119,7 +120,8 @@ def plan_merge(
 def _add_steps(plan: MergePlan, relation: MergeRelation, steps: Iterable) -> None:
     for step in steps:
         if isinstance(step, MergeObstacle):
-            plan.obstacles.append(step.message)
+            hint = describe_modules_to_enable(relation.model_class)
+            plan.obstacles.append(f"{step.message} {hint}" if hint else step.message)
         elif isinstance(step, ConflictNotice):
             plan.collisions.append(step.message)
         else:

@@ -34,6 +34,7 @@ from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.cleaners import clean_phone
 from cms.core.dated import today
+from cms.core.modules import describe_modules_to_enable, is_available
 from cms.privacy.table_policies import Erasure
 
 if TYPE_CHECKING:
@@ -55,11 +56,16 @@ def get_requester_name(request: ErasureRequest) -> str:
     return str(request.person or request.user or "Personne effacée")
 
 
+def get_specific_model(record: Model) -> type[Model]:
+    """Return the model of a record or, for a page, its page type."""
+    return getattr(record, "specific_class", None) or type(record)
+
+
 def format_record_link(record: Model, finder: AdminURLFinder) -> str:
     """Return a link to the record if the current user may open it, or else only its primary key."""
     if type(record) in detail_url_names and can_view_model(type(record)):
         return link_to_record(record)
-    url = finder.get_edit_url(record)
+    url = finder.get_edit_url(record) if is_available(get_specific_model(record)) else None
     return link(record, url) if url else f"n° {record.pk}"
 
 
@@ -165,9 +171,10 @@ class RequestInspectView(RecordInspectView):
         for mention in remaining_mentions.load_remaining_mentions(self.object.remaining_mentions):
             links = format_html_join(", ", "{}", ((format_record_link(row, finder),) for row in mention.rows))
             table_label = f"{capfirst(mention.model._meta.verbose_name_plural)} ({mention.number})"
-            rows.append(
-                [table_label, links, ", ".join(mention.fields), mention.reason or "À relire, et à corriger"]
-            )
+            advice = mention.reason or "À relire, et à corriger"
+            if hint := describe_modules_to_enable(*map(get_specific_model, mention.rows)):
+                advice = f"{advice.removesuffix('.')}. {hint}"
+            rows.append([table_label, links, ", ".join(mention.fields), advice])
         empty_message = (
             "Aucune mention trouvée : son nom, ses adresses et ses numéros ont été recherchés dans toute la "
             "base. La recherche ne couvre pas les adresses partagées, les initiales, un nom seul ou mal "

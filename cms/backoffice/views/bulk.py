@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import secrets
 from contextlib import suppress
 from copy import copy
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
+from hashlib import sha256
 from typing import Any, cast
 
 from django import forms
+from django.core.cache import cache
 from django.core.exceptions import ValidationError
 from django.db.models import Model, QuerySet
 from django.http import Http404, HttpRequest, HttpResponse, QueryDict
@@ -26,6 +29,10 @@ from cms.core.french import format_count
 
 #: The name of the checkboxes of a list, whose values are primary keys.
 SELECTION_PARAM = "selected"
+#: The URL parameter that names a submission, and the session key of the results of the last one.
+RESULT_PARAM = "bulk_result"
+#: How long a submission is remembered, so that it is not applied again.
+SUBMISSION_SECONDS = 24 * 3600
 
 
 def filter_selected(queryset: QuerySet, parameters: QueryDict) -> QuerySet:
@@ -44,6 +51,10 @@ class Outcome:
     name: str
     is_accepted: bool
     sentences: list[str]
+
+
+def _describe_count(count: int, total: int) -> str:
+    return f"{format_count(count, 'ligne')} sur {total}"
 
 
 class BulkTransitionView(ActionView):
@@ -79,6 +90,12 @@ class BulkTransitionView(ActionView):
     def possible_views(self) -> list[TransitionView]:
         return [view for view in self.views if view.is_available(self.request.user, view.object)]
 
+    @cached_property
+    def submission_key(self) -> str:
+        """The cache key of this submission. Each confirmation page adds a random token to the posted data."""
+        submitted = (self.request.user.pk, self.request.path, sorted(self.request.POST.lists()))
+        return f"bulk-{sha256(repr(submitted).encode()).hexdigest()}"
+
     def build_view(self, record: Model) -> TransitionView:
         """Return the transition's view for a record, which it reads again from the database."""
         view = self.transition(**self.viewset.construct_view(self.transition).view_initkwargs)
@@ -87,9 +104,13 @@ class BulkTransitionView(ActionView):
         return view
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if RESULT_PARAM in request.GET:
+            return self.render_result()
         return super().get(request, *args, **kwargs) if self.possible_views else self.refuse_selection()
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if cache.has_key(self.submission_key):
+            return self.redirect_to_result()
         return super().post(request, *args, **kwargs) if self.possible_views else self.refuse_selection()
 
     def refuse_selection(self) -> HttpResponse:
@@ -100,12 +121,28 @@ class BulkTransitionView(ActionView):
         return self.possible_views[0].get_form()
 
     def form_valid(self, form: forms.Form) -> HttpResponse:
-        started_at = timezone.now()
-        outcomes = [self.apply(view.object) for view in self.views]
-        warn_if_emails_not_sent(self.request, since=started_at)
-        context = super().get_context_data(form=form) | {
+        if cache.add(self.submission_key, True, timeout=SUBMISSION_SECONDS):  # False after a double click.
+            started_at = timezone.now()
+            outcomes = [asdict(self.apply(view.object)) for view in self.views]
+            warn_if_emails_not_sent(self.request, since=started_at)
+            self.request.session[RESULT_PARAM] = {self.submission_key: outcomes}
+        return self.redirect_to_result()
+
+    def redirect_to_result(self) -> HttpResponse:
+        parameters = self.get_list_parameters()
+        parameters[RESULT_PARAM] = self.submission_key
+        return redirect(f"{self.request.path}?{parameters.urlencode()}")
+
+    def render_result(self) -> HttpResponse:
+        """Show the outcomes of a submission, unless it is still running or a later one has replaced them."""
+        stored = self.request.session.get(RESULT_PARAM, {}).get(self.request.GET[RESULT_PARAM])
+        if stored is None:
+            messages.info(self.request, "Cette action a déjà été lancée : vérifiez son résultat.")
+            return redirect(self.get_back_url())
+        outcomes = [Outcome(**values) for values in stored]
+        context = super().get_context_data(form=forms.Form()) | {
             "outcomes": sorted(outcomes, key=lambda outcome: outcome.is_accepted),
-            "subject": self.describe_count(sum(outcome.is_accepted for outcome in outcomes)),
+            "subject": _describe_count(sum(outcome.is_accepted for outcome in outcomes), len(outcomes)),
         }
         return TemplateResponse(self.request, "backoffice/lists/bulk_result.html", context)
 
@@ -121,22 +158,24 @@ class BulkTransitionView(ActionView):
         response = view.dispatch(self.record_request, pk=record.pk)
         if isinstance(response, TemplateResponse) and response.context_data:
             errors = response.context_data["form"].errors.values()
-            return Outcome(name, False, [error for field_errors in errors for error in field_errors])
+            return Outcome(name, False, [str(error) for field_errors in errors for error in field_errors])
         return Outcome(name, True, [capfirst(view.success_message)])
 
-    def get_back_url(self) -> str:
+    def get_list_parameters(self) -> QueryDict:
         parameters = self.request.GET.copy()
         parameters.pop(SELECTION_PARAM, None)
-        return reverse(self.index_url_name, query=parameters)
+        parameters.pop(RESULT_PARAM, None)
+        return parameters
 
-    def describe_count(self, count: int) -> str:
-        return f"{format_count(count, 'ligne')} sur {len(self.views)}"
+    def get_back_url(self) -> str:
+        return reverse(self.index_url_name, query=self.get_list_parameters())
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         views = self.possible_views
         return super().get_context_data(**kwargs) | {
-            "subject": self.describe_count(len(views)),
+            "subject": _describe_count(len(views), len(self.views)),
             "outcomes": [Outcome(str(view.object), True, view.get_consequences()) for view in views],
             "ignored_records": [view.object for view in self.views if view not in views],
             "selected_keys": [str(view.object.pk) for view in views],
+            "token": secrets.token_urlsafe(12),
         }

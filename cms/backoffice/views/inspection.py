@@ -310,15 +310,13 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc
             for section in self.get_sections()
             if not isinstance(section, FieldsSection) or section.rows
         ]
-        actions = self.get_action_buttons()
-        main_actions = [*map(_convert_button, self.header_buttons), *actions]
+        main_actions = [*map(_convert_button, self.header_buttons), *self.get_action_buttons()]
         minor_actions = [_convert_button(button) for button in self.get_header_more_buttons()]
         return context | {
             **arrange_actions(main_actions, minor_actions),
             "notices": self.get_notices(),
             "sections": sections,
             "tabs": build_tabs(sections),
-            "actions": actions,
             "summary": self.get_summary(),
         }
 

@@ -16,6 +16,7 @@ from django.utils.safestring import SafeString, mark_safe
 from wagtail.admin.ui.tables import BooleanColumn, Column, DateColumn, NumberColumn, StatusTagColumn, Table
 from wagtail.admin.widgets.button import Button
 
+from cms.backoffice.display import FormattedColumn
 from cms.documents.cell_text import format_cell, to_site_timezone
 
 #: A longer text may be cut to keep its row on one line. It is then repeated in a tooltip.
@@ -48,7 +49,7 @@ class RecordTable(Table):
     def export_rows(self) -> Iterator[list]:
         """Yield the cells of each row for a spreadsheet: numbers and dates as such, the rest as text."""
         for record in self.data:
-            yield [_remove_markup(column.get_value(record)) for column in self.columns.values()]
+            yield [_get_export_value(column, record) for column in self.columns.values()]
 
     def _render_row(self, record: Model) -> str:
         first, *others = self.columns.values()
@@ -70,6 +71,12 @@ class RecordTable(Table):
             f'<td class="bo-list-menu">{_render_menu(self.get_buttons(record), label)}</td>',
         ]
         return f"<tr>{''.join(cells)}</tr>\n"
+
+
+def _get_export_value(column: Column, record: Model) -> object:
+    if isinstance(column, FormattedColumn):
+        return column.get_raw_value(record)
+    return _remove_markup(column.get_value(record))
 
 
 def _render_value(column: Column, record: Model) -> str:

@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 
 from django.db.models import F
 from django.http import HttpRequest
-from wagtail.models import Page, get_page_models
+from wagtail.models import Page
 
-from cms.core.modules import is_available
+from cms.core.modules import filter_available_pages
 from cms.site.pages.page_restrictions import IsUnrestricted
 
 if TYPE_CHECKING:
@@ -30,12 +30,6 @@ class MenuItem:
     url: str
     current: str = ""
     children: tuple = ()
-
-
-def filter_available_pages(pages: PageQuerySet) -> PageQuerySet:
-    """Exclude from a queryset the page types of the modules that are off."""
-    hidden_types = [model for model in get_page_models() if not is_available(model)]
-    return pages.not_exact_type(*hidden_types) if hidden_types else pages
 
 
 def filter_public_pages(pages: PageQuerySet) -> PageQuerySet:

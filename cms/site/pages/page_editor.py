@@ -15,10 +15,9 @@ from wagtail.admin.wagtail_hooks import PageListingAddChildPageButton
 from wagtail.models import Page
 
 from cms.core.french import french_date
-from cms.core.modules import is_available
+from cms.core.modules import filter_available_pages, is_available
 from cms.core.rich_text import BASELINE_SUPERSCRIPT_PATTERN, SCRIPT_CHARACTERS
 from cms.core.symbol_fonts import SYMBOL_FONT_TO_UNICODE, UNKNOWN_FONT, WINGDINGS_TO_UNICODE
-from cms.site.pages.navigation import filter_available_pages
 
 
 class PublishButton(PublishMenuItem):

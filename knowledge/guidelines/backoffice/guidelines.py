@@ -14,6 +14,7 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column, NumberColumn, StatusTagColumn
 from wagtail.admin.widgets.button import HeaderButton
 
+from cms.backoffice.display import FormattedColumn
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
@@ -113,10 +114,6 @@ def published_version_getter(field_name: str) -> Callable[[GuidelineLifecycle], 
     return lambda lifecycle: getattr(lifecycle.current_version, field_name, None)
 
 
-def format_review_due(lifecycle: GuidelineLifecycle) -> str:
-    return french_date(lifecycle.current_version.review_due) if lifecycle.current_version_id else ""
-
-
 def format_undeclared_authors(lifecycle: GuidelineLifecycle) -> str:
     return ", ".join(str(person) for person in lifecycle.undeclared)
 
@@ -160,10 +157,11 @@ class GuidelineViewSet(RecordViewSet):
             primary=lambda lifecycle: lifecycle.state == State.PUBLISHED,
         ),
         Column("public_status", label="Statut public", accessor=public_status_label),
-        Column(
+        FormattedColumn(
             "due",
             label="À réviser avant le",
-            accessor=format_review_due,
+            accessor=published_version_getter("review_due"),
+            formatter=french_date,
             sort_key="current_version__review_due",
         ),
         NumberColumn(

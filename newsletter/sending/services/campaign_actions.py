@@ -100,3 +100,12 @@ def start_due_campaigns(now: datetime | None = None) -> int:
     for campaign in unpublished:
         pause_automatically(campaign, UNPUBLISHED_ISSUE_MESSAGE)
     return number
+
+
+@transaction.atomic
+def pause_approved_campaigns(reason: str) -> None:
+    """Pause every scheduled or running campaign. A scheduled one loses its time: it starts when resumed."""
+    scheduled = Campaign.objects.filter(state=Campaign.State.SCHEDULED)
+    scheduled.update(state=Campaign.State.SENDING, scheduled_at=None)
+    for campaign in Campaign.objects.filter(state=Campaign.State.SENDING):
+        pause_automatically(campaign, reason)

@@ -2,7 +2,7 @@
 
 from django.urls import reverse
 
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.forms import get_actions, shown
 
 
 def meeting_action_url(meeting, slug):
@@ -15,9 +15,7 @@ def get_meeting_detail(client, meeting):
 
 def buttons(client, meeting):
     """Return the labels of the actions on the meeting's detail page."""
-    return [
-        action["label"] for action in client.get(meeting_action_url(meeting, "inspect")).context["actions"]
-    ]
+    return [action["label"] for action in get_actions(client.get(meeting_action_url(meeting, "inspect")))]
 
 
 def build_post_data(fields, changes):

@@ -14,7 +14,7 @@ from association.governance.models import Body, Mandate, Seat
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.association.governance.making import bodies, college, create_deputy, mandate, member, seat
-from tests.cms.backoffice.forms import edit_data, shown
+from tests.cms.backoffice.forms import edit_data, get_actions, shown
 from tests.cms.mail.reading import mailed
 
 pytestmark = pytest.mark.django_db
@@ -33,7 +33,7 @@ def read_detail_page(client, record):
 
 def action_url(client, record, label):
     """Return the URL of an action offered on a detail page."""
-    actions = client.get(record.get_backoffice_url()).context["actions"]
+    actions = get_actions(client.get(record.get_backoffice_url()))
     return next(action["url"] for action in actions if action["label"] == label)
 
 

@@ -13,7 +13,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.forms import get_actions, shown
 
 pytestmark = pytest.mark.django_db
 
@@ -73,7 +73,7 @@ def test_concurrent_creation_of_same_group_shows_error(staffer, monkeypatch, nam
 
 def test_group_is_suspended_and_reopened_from_detail_page(staffer, thorax):
     page = staffer.get(thorax.get_backoffice_url())
-    assert {action["label"] for action in page.context["actions"]} >= {
+    assert {action["label"] for action in get_actions(page)} >= {
         "Suspendre",
         "Clore",
         "Ajouter une personne",
@@ -237,4 +237,4 @@ def test_read_only_user_sees_no_actions(staff_client, thorax):
     factories.group_role(thorax, factories.person(last_name="Martin"))
     page = staff_client(Role.GOVERNANCE_SECRETARY).get(thorax.get_backoffice_url())
     assert "Martin" in shown(page)
-    assert page.context["actions"] == []
+    assert get_actions(page) == []

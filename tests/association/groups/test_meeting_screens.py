@@ -13,7 +13,7 @@ from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
 from tests.association.groups.doing import convened, held, moved_back
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.forms import get_actions, shown
 
 pytestmark = pytest.mark.django_db
 
@@ -28,7 +28,7 @@ def detail_page(client, meeting):
 
 def labels(client, meeting):
     response = client.get(reverse("groupmeeting:inspect", args=[meeting.pk]))
-    return [item["label"] for item in response.context["actions"]]
+    return [item["label"] for item in get_actions(response)]
 
 
 def form_data(day, **changes):
@@ -48,7 +48,7 @@ def test_meeting_is_drafted_from_group_page_without_notification(staffer):
     group = factories.working_group(name="Sein")
     factories.group_role(group, factories.person(email="durand@chu.invalid"))
     page = staffer.get(reverse("group:inspect", args=[group.pk]))
-    url = next(item["url"] for item in page.context["actions"] if item["label"] == "Préparer une réunion")
+    url = next(item["url"] for item in get_actions(page) if item["label"] == "Préparer une réunion")
     assert "Aucun e-mail n’est envoyé" in shown(staffer.get(url))
     day = timezone.localdate() + timedelta(days=20)
     response = staffer.post(url, form_data(day, group=group.pk), follow=True)

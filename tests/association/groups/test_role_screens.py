@@ -8,7 +8,7 @@ from django.urls import reverse
 from association.groups.models import GroupRole
 from association.groups.services.roles import roles
 from tests import factories
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.forms import get_actions, shown
 
 pytestmark = pytest.mark.django_db
 
@@ -32,7 +32,7 @@ def detail_page(client, record):
 def test_person_is_added_from_group_detail_page(staffer, thorax, hospital):
     person = known(hospital)
     page = staffer.get(thorax.get_backoffice_url())
-    action = next(action for action in page.context["actions"] if action["label"] == "Ajouter une personne")
+    action = next(action for action in get_actions(page) if action["label"] == "Ajouter une personne")
     form = staffer.get(action["url"])
     assert form.context["form"].initial["group"] == str(thorax.pk)
     data = {"group": thorax.pk, "person": person.pk, "role": "lead", "start_on": "01/04/2024", "end_on": "",

@@ -13,7 +13,7 @@ from association.membership.models import Membership, Signature
 from association.membership.rules.lifecycle import Status
 from association.membership.services import memberships
 from cms.backoffice.roles import Role
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.forms import get_actions, shown
 from tests.factories import (
     CollegeFactory,
     FoundingTextFactory,
@@ -38,7 +38,7 @@ def detail_page(client, membership):
 
 
 def action_labels(client, membership):
-    return [action["label"] for action in client.get(address("inspect", membership)).context["actions"]]
+    return [action["label"] for action in get_actions(client.get(address("inspect", membership)))]
 
 
 def image(kind="PNG"):

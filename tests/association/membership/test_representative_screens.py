@@ -12,7 +12,7 @@ from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from cms.imports.confirmation import confirm
 from tests import factories
-from tests.cms.backoffice.forms import shown
+from tests.cms.backoffice.forms import get_actions, shown
 from tests.cms.imports.files import upload
 from tests.cms.mail.reading import mailed
 
@@ -42,9 +42,7 @@ def detail_page(client, record):
 def test_representative_is_designated_from_organisation_page(staffer, hospital):
     person = known(hospital=hospital)
     page = staffer.get(hospital.get_backoffice_url())
-    action = next(
-        action for action in page.context["actions"] if action["label"] == "Désigner un représentant"
-    )
+    action = next(action for action in get_actions(page) if action["label"] == "Désigner un représentant")
     form = staffer.get(action["url"])
     assert form.context["form"].initial["organisation"] == str(hospital.pk)
     assert "Conséquences" in shown(form)
@@ -76,7 +74,7 @@ def test_holder_is_replaced_from_organisation_page(staffer, hospital):
     factories.representative(known(hospital=hospital), hospital)
     other = known("Éva", "Durand", hospital)
     page = staffer.get(hospital.get_backoffice_url())
-    action = next(action for action in page.context["actions"] if action["label"] == "Remplacer le titulaire")
+    action = next(action for action in get_actions(page) if action["label"] == "Remplacer le titulaire")
     assert "Anne Martin cesse d’être titulaire" in shown(staffer.get(action["url"]))
     response = staffer.post(
         action["url"], {"person": other.pk, "on": "01/05/2025", "decision": ""}, follow=True
@@ -222,4 +220,4 @@ def test_read_only_user_sees_no_actions(staff_client, hospital):
     page = staff_client(Role.GOVERNANCE_SECRETARY).get(hospital.get_backoffice_url())
     assert "Anne Martin" in shown(page)
     assert "Modifier" not in shown(page)
-    assert page.context["actions"] == []
+    assert get_actions(page) == []

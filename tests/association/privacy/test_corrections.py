@@ -22,6 +22,7 @@ from cms.backoffice.roles import Role
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
+from cms.core.modules import Module
 from cms.mail.models import Message
 from cms.mail.services import queue_raw_email
 from cms.privacy.mentions import Mentions
@@ -158,3 +159,13 @@ def test_profile_edits_cannot_flood_audit_log(monkeypatch):
     own_profile.edit_own_profile(person=person, user=person.user, phone="05 36 49 00 01")
     with pytest.raises(BusinessRuleError, match="demain"):
         own_profile.edit_own_profile(person=person, user=person.user, phone="05 36 49 00 02")
+
+
+def test_remaining_mention_names_the_module_that_is_off(site, staff_client, asked, switch_off):
+    requests.grant_request(request=asked, by=None)
+    making.board(place="Appeler Tifenn Salaun")
+    clear_histories(request=asked, **NAME)
+    client, url = staff_client(Role.NETWORK_ADMINISTRATOR), reverse("erasurerequest:inspect", args=[asked.pk])
+    assert "activez le module" not in client.get(url).text
+    switch_off(Module.DIRECTORIES)
+    assert "activez le module « Annuaires de soins »" in client.get(url).text

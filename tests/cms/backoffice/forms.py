@@ -14,3 +14,12 @@ def edit_data(client, url, **changes):
 def shown(response):
     """Return the response body with non-breaking spaces replaced by ordinary ones."""
     return response.content.decode().replace("\u00a0", " ").replace("\u202f", " ")
+
+
+def get_actions(response):
+    """Return the actions that a detail page shows, except its header buttons, such as « Modifier »."""
+    context = response.context_data
+    view = context["view"]
+    header_urls = {button.url for button in (*view.header_buttons, *view.get_header_more_buttons())}
+    actions = filter(None, [context["primary_action"], *context["other_actions"]])
+    return [action for action in actions if action["url"] not in header_urls]

@@ -1,5 +1,7 @@
 """Tests of what every list offers: choice of columns, exports, saved views and bulk actions."""
 
+from datetime import date, datetime
+
 import pytest
 from django.urls import reverse
 
@@ -10,7 +12,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.security.models import SecurityEvent
 from tests import factories
-from tests.association.membership.dues import owing, read
+from tests.association.membership.dues import called, owing, read
 from tests.cms.backoffice.test_traps import read_export_rows
 
 pytestmark = pytest.mark.django_db
@@ -63,6 +65,15 @@ def test_export_of_a_selection_ignores_malformed_keys(administrator, members):
     ]
 
 
+def test_export_of_the_screen_keeps_amounts_and_dates(administrator):
+    called(due_on=date(2100, 1, 1), amount="1250.50")
+    query = {"columns": ["amount", "due_on"]}
+    body = get_table_body(administrator.get(reverse("due:index"), query))
+    assert "250,50" in body and "€" in body and "01/01/2100" in body
+    rows = read_export_rows(administrator.get(reverse("due:index"), query | {"export": "xlsx", "shown": 1}))
+    assert rows[1][1:] == [1250.5, datetime.fromisoformat("2100-01-01")]
+
+
 def test_export_without_identifying_columns_still_counts_its_people(administrator):
     factories.representative(factories.person(email="anne@chu.invalid"))
     administrator.get(reverse("representative:index"), {"columns": "none", "export": "csv", "shown": 1})
@@ -90,6 +101,12 @@ def test_saved_view_of_an_unknown_list_is_rejected(administrator):
     assert administrator.post(reverse("save_list_view"), {"list_name": "x", "name": "x"}).status_code == 400
 
 
+@pytest.mark.parametrize("query", ["q=%00", "q=%%0000", "%00=a"])
+def test_saved_view_with_nul_is_rejected(administrator, query):
+    data = {"list_name": "membership", "name": "x", "query": query}
+    assert administrator.post(reverse("save_list_view"), data).status_code == 400
+
+
 def test_bulk_preview_leaves_out_records_whose_state_forbids_the_action(administrator):
     due, exempt = owing(), owing()
     dues.exempt_due(due=exempt, reason="x", user=None)
@@ -112,13 +129,37 @@ def test_bulk_action_validates_its_form_then_reports_each_record(administrator, 
         "association.membership.dues.backoffice.dues_actions.ExemptFromDueView.service", staticmethod(exempt)
     )
     assert "reason" in administrator.post(url, data).context["form"].errors
-    response = administrator.post(url, data | {"reason": "Décision du bureau"})
+    response = administrator.post(url, data | {"reason": "Décision du bureau"}, follow=True)
     assert "1 ligne sur 2" in response.text and "Une règle l’interdit." in response.text
     assert [read(due).state == DueState.EXEMPT for due in (refused, accepted, unselected)] == [
         False,
         True,
         False,
     ]
+
+
+def test_bulk_action_is_applied_once_per_confirmation_page(administrator, monkeypatch):
+    calls = []
+    monkeypatch.setattr(
+        "association.membership.dues.backoffice.dues_actions.ExemptFromDueView.service",
+        staticmethod(lambda **arguments: calls.append(arguments)),
+    )
+    url = f"{reverse('due:exonerer_bulk')}?q=a&selected={(key := owing().pk)}"
+
+    def open_confirmation():
+        return {"selected": key, "reason": "x", "token": administrator.get(url).context["token"]}
+
+    data = open_confirmation()
+    result_url = administrator.post(url, data).url
+    assert administrator.post(url, data).url == result_url
+    for _ in range(2):
+        result = administrator.get(result_url)
+        assert "1 ligne sur 1" in result.text and result.context["back_url"] == reverse("due:index") + "?q=a"
+    assert len(calls) == 1
+
+    administrator.post(url, open_confirmation())
+    assert len(calls) == 2
+    assert "déjà été lancée" in administrator.get(result_url, follow=True).text
 
 
 def test_bulk_action_requires_the_permission_of_the_transition(staff_client):

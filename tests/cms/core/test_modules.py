@@ -9,6 +9,7 @@ from association.membership.models import Due, Membership
 from cms.core import modules
 from cms.core.modules import Module
 from cms.mail import kinds
+from observatory.models import Indicator
 from steering.models import PublicationSchedule, WatchItem
 from tests.factories import UserFactory
 from training.billing.models import BillingDocument
@@ -73,3 +74,11 @@ def test_process_keeps_switches_until_a_write_is_committed(switch_off, django_as
         assert modules.is_available(Due)
     modules.ModuleSwitch.objects.filter(module=Module.BILLING).update(is_enabled=False)
     assert not modules.is_available(Due)
+
+
+def test_modules_to_enable_include_the_required_ones(switch_off):
+    switch_off(Module.DIRECTORIES)
+    assert modules.describe_modules_to_enable(Course) == ""
+    assert modules.describe_modules_to_enable(Course, Indicator).endswith(
+        "les modules « Annuaires de soins » et « Observatoire »."
+    )

@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.core.errors import BusinessRuleError
+from cms.core.modules import Module
 from cms.site.pages.models import EventIndexPage, EventPage
 from newsletter.issues import merge_tags, services
 from newsletter.issues import services as whats_new
@@ -246,3 +247,11 @@ def test_picked_training_accepts_custom_text_and_is_not_suggested_twice(site, ne
     ]})]  # fmt: skip
     [item] = build_issue_sections(draft.body)[-1].items
     assert (item.title, item.text) == ("Dire la maladie", "En une journée.")
+
+
+def test_no_course_is_suggested_while_training_is_off(issue, switch_off):
+    course = making.published_course()
+    making.session(course, days=20)
+    assert whats_new.find_new_content(issue).courses == [course]
+    switch_off(Module.TRAINING)
+    assert whats_new.find_new_content(issue).courses == []

@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
+from cms.core.modules import Module
 from cms.mail.models import Message
 from cms.mail.sender import drain
 from newsletter.audiences.models import Contact
@@ -190,6 +191,25 @@ def test_scheduled_mailing_is_sent_on_time(scheduled, sink):
         assert (start_due_campaigns(), drain(newsletter_queue)) == (1, 1)
     date_header = email.message_from_bytes(sink.taken[0])["Date"]
     assert parsedate_to_datetime(date_header) == scheduled.scheduled_at.replace(microsecond=0)
+
+
+@pytest.mark.parametrize("is_running", [False, True])
+def test_switching_newsletters_off_pauses_mailing(
+    scheduled, sink, switch_off, django_capture_on_commit_callbacks, is_running
+):
+    state = approved(scheduled).state if is_running else scheduled.state
+    with django_capture_on_commit_callbacks(execute=True):
+        switch_off(Module.TRAINING)
+    assert Campaign.objects.get().state == state
+    with django_capture_on_commit_callbacks(execute=True):
+        switch_off(Module.NEWSLETTERS)
+    assert taken() == []  # This ends the loop of a sender that is already running.
+    switch_off()
+    with time_machine.travel(scheduled.scheduled_at + timedelta(minutes=1)):
+        assert (start_due_campaigns(), drain(newsletter_queue)) == (0, 0)
+    assert "a été désactivé" in Campaign.objects.get().pause_reason
+    apply_campaign_action(campaign=scheduled, action=CampaignAction.RESUME)
+    assert drain(newsletter_queue) == 1
 
 
 def test_mailing_of_unpublished_issue_is_not_sent(issue, scheduled, sink):

@@ -7,10 +7,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from cms.core.modules import Module
 from tests.cms.documents.reading import read
 from tests.cms.mail.reading import link_in, mailed
 from tests.training import making
+from tests.training.billing.selling import employer, register_employees
 from tests.training.registration.writing import professional, signed_up
+from training.billing.backoffice.detail_sections import get_billing_statuses, get_fee_section
 from training.billing.models import Fee
 from training.billing.services.fees import correct_fee
 from training.catalogue.models import Course, CourseSession
@@ -97,3 +100,10 @@ def test_sign_up_asks_again_if_the_price_changed_while_the_form_was_open(session
     assert "Le prix vient de changer" in page.text and not Fee.objects.exists()
     submit(page)
     assert Fee.objects.get().price == 450
+
+
+def test_staff_see_no_price_while_billing_is_off(session, switch_off):
+    (registration,) = register_employees(employer()[0], session)
+    assert get_fee_section(registration).rows and get_billing_statuses(session)
+    switch_off(Module.BILLING)
+    assert (get_fee_section(registration).rows, get_billing_statuses(session)) == ([], {})

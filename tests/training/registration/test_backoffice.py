@@ -39,6 +39,18 @@ def test_bulk_approval_puts_last_person_on_waiting_list(manager, asking):
     assert "Action impossible" in second_response.text
 
 
+def test_approval_from_the_list_reports_who_is_on_the_waiting_list(manager, asking):
+    url = reverse("registration:valider_bulk")
+    data = {"selected": list(asking.registrations.order_by("pk").values_list("pk", flat=True))}
+    assert manager.get(url, data).text.count("s’il reste une place") == 3
+    outcomes = manager.post(url, data, follow=True).context["outcomes"]
+    assert [outcome.sentences for outcome in outcomes] == [
+        ["L’inscription est confirmée."],
+        ["L’inscription est confirmée."],
+        ["La personne est en liste d’attente."],
+    ]
+
+
 def test_seat_added_for_person_bypasses_waiting_list(manager, site, course):
     session = making.session(course, capacity=1)
     *_, last = signed_up(session, *map(professional, (1, 2, 3)))

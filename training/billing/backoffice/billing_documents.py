@@ -1,5 +1,7 @@
 """Back-office list, detail page and actions for billing documents (« Devis et factures »)."""
 
+from decimal import Decimal
+
 import django_filters
 from django import forms
 from django.shortcuts import get_object_or_404
@@ -8,12 +10,12 @@ from django.utils.functional import cached_property
 from django.utils.html import format_html
 from django.views.generic import View
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, NumberColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.membership.dues.backoffice.dues_actions import DuesReasonForm, PaymentForm
 from association.membership.dues.espace import pdf_download_response as pdf_response
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link_to_record
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
@@ -214,9 +216,13 @@ def format_total(document: BillingDocument) -> str:
     return euros(document.total)
 
 
+def get_outstanding(document: BillingDocument) -> Decimal | None:
+    """Return an invoice's outstanding amount, or None if it is zero or for other documents."""
+    return (document.balance.outstanding or None) if document.kind == BillingDocumentKind.INVOICE else None
+
+
 def format_outstanding(document: BillingDocument) -> str:
-    """Return an invoice's formatted outstanding amount, or "" if it is zero or for other documents."""
-    owed = document.balance.outstanding if document.kind == BillingDocumentKind.INVOICE else 0
+    owed = get_outstanding(document)
     return euros(owed) if owed else ""
 
 
@@ -379,8 +385,8 @@ class BillingDocumentViewSet(RecordViewSet):
         AbsoluteDateColumn("issued_on", label="Date", sort_key="issued_on"),
         Column("payer_name", label="Au nom de", accessor="payer_name"),
         Column("session", label="Session", accessor="session", classname="bo-wide"),
-        NumberColumn("total", label="Montant", accessor=format_total, sort_key="total"),
-        NumberColumn("outstanding", label="Reste à payer", accessor=format_outstanding, classname="bo-wide"),
+        EuroColumn("total", label="Montant", sort_key="total"),
+        EuroColumn("outstanding", label="Reste à payer", accessor=get_outstanding, classname="bo-wide"),
         UndeliveredStatusColumn(
             "status_display",
             label="Statut",

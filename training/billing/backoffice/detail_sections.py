@@ -9,6 +9,7 @@ from django.utils.html import format_html
 
 from cms.backoffice.views.inspection import FieldsSection, Notice
 from cms.core.french import ZERO_EUROS, euros, format_count
+from cms.core.modules import is_available
 from training.billing.models import BillingDocument, BillingDocumentLine, Fee
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.fees import get_outdated_invoice_lines
@@ -77,6 +78,8 @@ class SalesPart(DetailPart):
 
 def get_billing_statuses(session: CourseSession) -> dict[int, str]:
     """Return a label such as « 180,00 €, facture payée » for each fee of a session, by registration ID."""
+    if not is_available(Fee):
+        return {}
     statuses = {
         fee.registration_id: f"{euros(fee.price)}, {(fee.get_payer_display() or UNKNOWN_PAYER_LABEL).lower()}"
         for fee in Fee.objects.filter(registration__session=session)
@@ -94,8 +97,8 @@ def get_billing_statuses(session: CourseSession) -> dict[int, str]:
 
 
 def get_fee_section(registration: Registration) -> FieldsSection:
-    """Return the price section of a registration's detail page, which is empty if it has no fee."""
-    fee = Fee.objects.filter(registration=registration).first()
+    """Return the price section of a registration's detail page, empty without a fee or if billing is off."""
+    fee = Fee.objects.filter(registration=registration).first() if is_available(Fee) else None
     if fee is None:
         return FieldsSection("Prix", [])
     url = reverse("billingdocument:fee", args=[registration.pk])

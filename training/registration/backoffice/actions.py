@@ -5,7 +5,7 @@ from django import forms
 from cms.backoffice.transitions import TransitionView
 from training.registration.backoffice.seat_assignment import ReplaceParticipantView
 from training.registration.models import Registration
-from training.registration.rules.lifecycle import RegistrationTransition, is_transition_allowed
+from training.registration.rules.lifecycle import RegistrationTransition, State, is_transition_allowed
 from training.registration.services import cancelling, certificates, changes, registering, waiting_list
 from training.registration.services.waiting_list import OfferMode
 
@@ -43,18 +43,23 @@ class RegistrationTransitionView(TransitionView):
 class ApproveRegistrationView(RegistrationTransitionView):
     slug, label, icon = "valider", "Valider", "check"
     transition = RegistrationTransition.APPROVE
-    service = staticmethod(registering.approve)
     is_primary = True
     allows_bulk = True
-    success_message = "la demande est validée."
 
     def get_consequences(self):
         is_full = self.object.session.places_left == 0
         waiting_list_message = "La session est complète : la personne passe en liste d’attente."
-        return [
-            waiting_list_message if is_full else "L’inscription sera confirmée.",
-            *super().get_consequences(),
-        ]
+        # In a bulk action, the previous requests may take the last seats.
+        seat_message = "L’inscription sera confirmée s’il reste une place, sinon mise en liste d’attente."
+        return [waiting_list_message if is_full else seat_message, *super().get_consequences()]
+
+    def perform(self, data):
+        registration = registering.approve(registration=self.object, user=self.request.user)
+        is_confirmed = registration.state == State.CONFIRMED
+        self.success_message = (
+            "l’inscription est confirmée." if is_confirmed else "la personne est en liste d’attente."
+        )
+        return registration
 
 
 class MarkNotifiedView(TransitionView):

@@ -4,7 +4,7 @@ import django_filters
 from django.urls import path, reverse
 from django.utils.html import format_html
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, NumberColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.membership.dues.backoffice import dues_actions, dues_year
@@ -13,7 +13,7 @@ from association.membership.dues.services.arrears import get_voting_right
 from association.membership.models import College, Due, DuesRate, Payment
 from association.organisations.backoffice.filters import get_used_departments
 from association.organisations.models import Organisation
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link_to_record
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
 from cms.backoffice.search import Number
@@ -196,9 +196,9 @@ class DueViewSet(RecordViewSet):
         "membership",
         Column("year", label="Année", sort_key="year"),
         Column("college", label="Collège", accessor="college.short_name", classname="bo-wide"),
-        NumberColumn("amount", label="Montant", accessor=format_amount, sort_key="amount"),
-        NumberColumn("paid", label="Reçu", accessor=format_paid, classname="bo-wide"),
-        NumberColumn("outstanding", label="Reste dû", accessor=format_outstanding),
+        EuroColumn("amount", label="Montant", sort_key="amount"),
+        EuroColumn("paid", label="Reçu", accessor=lambda due: due.paid or None, classname="bo-wide"),
+        EuroColumn("outstanding", label="Reste dû", accessor=lambda due: due.outstanding or None),
         AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),
         UndeliveredStatusColumn(
             "state_label",
@@ -257,7 +257,7 @@ class DuesRateViewSet(RecordViewSet):
     list_display = [
         "college",
         Column("year", label="Année", sort_key="year"),
-        NumberColumn("amount", label="Montant", accessor=format_amount, sort_key="amount"),
+        EuroColumn("amount", label="Montant", sort_key="amount"),
         Column("decision", label="Décision", classname="bo-wide"),
     ]
     sections = [("Montant", ["college", "year", ("Montant", format_amount), "decision"])]
