@@ -41,13 +41,13 @@ class Screens:
 
     def members_on(self, day):
         view = self.client.get("/admin/reports/adherents-par-college/", {"le": day}).context["view"]
-        return {member.organisation for member in view.comparison.days[0]}
+        return {member.organisation for member in view.comparison.member_lists[0]}
 
     def moved(self):
         return self.members_on(today()), self.members_on(f"{self.year - 1}-12-31")
 
     def sittings(self):
-        return self.rows("meeting", "Début", État="Procès-verbal approuvé|Procès-verbal rédigé|Levée")
+        return self.rows("meeting", "Début", Statut="Procès-verbal approuvé|Procès-verbal rédigé|Levée")
 
     def voters(self):
         meetings = Meeting.objects.filter(starts_at__year=self.year).exclude(closed_at=None)
@@ -102,9 +102,9 @@ class Screens:
 
 def marks(s):
     ratings = [
-        opinion.usefulness
+        opinion.useful
         for opinion in FeedbackAnswer.objects.filter(stage="hot", session__starts_at__year=s.year)
-        if opinion.usefulness
+        if opinion.useful
     ]
     return sum(ratings), len(ratings)
 
@@ -136,8 +136,8 @@ OF_THIS_YEAR = {
     "membres.departs": lambda s: len(set.difference(*reversed(s.moved()))),
     "membres.signatures": lambda s: sum(one.signed_on.year == s.year for one in Signature.objects.all()),
     "membres.cotisations": lambda s: (
-        len(s.rows("due", "Année", État="Payée")),
-        len(s.rows("due", "Année", État="Payée|En retard|À appeler|Appelée|Payée en partie")),
+        len(s.rows("due", "Année", Statut="Payée")),
+        len(s.rows("due", "Année", Statut="Payée|En retard|À appeler|Appelée|Payée en partie")),
     ),
     "instances.seances": lambda s: len(s.sittings()),
     "instances.quorum": lambda s: (
@@ -146,7 +146,7 @@ OF_THIS_YEAR = {
     ),
     "instances.presence": Screens.voters,
     "instances.resolutions": lambda s: len(
-        s.rows("resolution", "Date", État="Adoptée|Rejetée|Élection proclamée")
+        s.rows("resolution", "Date", Statut="Adoptée|Rejetée|Élection proclamée")
     ),
     "equipe.partenaires": lambda s: len(
         {row["Organisation"] for row in s.rows("partnership") if not row["Jusqu’au"]}
@@ -159,7 +159,7 @@ OF_THIS_YEAR = {
             for row in s.rows("grouprole", query={"on": today()}, Rôle="Animateur")
         }
     ),
-    "groupes.reunions": lambda s: len(s.rows("groupmeeting", "Début", État="Tenue")),
+    "groupes.reunions": lambda s: len(s.rows("groupmeeting", "Début", Statut="Tenue")),
     "groupes.presence": Screens.attendance,
     "rcp.nombre": lambda s: len(s.rows("tumorboard")),
     "rcp.informatisees": lambda s: (len(s.rows("tumorboard", DCC="oui")), len(s.rows("tumorboard"))),

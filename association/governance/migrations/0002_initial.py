@@ -397,11 +397,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='decisionrule',
-            constraint=models.CheckConstraint(condition=models.Q(('quorum_numerator__lte', models.F('quorum_denominator')), ('second_numerator__lte', models.F('second_denominator'))), name='decision_rule_quorum_is_a_part', violation_error_message='Le quorum ne peut pas dépasser 100 %.'),
+            constraint=models.CheckConstraint(condition=models.Q(('quorum_numerator__lte', models.F('quorum_denominator')), ('second_numerator__lte', models.F('second_denominator'))), name='decision_rule_quorum_is_a_part', violation_error_message='Le quorum ne peut pas dépasser 100 %%.'),
         ),
         migrations.AddConstraint(
             model_name='decisionrule',
-            constraint=models.CheckConstraint(condition=models.Q(('majority_numerator__lte', models.F('majority_denominator'))), name='decision_rule_majority_is_a_part', violation_error_message='La majorité ne peut pas dépasser 100 %.'),
+            constraint=models.CheckConstraint(condition=models.Q(('majority_numerator__lte', models.F('majority_denominator'))), name='decision_rule_majority_is_a_part', violation_error_message='La majorité ne peut pas dépasser 100 %%.'),
         ),
         migrations.AddConstraint(
             model_name='collegevoteweight',

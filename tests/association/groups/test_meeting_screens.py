@@ -76,7 +76,7 @@ def test_convene_page_previews_recipients_and_sends_only_once(staffer):
     assert "Un e-mail non envoyé (l’envoi d’e-mails est désactivé)" in page
     assert "durand@chu.invalid" in page
     assert "Sans adresse e-mail, à prévenir autrement (1)" in page
-    assert "Une personne n’a pas d’adresse e-mail : prévenez-la autrement" in page
+    assert "Une personne n’a pas d’adresse e-mail : prévenez-la par un autre moyen" in page
     assert "05 61 00 00 00" in page
     assert not Message.objects.exists()
     first_result = shown(staffer.post(action_url(meeting, "convoquer"), follow=True))

@@ -68,7 +68,7 @@ def test_comparison_shows_conflicts_and_related_rows(staffer, twice):
     assert set(conflicts) == {"name", "phone", "notes"}
     assert conflicts["name"].proposed == "survivor"
     assert conflicts["notes"].proposed == "both"
-    assert "1 affiliation suit" in page.text
+    assert "1 poste passe sur la fiche conservée" in page.text
     assert "1 adresse e-mail suit" in page.text
 
 
@@ -148,7 +148,7 @@ def test_merge_can_be_started_from_detail_page(staffer, twice):
     assert staffer.get(url).status_code == 200
     response = staffer.post(url, {"other": survivor.pk})
     assert response.headers["Location"] in (compare(survivor, absorbed), compare(absorbed, survivor))
-    assert "même fiche" in staffer.post(url, {"other": absorbed.pk}).text
+    assert "autre fiche que celle-ci" in staffer.post(url, {"other": absorbed.pk}).text
 
 
 def test_undo_previews_its_effects_then_applies_them(staffer, twice, merged):
@@ -157,7 +157,7 @@ def test_undo_previews_its_effects_then_applies_them(staffer, twice, merged):
     page = staffer.get(f"/admin/doublons/fusions/{merged.pk}/")
     assert "EVA DURAND" in page.text
     assert "1 adresse e-mail retourne" in page.text
-    assert "1 affiliation d’après la fusion reste" in page.text
+    assert "1 poste datant d’après la fusion reste" in page.text
     response = staffer.post(f"/admin/doublons/fusions/{merged.pk}/", follow=True)
     assert "de nouveau une fiche distincte" in response.text
     assert Person.objects.get(pk=absorbed.pk).preferred_email == "eva@exemple.invalid"

@@ -221,12 +221,12 @@ class DecisionRule(models.Model):
                 condition=Q(quorum_numerator__lte=F("quorum_denominator"))
                 & Q(second_numerator__lte=F("second_denominator")),
                 name="decision_rule_quorum_is_a_part",
-                violation_error_message="Le quorum ne peut pas dépasser 100 %.",
+                violation_error_message="Le quorum ne peut pas dépasser 100 %%.",
             ),
             models.CheckConstraint(
                 condition=Q(majority_numerator__lte=F("majority_denominator")),
                 name="decision_rule_majority_is_a_part",
-                violation_error_message="La majorité ne peut pas dépasser 100 %.",
+                violation_error_message="La majorité ne peut pas dépasser 100 %%.",
             ),
         ]
 

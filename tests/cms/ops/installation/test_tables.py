@@ -66,8 +66,8 @@ def test_a_snapshot_that_fails_leaves_an_empty_database(tmp_path, monkeypatch):
 def test_schema_check_names_migration_missing_from_snapshot(kept):
     text = (snapshot.SNAPSHOTS_DIR / "sqlite.sql").read_text()
     call_command("schema", check=True)
-    kept("\n".join(line for line in text.splitlines() if "0001_user" not in line))
-    with pytest.raises(CommandError, match=r"lacks people\.0001_user: run `make schema`"):
+    kept("\n".join(line for line in text.splitlines() if "'0003_trigram_indexes'" not in line))
+    with pytest.raises(CommandError, match=r"lacks people\.0003_trigram_indexes: run `make schema`"):
         call_command("schema", check=True)
 
 
