@@ -67,7 +67,7 @@ class ModulesView(ActionView):
     button_label = "Enregistrer"
     icon = "cogs"
     success_message = "Les modules sont enregistrés."
-    index_url_name = "wagtailadmin_home"
+    index_url_name = "modules"
 
     def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         return [*self.breadcrumbs_items, {"url": reverse("modules"), "label": self.label}]

@@ -71,7 +71,9 @@ def test_member_cannot_complete_action_of_another(client, room, action):
     assert action.done_on is None
 
 
-@pytest.mark.parametrize(("slug", "message"), [("faite", "faite"), ("abandonner", "abandonnée")])
+@pytest.mark.parametrize(
+    ("slug", "message"), [("faite", "marquée comme terminée"), ("abandonner", "abandonnée")]
+)
 def test_lead_completes_or_drops_member_action_only_once(lead, action, slug, message):
     url = f"{SCREEN}actions/{action.pk}/{slug}/"
     assert message in shown(lead.post(url, follow=True))
