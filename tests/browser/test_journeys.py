@@ -70,7 +70,7 @@ def test_facility_import_leads_to_member_on_public_map(enter, file_with_a_mistyp
         option = page.locator("option", has_text=text).first.get_attribute("value")
         page.get_by_label("Texte signé").select_option(option)
         page.get_by_label("Signé le").fill("2024-02-01")
-        page.get_by_label("Signataire").fill("Dominique Petit")
+        page.get_by_role("textbox", name="Signataire").fill("Dominique Petit")
         page.get_by_label("Qualité").fill("directrice")
         confirm(page)
     assert not Membership.objects.active().exists(), "signed, but nobody decided yet"

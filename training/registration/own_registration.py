@@ -44,7 +44,7 @@ SUCCESS_MESSAGES = {
 
 class CancelRegistrationForm(forms.Form):
     reason = forms.ChoiceField(
-        label="Pourquoi ?", choices=[(reason.value, reason.label) for reason in PARTICIPANT_REASONS]
+        label="Motif", choices=[(reason.value, reason.label) for reason in PARTICIPANT_REASONS]
     )
 
 

@@ -196,7 +196,12 @@ class AttendanceSummary:
         return [
             ", ".join(
                 filter(
-                    None, [self.named[participant.pk], office, "" if participant.has_vote else "sans voix"]
+                    None,
+                    [
+                        self.named[participant.pk],
+                        office,
+                        "" if participant.has_vote else "sans droit de vote",
+                    ],
                 )
             ),
             ", ".join(person.formal_name for person in people),

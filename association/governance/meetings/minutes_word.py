@@ -96,7 +96,7 @@ def _write_attendance(document: WordDocument, data: dict) -> None:
     for college, (headings, *rows) in data["present"]:
         document.add_heading(f"{college} ({len(rows)})", 2)
         document.add_table(headings, rows)
-    _write_names(document, "Invité", data["guests"], suffix=", sans voix")
+    _write_names(document, "Invité", data["guests"], suffix=", sans droit de vote")
     if proxies := data["proxies"]:
         document.add_heading(f"Pouvoir{_get_plural_suffix(proxies)} ({len(proxies)})", 2)
         document.add_table(["Mandant", "Mandataire"], proxies)

@@ -94,7 +94,9 @@ class InvitePersonView(RateLimitedMeetingActionView):
         ):  # As a guest, the lead could still read the meeting after their role ends.
             raise BusinessRuleError("Vous ne pouvez pas vous inviter vous-même.")
         result = meetings.invite(meeting=self.meeting, person=data["person"], user=self.request.user)
-        return format_notification_message(f"{data['who'].formal_name} est dans la liste des invités", result)
+        return format_notification_message(
+            f"{data['person'].formal_name} est dans la liste des invités", result
+        )
 
 
 class CancelMeetingView(LeadMeetingActionView):

@@ -79,7 +79,7 @@ def test_invalid_date_shows_error_instead_of_figures(staffer, thorax):
     for url in (COMPOSITION, PARTICIPATION, HEALTH):
         page = staffer.get(url, {"le": "2024-02-31"}).text
         assert "bo-report-total" not in page
-        assert "corrigez-la" in page
+        assert "corrigez-le" in page
         assert staffer.get(url, {"le": "2024-02-31", "export": "csv"}).status_code == 400
 
 

@@ -39,7 +39,7 @@ def test_campaign_opens_after_recipient_preview(staffer):
     a_member(display_name="Clinique B")
     add_url = reverse("confirmationcampaign:add")
     preview = shown(staffer.get(add_url))
-    for expected in ("2 adhérents", "1 lettre par e-mail", "Clinique A", "a@essai.invalid", "sans adresse"):
+    for expected in ("2 adhérents", "1 e-mail à envoyer", "Clinique A", "a@essai.invalid", "sans adresse"):
         assert expected in preview, expected
     assert not ConfirmationCampaign.objects.exists()
     deadline = timezone.localdate() + timedelta(days=30)

@@ -60,9 +60,7 @@ def test_postal_call_and_payment_are_imported_without_email(staffer, clinic):
     # The detail page works without a receipt, and the payment can be cancelled like any other.
     detail = shown(staffer.get(due.get_backoffice_url()))
     assert "12 février 2026" in detail
-    assert "ne comptent plus" in shown(
-        staffer.get(reverse("due:cancel_payment", args=[due.payments.get().pk]))
-    )
+    assert "sont annulés" in shown(staffer.get(reverse("due:cancel_payment", args=[due.payments.get().pk])))
     undo(batch=batch, user=None)
     assert not Due.objects.exists()
     assert not Payment.objects.exists()

@@ -31,7 +31,7 @@ def test_bulk_invitation_lists_unreachable_representatives(staffer):
     assert ADDRESS in shown(staffer.get(reverse("representative:index")))
     page = shown(staffer.get(ADDRESS))
     for expected in (
-        "1 message par e-mail",
+        "1 invitation par e-mail",
         "1 représentant sans adresse e-mail",
         "secretariat@clinique.invalid, partagée",
         "Clinique des Essais, Clinique du Lac",

@@ -142,7 +142,9 @@ def test_manually_set_fields_are_kept_and_reported(staffer):
     confirm(batch=batch, user=UserFactory())
     existing.refresh_from_db()
     assert (existing.phone, existing.street, existing.siret) == ("05 61 11 11 11", "1 rue tenue", siret(1))
-    assert "Champ protégé sur la fiche, non modifié : " in str(texts(batch.rows.get()))
+    assert "Champ protégé sur la fiche, non modifié : adresse" in " ".join(
+        " ".join(texts(batch.rows.get())).split()
+    )
     detail_page = staffer.get(reverse("organisation:inspect", args=[existing.pk])).content.decode()
     assert "Adresse, Téléphone, adresse e-mail et site" in detail_page
     assert "Champs protégés" in staffer.get(reverse("organisation:edit", args=[existing.pk])).content.decode()

@@ -289,7 +289,9 @@ def test_granting_role_requires_reauthentication(client, florence, staff):
     client.force_login(florence)
     page = f"/admin/equipe/{colleague.pk}/role/"
     assert client.get(page).url.startswith("/compte/reauthenticate/")
-    assert "Rien n’a été enregistré" in shown(client.post(page, {"role": Role.TRAINING_MANAGER}, follow=True))
+    assert "action n’a pas été enregistrée" in shown(
+        client.post(page, {"role": Role.TRAINING_MANAGER}, follow=True)
+    )
     reauthenticate(client, then=page)
     assert colleague.role_assignments.count() == 1, (
         "what a thief sent meanwhile is not done with her password"
