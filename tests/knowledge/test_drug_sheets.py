@@ -209,7 +209,7 @@ def test_publishing_requires_contact_validator_and_validation_date(index, editor
     editor.post(url, draft)
     page = DrugSheetPage.objects.get()
     edit = editor.get(reverse("wagtailadmin_pages:edit", args=[page.pk])).text
-    assert "Ce qui empêche de publier" in edit and "Indiquez qui appeler" in edit
+    assert "À corriger avant publication" in edit and "Indiquez qui appeler" in edit
     bulk_publish_url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
     editor.post(f"{bulk_publish_url}?id={page.pk}&next=/admin/", {"include_descendants": ""})
     assert not DrugSheetPage.objects.live().exists()

@@ -53,12 +53,12 @@ def _trash_before_delete(sender, instance, origin, **kwargs):
 def show_trash_message() -> None:
     """Tell the user that deleted items stay in the trash, at most once per request."""
     request = context.request
-    if request is None or getattr(request, "told_of_the_bin", False):
+    if request is None or getattr(request, "has_trash_message", False):
         return
-    request.told_of_the_bin = True
+    request.has_trash_message = True
     messages.info(
         request,
-        f"Les éléments supprimés restent {services.TRASH_RETENTION.days} jours dans la corbeille.",
+        f"Les éléments supprimés restent {services.TRASH_RETENTION.days} jours dans la corbeille.",
         buttons=[messages.button(reverse("corbeille:index"), "Ouvrir la corbeille")],
     )
 

@@ -149,7 +149,7 @@ class ConcurrentVotingTests(TransactionTestCase):
         with without_locks():
             assert two_approved(LONG) == ["IntegrityError", "done"]
         assert two_approved(SHORT) == ["done", "done"]
-        places, numbers = zip(*body.register.values_list("place", "number"), strict=True)
+        places, numbers = zip(*body.register.values_list("position", "number"), strict=True)
         assert sorted(places) == [1, 2, 3]
         assert len(set(numbers)) == 3
         assert services.verify_register(body) is None

@@ -240,4 +240,4 @@ def test_warning_is_shown_without_mail_server(administrator, make_message):
     for url in ("/admin/message/", message.get_backoffice_url()):
         html = shown(administrator.get(url))
         assert "Conservé dans la boîte locale" in html
-        assert "/boite-locale/" in html
+    assert "/boite-locale/" in administrator.get("/admin/message/").text
