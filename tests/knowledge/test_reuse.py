@@ -57,7 +57,7 @@ def test_api_flags_overdue_or_withdrawn_guideline(site, read):
     assert (data["state"], data["overdue"]) == ("overdue", True)
     publication.withdraw(lifecycle=overdue, reason="Remplacé par le texte national")
     data = read(f"pages/{overdue.page.pk}/")
-    assert (data["state"], data["withdrawal_reason"]) == ("withdrawn", "Remplacé par le texte national")
+    assert (data["state"], data["withdrawn_because"]) == ("withdrawn", "Remplacé par le texte national")
 
 
 def test_api_returns_drug_sheet_with_drug_version_and_public_file(site, read):

@@ -249,7 +249,7 @@ class TestTheCoordinator:
         assert Message.objects.filter(**REQUESTS).order_by("pk").last().subject.startswith("Rappel")
         for url in (first_url, link()):
             assert officer.get(url).status_code == 200
-        assert "2 messages" in self.detail_page(officer, review)
+        assert "2 e-mails" in self.detail_page(officer, review)
 
     def test_withdrawn_request_is_flagged_and_left_out_of_answer_form(self, review, officer):
         self.post(officer, review.page.lifecycle, "retirer-demande", review=review.pk)

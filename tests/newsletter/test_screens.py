@@ -195,5 +195,5 @@ def test_excluded_people_are_counted_once_and_listed_by_reason(manager, issue, p
         Delivery(**excluded, values={"nom": name}) for name in ("Anne Noël", "Luc Petit")
     )
     page = shown(manager.get(campaign.get_backoffice_url()))
-    assert page.count("2 écartés : n’a pas d’adresse e-mail</h3>") == 1
+    assert page.count("2 exclus : pas d’adresse e-mail</h3>") == 1
     assert "Anne Noël" in page and "Luc Petit" in page

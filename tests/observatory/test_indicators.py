@@ -215,9 +215,9 @@ def test_guideline_criteria_become_audit_measures_with_follow_up(manager, usual,
     data |= {f"measures-0-{name}": value for name, value in measure.items()}
     assert (
         "plus nombreux que les dossiers examinés"
-        in manager.post(edit, data | {"measures-0-met": 21}).content.decode()
+        in manager.post(edit, data | {"measures-0-compliant_count": 21}).content.decode()
     )
-    manager.post(edit, data | {"measures-0-met": 17})
+    manager.post(edit, data | {"measures-0-compliant_count": 17})
     assert "1 critère sous la cible, sans action prévue" in read(manager, audit.get_backoffice_url())
     Lesson.objects.create(audit=audit, title="Bilans incomplets", action="Une liste à cocher.")
     making.report(2026)
@@ -267,7 +267,7 @@ def test_centre_submission_replaces_computed_value(usual):
         for item in chapter["tables"]
     ]
     assert sorted(row[0] for row in tables[0]["rows"] if row[1] == "masqué") == ["3C B", "Autres structures"]
-    assert [row[2] for row in MemberSummaries(2026).for_indicator(counted.pk)[-1]["rows"]] == ["masqué"] * 2
+    assert [row[2] for row in MemberSummaries(2026).for_member(counted.pk)[-1]["rows"]] == ["masqué"] * 2
 
 
 def test_mistaken_series_break_is_undone_by_next_definition(usual):

@@ -213,7 +213,10 @@ def test_synthesis_is_anonymous_and_closes_cycle(manager):
         services.publish_synthesis(cycle=cycle, text="Rien.")
     making.answer(cycle, sentinels[2])
     stale_figures = services.get_cycle_figures(cycle)
-    for text, reason in (("À la clinique beta…", "nomme"), (f"On dit : {comment}.", "mot pour mot")):
+    for text, reason in (
+        ("À la clinique beta…", "ne doit citer aucune structure"),
+        (f"On dit : {comment}.", "mot pour mot"),
+    ):
         with pytest.raises(BusinessRuleError, match=reason):
             services.publish_synthesis(cycle=cycle, text=text)
     making.answer(cycle, sentinels[3])

@@ -71,7 +71,7 @@ def decide(manager, submission, action, **data):
 
 
 def test_form_shows_known_values_and_previous_year(submission):
-    (mail,) = mails("return")
+    (mail,) = mails("submission")
     assert mail.address == "maryse@3c.invalid"
     response = Client().get(making.get_submission_link(submission))
     assert 'value="18"' in response.content.decode()
@@ -111,14 +111,14 @@ def test_submission_sent_back_then_corrected_late_counts_as_on_time(manager, sub
     pps = figure("pps.remis")
     assert (pps.text, plain(pps.reading.coverage.text)) == ("210", "1 réponse sur 1 (100 %), 100 % à temps")
     assert figure("annonce.acces").reading.coverage.text.startswith("0 réponse sur 1")
-    assert len(mails("return")) == 3
+    assert len(mails("submission")) == 3
 
 
 def test_expected_respondents_are_frozen_and_not_applicable_is_not_missing(manager, submission):
     care.centre()
     post(submission, annonce_acces={"reason": "non-concerne"})
     decide(manager, submission, "valider")
-    assert "Réponses reçues au moins une fois : 1 sur 1" in read(
+    assert "Réponses reçues au moins une fois : 1 sur 1" in read(
         manager, submission.collection.get_backoffice_url()
     )
     assert figure("annonce.acces").reading.coverage.text == ""
@@ -171,7 +171,7 @@ def test_reminders_are_sent_on_schedule_and_stop_after_submission(submission):
     def after(*days):
         for day in days:
             services.send_reminders(date(2027, *day))
-        return len(mails("return")) - 1
+        return len(mails("submission")) - 1
 
     assert (after((3, 15)), after((3, 16), (3, 17), (3, 30)), after((3, 31), (4, 1))) == (0, 1, 2)
     post(submission)
@@ -183,7 +183,7 @@ def test_new_address_revokes_old_link_and_member_area_shows_own_link(manager, su
     clock.shift(timedelta(seconds=1))
     decide(manager, submission, "adresse", address="remplacante@3c.invalid")
     assert Client().get(old_link).status_code == 410
-    assert "remplacante@3c.invalid" in [mail.address for mail in mails("return")]
+    assert "remplacante@3c.invalid" in [mail.address for mail in mails("submission")]
     client = Client()
     client.force_login(submission.organisation.directory_contacts.get().person.user)
     assert "Données 2026 : 3C Sud" in read(client, "/espace/")

@@ -48,7 +48,7 @@ def board(site):
 def test_file_is_previewed_then_recorded_as_counts(manager, board):
     preview = send(manager, as_csv([HEAD, *TWO, ["", "Total général", 18]]))
     assert "18 dossiers en 1 séance, pour 1 RCP, du 11 au 24 janvier 2027." in shown(preview)
-    assert "1 ligne de total ignorée de côté" in shown(preview)
+    assert "1 ligne de total ignorée" in shown(preview)
     assert not Extract.objects.exists()
     confirm(manager, preview)
     assert known() == [(12, 18), (21, 0)]

@@ -72,7 +72,7 @@ SPREADSHEETS = [
             2: {
                 "Adresse e-mail": "a@presse.invalid",
                 "Nom": 'Exemple ; "Camille"',
-                "D’où vient cette adresse": "Congrès ; salle A",
+                "Source": "Congrès ; salle A",
             },
             3: "Une seule valeur est possible : laquelle garder ?",
         },

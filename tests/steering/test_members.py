@@ -39,14 +39,14 @@ def test_seat_reserved_for_general_practitioner_rejects_others(director):
     governing.mandate(seat, doctor)
     url = f"/admin/seat/edit/{governing.mandate(governing.seat(board, 'Siège 2')).seat_id}/"
     assert (
-        "sans cette spécialité"
+        "n’a pas cette spécialité"
         in director.post(url, edit_data(director, url, for_general_practitioner="on")).text
     )
 
 
 def test_staff_record_network_through_which_member_joined(director):
     member = factories.member()
-    director.post(f"/admin/membership/reseau/{member.pk}/", {"through": "Réseau du Gers"})
+    director.post(f"/admin/membership/reseau/{member.pk}/", {"territorial_network": "Réseau du Gers"})
     assert Membership.objects.get().territorial_network == "Réseau du Gers"
 
 

@@ -86,23 +86,26 @@ def test_soft_bounce_policy_rejection_or_delay_suppresses_nothing(sent, box, sta
 
 
 #: Microsoft 365 combines the status code of an unresponsive server with the text for an unknown address.
-MICROSOFT = {"status": "5.4.1", "said": "550 5.4.1 Recipient address rejected:\n Access denied. [mx.invalid]"}
+MICROSOFT = {
+    "status": "5.4.1",
+    "diagnostic": "550 5.4.1 Recipient address rejected:\n Access denied. [mx.invalid]",
+}
 
 
 @pytest.mark.parametrize(
     ("written", "answer", "kind"),
     [
         (qmail, {}, "gone"),
-        (qmail, {"said": "Sorry, no mailbox here by that name. (#5.1.1)"}, "gone"),
-        (qmail, {"said": "550 Mailbox quota exceeded"}, "full"),
+        (qmail, {"diagnostic": "Sorry, no mailbox here by that name. (#5.1.1)"}, "gone"),
+        (qmail, {"diagnostic": "550 Mailbox quota exceeded"}, "full"),
         (exim, {}, "gone"),
-        (exim, {"said": "550-5.1.1 The account does not exist"}, "gone"),
-        (exim, {"said": "552 5.2.2 Mailbox full"}, "full"),
-        (exim, {"said": "554 5.7.1 Spam"}, "policy"),
+        (exim, {"diagnostic": "550-5.1.1 The account does not exist"}, "gone"),
+        (exim, {"diagnostic": "552 5.2.2 Mailbox full"}, "full"),
+        (exim, {"diagnostic": "554 5.7.1 Spam"}, "policy"),
         (microsoft_365, {}, "gone"),
         (yahoo, {}, "gone"),
         (report, MICROSOFT, "gone"),
-        (report, {"status": "5.4.1", "said": "550 5.4.1 no answer from host"}, "full"),
+        (report, {"status": "5.4.1", "diagnostic": "550 5.4.1 no answer from host"}, "full"),
     ],
 )
 @pytest.mark.slow
