@@ -15,12 +15,11 @@ from django.utils.html import format_html
 from wagtail import hooks
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
 from wagtail.admin.ui.tables import Column, StatusTagColumn
-from wagtail.admin.widgets.button import HeaderButton
 from wagtail.models import Page
 
 from cms.backoffice.fields import NamePanel, SlugPanel, parse_plausible_date
 from cms.backoffice.transitions import ActionView
-from cms.backoffice.views.inspection import RecordInspectView, TableSection
+from cms.backoffice.views.inspection import PrimaryButton, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
@@ -129,15 +128,17 @@ class NewsletterInspectView(RecordInspectView):
         buttons, url = list(super().header_buttons), get_new_issue_url()
         if url and self.object.in_use:
             url = f"{url}?lettre={self.object.pk}"
-            buttons.append(HeaderButton("Écrire un numéro", url=url, icon_name="plus"))
+            buttons.append(PrimaryButton("Écrire un numéro", url=url, icon_name="plus"))
         return buttons
 
     def get_sections(self):
         issues = self.object.issues.order_by("-number")[:20]
+        # A newsletter sent to the professionals concerned needs no subscribers: "0" would only alarm.
+        subscribers = ("Abonnés", lambda newsletter: count_subscribers(newsletter) or "")
         return [
             self.build_fields_section(
                 "Newsletter",
-                [("Abonnés", count_subscribers), *DETAIL_FIELDS, ("Modèle", describe_issue_template)],
+                [subscribers, *DETAIL_FIELDS, ("Modèle", describe_issue_template)],
             ),
             TableSection(
                 "Numéros",

@@ -2,6 +2,7 @@
    This runs before Wagtail starts its tabs. A fragment in the URL takes precedence. */
 (() => {
   const tabs = document.querySelector(".bo-tabs");
+  if (!tabs) return;
   const key = `tab ${location.pathname}`;
   const last = sessionStorage.getItem(key);
 

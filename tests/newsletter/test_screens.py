@@ -51,6 +51,11 @@ def test_newsletter_detail_page_counts_subscribers(manager, newsletter, reader):
     assert facts["Abonnés"] == "1"
 
 
+def test_writing_an_issue_is_the_primary_action_of_a_newsletter(manager, issue):
+    context = manager.get(issue.newsletter.get_backoffice_url()).context
+    assert context["primary_action"]["label"] == "Écrire un numéro"
+
+
 def test_staff_record_preference_given_by_phone(staff_client, newsletter, reader):
     secretary = staff_client(Role.NETWORK_ADMINISTRATOR)
     url = reverse("newsletter_record_request", args=["personne", reader.pk])

@@ -150,13 +150,17 @@ class ActionButton(TypedDict):
     is_primary: bool
 
 
+class PrimaryButton(HeaderButton):
+    """A header button that becomes the primary action of the detail page."""
+
+
 def _convert_button(button: BaseButton) -> ActionButton:
     return {
         "url": cast(str, button.url),
         "label": button.label,
         "icon": button.icon_name or "",
         "is_destructive": button.icon_name == "bin",
-        "is_primary": False,
+        "is_primary": isinstance(button, PrimaryButton),
     }
 
 

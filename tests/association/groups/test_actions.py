@@ -78,7 +78,7 @@ def test_lead_completes_or_drops_member_action_only_once(lead, action, slug, mes
     url = f"{SCREEN}actions/{action.pk}/{slug}/"
     assert message in shown(lead.post(url, follow=True))
     assert "déjà terminée" in shown(lead.post(url, follow=True)) or slug == "abandonner"
-    with pytest.raises(BusinessRuleError, match="déjà faite|abandonnée depuis"):
+    with pytest.raises(BusinessRuleError, match="déjà terminée|abandonnée depuis"):
         actions.finish_action(action=action)
 
 

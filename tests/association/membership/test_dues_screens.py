@@ -206,6 +206,15 @@ def test_dashboard_shows_uncalled_and_overdue_dues(staffer):
     assert "Cotisations en retard" in page
 
 
+def test_unpaid_filter_lists_called_dues_with_a_balance(staffer):
+    owing()
+    unpaid, partly_paid, paid = called(), called(), called()
+    record_payment(due=partly_paid, amount=Decimal("20.00"), received_on=date(2026, 1, 3))
+    record_payment(due=paid, amount=paid.amount, received_on=date(2026, 1, 3))
+    listed = staffer.get(reverse("due:index"), {"unpaid": "yes"}).context["object_list"]
+    assert set(listed) == {unpaid, partly_paid}
+
+
 def test_partly_paid_uncalled_due_is_counted_and_listed(staffer):
     uncalled_due, called_due = owing(), called()
     for due in (uncalled_due, called_due):

@@ -69,7 +69,7 @@ def test_comparison_shows_conflicts_and_related_rows(staffer, twice):
     assert conflicts["name"].proposed == "survivor"
     assert conflicts["notes"].proposed == "both"
     assert "1 poste passe sur la fiche conservée" in page.text
-    assert "1 adresse e-mail suit" in page.text
+    assert "1 adresse e-mail passe" in page.text
 
 
 def test_merge_keeps_chosen_values_and_moves_related_rows(staffer, twice, suspect):

@@ -157,7 +157,7 @@ TRIED = {
     ),
     "write another amount on a signed line": (
         lambda scene: setattr(scene.line, "amount", 1) or scene.line.save(),
-        "Créez un avenant",
+        "créez un avenant",
     ),
     "change an amount while the reviewer reads": (changed_while_read, "a été modifié pendant"),
     "use the link of a speaker once it is signed": (

@@ -81,7 +81,7 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     walk_in_data = {"person": first.pk, "person_2": second.pk, "slots": [slot.pk for slot in slots]}
     url = reverse("registration:walk_in", args=url_args)
     page = manager.post(url, walk_in_data | {"reason": "Leur signature sur la feuille"}, follow=True)
-    assert "2 présences sont enregistrées" in page.text
+    assert "2 présences sont enregistrées" in page.text
     forgotten.refresh_from_db()
     assert (forgotten.external_seats_taken, forgotten.registered_seats, forgotten.taken) == (1, 2, 3), (
         "counted once"

@@ -391,7 +391,7 @@ class BillingDocumentViewSet(RecordViewSet):
             "status_display",
             label="Statut",
             accessor="status_display",
-            primary=lambda document: document.status_display == InvoiceState.LATE.label,
+            primary=lambda document: document.status_display == InvoiceState.PAID.label,
             is_pending=is_pending,
         ),
     ]

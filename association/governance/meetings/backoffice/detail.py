@@ -22,7 +22,13 @@ from association.governance.models import AgendaItem, Meeting, Resolution
 from association.governance.votes.result_wording import describe_last_result
 from association.meetings.schedule import format_long_date, format_meeting_place, format_meeting_time
 from cms.backoffice.display import display_value, link_to_record
-from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import (
+    FieldsSection,
+    Notice,
+    PrimaryButton,
+    RecordInspectView,
+    TableSection,
+)
 from cms.core.french import french_time
 
 State = Meeting.State
@@ -46,7 +52,7 @@ class MeetingInspectView(RecordInspectView):
                 ("Procès-verbal en Word", "minutes_in_word"),
             )
             return [
-                HeaderButton(
+                PrimaryButton(
                     label,
                     url=reverse(f"meeting:{name}", args=[meeting.pk]),
                     icon_name="download",

@@ -138,6 +138,7 @@ def get_year_choices() -> list[tuple[int, str]]:
 
 class DueFilterSet(WagtailFilterSet):
     year = django_filters.MultipleChoiceFilter(label="Année", choices=get_year_choices, widget=CHECKBOXES)
+    unpaid = checkbox_filter("Impayées", "filter_unpaid")
     state = django_filters.MultipleChoiceFilter(label="Statut", choices=DueState, widget=CHECKBOXES)
     waiting = checkbox_filter("À appeler, même payée en partie", "filter_waiting")
     college = RelatedRecordsFilter(label="Collège", queryset=lambda request: College.objects.all())
@@ -150,6 +151,9 @@ class DueFilterSet(WagtailFilterSet):
     class Meta:
         model = Due
         fields = []
+
+    def filter_unpaid(self, queryset, name, value):
+        return queryset.filter(pk__in=Due.objects.owed().order_by().values("pk")) if value else queryset
 
     def filter_waiting(self, queryset, name, value):
         return queryset.filter(pk__in=Due.objects.to_call().order_by().values("pk")) if value else queryset
@@ -205,7 +209,7 @@ class DueViewSet(RecordViewSet):
             label="Statut",
             accessor=format_state,
             sort_key="state",
-            primary=lambda due: due.state == DueState.LATE,
+            primary=lambda due: due.state == DueState.PAID,
             is_pending=format_outstanding,
         ),
     ]
