@@ -69,6 +69,7 @@ class SectionIndexView(IndexView):
 
 class SectionListingViewSet(PageListingViewSet):
     index_view_class = SectionIndexView
+    list_per_page = 20  # Wagtail renders a template for each cell of a page listing.
 
     def get_urlpatterns(self):
         return [pattern for pattern in super().get_urlpatterns() if pattern.name != "choose_parent"]
