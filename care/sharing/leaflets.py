@@ -222,8 +222,8 @@ def _pick_service_per_need(
 def _meets_need(service, need):
     """Return whether a service meets a need.
 
-    Palliative care also relieves pain, but a poster must not send everyone there, so such a service only
-    matches by its kind.
+    A service matches by its kind or by a type of care. Palliative services match by kind only, so that they
+    are not listed for ordinary pain relief.
     """
     care_types = {care.code for care in service.care_types.all()}
     return service.kind in need.kinds or (

@@ -221,7 +221,7 @@ class RecordFormat(ImportFormat):
         touched += [
             (effect, key, datetime.fromisoformat(at))
             for effect in effects
-            for key, at, _ in _get_other_changes(effect)
+            for key, at, _ in _get_changes_to_other_records(effect)
         ]
         records = self._locked({key for _, key, _ in touched})
         related_changes = self.get_related_changes(effects)
@@ -254,14 +254,15 @@ class RecordFormat(ImportFormat):
 
     def restore(self, effects: list[ImportEffect], audit_builder: ImportAuditBuilder) -> list[AuditEntry]:
         records = self._locked(
-            {effect.object_id for effect in effects} | {k for e in effects for k, *_ in _get_other_changes(e)}
+            {effect.object_id for effect in effects}
+            | {k for e in effects for k, *_ in _get_changes_to_other_records(e)}
         )
         created_pks, entries = [], []
         old_values: dict[int, dict] = {}
         for effect in effects:
             for key, before in [
                 (effect.object_id, effect.before),
-                *((k, old) for k, _, old in _get_other_changes(effect)),
+                *((k, old) for k, _, old in _get_changes_to_other_records(effect)),
             ]:
                 record, line = records[key], effect.row.line
                 if before is None:
@@ -334,7 +335,7 @@ class RecordFormat(ImportFormat):
         return value
 
 
-def _get_other_changes(effect: ImportEffect) -> Sequence[list]:
+def _get_changes_to_other_records(effect: ImportEffect) -> Sequence[list]:
     """Return [primary key, time of writing, old values] for each other record that a row changed."""
     return effect.undo_data.get("also", ())
 

@@ -39,7 +39,7 @@ FACILITY_TYPE_LABELS = {
 }
 
 #: The network computes percentages over the people who work in a facility, so these categories have none.
-WITHOUT_PERCENTAGE = frozenset({OUTSIDE_KEY, UNKNOWN_KEY})
+CATEGORIES_WITHOUT_PERCENTAGE = frozenset({OUTSIDE_KEY, UNKNOWN_KEY})
 
 #: Maps organisation type codes to facility categories. Other facility types are counted as "other".
 FACILITY_TYPES = {
@@ -148,7 +148,7 @@ def build_breakdowns(profiles: Collection[MemberProfile]) -> list[MemberBreakdow
     return [
         _build_in_label_order("family", "Familles de spécialités", SPECIALTY_FAMILY_LABELS, profiles),
         _build_in_label_order(
-            "facility", "Types d’établissement", FACILITY_TYPE_LABELS, profiles, WITHOUT_PERCENTAGE
+            "facility", "Types d’établissement", FACILITY_TYPE_LABELS, profiles, CATEGORIES_WITHOUT_PERCENTAGE
         ),
         _build_by_count("department", "Départements", NO_DEPARTMENT, profiles),
         _build_by_count("profession", "Professions", NO_PROFESSION, profiles),

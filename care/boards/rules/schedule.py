@@ -1,4 +1,4 @@
-"""Parser for a board's schedule (its `schedule`), written in French: « 1er et 3e mardi, 17 h 30 »."""
+"""Parsing of a board's schedule, such as « 1er et 3e mardi, 17 h 30 », and the dates of its sessions."""
 
 from __future__ import annotations
 

@@ -137,7 +137,7 @@ def _delete_if_old(path: Path) -> None:
 
 
 def delete_orphan_buffer_rows() -> None:
-    """Delete the rows of missing files, left by a reader that crashed between the two deletions."""
+    """Delete the BufferFile rows whose file is gone, as after a crash between deleting a file and its row."""
     file_names = {path.name for path in buffer.get_directory().glob(f"*{buffer.EVENTS_SUFFIX}")}
     cutoff = f"{timezone.localdate() - FILE_CLOSED_AFTER:%Y-%m-%d}"
     BufferFile.objects.filter(name__lte=cutoff).exclude(name__in=file_names).delete()

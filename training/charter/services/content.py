@@ -169,7 +169,7 @@ def _serialize_member(member: CourseTrainer, interest: ProgrammeInterest | None)
 
 
 def serialize_interest_link(link: InterestLink) -> dict:
-    """Return the signed form of one declared interest."""
+    """Return one declared interest as a dict, for the content of the charter that is signed."""
     return {
         "company": link.company,
         "nature": InterestLink.Nature(link.nature).label,

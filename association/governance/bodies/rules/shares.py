@@ -34,7 +34,7 @@ class RequiredFraction:
         return -(-whole * self.numerator // self.denominator)
 
     def reached(self, part: int, whole: int) -> bool:
-        """Return whether `fraction_label` reaches this share of `whole`."""
+        """Return whether `part` reaches this share of `whole`."""
         return part >= self.get_minimum(whole)
 
     @property
