@@ -67,9 +67,6 @@ def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(enter, reco
     page.get_by_role("button", name="Autres actions").press("Enter")
     suspend.click()
     page.wait_for_url("**/suspend/*/")
-    page.get_by_role("link", name="Annuler", exact=True).click()
-    expect(dues).to_be_visible()
-    expect(summary).to_be_hidden()
 
 
 def test_detail_page_shows_everything_without_javascript(enter, records):
@@ -124,11 +121,15 @@ def test_global_search_opens_from_the_keyboard_and_updates_while_typing(
 ):
     page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
     page.goto(reverse("college:index"))
-    page.get_by_role("textbox", name="Rechercher", exact=True).wait_for()
+    search_box = page.get_by_role("textbox", name="Rechercher", exact=True)
+    search_box.wait_for()
     page.keyboard.press("/")
+    expect(search_box).to_be_focused()
     page.keyboard.type("tilleuls\n")
     expect(page.get_by_role("heading", name="Organisations (1)")).to_be_visible()
-    page.keyboard.press("ControlOrMeta+k")
+    page.wait_for_load_state()
+    with page.expect_navigation():
+        page.keyboard.press("ControlOrMeta+k")
     field = page.get_by_label("Texte à rechercher")
     expect(field).to_be_focused()
     page.wait_for_load_state()

@@ -316,7 +316,7 @@ def test_printed_convocation_has_agenda_and_proxy_form_if_allowed(secretary):
     assert "Je soussigné(e)" in text and "Bon pour pouvoir" in text
     meeting.rule_set.proxy_cap = 0
     meeting.rule_set.save()
-    text = read(secretary.get(meeting_action_url(meeting, "read_minutes")).content).words
+    text = read(secretary.get(meeting_action_url(meeting, "paper")).content).words
     assert "n’autorisent pas les pouvoirs" in text and "soussigné" not in text
 
 
