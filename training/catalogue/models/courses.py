@@ -28,13 +28,14 @@ class Course(ClusterableModel):
     """
 
     class Kind(models.TextChoices):
-        """The kinds of training that the founding regulations require a cancer network to offer."""
+        """The kinds of training that the founding regulations require, and events that are not training."""
 
         TRAINING = "training", "Formation"
         MEETING = "meeting", "Rencontre régionale pluridisciplinaire"
         TOOLS = "tools", "Prise en main d’un outil (DCC…)"
         PRACTICE = "practice", "Évaluation des pratiques (EPP)"
         DPC = "dpc", "Développement professionnel continu (DPC)"
+        EVENT = "event", "Événement (conférence, congrès, atelier)"
 
     kind = models.CharField("nature", max_length=10, choices=Kind, default=Kind.TRAINING)
     title = models.CharField(
@@ -159,6 +160,11 @@ class Course(ClusterableModel):
         """Return the signed title, or the current title if the course is not online."""
         signed = type(self).objects.filter(pk=self.pk).signed_programmes().get(self.pk)
         return signed.title if signed else self.title
+
+    @property
+    def is_training(self) -> bool:
+        """False for an event, which stays out of Qualiopi and of the yearly declaration (BPF)."""
+        return self.kind != self.Kind.EVENT
 
     @property
     def reference(self) -> str:
