@@ -52,6 +52,13 @@ class PersonQuerySet(NameSearchQuerySet):
         """Exclude anonymised records, which exist only because retained rows refer to them."""
         return self.exclude(source=self.model.ERASED)
 
+    def general_public(self) -> Self:
+        """Filter to the people known only through an event for the general public, who are soon erased."""
+        return self.filter(source=self.model.GENERAL_PUBLIC, user=None, affiliations=None)
+
+    def in_address_book(self) -> Self:
+        return self.exclude(pk__in=self.model.objects.general_public().values("pk"))
+
     def working_at(self, organisation: Organisation, on: date | None = None) -> Self:
         """Filter to people affiliated with an organisation, or with one of its sites, on a date."""
         affiliations = self.model._meta.get_field("affiliations").related_model.objects

@@ -52,7 +52,10 @@ SITE = Section(
         Screen("Catégories", "news_categories:index", "pages.view_newscategory"),
         Screen("Thèmes", "themes:index", "pages.view_theme", "mots-clés étiquettes"),
     ),
-    Screen("Agenda", "events:index", EDIT_SITE, "événement congrès journée"),
+    Subject(
+        Screen("Agenda", "events:index", EDIT_SITE, "événement congrès journée"),
+        Screen("Événements avec inscription", "training_events", "catalogue.manage_events", "atelier badges"),
+    ),
     Subject(
         Screen("Images", "wagtailimages:index", "wagtailimages.add_image", "photo médiathèque"),
         Screen("Images sans description", "editorial_images", "wagtailimages.add_image", "accessibilité"),

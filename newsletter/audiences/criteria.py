@@ -28,6 +28,7 @@ from association.people.models import (
 )
 from cms.core.dated import active_on_q
 from cms.core.primary_keys import parse_pk
+from cms.site.pages.audiences import Audience
 from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.rules import evaluate_tree
 from newsletter.issues.models import Newsletter
@@ -180,7 +181,9 @@ CRITERIA_BY_CODE = {
             "Formation suivie",
             lambda: [(Registration.objects.filter(state="attended"), "person", "session__course")],
             _model_choices(
-                lambda: Course.objects.filter(sessions__registrations__state="attended").distinct()
+                lambda: Course.objects.filter(
+                    sessions__registrations__state="attended", audience=Audience.PROFESSIONALS
+                ).distinct()
             ),
         ),
         Criterion(

@@ -43,6 +43,19 @@ function press(who, said) {
 
 const unsaid = () => [...roll().querySelectorAll(".roll__acts")].filter((one) => !one.querySelector("[aria-pressed=true]"));
 
+const fold = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
+const query = document.getElementById("query");
+
+// Hide the people who do not match the search. « Tous présents » would tick them too, so it is hidden as well.
+function filterRows() {
+  const words = fold(query?.value ?? "").split(/[\s'’-]+/).filter(Boolean);
+  for (const row of roll().querySelectorAll(".roll > li")) {
+    const text = fold((row.firstElementChild ?? row).textContent);
+    row.hidden = !words.every((word) => text.includes(word));
+  }
+  roll().elements.all?.toggleAttribute("hidden", words.length > 0 || unsaid().length === 0);
+}
+
 function show() {
   const taps = kept();
   for (const tap of taps) {
@@ -52,7 +65,7 @@ function show() {
   }
   document.getElementById("present").textContent = roll().querySelectorAll("[name=present][aria-pressed=true]").length;
   document.getElementById("undo").hidden = !taps.some(({ together }) => together);
-  roll().elements.all?.toggleAttribute("hidden", unsaid().length === 0);
+  filterRows();
   waiting.hidden = !lost;
   document.getElementById("waiting-number").textContent = taps.length;
   const says = { taps: taps.length > 0, nothing: taps.length === 0, signing };
@@ -205,6 +218,9 @@ async function sign(form, button) {
 
 // A browser that keeps nothing stops here: each touch then loads the page.
 show();
+
+document.getElementById("search")?.removeAttribute("hidden");
+query?.addEventListener("input", filterRows);
 
 document.addEventListener("submit", (event) => {
   const { target: form, submitter: button } = event;

@@ -42,11 +42,11 @@ def build_session_entry(session: CourseSession, catalogue_url: str) -> agenda.Ag
         starts_at=session.starts_at,
         ends_at=session.ends_at,
         url=f"{catalogue_url}{session.course.slug}/",
-        kind="Formation",
+        kind="Formation" if session.course.is_training else "Événement",
         summary=session.course.summary,
         sittings=tuple(sittings),
         place=get_common_place(sittings) if sittings else session.location_display,
-        audience=Audience.PROFESSIONALS,
+        audience=Audience(session.course.audience),
         organiser="" if session.course.provider.is_network else session.course.provider.name,
         cancelled=session.cancelled_on is not None,
         changed_at=session.updated_at,
@@ -66,9 +66,11 @@ def get_agenda_sessions(search: agenda.AgendaQuery) -> QuerySet[CourseSession]:
 def get_session_entries(search: agenda.AgendaQuery, request: HttpRequest | None) -> list[agenda.AgendaEntry]:
     """Return the agenda entries that match a search. The theme filter uses the signed programme."""
     catalogue_url = get_catalogue_url(request)
-    if not catalogue_url or (search.audiences and Audience.PROFESSIONALS not in search.audiences):
+    if not catalogue_url:
         return []
     sessions = get_agenda_sessions(search)
+    if search.audiences:
+        sessions = sessions.filter(course__audience__in=search.audiences)
     if search.theme:
         slug = Theme.objects.filter(pk=search.theme).values_list("slug", flat=True).first()
         signed = Course.objects.signed_programmes()

@@ -66,7 +66,7 @@ def get_theme_balances(
     need_totals = needs.order_by().values_list("theme__slug").annotate(Count("pk"), Sum("people"))
     for slug, number, people in need_totals:
         by_slug[slug].needs, by_slug[slug].people = number, people
-    courses = offer.get_offered_courses(Course.objects.all(), now).values()
+    courses = offer.get_offered_courses(Course.objects.training(), now).values()
     offer.add_departments(courses)
     taught = defaultdict(list)
     for item in courses:

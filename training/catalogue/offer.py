@@ -221,7 +221,7 @@ class CourseSearch:
 
     def __init__(self, query: Mapping[str, str], now: datetime) -> None:
         self.text = normalize_text(query.get("q", ""))[:100]
-        self.all = get_offered_courses(Course.objects.defer("programme"), now)
+        self.all = get_offered_courses(Course.objects.training().defer("programme"), now)
         add_departments(self.all.values())
         self._themes = {
             slug: name for offered in self.all.values() for slug, name in offered.signed.themes.items()

@@ -9,3 +9,5 @@ EDIT_ACTIONS = ("add", "change", "view")
 grant(Role.TRAINING_MANAGER, *(f"catalogue.{verb}_{model}" for model in MODEL_NAMES for verb in EDIT_ACTIONS))
 # The newsletter manager announces upcoming courses to the members.
 grant(Role.NEWSLETTER_MANAGER, *(f"catalogue.view_{model}" for model in ("course", "coursesession")))
+# See event_access.py.
+grant(Role.COMMUNICATION_OFFICER, "catalogue.manage_events")

@@ -9,11 +9,16 @@ from django.db.models.fields.json import KeyTextTransform
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
+from cms.site.pages.audiences import Audience
 from training.catalogue.public_courses import SignedProgramme, charter_in_force
 from training.registration.rules.lifecycle import State
 
 
 class CourseQuerySet(models.QuerySet):
+    def training(self) -> Self:
+        """Exclude the events that are not training."""
+        return self.exclude(kind="event")
+
     def online(self, on: date | None = None) -> Self:
         """Filter to the courses that are public on a date (see public_courses.py)."""
         return self.filter(charter_in_force(on, "charters__"))
@@ -42,6 +47,10 @@ class CourseSessionQuerySet(models.QuerySet):
         rows = self.filter(charter_in_force(on, "course__charters__"))
         return rows.annotate(signed_title=KeyTextTransform("title", "course__charters__content"))
 
+    def network_training(self) -> Self:
+        """Filter to the network's own training, which Qualiopi and the yearly declaration (BPF) cover."""
+        return self.filter(course__provider__is_network=True).exclude(course__kind="event")
+
     def dated(self) -> Self:
         return self.filter(starts_at__isnull=False)
 
@@ -66,5 +75,6 @@ class CourseSessionQuerySet(models.QuerySet):
         """
         still_confirmed = {"registrations__state": State.CONFIRMED, "registrations__person__isnull": False}
         ended = self.not_cancelled().filter(ends_at__lte=timezone.now(), **still_confirmed)
+        ended = ended.filter(course__audience=Audience.PROFESSIONALS)
         unsigned = self.model._meta.get_field("slots").related_model.objects.filter(signature=None)
         return ended.distinct().annotate(is_unsigned=Exists(unsigned.filter(session=OuterRef("pk"))))

@@ -31,7 +31,7 @@ def get_course_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
             url=f"{catalogue_url}{course.slug}/",
             text=f"{course.summary}\n{course.objectives}",
             keywords=f"formation {course.get_kind_display()} {course.provider.name}",
-            audience=Audience.PROFESSIONALS,
+            audience=Audience(course.audience),
             themes=tuple(themes[slug] for slug in programme.themes if slug in themes),
         )
 

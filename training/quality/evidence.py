@@ -65,7 +65,7 @@ def evidence_for_indicator(number: int) -> Callable:
 
 
 def get_published_network_courses() -> QuerySet[Course]:
-    return Course.objects.filter(provider__is_network=True).online().order_by("search_text", "pk")
+    return Course.objects.training().filter(provider__is_network=True).online().order_by("search_text", "pk")
 
 
 def get_courses_link() -> tuple[str, str]:
@@ -299,7 +299,7 @@ Kind = WelcomeDocument.Kind
 def get_past_year_sessions() -> QuerySet[CourseSession]:
     """Return the network's sessions that ended in the last 365 days."""
     now = timezone.now()
-    network_sessions = CourseSession.objects.not_cancelled().filter(course__provider__is_network=True)
+    network_sessions = CourseSession.objects.not_cancelled().network_training()
     return network_sessions.filter(ends_at__lt=now, ends_at__gt=now - timedelta(days=365))
 
 

@@ -5,17 +5,13 @@ from __future__ import annotations
 from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from cms.core.dated import today
+from training.catalogue.models import Course
 from training.registration.models import FeedbackAnswer
 from training.registration.models.feedback import QuestionnaireStage
 from training.registration.rules import feedback as rules
 from training.registration.services.feedback import QUESTIONS_BY_STAGE
-
-if TYPE_CHECKING:
-    from training.catalogue.models import Course
-
 
 #: Older answers are ignored because they say little about the course as it is taught now.
 MAX_ANSWER_AGE = timedelta(days=730)
@@ -61,6 +57,7 @@ def results_by_course(**filters) -> defaultdict[int, CourseResults]:
     rows = FeedbackAnswer.objects.filter(answered_on__gte=today() - MAX_ANSWER_AGE, **filters).exclude(
         stage=QuestionnaireStage.COLD
     )
+    rows = rows.exclude(session__course__kind=Course.Kind.EVENT)
     by_course = defaultdict(CourseResults)
     for row in rows.values(
         "session__course", "stage", "objective_ratings", *QUESTIONS_BY_STAGE[QuestionnaireStage.HOT]

@@ -183,7 +183,7 @@ def get_sessions_due_for_feedback(after: timedelta) -> QuerySet[CourseSession]:
     """Return the network's attended sessions that ended between `after` and `after` plus 30 days ago."""
     now = timezone.now()
     ended = CourseSession.objects.filter(ends_at__range=(now - after - CATCHES_UP, now - after))
-    attended = ended.filter(course__provider__is_network=True, registrations__state=State.ATTENDED)
+    attended = ended.network_training().filter(registrations__state=State.ATTENDED)
     return attended.select_related("course").distinct()
 
 

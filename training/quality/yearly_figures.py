@@ -12,7 +12,7 @@ from django.utils import timezone
 from association.people.models import Affiliation
 from training.billing.models import BillingDocument, BillingDocumentLine
 from training.billing.rules import BillingDocumentKind
-from training.catalogue.models import CourseSession
+from training.catalogue.models import Course, CourseSession
 from training.charter import register
 from training.charter.models import Funder
 from training.quality import rules
@@ -50,7 +50,7 @@ def get_trainee_rows(year: int) -> list[TraineeRow]:
     rows = Certificate.objects.filter(
         revoked_at=None,
         registration__session__starts_at__year=year,
-        registration__session__course__provider__is_network=True,
+        registration__session__in=CourseSession.objects.network_training(),
     ).annotate(mode=Subquery(affiliations.values("practice_mode")[:1]), remote=_has_attended_remotely())
     return [
         TraineeRow(
@@ -117,8 +117,10 @@ def get_incomplete_sessions(year: int) -> QuerySet[CourseSession]:
     These have seats taken by unnamed participants, or participants whose attendance is
     not final (annotated as `to_close`).
     """
-    past_sessions = CourseSession.objects.not_cancelled().filter(
-        starts_at__year=year, ends_at__lt=timezone.now(), course__provider__is_network=True
+    past_sessions = (
+        CourseSession.objects.network_training()
+        .not_cancelled()
+        .filter(starts_at__year=year, ends_at__lt=timezone.now())
     )
     to_close = Count("registrations", filter=Q(registrations__state=State.CONFIRMED))
     missing = past_sessions.annotate(to_close=to_close).filter(
@@ -132,7 +134,7 @@ def get_invoiced_fees(year: int) -> dict[rules.RevenueSource, Decimal]:
     totals = defaultdict(Decimal)
     lines = BillingDocumentLine.objects.filter(
         document__issued_on__year=year, document__in=BillingDocument.objects.sales()
-    )
+    ).exclude(registration__session__course__kind=Course.Kind.EVENT)
     for kind, net, payer, sector in lines.values_list(
         "document__kind", "net", "document__content__payer_kind", "registration__organisation__sector"
     ):
@@ -147,8 +149,9 @@ def get_funder_revenue(
 ) -> tuple[dict[rules.RevenueSource, Decimal], list[tuple[register.PublishedCharter, register.RegisterLine]]]:
     """Return the euros received from funders by revenue line, and the lines not yet confirmed as received."""
     received, promised = defaultdict(Decimal), []
+    event_ids = set(Course.objects.filter(kind=Course.Kind.EVENT).values_list("pk", flat=True))
     for dossier in register.latest_versions(register.get_dossiers()):
-        if dossier.is_network_course and dossier.year == year:
+        if dossier.is_network_course and dossier.year == year and dossier.course not in event_ids:
             for line in dossier.lines:
                 if line.received is not None:
                     received[REVENUE_SOURCE_BY_FUNDER_KIND.get(line.kind, rules.RevenueSource.OTHERS)] += (
@@ -172,8 +175,10 @@ def get_trainer_rows(year: int) -> list[TrainerRow]:
 
     The hours of a half-day are split equally between its trainers, or the course's team if it names none.
     """
-    sessions = CourseSession.objects.not_cancelled().filter(
-        starts_at__year=year, course__provider__is_network=True, registrations__state=State.ATTENDED
+    sessions = (
+        CourseSession.objects.network_training()
+        .not_cancelled()
+        .filter(starts_at__year=year, registrations__state=State.ATTENDED)
     )
     team = "course__team__trainer__person"
     hours, people = defaultdict(Decimal), {}

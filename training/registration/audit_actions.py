@@ -18,6 +18,7 @@ audit.register(
         "registration.remove_paper": "Document signé retiré",
         "registration.name_place": "Participant ajouté sur une place réservée hors du site",
         "registration.close_attendance": "Présences clôturées",
+        "registration.share_replay": "Lien du replay modifié",
         "registration.certify": "Certificat délivré",
         "registration.revoke_certificate": "Certificat retiré",
     }

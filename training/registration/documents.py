@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from django.conf import settings
 from django.urls import reverse
+from django.utils.text import Truncator
 
 from cms.core.french import french_date, french_time
 from cms.documents import pdf
@@ -80,3 +81,22 @@ def certificate_pdf(certificate: Certificate) -> bytes:
             "qr": qr_code_svg(check_url),
         },
     )
+
+
+def badges_pdf(session: CourseSession) -> bytes:
+    """Render a badge per participant, in alphabetical order, with the QR code that is scanned at check-in."""
+    badges = []
+    for registration in attendance.get_expected_registrations(session).select_related("profession"):
+        path = reverse("training_badge", args=[attendance.make_badge_code(registration)])
+        badges.append(
+            {
+                "person": registration.person.formal_name,
+                "organisation": str(registration.organisation or ""),
+                "detail": str(registration.profession or ""),
+                "qr": qr_code_svg(f"{settings.SITE_URL}{path}"),
+                "code": "",
+            }
+        )
+    title = session.course.public_title()
+    heading = f"{Truncator(title).chars(60)}, {session.when}"
+    return pdf.compile("badges", {"title": title, "heading": heading, "badges": badges})

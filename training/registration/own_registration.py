@@ -17,7 +17,7 @@ from training.registration.forms import ColleagueForm, ParticipantNeedsForm
 from training.registration.models import Registration, SignUpTerms
 from training.registration.rules.lifecycle import State
 from training.registration.services import cancelling, registering, replacing, seats, waiting_list
-from training.registration.services.attendance import make_badge_code
+from training.registration.services.attendance import EXPECTED_STATES, make_badge_code
 from training.registration.services.notifications import get_cancellation_deadline
 from training.registration.services.terms import get_sign_up_terms
 
@@ -73,6 +73,7 @@ class RegistrationActionsMixin:
             "course_title": session.course.public_title(),
             "timetable": session.timetable,
             "connections": session.connections if registration.state == State.CONFIRMED else {},
+            "replay_url": session.replay_url if registration.state in EXPECTED_STATES else "",
             "course_address": self._get_course_url(session),
             "over": session.has_started(),
             "ended": session.has_ended(),

@@ -2,13 +2,16 @@
 
 from datetime import datetime
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
+from association.people.models import Person
+from association.privacy.services.former_contacts import erase_former_contacts, get_former_contacts
 from cms.backoffice.personal_data import find_expired_batches, purge_batches
 from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
+from cms.site.pages.audiences import Audience
 from training.registration.models import Certificate, Registration, SessionDocument
 from training.registration.rules.lifecycle import State
 from training.registration.services.cancelling import erase
@@ -20,8 +23,23 @@ def session_ended_before(moment: datetime) -> Q:
     return Q(session__ends_at__lt=moment) | cancelled
 
 
+def get_expired_public_registrations(cutoff: datetime) -> QuerySet[Registration]:
+    """Return the registrations for events for the general public that still name a person."""
+    named = Registration.objects.filter(session_ended_before(cutoff), person__isnull=False)
+    return named.exclude(session__course__audience=Audience.PROFESSIONALS)
+
+
+def get_expired_public_participants(cutoff: datetime) -> QuerySet[Person]:
+    """Return the members of the general public who have no recent or upcoming registration."""
+    professional = Registration.objects.filter(
+        session__course__audience=Audience.PROFESSIONALS, person__isnull=False
+    )
+    return get_former_contacts(cutoff).general_public().exclude(pk__in=professional.values("person"))
+
+
 #: The empty value of each field in which a participant gives personal details.
 BLANK_PERSONAL_FIELDS = {"answers": [], "needs": "", "diet": ""}
+GENERAL_PUBLIC_BASIS = "RGPD, art. 5-1 e et 9 : une participation peut révéler un état de santé"
 LABOUR_CODE = "Code du travail, art. L6362-3 et suivants : contrôle de la formation professionnelle"
 
 
@@ -29,7 +47,8 @@ declare_table(
     "registration.Registration",
     "Inscriptions aux formations, réponses données et aménagements demandés",
     purpose="Gérer les inscriptions et l’accueil, et justifier de la participation",
-    retention="Cinq ans ; les aménagements et le régime alimentaire, un mois après la session",
+    retention="Cinq ans, ou trois mois pour un événement grand public ; "
+    "les aménagements et le régime alimentaire, un mois après la session",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     active_filter=lambda cutoff: active_until("session__ends_at")(cutoff) & ~Q(state__in=State.withdrawn()),
@@ -123,6 +142,22 @@ declare_retention(
         session_ended_before(cutoff), person__isnull=False
     ),
     purge=lambda rows: rows.update(person=None, organisation=None, **BLANK_PERSONAL_FIELDS),
+)
+declare_retention(
+    "registration.public_events",
+    "Inscriptions aux événements ouverts aux patients et au grand public",
+    months=3,
+    basis=GENERAL_PUBLIC_BASIS,
+    find_expired=get_expired_public_registrations,
+    purge=lambda rows: rows.update(person=None, organisation=None, **BLANK_PERSONAL_FIELDS),
+)
+declare_retention(
+    "registration.public_participants",
+    "Personnes connues uniquement par un événement grand public",
+    months=3,
+    basis=GENERAL_PUBLIC_BASIS,
+    find_expired=get_expired_public_participants,
+    purge=erase_former_contacts,
 )
 declare_retention(
     "registration.papers",

@@ -5,6 +5,7 @@ from wagtail import hooks
 from training.billing.backoffice import dashboard as billing_cards  # noqa: F401
 from training.billing.backoffice import sales as sales
 from training.billing.backoffice.billing_documents import billing_document_viewset
+from training.catalogue.backoffice import events as events
 from training.catalogue.backoffice import needs_and_offer as needs_and_offer
 from training.catalogue.backoffice.courses import course_chooser, courses
 from training.catalogue.backoffice.needs import needs

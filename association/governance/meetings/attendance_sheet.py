@@ -9,6 +9,7 @@ from association.governance.meetings.convocation_document import describe_proxy_
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
 from association.governance.meetings.services.badge_codes import make_badge_code
 from association.governance.models import Answer, Meeting, Participant
+from cms.core.french import french_date
 from cms.documents import pdf
 from cms.documents.qr_codes import qr_code_svg
 
@@ -35,11 +36,10 @@ def render_attendance_sheet(meeting: Meeting, colleges: Iterable[tuple[str, list
 def render_badges(meeting: Meeting, lines: Iterable[ParticipantLine]) -> bytes:
     """Render the participants' badges as a PDF, ten per page, each with the QR code scanned at check-in."""
     return pdf.compile(
-        "governance_badges",
+        "badges",
         {
             "title": meeting.title,
-            "body": meeting.body.short_name,
-            "day": meeting.starts_at,
+            "heading": f"{meeting.body.short_name}, {french_date(meeting.starts_at)}",
             "badges": [_get_badge_data(line) for line in lines],
         },
     )
@@ -70,8 +70,7 @@ def _get_badge_data(line: ParticipantLine) -> dict:
     return {
         "person": person.formal_name if person else "",
         "organisation": str(participant.organisation or ""),
-        "college": line.group,
-        "votes": participant.has_vote,
+        "detail": line.group if participant.has_vote else f"{line.group} · sans voix",
         "qr": qr_code_svg(code),
         "code": format_code_in_groups(code),
     }

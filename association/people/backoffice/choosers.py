@@ -32,7 +32,11 @@ class PersonChooserViewSet(RecordChooserViewSet):
 
     def get_object_list(self):
         unverified_last = Case(When(to_confirm=Person.ToConfirm.IDENTITY, then=1), default=0)
-        people = Person.objects.with_main_affiliation().order_by(unverified_last, *Person._meta.ordering)
+        people = (
+            Person.objects.in_address_book()
+            .with_main_affiliation()
+            .order_by(unverified_last, *Person._meta.ordering)
+        )
         return people.prefetch_related("professions", "emails")
 
     def describe_choice(self, person: Person) -> str:

@@ -36,6 +36,7 @@ from cms.backoffice.views.inspection import (
     RecordInspectView,
     TableSection,
 )
+from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -348,10 +349,18 @@ class PersonEditView(PrefillFromRppsMixin, RecordEditView):
         return saved
 
 
+class PersonIndexView(RecordIndexView):
+    def get_base_queryset(self):
+        """Leave out the general public, except in a search: they too may ask for their data."""
+        people = super().get_base_queryset()
+        return people if self.is_searching else people.in_address_book()
+
+
 class PersonViewSet(RecordViewSet):
     model = Person
     icon = "user"
     add_label = "Ajouter une personne"
+    index_view_class = PersonIndexView
     add_view_class = PersonCreateView
     edit_view_class = PersonEditView
     inspect_view_class = PersonInspectView

@@ -35,6 +35,8 @@ class Person(ClusterableModel):
     )
     #: The `source` of a person who signed up on the website.
     SIGNED_UP = "Inscription sur le site"
+    #: The `source` of a person known only through an event for the general public, who may be a patient.
+    GENERAL_PUBLIC = "Inscription à un événement grand public"
 
     class Title(models.TextChoices):
         DOCTOR = "dr", "Dr"

@@ -42,7 +42,7 @@ def find_duplicates() -> Iterator[DuplicatePair]:
     Two people who both have an account and an unverified identity are not compared, because anybody can open
     thousands of accounts.
     """
-    features = load_person_features(Person.objects.all())
+    features = load_person_features(Person.objects.in_address_book())
     unrecognised = Person.objects.filter(to_confirm=Person.ToConfirm.IDENTITY).exclude(user=None)
     unverified_ids = set(unrecognised.values_list("pk", flat=True))
     for first, second in {

@@ -27,7 +27,7 @@ from observatory.indicators.small_counts import MIN_PUBLISHED_PATIENTS
 from observatory.indicators.sources.year import ReportingYear
 from observatory.reports.models import FinanceLine
 from observatory.sentinels.models import Answer, Difficulty
-from training.catalogue.models import CourseSession
+from training.catalogue.models import Course, CourseSession
 from training.charter import register
 from training.quality.yearly_figures import get_incomplete_sessions, get_trainee_rows
 from training.registration.models import FeedbackAnswer
@@ -154,7 +154,7 @@ def count_newsletter_issues(year: ReportingYear) -> int:
 
 
 def count_course_sessions(year: ReportingYear) -> int:
-    network_sessions = CourseSession.objects.not_cancelled().filter(course__provider__is_network=True)
+    network_sessions = CourseSession.objects.not_cancelled().network_training()
     return network_sessions.filter(starts_at__date__range=year.period, ends_at__lt=timezone.now()).count()
 
 
@@ -184,7 +184,7 @@ def sum_training_hours(year):
 def get_usefulness_ratio(year: ReportingYear) -> tuple[int, int] | None:
     opinions = FeedbackAnswer.objects.filter(
         stage=QuestionnaireStage.HOT, session__starts_at__date__range=year.period
-    )
+    ).exclude(session__course__kind=Course.Kind.EVENT)
     totals = opinions.aggregate(marks=Sum("useful"), number=Count("useful"))
     return (totals["marks"], totals["number"]) if totals["number"] else None
 

@@ -13,17 +13,18 @@ from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
+from cms.backoffice.link_permissions import get_current_user
 from cms.backoffice.search import Number
-from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
-from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
 from cms.site.pages.models import Theme
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from training.catalogue.backoffice.detail_parts import BUTTON_DEFAULTS, DetailPartsMixin
-from training.catalogue.models import Course, TrainingProvider
+from training.catalogue.backoffice.event_scope import EventScopeCreateView, EventScopeViewSet
+from training.catalogue.event_access import filter_allowed, has_permission
+from training.catalogue.models import Course, CourseSession, TrainingProvider
 from training.catalogue.services import unassign_former_trainers
 from training.charter.backoffice.course_part import CharterPart
 from training.charter.services.versions import update_charter
@@ -53,7 +54,7 @@ COURSE_FORM_PANELS = [
     ),
     InlinePanel("team", heading="Intervenants", label="intervenant"),
     MultiFieldPanel(
-        [FieldPanel("professions", widget=SearchableCheckboxSelect), "prerequisites"],
+        ["audience", FieldPanel("professions", widget=SearchableCheckboxSelect), "prerequisites"],
         heading="Public",
     ),
     MultiFieldPanel(
@@ -90,7 +91,7 @@ class BaseCourseInspectView(RecordInspectView):
         return notices
 
     def get_action_buttons(self):
-        if not self.request.user.has_perm("catalogue.add_coursesession"):
+        if not has_permission(self.request.user, CourseSession, "add"):
             return super().get_action_buttons()
         url = reverse("coursesession:add", query={"course": self.object.pk})
         return [
@@ -112,7 +113,7 @@ class BaseCourseInspectView(RecordInspectView):
                     ("Référentiels utilisés", get_course_guidelines),
                 ],
             ),
-            self.build_fields_section("Public", ["professions", "prerequisites"]),
+            self.build_fields_section("Public", ["audience", "professions", "prerequisites"]),
             self.build_fields_section(
                 "En pratique",
                 [
@@ -184,7 +185,7 @@ def get_online_label(course: Course) -> str:
     return "En ligne" if course.is_online else "Pas en ligne"
 
 
-class CourseViewSet(RecordViewSet):
+class CourseViewSet(EventScopeViewSet):
     model = Course
     icon = "openquote"
     add_label = "Ajouter une formation"
@@ -235,8 +236,12 @@ class CourseChooserViewSet(RecordChooserViewSet):
     choose_another_text = "Choisir une autre formation"
     edit_item_text = "Modifier cette formation"
 
+    def get_object_list(self):
+        user = get_current_user()
+        return filter_allowed(Course.objects.all(), user, "view") if user else Course.objects.all()
 
-class CreateForCourseView(RecordCreateView):
+
+class CreateForCourseView(EventScopeCreateView):
     """A create view that preselects the course given in the query string (?course=12)."""
 
     def get_initial_form_instance(self):

@@ -27,7 +27,9 @@ class SettleNeedForm(forms.Form):
         choices=[(state.value, state.label) for state in State if state != State.NEW],
         widget=forms.RadioSelect,
     )
-    course = forms.ModelChoiceField(label="Formation proposée", queryset=Course.objects.all(), required=False)
+    course = forms.ModelChoiceField(
+        label="Formation proposée", queryset=Course.objects.training(), required=False
+    )
     answer = forms.CharField(
         label="Réponse",
         max_length=300,

@@ -13,15 +13,16 @@ from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
-from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date, french_time
 from cms.site.pages.templatetags.figures import figure
 from training.billing.backoffice.detail_sections import SalesPart
 from training.catalogue import services
 from training.catalogue.backoffice.courses import CreateForCourseView
 from training.catalogue.backoffice.detail_parts import DetailPartsMixin
+from training.catalogue.backoffice.event_scope import EventScopeViewSet
 from training.catalogue.backoffice.session_form import EDIT_HANDLER
 from training.catalogue.conflicts import get_schedule_conflicts
+from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.needs_and_offer import get_session_departments
 from training.catalogue.rules import SessionStatus
@@ -180,7 +181,8 @@ class BaseSessionInspectView(RecordInspectView):
 
     def get_restricted_fields(self) -> list[str]:
         """Return the video-conference link field, only for users who may change the session."""
-        return ["remote_link"] if self.user_has_permission("change") else []
+        editable = filter_allowed(CourseSession.objects.filter(pk=self.object.pk), self.request.user)
+        return ["remote_link"] if self.user_has_permission("change") and editable.exists() else []
 
 
 #: training.quality appends the part that shows the quality evidence of a session.
@@ -247,7 +249,7 @@ class SessionFilterSet(WagtailFilterSet):
         return queryset.filter(conditions[value])
 
 
-class SessionViewSet(RecordViewSet):
+class SessionViewSet(EventScopeViewSet):
     model = CourseSession
     icon = "date"
     add_label = "Ajouter une session"

@@ -14,6 +14,7 @@ from wagtail.models import Orderable
 
 from association.people.models import Profession
 from association.records.names import normalize_for_search, slug_for
+from cms.site.pages.audiences import Audience
 from cms.site.pages.models import Theme
 from knowledge.models import GuidelinePage
 from training.catalogue.models.providers import TrainingProvider
@@ -38,6 +39,14 @@ class Course(ClusterableModel):
         EVENT = "event", "Événement (conférence, congrès, atelier)"
 
     kind = models.CharField("nature", max_length=10, choices=Kind, default=Kind.TRAINING)
+    audience = models.CharField(
+        "public",
+        max_length=15,
+        choices=Audience,
+        default=Audience.PROFESSIONALS,
+        blank=True,
+        help_text="Un événement ouvert aux patients ou à tous ne demande que le nom et l’adresse e-mail.",
+    )
     title = models.CharField(
         "titre", max_length=160, help_text="Sans nom de médicament, de marque ni d’entreprise."
     )
@@ -116,6 +125,7 @@ class Course(ClusterableModel):
         verbose_name = "formation"
         verbose_name_plural = "formations"
         ordering = ["search_text", "id"]
+        permissions = [("manage_events", "Gérer les événements et leurs inscriptions")]
         constraints = [
             models.UniqueConstraint(
                 fields=["provider", "code"],
@@ -141,9 +151,11 @@ class Course(ClusterableModel):
     def prepare_for_save(self, taken_slugs: Collection[str]) -> None:
         """Set the search text and, for a new course, a slug that is not already taken.
 
-        The slug never changes afterwards, even if the title does.
+        The slug never changes afterwards, even if the title does. Training is always for professionals.
         """
         self.search_text = normalize_for_search(f"{self.title} {self.code}")
+        if self.is_training or not self.audience:
+            self.audience = Audience.PROFESSIONALS
         if not self.slug:
             base_slug = self._get_base_slug()
             numbered = (f"{base_slug}-{number}" for number in count(2))
@@ -165,6 +177,11 @@ class Course(ClusterableModel):
     def is_training(self) -> bool:
         """False for an event, which stays out of Qualiopi and of the yearly declaration (BPF)."""
         return self.kind != self.Kind.EVENT
+
+    @property
+    def is_for_general_public(self) -> bool:
+        """Whether patients may register, in which case only a name and an e-mail address are asked."""
+        return self.audience != Audience.PROFESSIONALS
 
     @property
     def reference(self) -> str:

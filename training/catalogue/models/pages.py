@@ -51,7 +51,8 @@ class CataloguePage(RoutablePageMixin, BasePage):
                 "address": f"{self.full_url}{slug}/",
                 "structured": render_course_json_ld(offered, f"{self.full_url}{slug}/"),
                 "guidelines": filter_public_pages(offered.course.guidelines.all()),
-                "certified": offered.course.provider.is_certified(timezone.localdate()),
+                "certified": offered.course.is_training
+                and offered.course.provider.is_certified(timezone.localdate()),
                 "breadcrumbs": [*self.breadcrumbs(request), (offered.title, "")],
             },
         )

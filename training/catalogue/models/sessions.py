@@ -64,6 +64,8 @@ class CourseSession(Venue, ClusterableModel):
         blank=True,
         help_text="À renseigner si les inscriptions se font sur un autre site.",
     )
+    #: Only those who had a seat see it, on the page of their registration.
+    replay_url = models.URLField("lien du replay", max_length=500, blank=True, editable=False)
     cancelled_on = models.DateField("annulée le", null=True, blank=True, editable=False)
     cancellation_reason = models.CharField("raison", max_length=200, blank=True, editable=False)
 

@@ -10,6 +10,7 @@ from django.db.models import Model, QuerySet
 from django.urls import path, reverse
 from wagtail import hooks
 from wagtail.admin.widgets.button import Button
+from wagtail.permission_policies import ModelPermissionPolicy
 
 from cms.backoffice import detail_buttons
 from cms.backoffice.display import link_to_record
@@ -62,6 +63,7 @@ class SessionDpcView(CourseSessionActionView):
     """The DPC number form and the attendee list of a session. `?export=csv|xlsx` downloads the list."""
 
     model = Registration
+    permission_policy = ModelPermissionPolicy(Registration)  # Managing events is not enough.
     label, icon = "Liste pour l’ANDPC", "group"
     template_name = "backoffice/quality/dpc.html"
     form_class = DpcNumberForm

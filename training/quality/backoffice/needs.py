@@ -14,6 +14,7 @@ from wagtail.admin.widgets.button import Button
 
 from cms.backoffice import detail_buttons, reports
 from cms.backoffice.transitions import ActionView
+from training.catalogue.event_access import filter_allowed, has_permission
 from training.quality import services
 from training.registration.models import Registration
 
@@ -27,10 +28,10 @@ COLUMN_HEADINGS = ["Personne", "Session", "Demande", "Réponse", "Date de répon
 MAX_DISPLAYED_ROWS = 200
 
 
-def get_needs_requests() -> QuerySet[Registration]:
+def get_needs_requests(user: User) -> QuerySet[Registration]:
     """Return the registrations that have an accessibility request, unanswered ones first."""
     rows = (
-        services.get_registrations_with_needs()
+        filter_allowed(services.get_registrations_with_needs(), user)
         .filter(person__isnull=False)
         .select_related("person", "session__course")
     )
@@ -50,7 +51,7 @@ class NeedsReport(reports.ReportView):
 
     def get_export_table(self):
         rows = []
-        for registration in get_needs_requests():
+        for registration in get_needs_requests(self.request.user):
             latest = last_answer(registration)
             answer = [latest.answer, latest.answered_at] if latest else ["", ""]
             rows.append(
@@ -59,10 +60,10 @@ class NeedsReport(reports.ReportView):
         return "Aménagements demandés", COLUMN_HEADINGS, rows
 
     def get_context_data(self, **kwargs):
-        can_edit = self.request.user.has_perm("registration.change_registration")
+        can_edit = self.user_has_permission("change")
         rows = [
             (registration, last_answer(registration), can_edit and services.can_answer_needs(registration))
-            for registration in get_needs_requests()[:MAX_DISPLAYED_ROWS]
+            for registration in get_needs_requests(self.request.user)[:MAX_DISPLAYED_ROWS]
         ]
         return super().get_context_data(**kwargs) | {"rows": rows, "headings": COLUMN_HEADINGS}
 
@@ -87,7 +88,7 @@ class AnswerAccessibilityNeedView(ActionView):
     @cached_property
     def registration(self):
         rows = Registration.objects.select_related("person", "session__course").filter(person__isnull=False)
-        return get_object_or_404(rows, pk=self.kwargs["pk"])
+        return get_object_or_404(filter_allowed(rows, self.request.user), pk=self.kwargs["pk"])
 
     def get_page_subtitle(self):
         return str(self.registration)
@@ -118,7 +119,7 @@ def register_answer_urls():
 
 @detail_buttons.register
 def answer_button(record: Model, user: User) -> list[Button]:
-    if not isinstance(record, Registration) or not user.has_perm("registration.change_registration"):
+    if not isinstance(record, Registration) or not has_permission(user, Registration, "change"):
         return []
     if not (record.person_id and services.can_answer_needs(record)):
         return []

@@ -6,6 +6,7 @@ from django.utils.functional import cached_property
 from django.utils.html import format_html
 from django.utils.text import capfirst
 from wagtail import hooks
+from wagtail.permission_policies import ModelPermissionPolicy
 
 from cms.backoffice.display import display_value, link
 from cms.backoffice.link_permissions import link_if_allowed
@@ -17,6 +18,7 @@ from training.quality.rules import ProofKind
 from training.quality.session_folder import GENERATED_DOCUMENTS, build_session_zip, render_session_document
 from training.quality.session_proofs import SessionProofs, get_session_proofs
 from training.registration.backoffice.attendance_views import SessionDownloadView
+from training.registration.models import Registration
 
 #: The registration app already lists the tasks for this evidence on the same page.
 LISTED_ALREADY = (ProofKind.NAMES, ProofKind.ATTENDANCE, ProofKind.INVOICES)
@@ -31,7 +33,7 @@ class ProofsPart(DetailPart):
         if not is_available(self):
             return None
         session = self.record
-        has_taken_place = session.has_ended() and not session.cancelled_on
+        has_taken_place = session.course.is_training and session.has_ended() and not session.cancelled_on
         is_visible = session.course.provider.is_network and self.user.has_perm(
             "registration.change_registration"
         )
@@ -103,6 +105,8 @@ SESSION_PARTS.insert(0, ProofsPart)
 
 class SessionFolderView(SessionDownloadView):
     """Download of a session's ZIP archive or, with `?piece=<name>`, of one generated PDF."""
+
+    permission_policy = ModelPermissionPolicy(Registration)  # Managing events is not enough.
 
     def build_file(self):
         starts_at = self.session.starts_at

@@ -12,6 +12,7 @@ from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 from wagtail import hooks
+from wagtail.permission_policies import ModelPermissionPolicy
 
 from association.organisations.models import Organisation
 from cms.backoffice import reports
@@ -94,6 +95,7 @@ class YearlyReport(reports.ReportView):
     """The report for the year in `?annee=`. `?export=csv|xlsx` exports its lines as one table."""
 
     model = Registration
+    permission_policy = ModelPermissionPolicy(Registration)  # Managing events is not enough.
     page_title = "Bilan pédagogique et financier"
     header_icon = "calendar-alt"
     url_name = "training_yearly"
@@ -173,6 +175,7 @@ class TraineeStatusesView(ActionView):
     """The form for a year's trainees whose category is unknown. `?tous=1` includes all trainees."""
 
     model = Registration
+    permission_policy = ModelPermissionPolicy(Registration)  # Managing events is not enough.
     permission_required = "change"
     label = "Préciser les statuts"
     form_class = TraineeStatusForm

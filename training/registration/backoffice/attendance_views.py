@@ -16,6 +16,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin
 from association.meetings.emails import describe_email_count
 from cms.core.modules import is_available
 from training.billing.services.fees import fees_to_invoice
+from training.catalogue.event_access import filter_allowed
 from training.registration.backoffice.session_views import CourseSessionActionView, CourseSessionMixin
 from training.registration.documents import attendance_pdf
 from training.registration.models import Registration
@@ -101,7 +102,7 @@ class CertificateDownloadView(PermissionCheckedMixin, View):
     permission_required = "view"
 
     def get(self, request, pk):
-        registration = get_object_or_404(Registration, pk=pk)
+        registration = get_object_or_404(filter_allowed(Registration.objects.all(), request.user), pk=pk)
         return certificate_pdf_response(get_object_or_404(registration.certificates, revoked_at=None))
 
 
@@ -117,7 +118,7 @@ def is_signed_sheet_missing(session: CourseSession, slots: Iterable[SessionSlot]
 
 def get_pending_session_tasks(session: CourseSession) -> list[tuple[str, str]]:
     """Return the remaining tasks for a session, as (label, URL name)."""
-    if session.starts_at is None or session.cancelled_on:
+    if session.starts_at is None or session.cancelled_on or session.course.is_for_general_public:
         return []
     now, has_participants = timezone.now(), attendance.get_expected_registrations(session).exists()
     if now <= session.ends_at:
@@ -126,7 +127,7 @@ def get_pending_session_tasks(session: CourseSession) -> list[tuple[str, str]]:
             return []
         return [("Envoyer la feuille de présence aux intervenants", "registration:send_sheet")]
     has_unnamed_seats = session.external_seats_taken > 0 or not has_participants
-    needs_names = has_unnamed_seats and session.course.provider.is_network
+    needs_names = has_unnamed_seats and session.course.is_training and session.course.provider.is_network
     tasks = [("Saisir les noms des participants", "registration:walk_in")] * needs_names
     return tasks + (get_pending_closing_tasks(session) if has_participants else [])
 

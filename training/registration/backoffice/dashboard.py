@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.backoffice import dashboard, overview
+from training.catalogue.models import Course
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
@@ -55,7 +56,9 @@ def _format_call_entry(registration: Registration) -> str:
 
 @overview.register_figure(permission="registration.view_registration", order=40)
 def count_attendances(today: date) -> overview.Figure:
-    attended = Registration.objects.filter(state=State.ATTENDED)
+    attended = Registration.objects.filter(
+        state=State.ATTENDED, session__course__in=Course.objects.training()
+    )
     return overview.count_last_year(
         "Présences en formation",
         attended,

@@ -12,6 +12,7 @@ from cms.backoffice.views.inspection import FieldsSection, Notice, TableSection
 from cms.core.french import format_count, french_time
 from cms.core.modules import Module, is_enabled
 from training.catalogue.backoffice.detail_parts import DetailPart
+from training.catalogue.event_access import MANAGE_EVENTS
 from training.registration.backoffice.attendance_views import get_pending_session_tasks
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
 from training.registration.backoffice.session_documents import get_session_document_rows
@@ -33,8 +34,9 @@ class RegistrationsPart(DetailPart):
 
     def __init__(self, record, user):
         super().__init__(record, user)
-        self.can_view = user.has_perm("registration.view_registration")
-        self.can_change = user.has_perm("registration.change_registration")
+        manages_event = not record.course.is_training and user.has_perm(MANAGE_EVENTS)
+        self.can_view = manages_event or user.has_perm("registration.view_registration")
+        self.can_change = manages_event or user.has_perm("registration.change_registration")
         self.states = Counter(record.registrations.values_list("state", flat=True)) if self.can_view else {}
 
     @cached_property
@@ -79,17 +81,27 @@ class RegistrationsPart(DetailPart):
         if not self.can_change:
             return []
         url_args = [self.record.pk]
-        actions = self.get_add_person_actions()
+        actions = self.get_add_person_actions() if self.user.has_perm("registration.add_registration") else []
         if self.states:
             url = reverse("registration:session", args=url_args)
             actions.insert(0, {"url": url, "label": "Voir les inscrits", "icon": "group", "is_primary": True})
+        if self.states and self.record.has_on_site_slot and not self.record.has_ended():
+            url = reverse("registration:check_in", args=url_args)
+            actions.append({"url": url, "label": "Accueil des participants", "icon": "group"})
+        if self.states and self.has_started and not self.record.cancelled_on:
+            url = reverse("registration:replay", args=url_args)
+            actions.append({"url": url, "label": "Partager le replay", "icon": "link"})
         if self.states and self.has_started:
             url = reverse("registration:roll", args=url_args)
             actions.append({"url": url, "label": "Saisir les présences", "icon": "check"})
         if self.unnotified_change_count:
             url = reverse("registration:tell", args=url_args)
             actions.append({"url": url, "label": "Prévenir maintenant", "icon": "mail"})
-        if (self.states or self.has_started) and is_enabled(Module.QUALIOPI):
+        if (
+            (self.states or self.has_started)
+            and self.record.course.is_training
+            and is_enabled(Module.QUALIOPI)
+        ):
             url = reverse("training_session_folder", args=url_args)
             actions.append({"url": url, "label": "Dossier complet (ZIP)", "icon": "download"})
         return actions
@@ -139,6 +151,10 @@ class RegistrationsPart(DetailPart):
         if state_counts:
             pdf_link = link_to("registration:attendance_sheet_pdf", self.record, "Feuille à signer (PDF)")
             rows.append(("Émargement", pdf_link))
+        if state_counts and self.record.has_on_site_slot:
+            rows.append(("Badges", link_to("registration:badges", self.record, "Badges à imprimer (PDF)")))
+        if self.record.replay_url:
+            rows.append(("Replay", link("Voir le replay", self.record.replay_url)))
         if state_counts and is_attendance_sheet_open(self.record):
             sent = link_to("registration:send_sheet", self.record, "Envoyer la feuille aux intervenants")
             rows.append(("Feuille sur téléphone", sent))
@@ -181,7 +197,9 @@ class TermsPart(DetailPart):
     """The link from a course's detail page to its registration settings."""
 
     def get_action_buttons(self):
-        if not self.user.has_perm("registration.change_signupterms") or not self.record.provider.is_network:
+        manages_event = not self.record.is_training and self.user.has_perm(MANAGE_EVENTS)
+        can_change = manages_event or self.user.has_perm("registration.change_signupterms")
+        if not can_change or not self.record.provider.is_network:
             return []
         terms = SignUpTerms.objects.filter(course=self.record).first()
         url = (

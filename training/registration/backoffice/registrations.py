@@ -13,10 +13,11 @@ from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.filters import CHECKBOXES, DateFilter, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView
-from cms.backoffice.viewsets import RecordViewSet
 from training.billing.backoffice.detail_sections import get_fee_section
+from training.catalogue.backoffice.event_scope import EventScopeViewSet
+from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import Course
-from training.registration.backoffice import attendance_views, session_documents
+from training.registration.backoffice import attendance_views, check_in, session_documents
 from training.registration.backoffice.actions import REGISTRATION_ACTION_VIEWS, ReissueCertificateView
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
 from training.registration.backoffice.roll_call import RollCallView
@@ -129,7 +130,9 @@ class RegistrationFilterSet(WagtailFilterSet):
     course = RelatedRecordsFilter(
         label="Formation",
         field_name="session__course",
-        queryset=lambda request: Course.objects.filter(sessions__registrations__isnull=False).distinct(),
+        queryset=lambda request: filter_allowed(
+            Course.objects.filter(sessions__registrations__isnull=False).distinct(), request.user
+        ),
     )
     profession = RelatedRecordsFilter(
         label="Profession",
@@ -151,7 +154,7 @@ class RegistrationFilterSet(WagtailFilterSet):
         return queryset.filter(**wanted[value])
 
 
-class RegistrationViewSet(RecordViewSet):
+class RegistrationViewSet(EventScopeViewSet):
     """A viewset without add or edit views: registrations are made from a session and changed by actions."""
 
     model = Registration
@@ -172,6 +175,9 @@ class RegistrationViewSet(RecordViewSet):
         ("session/<int:pk>/venu/", WalkInView, "walk_in"),
         ("session/<int:pk>/prevenir/", NotifyChangesView, "tell"),
         ("session/<int:pk>/feuille/", attendance_views.SendAttendanceSheetView, "send_sheet"),
+        ("session/<int:pk>/accueil/", check_in.CheckInView, "check_in"),
+        ("session/<int:pk>/badges.pdf", check_in.BadgesPdfView, "badges"),
+        ("session/<int:pk>/replay/", check_in.ShareReplayView, "replay"),
         ("session/<int:pk>/presence/", RollCallView, "roll"),
         ("session/<int:pk>/clore/", attendance_views.CloseAttendanceView, "close"),
         ("session/<int:pk>/emargement.pdf", attendance_views.AttendanceSheetPdfView, "attendance_sheet_pdf"),

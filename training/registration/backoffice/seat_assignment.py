@@ -18,6 +18,7 @@ class ReplaceParticipantForm(forms.Form):
 
 class ReplaceParticipantView(TransitionView):
     slug, label, icon = "remplacer", "Remplacer par un collègue", "rotate"
+    permission_required = "add"
     form_class = ReplaceParticipantForm
     success_message = "la place est transférée."
     consequences = [

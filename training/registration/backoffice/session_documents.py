@@ -13,13 +13,22 @@ from django.views.generic import View
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.uploaded_documents import DocumentField, document_response
+from training.catalogue.event_access import filter_allowed
+from training.catalogue.models import CourseSession
 from training.registration.backoffice.session_views import CourseSessionActionView
 from training.registration.models import Registration, SessionDocument
 from training.registration.rules.signed_documents import SignedDocumentKind
 from training.registration.services.session_documents import add_session_document, remove_session_document
 
 if TYPE_CHECKING:
-    from training.catalogue.models import CourseSession
+    from association.people.models import User
+
+
+def get_document_or_404(user: User, pk: int) -> SessionDocument:
+    sessions = filter_allowed(CourseSession.objects.all(), user)
+    return get_object_or_404(
+        SessionDocument.objects.select_related("session__course"), pk=pk, session__in=sessions
+    )
 
 
 class SessionDocumentForm(forms.Form):
@@ -56,9 +65,7 @@ class RemoveSessionDocumentView(CourseSessionActionView):
 
     @cached_property
     def document(self):
-        return get_object_or_404(
-            SessionDocument.objects.select_related("session__course"), pk=self.kwargs["pk"]
-        )
+        return get_document_or_404(self.request.user, self.kwargs["pk"])
 
     @property
     def session(self):
@@ -80,7 +87,7 @@ class SessionDocumentDownloadView(PermissionCheckedMixin, View):
     permission_required = "view"
 
     def get(self, request, pk):
-        document = get_object_or_404(SessionDocument.objects.select_related("session__course"), pk=pk)
+        document = get_document_or_404(request.user, pk)
         return document_response(document.file, str(document))
 
 

@@ -11,6 +11,7 @@ from cms.backoffice.transitions import ActionView
 from cms.core.errors import BusinessRuleError
 from training.billing.backoffice.detail_sections import get_billing_statuses
 from training.billing.payer_fields import PayerFields
+from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import CourseSession
 from training.registration.services import bulk_actions, changes
 from training.registration.services.bulk_actions import BulkAction
@@ -25,9 +26,8 @@ class CourseSessionMixin:
 
     @cached_property
     def session(self) -> CourseSession:
-        return get_object_or_404(
-            CourseSession.objects.select_related("course__provider"), pk=self.kwargs["pk"]
-        )
+        sessions = filter_allowed(CourseSession.objects.select_related("course__provider"), self.request.user)
+        return get_object_or_404(sessions, pk=self.kwargs["pk"])
 
 
 class CourseSessionActionView(CourseSessionMixin, ActionView):

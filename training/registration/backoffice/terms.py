@@ -2,8 +2,8 @@
 
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel
 
-from cms.backoffice.viewsets import RecordViewSet
 from training.catalogue.backoffice.courses import CreateForCourseView, course_chooser
+from training.catalogue.backoffice.event_scope import EventScopeViewSet
 from training.registration.models import SignUpTerms
 
 TERMS_FORM_PANELS = [
@@ -23,7 +23,7 @@ TERMS_FORM_PANELS = [
 ]
 
 
-class TermsViewSet(RecordViewSet):
+class TermsViewSet(EventScopeViewSet):
     model = SignUpTerms
     icon = "cog"
     add_label = "Modifier les conditions d’une formation"

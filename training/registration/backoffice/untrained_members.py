@@ -5,6 +5,7 @@ from datetime import date
 from dateutil.relativedelta import relativedelta
 from django.db.models import Max
 from django.utils import timezone
+from wagtail.permission_policies import ModelPermissionPolicy
 
 from association.organisations.models import Organisation
 from cms.backoffice import reports
@@ -25,7 +26,9 @@ def get_untrained_members() -> list[tuple[Organisation, date | None]]:
     one.
     """
     last_certified_on = {}
-    certified = Certificate.objects.filter(revoked_at=None).order_by()
+    certified = Certificate.objects.filter(
+        revoked_at=None, registration__session__course__in=Course.objects.training()
+    ).order_by()
     by_organisation = certified.values_list(
         "registration__organisation", "registration__organisation__parent"
     )
@@ -44,6 +47,7 @@ def get_untrained_members() -> list[tuple[Organisation, date | None]]:
 
 class UntrainedReport(reports.ReportView):
     model = Registration
+    permission_policy = ModelPermissionPolicy(Registration)  # Managing events is not enough.
     page_title = "Membres sans personne formée"
     header_icon = "group"
     url_name = "training_untrained"
@@ -61,7 +65,7 @@ class UntrainedReport(reports.ReportView):
             [link_to_record(member), member.city, french_date(day) if day else "Jamais"]
             for member, day in get_untrained_members()
         ]
-        offer = [[link_to_record(course)] for course in Course.objects.online().order_by("title")]
+        offer = [[link_to_record(course)] for course in Course.objects.training().online().order_by("title")]
         sections = [
             CollapsedTableSection("Formations à proposer", ["Au catalogue"], offer, "Aucune n’est en ligne."),
             TableSection(

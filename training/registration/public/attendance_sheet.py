@@ -1,7 +1,8 @@
 """The attendance sheet on a trainer's phone, and the page opened by scanning a participant's badge.
 
 The link gives one trainer access to one session until a week after it ends. A badge is a QR code of a plain
-URL, so any phone camera can read it. It records attendance only on a phone where the sheet has been opened.
+URL, so any phone camera can read it. It records attendance only on a phone where the sheet has been opened,
+or on which a member of staff is signed in.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from typing import TYPE_CHECKING
 from django.contrib import messages
 from django.http import Http404, HttpRequest
 from django.shortcuts import redirect
-from django.urls import path
+from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.cache import add_never_cache_headers
 from django.utils.functional import cached_property
@@ -24,7 +25,8 @@ from cms.core.audit import PersonalLinkLogContext
 from cms.core.errors import BusinessRuleError
 from cms.links.views import PersonalLinkMixin
 from cms.security import cookies
-from training.registration.models import AttendanceMark
+from training.catalogue.event_access import filter_allowed, has_permission
+from training.registration.models import AttendanceMark, Registration
 from training.registration.rules.attendance import is_check_in_open
 from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink
@@ -194,6 +196,16 @@ class ScannedBadgeView(TemplateView):
         """The token of the sheet opened on this phone. Empty unless it is valid for the badge's session."""
         is_same_session = self.sheet_link and self.sheet_link.target.pk == self.registration.session_id
         return self.request.COOKIES[SHEET_TOKEN_COOKIE] if is_same_session else ""
+
+    def get(self, request, code):
+        """Send staff to the check-in list, where they confirm the arrival."""
+        allowed = filter_allowed(Registration.objects.filter(pk=self.registration.pk), request.user)
+        if self.sheet_token or not (
+            has_permission(request.user, Registration, "change") and allowed.exists()
+        ):
+            return super().get(request, code=code)
+        session_id, query = self.registration.session_id, {"inscription": self.registration.pk}
+        return redirect(reverse("registration:check_in", args=[session_id], query=query))
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {

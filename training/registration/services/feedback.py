@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
+from training.catalogue.models import Course
 from training.registration.models import FeedbackAnswer, FeedbackInvitation, Registration
 from training.registration.rules.feedback import FeedbackSummary, summarize_feedback
 from training.registration.rules.lifecycle import State
@@ -93,6 +94,7 @@ def send_pre_session_questionnaires() -> int:
     upcoming = Registration.objects.filter(
         state=State.CONFIRMED,
         person__isnull=False,
+        session__course__in=Course.objects.training(),
         session__starts_at__range=(now, now + PRE_SESSION_LEAD_TIME),
     )
     not_yet_asked = upcoming.exclude(feedback_invitations__stage=Stage.BEFORE).select_related(
@@ -109,6 +111,7 @@ def send_follow_up_questionnaires() -> int:
     attendees = Registration.objects.filter(
         state=State.ATTENDED, person__isnull=False, session__ends_at__lte=now - FOLLOW_UP_DELAY,
         session__ends_at__gt=now - FOLLOW_UP_DELAY - timedelta(days=30),
+        session__course__in=Course.objects.training(),
     )  # fmt: skip
     not_yet_asked = attendees.exclude(feedback_invitations__stage=Stage.COLD).select_related(
         "session__course", "person"

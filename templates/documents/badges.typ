@@ -1,5 +1,5 @@
-// Badges, ten an A4 sheet (85 × 54 mm), to cut along the lines. See association/governance/meetings/attendance_sheet.py.
-#import "letterhead.typ": data, day, line-colour, madder, soft, teal
+// Badges, ten an A4 sheet (85 × 54 mm), to cut along the lines. Meetings and course sessions share them.
+#import "letterhead.typ": data, line-colour, madder, soft, teal
 
 #set document(title: "Badges – " + data.title, author: data.network.name)
 #set text(font: ("Atkinson Hyperlegible Next", "Libertinus Serif"), size: 9pt, fill: rgb("#12303B"), lang: "fr", region: "FR")
@@ -8,9 +8,11 @@
 
 #let badge(one) = block(width: 85mm, height: 54mm, inset: 5mm, stroke: 0.4pt + line-colour, breakable: false, clip: true, {
   grid(
-    columns: (1fr, auto),
+    columns: (2fr, 3fr),
+    column-gutter: 2mm,
+    align: (left, right),
     text(fill: teal, weight: "bold", size: 8pt)[#data.network.name],
-    text(fill: soft, size: 8pt)[#data.body, #day(data.day)],
+    text(fill: soft, size: 8pt)[#data.heading],
   )
   v(1fr)
   grid(
@@ -21,10 +23,10 @@
       text(size: if one.person.len() > 26 { 12pt } else { 15pt }, weight: "bold", hyphenate: false, if one.person != "" { one.person } else { one.organisation })
       if one.person != "" and one.organisation != "" { parbreak(); text(size: 9.5pt, one.organisation) }
       parbreak()
-      text(size: 8pt, fill: soft)[#one.college#if not one.votes [ · sans voix]]
+      text(size: 8pt, fill: soft)[#one.detail]
     },
     {
-      image(bytes(one.qr), format: "svg", width: 24mm, alt: "Code du badge\u{a0}: " + one.code)
+      image(bytes(one.qr), format: "svg", width: 24mm, alt: "Code du badge " + one.code)
       text(size: 6.5pt, fill: soft, one.code)
     },
   )

@@ -1,0 +1,38 @@
+"""Base viewset and form views that show only events to those who do not manage training."""
+
+from cms.backoffice.views.editing import RecordCreateView, RecordEditView
+from cms.backoffice.viewsets import RecordViewSet
+from training.catalogue.event_access import filter_allowed
+from training.catalogue.models import Course
+
+
+class EventScopeFormMixin:
+    """A mixin that keeps a form from creating a training course, or from attaching a record to one."""
+
+    def get_form(self, form_class=None):
+        form, user = super().get_form(form_class), self.request.user
+        if "course" in form.fields:
+            form.fields["course"].queryset = filter_allowed(Course.objects.all(), user)
+        if self.model is Course and self.permission_policy.is_limited_to_events(user, "change"):
+            form.initial["kind"] = Course.Kind.EVENT
+            form.fields["kind"].disabled = True
+        return form
+
+
+class EventScopeCreateView(EventScopeFormMixin, RecordCreateView):
+    pass
+
+
+class EventScopeEditView(EventScopeFormMixin, RecordEditView):
+    def get_queryset(self):
+        return filter_allowed(super().get_queryset(), self.request.user)
+
+
+class EventScopeViewSet(RecordViewSet):
+    add_view_class = EventScopeCreateView
+    edit_view_class = EventScopeEditView
+
+    def get_queryset(self, request):
+        """A user may read every course through one role, and change only events through another."""
+        action = "view" if request.method == "GET" else "change"
+        return filter_allowed(super().get_queryset(request), request.user, action)

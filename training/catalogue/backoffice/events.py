@@ -1,0 +1,52 @@
+"""The « Événements avec inscription » tab of the agenda."""
+
+from django.db.models import F
+
+from cms.backoffice import reports
+from cms.backoffice.display import link_to_record
+from cms.backoffice.views.inspection import TableSection
+from training.catalogue.models import Course, CourseSession
+
+COLUMN_HEADINGS = ["Événement", "Date", "Public", "Inscrits", "Places", "Statut"]
+
+
+def get_event_rows() -> list[list]:
+    """Return one row per session of an event, latest first. The first cell is the session."""
+    sessions = CourseSession.objects.filter(course__kind=Course.Kind.EVENT).select_related("course")
+    online = set(Course.objects.online().values_list("pk", flat=True))
+    return [
+        [
+            session,
+            session.when,
+            session.course.get_audience_display(),
+            str(session.taken),
+            str(session.capacity or "Illimité"),
+            session.status().label if session.course_id in online else "Pas en ligne",
+        ]
+        for session in sessions.order_by(F("starts_at").desc(nulls_first=True), "pk")
+    ]
+
+
+class EventsReport(reports.ReportView):
+    model = CourseSession
+    page_title = "Événements avec inscription"
+    header_icon = "date"
+    url_name = "training_events"
+    template_name = "backoffice/catalogue/events.html"
+
+    def get_export_table(self):
+        rows = [[session.course.title, *cells] for session, *cells in get_event_rows()]
+        return self.page_title, COLUMN_HEADINGS, rows
+
+    def get_context_data(self, **kwargs):
+        rows = [
+            [link_to_record(session, session.course.title), *cells] for session, *cells in get_event_rows()
+        ]
+        section = TableSection("Événements", COLUMN_HEADINGS, rows, "Aucun événement pour l’instant.")
+        return super().get_context_data(**kwargs) | {
+            "section": section,
+            "can_add": self.user_has_permission("add"),
+        }
+
+
+reports.register(EventsReport, "evenements")
