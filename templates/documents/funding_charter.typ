@@ -5,14 +5,18 @@
 
 #data.provider#if data.because != "" [ – #data.because]
 
-== Engagements
-Selon le texte de la charte, version #data.text~:
-#for sentence in data.commitments [
-  - #sentence
+#if data.reviewed_on != "" [
+  == Engagements
+  Selon le texte de la charte, version #data.text~:
+  #for sentence in data.commitments [
+    - #sentence
+  ]
 ]
 
 == Financement
-Budget de l’année~: *#data.budget*. Part des entreprises de produits de santé~: *#data.share*.
+#if data.reviewed_on != "" [
+  Budget de l’année~: *#data.budget*. Part des entreprises de produits de santé~: *#data.share*.
+]
 #for change in data.budget_changes [
   - #change
 ]
@@ -32,7 +36,7 @@ Budget de l’année~: *#data.budget*. Part des entreprises de produits de sant�
 == Intervenants
 #for one in data.team [
   *#one.name*, #one.titles (#lower(one.role)) \
-  #if one.interests.len() == 0 [Aucun lien déclaré.] else [
+  #if not one.has_declared [Déclaration de liens d’intérêts non reçue à la publication.] else if one.interests.len() == 0 [Aucun lien déclaré.] else [
     #for link in one.interests [
       - #link
     ]
@@ -42,7 +46,8 @@ Budget de l’année~: *#data.budget*. Part des entreprises de produits de sant�
 ]
 
 == Signature
-Dossier relu le #data.reviewed_on par une personne qui ne l’a pas préparé. Valable jusqu’au #data.valid_until.
+#if data.reviewed_on == "" [Publié sans relecture, sur la déclaration de la personne qui signe.] else [Dossier relu le #data.reviewed_on par une personne qui ne l’a pas préparé.]
+Valable jusqu’au #data.valid_until.
 
 #block(width: 100%, inset: 8pt, radius: 3pt, stroke: 0.5pt + line-colour, breakable: false)[
   *#data.signatory*, #data.capacity \

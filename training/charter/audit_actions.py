@@ -21,6 +21,7 @@ AUDIT_ACTION_LABELS = {
     "charter.review": "Dossier de financement relu",
     "charter.send_back": "Dossier de financement à corriger",
     "charter.sign": "Dossier de financement signé",
+    "charter.self_declare": "Absence de financement industriel déclarée",
     "charter.publish": "Formation en ligne",
     "charter.replace": "Dossier de financement remplacé par une nouvelle version",
     "charter.close": "Formation retirée du site",

@@ -42,12 +42,13 @@ def charter_pdf(content: dict, checksum: str) -> bytes:
                     "name": member["name"],
                     "titles": member["titles"],
                     "role": member["role"],
+                    "has_declared": bool(member["declared_on"]),
                     "interests": [format_interest(link) for link in member["interests"]],
                     "mitigation": member["mitigation"],
                 }
                 for member in content["team"]
             ],
-            "reviewed_on": _format_day(content["reviewed_on"]),
+            "reviewed_on": content["reviewed_on"] and _format_day(content["reviewed_on"]),
             "signatory": signatory,
             "capacity": capacity,
             "signed_on": _format_day(signed_on),

@@ -83,6 +83,7 @@ class PublishedCharter:
     Attributes:
         charter: The id of the FundingCharter.
         is_network_course: Whether the network provides the course, or did earlier in the year.
+        declared_by: Who published it alone by declaring no industry funding. Empty if it was reviewed.
     """
 
     charter: int
@@ -94,6 +95,7 @@ class PublishedCharter:
     budget: Decimal
     declares_nothing: bool
     lines: tuple
+    declared_by: str = ""
 
     @property
     def contributions(self) -> list[FunderContribution]:
@@ -165,9 +167,19 @@ def get_dossiers(**filters: object) -> list[PublishedCharter]:
             )
             budget, nothing = Decimal(content["budget"]), content["nothing_received"]
             title = content["title"]
+            author = "" if content["reviewed_on"] else content["signature"][0]
             of_year.append(
                 PublishedCharter(
-                    key, course, title, funding.is_network_course, year, version, budget, nothing, lines
+                    key,
+                    course,
+                    title,
+                    funding.is_network_course,
+                    year,
+                    version,
+                    budget,
+                    nothing,
+                    lines,
+                    author,
                 )
             )
         results += reversed(of_year)

@@ -54,7 +54,10 @@ class Course(ClusterableModel):
         "résumé", max_length=300, help_text="Une ou deux phrases affichées dans le catalogue."
     )
     objectives = models.TextField(
-        "objectifs", help_text="Un objectif par ligne : « À la fin, vous saurez… »", max_length=2000
+        "objectifs",
+        help_text="Un objectif par ligne : « À la fin, vous saurez… »",
+        max_length=2000,
+        blank=True,
     )
     programme = RichTextField("programme", blank=True, features=["h3", "bold", "italic", "ol", "ul", "link"])
     themes = ParentalManyToManyField(

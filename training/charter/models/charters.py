@@ -22,7 +22,8 @@ class FundingCharter(models.Model):
 
     Only the functions in services/ change its state. Once it is signed, `content` is what every page shows,
     the public site included, and neither the declared data nor the related rows change. Database constraints
-    reject a published charter that was not reviewed by a second user and signed.
+    reject a published charter that was not signed, or that was neither reviewed by a second user nor
+    self-declared.
     """
 
     course = models.ForeignKey(
@@ -67,6 +68,9 @@ class FundingCharter(models.Model):
         default=False,
         help_text="L’absence de financement industriel doit être déclarée et signée.",
     )
+
+    #: Whether one person published it without review, by declaring that no company funds the course.
+    is_self_declared = models.BooleanField("publié sur déclaration", default=False, editable=False)
 
     reviewed_by = account_field("relu par")
     reviewed_at = models.DateTimeField("relu le", null=True, blank=True, editable=False)
@@ -126,10 +130,12 @@ class FundingCharter(models.Model):
                 condition=Q(state__in=sorted(CharterState.unsigned_states()))
                 | Q(
                     signed_at__isnull=False,
-                    reviewed_at__isnull=False,
                     valid_until__isnull=False,
                     content__isnull=False,
-                    text__isnull=False,
+                )
+                & (
+                    Q(reviewed_at__isnull=False, text__isnull=False)
+                    | Q(is_self_declared=True, nothing_received=True, budget=None)
                 )
                 & ~Q(checksum="")
                 & ~Q(signatory="")

@@ -43,6 +43,7 @@ class CharterAction(TextChoices):
     COMPLETE_INTERESTS = "complete_interests", "Valider les liens d’intérêts"
     REVIEW = "review", "Relire"
     SIGN = "sign", "Signer"
+    SELF_DECLARE = "self_declare", "Déclarer l’absence de financement industriel"
     PUBLISH = "publish", "Mettre en ligne"
     REPLACE = "replace", "Remplacer"
     CLOSE = "close", "Retirer du site"
@@ -61,6 +62,7 @@ CHARTER_TRANSITIONS = {
         CharterState.REVIEWED,
     ),
     CharterAction.SIGN: (frozenset({CharterState.REVIEWED}), CharterState.SIGNED),
+    CharterAction.SELF_DECLARE: (frozenset({CharterState.DRAFT}), CharterState.SIGNED),
     CharterAction.PUBLISH: (frozenset({CharterState.SIGNED}), CharterState.PUBLISHED),
     CharterAction.REPLACE: (frozenset({CharterState.PUBLISHED}), CharterState.AMENDED),
     CharterAction.CLOSE: (frozenset({CharterState.SIGNED, CharterState.PUBLISHED}), CharterState.CLOSED),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+from datetime import date
 
 from dateutil.relativedelta import relativedelta
 from django.core.files.base import ContentFile
@@ -211,23 +212,31 @@ def sign(
         "signature": [signer.person.formal_name, signer.capacity, today().isoformat()],
         "valid_until": valid_until.isoformat(),
     }
+    charter = seal(charter, CharterAction.SIGN, content=content, user=user)
+    with charter.document.open("rb") as document:
+        _notify_signatory(signer, charter, content, document.read(), user)
+    return charter
+
+
+def seal(charter: FundingCharter, action: CharterAction, *, content: dict, user: User) -> FundingCharter:
+    """Freeze the content of a locked charter as JSON and as a PDF. The content includes its signature."""
+    signatory, capacity, _ = content["signature"]
     content_checksum = compute_checksum(content)
     pdf = charter_pdf(content, content_checksum)
     charter.document.save(f"charte-{charter.pk}.pdf", ContentFile(pdf), save=False)
-    _notify_signatory(signer, charter, content, pdf, user)
     return apply_charter_action(
         charter,
-        CharterAction.SIGN,
+        action,
         user=user,
         text=get_applicable_text(charter),
         content=content,
         checksum=content_checksum,
         document_checksum=hashlib.sha256(pdf).hexdigest(),
-        signatory=signer.person.formal_name[:150],
-        capacity=signer.capacity,
+        signatory=signatory[:150],
+        capacity=capacity,
         signed_by=user,
         signed_at=timezone.now(),
-        valid_until=valid_until,
+        valid_until=date.fromisoformat(content["valid_until"]),
     )
 
 

@@ -1,0 +1,76 @@
+"""Publication by one person, who declares that no company funds the course."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from dateutil.relativedelta import relativedelta
+from django.db import transaction
+from django.utils import timezone
+
+from association.people.models import InterestDeclaration
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from training.charter.models import Funder, FundingCharter, IndependenceThresholds
+from training.charter.rules.completeness import mentions_company
+from training.charter.rules.lifecycle import CharterAction
+from training.charter.services import approval, interests
+from training.charter.services.content import build_content_to_sign, get_year_funding
+from training.charter.services.transitions import lock_unsigned_charter
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+
+def get_review_reason(charter: FundingCharter) -> str:
+    """Return why an unsigned charter needs a review and a signature, in French, or an empty string.
+
+    A budget needs them too, because it lowers the industry share of the year.
+    """
+    if charter.budget is not None or get_year_funding(charter):
+        return "un budget ou un financement est déclaré"
+    course = charter.course
+    texts = [course.title, course.summary, course.objectives, course.programme, course.price_note]
+    texts += [course.provider.name, *course.sessions.values_list("place", flat=True)]
+    for company in Funder.objects.filter(kind=Funder.Kind.INDUSTRY).values_list("name", flat=True):
+        if mentions_company("\n".join(texts), company):
+            return f"le texte cite une entreprise ({company})"
+    for interest in charter.interests.select_related("person", "declaration"):
+        # The declarations that were not made for a course are private, so they must not show here.
+        for_courses = interest.person.declarations.filter(source=InterestDeclaration.Source.PROGRAMME)
+        declaration = interest.declaration or for_courses.filter(valid_until__gt=today()).first()
+        if declaration and not declaration.nothing_to_declare:
+            return f"{interest.person} a déclaré des liens d’intérêts"
+    return ""
+
+
+@transaction.atomic
+def publish_on_declaration(*, charter: FundingCharter, user: User) -> FundingCharter:
+    """Sign a charter in the user's own name, as having no industry funding, and publish its course.
+
+    The speakers who have no valid declaration of interests are asked for one, which does not delay
+    publication. The charter stays valid at least until the course's last session.
+
+    Raises:
+        BusinessRuleError: The charter is already signed, or needs a review (see get_review_reason()).
+    """
+    charter = lock_unsigned_charter(charter)
+    if reason := get_review_reason(charter):
+        raise BusinessRuleError(f"Le dossier de financement doit être relu et signé, car {reason}.")
+    interests.request_missing_declarations(charter=charter, user=user)
+    charter.is_self_declared = charter.nothing_received = True
+    session_ends = charter.course.sessions.dated().values_list("ends_at", flat=True)
+    valid_until = max(
+        [today() + relativedelta(months=IndependenceThresholds.objects.in_force().validity)]
+        + [timezone.localdate(end) + timedelta(days=1) for end in session_ends]
+    )
+    # The name is public, so it never falls back on the account's e-mail address.
+    author = user.get_full_name() or "un membre de l’équipe"
+    content = build_content_to_sign(charter) | {
+        "reviewed_on": "",
+        "signature": [author, "pour le réseau", today().isoformat()],
+        "valid_until": valid_until.isoformat(),
+    }
+    charter = approval.seal(charter, CharterAction.SELF_DECLARE, content=content, user=user)
+    return approval.publish(charter=charter, user=user)
