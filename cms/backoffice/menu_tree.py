@@ -196,6 +196,7 @@ TRAINING = Section(
     "openquote",
     Subject(
         Screen("Formations", "course:index", "catalogue.view_course", "webinaire programme DPC"),
+        Screen("Publier", "course:publish", "catalogue.add_course", "webinaire événement conférence"),
         Screen("Besoins", "trainingneed:index", "catalogue.view_trainingneed"),
         Screen("Besoins et offre", "training_adequacy", "catalogue.view_trainingneed"),
         Screen("Organismes de formation", "trainingprovider:index", "catalogue.view_trainingprovider"),

@@ -46,6 +46,7 @@ def _split_words(text: str) -> list[list[str]]:
 
 #: A longer slot must be split into two half-days, because attendance is signed for each half-day.
 MAX_SLOT_DURATION = timedelta(hours=5)
+LUNCH_BREAK = time(12, 30), time(13, 30)
 
 
 class Slot(NamedTuple):
@@ -57,6 +58,17 @@ class Slot(NamedTuple):
 def get_slot_duration(slot: Slot) -> timedelta:
     """Return the duration of a slot, which is negative if it ends before it starts."""
     return datetime.combine(slot.day, slot.end) - datetime.combine(slot.day, slot.start)
+
+
+def split_into_slots(period: Slot) -> list[Slot]:
+    """Split the hours of one day into valid half-days. A long day that spans lunch stops for it."""
+    if (duration := get_slot_duration(period)) <= MAX_SLOT_DURATION:
+        return [period]
+    pause, resume = LUNCH_BREAK
+    if not (period.start < pause and resume < period.end):
+        middle = datetime.combine(period.day, period.start) + duration / 2
+        pause = resume = middle.time().replace(second=0, microsecond=0)
+    return split_into_slots(period._replace(end=pause)) + split_into_slots(period._replace(start=resume))
 
 
 def get_slots_error(slots: Sequence[Slot]) -> str:

@@ -282,14 +282,19 @@ def cancel_session(*, session: CourseSession, reason: str, user: User | None = N
 
 #: The venue fields of a session or half-day, then all the fields copied when a session is repeated.
 VENUE_FIELDS = ("modality", "place", "address", "city", "department", "room_seats", "remote_link")
-REPEATED_FIELDS = (*VENUE_FIELDS, "course", "capacity", "registration_url")
+REPEATED_FIELDS = (*VENUE_FIELDS, "capacity", "registration_url")
 
 
 @transaction.atomic
-def repeat_session(*, session: CourseSession, first_day: date, user: User | None = None) -> CourseSession:
+def repeat_session(
+    *, session: CourseSession, first_day: date, course: Course | None = None, user: User | None = None
+) -> CourseSession:
     """Create a copy of a session that starts on another day, and return it.
 
     The half-days keep their spacing, venues and trainers.
+
+    Args:
+        course: The course of the copy, if it is not the session's own.
 
     Raises:
         BusinessRuleError: The session has no half-days.
@@ -298,7 +303,9 @@ def repeat_session(*, session: CourseSession, first_day: date, user: User | None
     if not slots:
         raise BusinessRuleError("Cette session n’a pas de date : elle ne peut pas être dupliquée.")
     shift = first_day - min(slot.day for slot in slots)
-    new_session = CourseSession.objects.create(**{name: getattr(session, name) for name in REPEATED_FIELDS})
+    new_session = CourseSession.objects.create(
+        course=course or session.course, **{name: getattr(session, name) for name in REPEATED_FIELDS}
+    )
     for slot in slots:
         venue = {name: getattr(slot, name) for name in VENUE_FIELDS}
         copy = SessionSlot(session=new_session, day=slot.day + shift, start=slot.start, end=slot.end, **venue)

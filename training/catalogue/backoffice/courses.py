@@ -3,9 +3,11 @@
 import django_filters
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel
 from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.widgets.button import HeaderButton
 from wagtail.rich_text import RichText
 
 from association.people.models import Profession
@@ -16,6 +18,7 @@ from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter
 from cms.backoffice.search import Number
 from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.french import french_date
@@ -23,7 +26,9 @@ from cms.core.primary_keys import parse_pk
 from cms.site.pages.models import Theme
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from training.catalogue.backoffice.detail_parts import BUTTON_DEFAULTS, DetailPartsMixin
+from training.catalogue.backoffice.publishing import DeclareNoFundingView, DuplicateCourseView, PublishView
 from training.catalogue.models import Course, TrainingProvider
+from training.catalogue.publishing import get_course_defaults
 from training.catalogue.services import unassign_former_trainers
 from training.charter.backoffice.course_part import CharterPart
 from training.charter.services.versions import update_charter
@@ -184,11 +189,35 @@ def get_online_label(course: Course) -> str:
     return "En ligne" if course.is_online else "Pas en ligne"
 
 
+class CourseIndexView(RecordIndexView):
+    @cached_property
+    def header_buttons(self):
+        buttons = super().header_buttons
+        if not self.user_has_permission("add"):
+            return buttons
+        return [
+            HeaderButton("Publier en un écran", url=reverse("course:publish"), icon_name="upload"),
+            *buttons,
+        ]
+
+
+class CourseCreateView(RecordCreateView):
+    def get_initial(self):
+        return get_course_defaults()
+
+
 class CourseViewSet(RecordViewSet):
     model = Course
     icon = "openquote"
     add_label = "Ajouter une formation"
+    index_view_class = CourseIndexView
+    add_view_class = CourseCreateView
     inspect_view_class = CourseInspectView
+    transitions = (DuplicateCourseView,)
+    extra_views = (
+        ("publier/", PublishView, "publish"),
+        ("publier/<int:pk>/", DeclareNoFundingView, "declare"),
+    )
     filterset_class = CourseFilterSet
     search_fields = ("search_text",)
     search_numbers = (Number.reference("F"),)

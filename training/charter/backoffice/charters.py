@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 import django_filters
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
@@ -123,7 +123,7 @@ class CharterInspectView(RecordInspectView):
         rows = [
             ("Formation", link_to_record(charter.course)),
             ("Année", str(charter.year)),
-            ("Budget", euros(charter.budget) if charter.budget is not None else "À indiquer"),
+            ("Budget", euros(charter.budget) if charter.budget is not None else "Non indiqué"),
             (
                 "Part des entreprises",
                 f"{format_percent(course_share.percentage)}{LEVEL_SUFFIXES[course_share.level]}",
@@ -389,6 +389,9 @@ def expiring_charters_panel(user: User) -> dashboard.DashboardPanel:
     expiring = FundingCharter.objects.filter(
         state=CharterState.PUBLISHED, valid_until__lte=day + EXPIRY_NOTICE_PERIOD
     )
+    # What one person published for a single date needs no renewal once that date is past.
+    upcoming = CourseSession.objects.filter(course=OuterRef("course"), starts_at__gt=timezone.now())
+    expiring = expiring.filter(Exists(upcoming) | Q(is_self_declared=False))
     panel = _build_panel(
         "Dossiers de financement à renouveler", expiring.order_by("valid_until"), state=CharterState.PUBLISHED
     )

@@ -4,11 +4,13 @@ from django.urls import reverse
 
 from cms.backoffice.views.inspection import Notice, TableSection
 from cms.core.french import format_count, french_date
+from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.charter.backoffice.missing_items import render_missing_item_link
 from training.charter.models import FundingCharter
 from training.charter.rules.lifecycle import CharterState
 from training.charter.services.content import get_unmet_requirements, latest_charter
+from training.charter.services.self_declaration import get_review_reason
 
 
 class CharterPart(DetailPart):
@@ -16,9 +18,9 @@ class CharterPart(DetailPart):
         super().__init__(course, user)
         self.latest = latest_charter(course)
         self.online = FundingCharter.objects.in_force().filter(course=course).first()
-        self.unmet_requirements = (
-            get_unmet_requirements(self.latest) if self.latest and not self.latest.is_signed else []
-        )
+        is_unsigned = self.latest is not None and not self.latest.is_signed
+        self.unmet_requirements = get_unmet_requirements(self.latest) if is_unsigned else []
+        self.can_self_declare = is_unsigned and not get_review_reason(self.latest)
 
     def notices(self) -> list[Notice]:
         if self.online is None:
@@ -51,22 +53,27 @@ class CharterPart(DetailPart):
             )
         if charter.state in (CharterState.CLOSED, CharterState.AMENDED):
             return "le dossier de financement est clôturé."
+        if self.can_self_declare:
+            return "publiez sans financement industriel, ou faites signer le dossier de financement."
         if self.unmet_requirements:
             missing = format_count(len(self.unmet_requirements), "élément")
             return f"le dossier de financement n’est pas signé. Il manque {missing} (voir ci-dessous)."
         return f"le dossier de financement n’est pas signé (statut : {charter.get_state_display().lower()})."
 
     def get_action_buttons(self):
-        if self.latest is None or not self.user.has_perm("charter.view_fundingcharter"):
-            return []
-        url = reverse("fundingcharter:inspect", args=[self.latest.pk])
+        buttons = []
+        if self.can_self_declare and self.user.has_perm("catalogue.change_course"):
+            url = reverse("course:declare", args=[self.record.pk])
+            buttons.append((url, "Publier sans financement industriel", "upload"))
+        if self.latest and self.user.has_perm("charter.view_fundingcharter"):
+            url = reverse("fundingcharter:inspect", args=[self.latest.pk])
+            buttons.append((url, "Voir le dossier de financement", "clipboard-list"))
+        if self.online and (catalogue_url := get_catalogue_url()):
+            button = (f"{catalogue_url}{self.record.slug}/", "Voir sur le site", "link-external")
+            buttons.insert(0 if self.online == self.latest else len(buttons), button)
         return [
-            {
-                "url": url,
-                "label": "Voir le dossier de financement",
-                "icon": "clipboard-list",
-                "is_primary": True,
-            }
+            {"url": url, "label": label, "icon": icon, "is_primary": rank == 0}
+            for rank, (url, label, icon) in enumerate(buttons)
         ]
 
     def sections(self) -> list[TableSection]:
@@ -78,4 +85,9 @@ class CharterPart(DetailPart):
             return []
         rows = [[render_missing_item_link(item, self.latest)] for item in self.unmet_requirements]
         empty = "Aucun élément manquant : le dossier peut passer à l’étape suivante."
-        return [TableSection("À compléter avant la mise en ligne", ["À faire"], rows, empty)]
+        title = (
+            "À compléter si une entreprise y contribue"
+            if self.can_self_declare
+            else "À compléter avant la mise en ligne"
+        )
+        return [TableSection(title, ["À faire"], rows, empty)]

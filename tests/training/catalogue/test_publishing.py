@@ -1,0 +1,104 @@
+"""Publishing in one screen on one person's declaration, and duplicating a course."""
+
+from datetime import date, time, timedelta
+
+import pytest
+from django.urls import reverse
+from hypothesis import given
+from hypothesis import strategies as st
+
+from cms.backoffice.roles import Role
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from tests.factories import UserFactory
+from tests.training import making
+from training.catalogue import publishing, rules
+from training.catalogue.models import Course
+from training.charter.services import interests
+from training.charter.services.content import latest_charter
+from training.charter.services.self_declaration import publish_on_declaration
+from training.charter.services.verification import verify_signed_charters
+from training.charter.services.versions import update_charter
+from training.registration.models import Question, SignUpTerms
+
+MINUTES = st.builds(time, st.integers(0, 23), st.integers(0, 59))
+
+
+@given(st.sets(MINUTES, min_size=2, max_size=2).map(sorted))
+def test_any_hours_split_into_valid_half_days(hours):
+    slots = rules.split_into_slots(rules.Slot(date(2027, 3, 4), *hours))
+    assert not rules.get_slots_error(slots)
+    assert [slots[0].start, slots[-1].end] == hours
+
+
+@pytest.fixture
+def submit(client, staff, site):
+    """Return submit(**fields), which posts the form of a one-day course and returns the next page's text."""
+    client.force_login(staff(Role.TRAINING_MANAGER))
+    data = {
+        "kind": "training", "title": "La douleur", "summary": "Le point.", "price": 0, "city": "Albi",
+        "day": today() + timedelta(days=500), "start": "09:00", "end": "17:00", "funding": "none",
+        "contact_email": "formations@exemple.invalid", "accessibility_contact": "Écrivez-nous.",
+    }  # fmt: skip
+    return lambda **fields: client.post(reverse("course:publish"), data | fields, follow=True).text
+
+
+def test_form_submitted_twice_publishes_one_course_until_its_date(submit):
+    submit()
+    assert "figure déjà au catalogue" in submit()
+    course = Course.objects.online(today() + timedelta(days=500)).get()
+    assert (Course.objects.count(), course.hours, course.provider.is_network) == (1, 7, True)
+    assert verify_signed_charters() == ([], 1)
+
+
+def test_invalid_form_saves_nothing(submit):
+    text = submit(day=today() - timedelta(days=1), end="08:00", city="")
+    assert all(error in text for error in ("date est passée", "La fin doit suivre", "Indiquez un lieu"))
+    assert not Course.objects.exists()
+
+
+@pytest.mark.parametrize("fields", [{"funding": "review"}, {"summary": "Offert par Laboratoire Exemple."}])
+def test_course_with_a_company_is_saved_but_not_published(submit, fields):
+    making.funder()
+    assert "doit être relu et signé" in submit(**fields)
+    assert Course.objects.exists() and not Course.objects.online().exists()
+
+
+def test_funding_or_declared_interest_requires_a_review(db):
+    funded, linked = making.course("Financée"), making.course("Liée")
+    making.line(funded, making.funder())
+    link = {"company": "Fictiva", "nature": "speaking", "start_on": today()}
+    interests.answer_by_link(
+        interest=latest_charter(linked).interests.get(), nothing_to_declare=False, links=[link]
+    )
+    for course in (funded, linked):
+        with pytest.raises(BusinessRuleError, match="doit être relu et signé"):
+            publish_on_declaration(charter=latest_charter(course), user=UserFactory())
+
+
+def test_corrected_title_is_published_by_one_person(submit, client):
+    submit()
+    course = Course.objects.get()
+    course.title = "La douleur chronique"
+    course.save()
+    update_charter(course=course)
+    client.post(reverse("course:declare", args=[course.pk]), {"declares": "on"})
+    assert course.public_title() == "La douleur chronique"
+
+
+def test_duplicate_has_team_questions_and_session_but_no_funding(db):
+    course = making.course()
+    making.session(course)
+    making.online(course, payers=[making.funder()])
+    SignUpTerms(course=course, questions=[Question(label="Service ?")]).save()
+    day = today() + timedelta(days=90)
+    publishing.duplicate_course(course=course, title="Deuxième édition", first_day=day, user=UserFactory())
+    copy = Course.objects.get(slug="deuxieme-edition")
+    for record in (Course.objects.get(pk=course.pk), copy):
+        assert (record.team.count(), record.themes.count(), record.sign_up_terms.questions.count()) == (
+            1,
+            1,
+            1,
+        )
+    assert [slot.day for slot in copy.sessions.get().slots.all()] == [day, day]
+    assert not latest_charter(copy).lines.exists() and Course.objects.online().get() == course
