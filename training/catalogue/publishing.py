@@ -37,7 +37,7 @@ def get_course_defaults() -> dict[str, Any]:
         "contact_email": latest.contact_email if latest else NetworkSettings.current().email,
         "accessibility_contact": latest.accessibility_contact
         if latest
-        else "Indiquez vos besoins d’aménagement à l’inscription, ou écrivez-nous.",
+        else "Pour tout besoin d’aménagement, écrivez-nous.",
     }
 
 

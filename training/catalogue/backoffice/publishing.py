@@ -12,6 +12,7 @@ from cms.backoffice.fields import DateField, SearchableCheckboxSelect
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.dated import today
 from training.catalogue import publishing, rules
+from training.catalogue.backoffice.event_scope import restrict_form_to_events
 from training.catalogue.backoffice.trainers_and_providers import trainer_chooser
 from training.catalogue.models import Course, CourseSession, Trainer
 from training.charter.services.content import latest_charter
@@ -19,7 +20,16 @@ from training.charter.services.self_declaration import get_review_reason, publis
 
 DECLARATION = "Je déclare qu’aucune entreprise de produits de santé ne finance ni n’organise cet événement."
 DECLARATION_NOTICE = "Votre nom figure avec cette déclaration dans le registre public des financements."
-COURSE_FIELDS = ("kind", "title", "summary", "price", "objectives", "contact_email", "accessibility_contact")
+COURSE_FIELDS = (
+    "kind",
+    "audience",
+    "title",
+    "summary",
+    "price",
+    "objectives",
+    "contact_email",
+    "accessibility_contact",
+)
 SESSION_FIELDS = ("place", "city", "remote_link", "capacity")
 #: How many speakers can be created from the form. Each chooser appears once the previous one is filled.
 MAX_NEW_SPEAKERS = 4
@@ -66,6 +76,7 @@ class PublishForm(forms.Form):
         self.fields |= forms.fields_for_model(
             CourseSession, SESSION_FIELDS, labels={"place": "Lieu (salle, adresse)"}
         )
+        restrict_form_to_events(self, user)
         if not self.fields["speakers"].queryset.exists():
             del self.fields["speakers"]
         count = MAX_NEW_SPEAKERS if trainer_chooser.user_can_create(user) else 0
@@ -113,7 +124,8 @@ class PublishView(ActionView):
     success_message = "la page est en ligne et les inscriptions sont ouvertes."
 
     def get_initial(self):
-        return publishing.get_course_defaults()
+        is_event = self.request.GET.get("kind") == Course.Kind.EVENT
+        return publishing.get_course_defaults() | ({"kind": Course.Kind.EVENT} if is_event else {})
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"user": self.request.user}

@@ -6,6 +6,8 @@ from cms.backoffice.views.inspection import Notice, TableSection
 from cms.core.french import format_count, french_date
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.backoffice.detail_parts import DetailPart
+from training.catalogue.event_access import has_permission
+from training.catalogue.models import Course
 from training.charter.backoffice.missing_items import render_missing_item_link
 from training.charter.models import FundingCharter
 from training.charter.rules.lifecycle import CharterState
@@ -62,7 +64,7 @@ class CharterPart(DetailPart):
 
     def get_action_buttons(self):
         buttons = []
-        if self.can_self_declare and self.user.has_perm("catalogue.change_course"):
+        if self.can_self_declare and has_permission(self.user, Course, "change"):
             url = reverse("course:declare", args=[self.record.pk])
             buttons.append((url, "Publier sans financement industriel", "upload"))
         if self.latest and self.user.has_perm("charter.view_fundingcharter"):

@@ -1,0 +1,150 @@
+"""Events that are not training: who manages them, who registers, and what they stay out of."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from association.people.models import Person
+from association.privacy.services.purge import purge
+from cms.backoffice.roles import Role
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
+from cms.site.pages.agenda import AgendaQuery
+from cms.site.pages.audiences import Audience
+from tests import factories
+from tests.training import making
+from tests.training.registration.writing import professional, signed_up
+from training.catalogue import agenda_source
+from training.catalogue.models import Course, CourseSession
+from training.catalogue.offer import CourseSearch
+from training.catalogue.services import update_session_dates
+from training.quality import evidence, yearly_figures
+from training.registration.models import Registration
+from training.registration.services import attendance, cancelling
+from training.registration.services.links import RegistrationLink
+from training.registration.services.replay import share_replay
+
+
+@pytest.fixture
+def workshop(db):
+    """The session of a patients' workshop."""
+    return making.session(making.published_course("Atelier sommeil", kind="event", audience="patients"))
+
+
+def move_to_past(session, days=2):
+    session.slots.update(day=today() - timedelta(days=days))
+    return update_session_dates(CourseSession.objects.get(pk=session.pk))
+
+
+def test_event_is_in_the_agenda_of_its_audience_but_not_in_the_catalogue(workshop, monkeypatch):
+    monkeypatch.setattr(agenda_source, "get_catalogue_url", lambda request: "/formations/")
+
+    def get_kinds(audience):
+        query = AgendaQuery(now=timezone.now(), limit=10, audiences=audience.includes)
+        return [entry.kind for entry in agenda_source.get_session_entries(query, None)]
+
+    assert (get_kinds(Audience.PATIENTS), get_kinds(Audience.PROFESSIONALS)) == (["Événement"], [])
+    assert CourseSearch({}, timezone.now()).courses == []
+
+
+@pytest.mark.parametrize(("kind", "count"), [("training", 1), ("event", 0)])
+def test_only_training_counts_for_qualiopi_and_the_yearly_declaration(course, kind, count):
+    Course.objects.update(kind=kind)
+    session = making.session(course, external_seats_taken=1)
+    [registration] = signed_up(session, professional())
+    session = move_to_past(session)
+    registration, year = Registration.objects.get(), timezone.localdate(session.starts_at).year
+    for slot in session.slots.all():
+        attendance.record_attendance(
+            registration=registration, slot=slot, present=True, method="list", user=factories.UserFactory()
+        )
+    attendance.conclude_registration(registration)
+    figures = (
+        evidence.get_published_network_courses(),
+        evidence.get_past_year_sessions(),
+        yearly_figures.get_trainee_rows(year),
+        yearly_figures.get_trainer_rows(year),
+        yearly_figures.get_incomplete_sessions(year),
+    )
+    assert {len(rows) for rows in figures} == {count}
+
+
+def test_communication_officer_reaches_events_but_not_training(course, workshop, staff_client):
+    officer, lesson = staff_client(Role.COMMUNICATION_OFFICER), making.session(course)
+    for session, status in ((workshop, 200), (lesson, 404)):
+        [registration] = signed_up(session, professional(session.pk))
+        for url_names, pk in (
+            ("course:inspect course:edit", session.course_id),
+            ("coursesession:inspect coursesession:edit registration:session", session.pk),
+            ("registration:check_in registration:badges registration:replay", session.pk),
+            ("registration:inspect registration:annuler", registration.pk),
+        ):
+            for url_name in url_names.split():
+                assert officer.get(reverse(url_name, args=[pk])).status_code == status, url_name
+    for url_name in ("training_events", "course:index", "coursesession:index", "registration:index"):
+        text = officer.get(reverse(url_name)).text
+        assert workshop.course.title in text
+        assert course.title not in text
+    assert officer.get(reverse("registration:sign_up", args=[workshop.pk])).url == "/admin/"
+    form = officer.post(reverse("coursesession:add"), {"course": course.pk}).context["form"]
+    assert "course" in form.errors
+
+
+def test_communication_officer_publishes_an_event_whatever_kind_is_posted(site, staff_client):
+    data = {
+        "kind": "training", "audience": "everyone", "title": "Conférence", "summary": "Le point.", "price": 0,
+        "day": today() + timedelta(days=9), "start": "18:00", "end": "20:00", "funding": "none",
+        "contact_email": "contact@exemple.invalid", "accessibility_contact": "Écrivez-nous.", "city": "Albi",
+    }  # fmt: skip
+    staff_client(Role.COMMUNICATION_OFFICER).post(reverse("course:publish"), data)
+    assert Course.objects.online().values_list("kind", "audience").get() == ("event", "everyone")
+
+
+def test_reading_training_through_another_role_does_not_let_the_officer_change_it(course, client, staff):
+    user, session = staff(Role.COMMUNICATION_OFFICER), making.session(course)
+    user.groups.add(*staff(Role.NEWSLETTER_MANAGER).groups.all())
+    client.force_login(user)
+    assert client.get(session.get_backoffice_url()).status_code == 200
+    for url_name in ("coursesession:edit", "coursesession:annuler"):
+        assert client.post(reverse(url_name, args=[session.pk])).status_code == 404
+
+
+def test_public_event_forgets_its_participants_after_three_months(workshop):
+    patient, nurse = factories.person(source=Person.GENERAL_PUBLIC), professional()
+    signed_up(workshop, patient, nurse)
+    assert not Person.objects.in_address_book().contains(patient)
+    long_ago = timezone.now() - timedelta(days=130)
+    Person.objects.update(created_at=long_ago, updated_at=long_ago)
+    for days, remaining in ((80, 2), (100, 0)):
+        move_to_past(workshop, days)
+        purge()
+        assert workshop.registrations.exclude(person=None).count() == remaining
+        assert Person.objects.not_erased().contains(patient) == bool(remaining)
+    assert Person.objects.not_erased().contains(nurse)
+
+
+def test_check_in_finds_a_person_by_name_or_badge_and_records_the_arrival(workshop, staff_client):
+    officer = staff_client(Role.COMMUNICATION_OFFICER)
+    helene, _ = signed_up(workshop, professional(1, last_name="Hélène"), professional(2, last_name="Zola"))
+    url = reverse("registration:check_in", args=[move_to_past(workshop).pk])
+    badge_url = reverse("training_badge", args=[attendance.make_badge_code(helene)])
+    for response in (officer.get(url, {"q": "hele"}), officer.get(badge_url, follow=True)):
+        assert response.context["rows"] == [(helene, None)]
+    for status, count in (("present", 1), ("present", 1), ("absent", 0)):
+        assert officer.post(url, {status: helene.pk}, follow=True).context["present_count"] == count
+    assert helene.marks.count() == 2
+
+
+def test_replay_is_announced_once_and_shown_only_to_those_who_had_a_seat(workshop, site, client):
+    seated, cancelled = signed_up(workshop, professional(1), professional(2))
+    cancelling.cancel(registration=cancelled, reason="personal")
+    with pytest.raises(BusinessRuleError):
+        share_replay(session=workshop, replay_url="https://video.invalid/1")
+    for number in (1, 2):
+        share_replay(session=move_to_past(workshop), replay_url=f"https://video.invalid/{number}")
+    assert Message.objects.get(kind="registration.replay").address == "pro1@exemple.invalid"
+    assert "https://video.invalid/2" in client.get(RegistrationLink(seated).path).text
+    assert "video.invalid" not in client.get(RegistrationLink(cancelled).path).text
