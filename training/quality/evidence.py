@@ -160,8 +160,9 @@ def get_needs_evidence() -> Evidence:
 
 @evidence_for_indicator(5)
 def get_objectives_evidence() -> Evidence:
-    """Report no gaps: objectives are signed in the charter, so every published course has them."""
-    return Evidence([get_courses_link()] if get_published_network_courses().exists() else [])
+    courses = get_published_network_courses()
+    gaps = list_course_gaps(courses.filter(objectives=""), "n’a pas d’objectifs", "objectives")
+    return Evidence([get_courses_link()] if courses.exists() else [], gaps)
 
 
 @evidence_for_indicator(6)

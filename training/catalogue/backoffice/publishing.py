@@ -6,6 +6,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from wagtail.admin import messages
+from wagtail.admin.forms.models import formfield_for_dbfield
 
 from cms.backoffice import dashboard
 from cms.backoffice.fields import DateField, SearchableCheckboxSelect
@@ -64,7 +65,10 @@ class PublishForm(forms.Form):
             widgets={"themes": SearchableCheckboxSelect, "objectives": forms.Textarea(attrs={"rows": 3})},
         )
         self.fields |= forms.fields_for_model(
-            CourseSession, SESSION_FIELDS, labels={"place": "Lieu (salle, adresse)"}
+            CourseSession,
+            SESSION_FIELDS,
+            formfield_callback=formfield_for_dbfield,
+            labels={"place": "Lieu (salle, adresse)"},
         )
         if not self.fields["speakers"].queryset.exists():
             del self.fields["speakers"]
