@@ -169,8 +169,7 @@ def _create_current_charter(course, spec, funders, text, manager, reviewer, offi
         interests.answer_by_link(interest=row, nothing_to_declare=not has_link, links=links)
         if has_link:
             interests.examine(interest=row, relevance="related", mitigation="announced", user=manager)
-    funding.declare_funding(charter=charter, user=manager)
-    interests.complete(charter=charter, user=manager)
+    approval.submit(charter=charter, user=manager)
     approval.review(charter=charter, note="", user=reviewer)
     signatory = next(iter(approval.get_possible_signatories(charter)))
     signed = approval.sign(charter=charter, signatory=signatory, user=officer)

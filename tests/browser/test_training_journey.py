@@ -104,14 +104,11 @@ def test_course_is_signed_then_listed_in_public_register(course, enter, open_pag
     speaker.get_by_role("button", name="Déclarer sur l’honneur").click()
     expect(speaker.get_by_text("Votre déclaration est enregistrée")).to_be_visible()
     open_charter_detail(manager)
-    expect(manager.get_by_text("Aucun élément manquant : passez à l’étape suivante.")).to_be_visible()
-    run_charter_action(manager, "Valider le financement")
-    run_charter_action(manager, "Valider les liens d’intérêts")
+    expect(manager.get_by_text("Aucun élément manquant : envoyez le dossier en relecture.")).to_be_visible()
+    run_charter_action(manager, "Envoyer en relecture")
 
     # A colleague reviews the charter, which is signed, and the course is published.
     review_and_sign(reviewer, officer, 1)
-    open_charter_detail(manager)
-    run_charter_action(manager, "Mettre en ligne")
     visitor = open_page()
     visitor.goto("/formations/")
     visitor.get_by_label("Thème").select_option("soins-de-support")
@@ -128,11 +125,8 @@ def test_course_is_signed_then_listed_in_public_register(course, enter, open_pag
     visitor.reload()
     expect(visitor.get_by_text("Aucun financement industriel.")).to_be_visible()
     open_charter_detail(manager, 2)
-    run_charter_action(manager, "Valider le financement")
-    run_charter_action(manager, "Valider les liens d’intérêts")
+    run_charter_action(manager, "Envoyer en relecture")
     review_and_sign(reviewer, officer, 2)
-    open_charter_detail(manager, 2)
-    run_charter_action(manager, "Mettre en ligne")
 
     # The public register exports the funding as CSV.
     visitor.goto("/financements/?financeur=Laboratoire+Exemple")

@@ -9,8 +9,7 @@ from tests.public_site import make_site, publish
 from tests.training import making
 from training.catalogue.models import CataloguePage
 from training.charter.models import FundingLine, FundingRegisterPage
-from training.charter.services import approval, funding
-from training.charter.services.content import latest_charter
+from training.charter.services import funding
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 COMPANY = "Laboratoires Fictiva"
@@ -43,7 +42,6 @@ def test_withdrawn_company_stays_in_public_register(course, enter, open_page, so
     officer.get_by_label("Cette personne a décidé de signer").check()
     officer.get_by_role("button", name="Signer").click()
     expect(officer.get_by_text("le dossier est signé")).to_be_visible(timeout=30_000)
-    approval.publish(charter=latest_charter(course))
 
     journalist = open_page()
     journalist.goto("/formations/")

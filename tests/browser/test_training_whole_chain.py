@@ -87,14 +87,11 @@ def put_online(manager, reader, officer, trainer):
     trainer.get_by_label("Je n’ai aucun lien").check()
     trainer.get_by_role("button", name="Déclarer sur l’honneur").click()
     open_charter_detail(manager)
-    run_charter_action(manager, "Valider le financement")
-    run_charter_action(manager, "Valider les liens d’intérêts")
+    run_charter_action(manager, "Envoyer en relecture")
     for page, pending_reviews in ((manager, 0), (reader, 1)):
         page.goto(reverse("wagtailadmin_home"))
         expect(page.locator("main a[href*=relire]")).to_have_count(pending_reviews)
     review_and_sign(reader, officer, 1)
-    open_charter_detail(manager)
-    run_charter_action(manager, "Mettre en ligne")
 
 
 def add_two_days(manager, course):

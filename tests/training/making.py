@@ -132,8 +132,7 @@ def ready(course, *, payers=(), given=1000, budget=10_000, by=None):
         user=by,
     )
     declared(charter)
-    charter = funding.declare_funding(charter=charter, user=by)
-    return interests.complete(charter=charter, user=by)
+    return approval.submit(charter=charter, user=by)
 
 
 def president():
@@ -165,7 +164,7 @@ def signed(course, **options):
 
 def ready_again(course):
     """Return the next charter version, opened if needed and ready for review."""
-    return interests.complete(charter=funding.declare_funding(charter=open_version(course=course)))
+    return approval.submit(charter=open_version(course=course))
 
 
 def published_again(course):

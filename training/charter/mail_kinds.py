@@ -13,3 +13,4 @@ kinds.register(
     resend_advice="Téléchargez le dossier signé depuis sa fiche et transmettez-le.",
     is_security_warning=True,
 )
+kinds.register("charter.turn", "Avancement d’un dossier de financement")

@@ -68,7 +68,7 @@ def test_title_change_requires_new_review():
     approval.review(charter=making.ready(course), user=UserFactory())
     course.title = "Autre titre"
     course.save()
-    assert update_charter(course=course).state == "funding_declared"
+    assert update_charter(course=course).state == "draft"
 
 
 def test_speaker_declares_interests_through_email_link(client, site):

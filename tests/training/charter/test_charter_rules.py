@@ -8,7 +8,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from association.records.working_days import is_working_day, working_days_before
-from training.charter.rules import completeness
 from training.charter.rules.checksum import compute_checksum
 from training.charter.rules.completeness import (
     CharterChecklist,
@@ -28,10 +27,8 @@ from training.charter.rules.independence import (
 from training.charter.rules.legal_filing import FilingFigures, FilingKind, get_required_filing
 from training.charter.rules.lifecycle import (
     CHARTER_TRANSITIONS,
-    ChangedPart,
     CharterAction,
     CharterState,
-    get_state_after_change,
     next_state,
 )
 
@@ -61,8 +58,7 @@ def get_states_reachable_without(skipped_action):
 @pytest.mark.parametrize(
     "skipped_action",
     [
-        CharterAction.DECLARE_FUNDING,
-        CharterAction.COMPLETE_INTERESTS,
+        CharterAction.SUBMIT,
         CharterAction.REVIEW,
         CharterAction.SIGN,
         CharterAction.PUBLISH,
@@ -74,17 +70,6 @@ def test_no_transition_path_to_publication_skips_a_step(skipped_action):
 
 def test_every_state_is_reachable():
     assert {target for _, target in CHARTER_TRANSITIONS.values()} | {CharterState.DRAFT} == set(CharterState)
-
-
-@pytest.mark.parametrize("state", sorted(CharterState.signed_states()))
-def test_signed_charter_never_returns_to_earlier_state(state):
-    with pytest.raises(ValueError, match="sealed"):
-        get_state_after_change(state, ChangedPart.FUNDING)
-
-
-@given(st.sampled_from(sorted(CharterState.unsigned_states())), st.sampled_from(ChangedPart))
-def test_change_always_requires_new_review(state, touched):
-    assert get_state_after_change(state, touched) in (CharterState.DRAFT, CharterState.FUNDING_DECLARED)
 
 
 def test_complete_charter_has_no_missing_item():
@@ -150,15 +135,6 @@ def test_course_without_company_funding_is_not_blocked_by_others():
 def test_company_name_inside_longer_word_is_not_a_match():
     title = {"title": "L’approche palliative", "companies": ("Roche",)}
     assert find_unmet_requirements(CharterChecklist(**vars(WHOLE) | title)) == []
-
-
-def test_later_step_includes_requirements_of_earlier_steps():
-    assert (
-        completeness.FUNDING_REQUIREMENTS
-        < completeness.INTERESTS_REQUIREMENTS
-        < completeness.SIGNATURE_REQUIREMENTS
-        == set(CharterRequirement)
-    )
 
 
 amounts = st.decimals(0, 100_000, places=2)

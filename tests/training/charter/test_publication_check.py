@@ -22,7 +22,7 @@ from training.catalogue.models import CataloguePage, Course, CourseTrainer
 from training.charter.models import FundingCharter
 from training.charter.rules.checksum import compute_checksum
 from training.charter.rules.lifecycle import CharterState
-from training.charter.services import approval, funding, interests, versions
+from training.charter.services import approval, versions
 from training.charter.services.content import latest_charter
 from training.charter.services.verification import verify_signed_charters
 
@@ -46,8 +46,7 @@ def assert_published_courses_are_signed():
 
 #: Every way to attempt publication: the service actions, and what someone with a shell could try.
 ACTIONS = {
-    "declare": lambda charter, actors: funding.declare_funding(charter=charter, user=actors[0]),
-    "complete": lambda charter, actors: interests.complete(charter=charter, user=actors[0]),
+    "submit": lambda charter, actors: approval.submit(charter=charter, user=actors[0]),
     "review": lambda charter, actors: approval.review(charter=charter, user=actors[1]),
     "review by its author": lambda charter, actors: approval.review(charter=charter, user=actors[0]),
     "send back": lambda charter, actors: approval.send_back(charter=charter, note="Non", user=actors[1]),

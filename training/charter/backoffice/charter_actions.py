@@ -12,7 +12,7 @@ from training.charter.backoffice.content_approval import ContentApprovalView
 from training.charter.backoffice.missing_items import describe_missing_item
 from training.charter.backoffice.points_to_check import get_points_to_check
 from training.charter.backoffice.received_actions import RecordReceivedView, ReviewReceivedView
-from training.charter.rules.completeness import FUNDING_REQUIREMENTS, INTERESTS_REQUIREMENTS, filter_for_step
+from training.charter.rules.completeness import REVIEW_REQUIREMENTS, filter_for_step
 from training.charter.rules.lifecycle import CharterAction, CharterState, next_state
 from training.charter.services import approval, funding, interests, versions
 from training.charter.services.content import (
@@ -21,6 +21,7 @@ from training.charter.services.content import (
     get_previous_signed_version,
     get_unmet_requirements,
 )
+from training.charter.services.turns import get_next_approvers
 from training.charter.version_changes import describe_version_changes
 from training.registration.backoffice.notification_recipients import describe_notified_registrants
 from training.registration.models import Registration
@@ -120,36 +121,24 @@ class RequestInterestsView(CharterActionView):
         return self.object
 
 
-class DeclareFundingView(CharterTransitionView):
-    slug, label, icon = "declarer", "Valider le financement", "check"
-    transition = CharterAction.DECLARE_FUNDING
+class SubmitCharterView(CharterTransitionView):
+    slug, label, icon = "declarer", "Envoyer en relecture", "check"
+    transition = CharterAction.SUBMIT
     is_primary = True
-    service = staticmethod(funding.declare_funding)
-    success_message = "le financement est validé."
+    service = staticmethod(approval.submit)
+    success_message = "le dossier attend sa relecture."
 
     def get_consequences(self):
-        missing = filter_for_step(FUNDING_REQUIREMENTS, get_unmet_requirements(self.object))
-        return _describe_missing(missing) or [
-            "Toute modification d’un financement ramène le dossier à cette étape."
+        if missing := filter_for_step(REVIEW_REQUIREMENTS, get_unmet_requirements(self.object)):
+            return [f"Il manque encore : {describe_missing_item(item)}." for item in missing]
+        reviewers = [str(user) for user in get_next_approvers(self.object) if user != self.request.user]
+        return [
+            f"La relecture sera demandée par e-mail à : {', '.join(reviewers)}."
+            if reviewers
+            else "Aucun autre compte n’a le droit de relire ce dossier : prévenez un administrateur.",
+            "Une troisième personne signera ensuite le dossier, ce qui mettra la formation en ligne.",
+            "Toute modification du dossier le ramène en préparation.",
         ]
-
-
-class CompleteInterestsView(CharterTransitionView):
-    slug, label, icon = "liens", "Valider les liens d’intérêts", "check"
-    transition = CharterAction.COMPLETE_INTERESTS
-    is_primary = True
-    service = staticmethod(interests.complete)
-    success_message = "le dossier peut maintenant être relu par une autre personne."
-
-    def get_consequences(self):
-        missing = filter_for_step(INTERESTS_REQUIREMENTS, get_unmet_requirements(self.object))
-        return _describe_missing(missing) or [
-            "Le dossier sera ensuite relu par une personne qui ne l’a pas préparé."
-        ]
-
-
-def _describe_missing(missing):
-    return [f"Il manque encore : {describe_missing_item(item)}." for item in missing]
 
 
 class CharterApprovalView(ContentApprovalView, CharterTransitionView):
@@ -204,7 +193,7 @@ class SignCharterView(CharterApprovalView):
     permission_required = "sign"
     is_primary = True
     form_class = forms.SignCharterForm
-    success_message = "le dossier est signé. La formation peut être mise en ligne."
+    success_message = "le dossier est signé et la formation est en ligne."
 
     @classmethod
     def is_available(cls, user, charter):
@@ -231,15 +220,20 @@ class SignCharterView(CharterApprovalView):
         return [
             "Une fois signés, le dossier et son PDF ne pourront plus être modifiés.",
             "La personne au nom de qui vous signez recevra le dossier signé, avec votre nom.",
-            "La formation pourra être mise en ligne.",
+            "La formation sera mise en ligne, et ses financements inscrits au registre public.",
         ]
 
     def perform(self, data):
         arguments = {"signatory": int(data["signatory"]), "expected_checksum": data["seen"]}
-        return approval.sign(charter=self.object, user=self.request.user, **arguments)
+        charter = approval.sign_and_publish(charter=self.object, user=self.request.user, **arguments)
+        if charter.state == CharterState.SIGNED:
+            self.success_message = "le dossier est signé, mais ne peut pas encore être mis en ligne."
+        return charter
 
 
 class PublishCharterView(CharterTransitionView):
+    """The action that publishes a charter which could not be published when it was signed."""
+
     slug, label, icon = "publier", "Mettre en ligne", "view"
     transition = CharterAction.PUBLISH
     is_primary = True
@@ -342,8 +336,7 @@ class AbandonCharterVersionView(CharterActionView):
 
 
 CHARTER_ACTION_VIEWS = (
-    DeclareFundingView,
-    CompleteInterestsView,
+    SubmitCharterView,
     ReviewCharterView,
     SignCharterView,
     PublishCharterView,

@@ -44,6 +44,7 @@ from training.charter.services.content import (
     has_valid_declaration,
 )
 from training.charter.services.legal import get_required_filings
+from training.charter.services.turns import get_next_approvers
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -55,7 +56,7 @@ LEVEL_SUFFIXES = {
     ShareLevel.BLOCKED: " (au-delà du seuil)",
 }
 #: The states that wait for someone other than the author, with the French participle of the next step.
-AWAITED_STEPS = {CharterState.INTERESTS_COMPLETE: "relu", CharterState.REVIEWED: "signé"}
+AWAITED_STEPS = {CharterState.SUBMITTED: "relu", CharterState.REVIEWED: "signé"}
 LINE_ACTIONS = (("fundingcharter:line", "Modifier"), ("fundingcharter:drop", "Retirer"))
 
 
@@ -72,11 +73,9 @@ class CharterInspectView(RecordInspectView):
         ):
             notices.append(Notice("Un avenant est en préparation. Le site affiche cette version.", "info"))
         if step := AWAITED_STEPS.get(charter.state):
-            people = ", ".join(map(str, approval.get_next_approvers(charter)))
+            people = ", ".join(map(str, get_next_approvers(charter)))
             sentence = (
-                f"Personnes habilitées : {people}."
-                if people
-                else "Aucun autre compte n’a les droits nécessaires."
+                f"En attente de : {people}." if people else "Aucun autre compte n’a les droits nécessaires."
             )
             notices.append(Notice(f"Ce dossier doit être {step}. {sentence}", "info"))
         if charter.state == CharterState.SIGNED and charter.year > today().year:
@@ -97,7 +96,7 @@ class CharterInspectView(RecordInspectView):
             empty = (
                 "Aucun élément manquant."
                 if charter.state in AWAITED_STEPS
-                else "Aucun élément manquant : passez à l’étape suivante."
+                else "Aucun élément manquant : envoyez le dossier en relecture."
             )
             sections.append(TableSection("À compléter avant la mise en ligne", ["À faire"], rows, empty))
         funding = get_year_funding(charter)
@@ -219,7 +218,8 @@ def get_interest_actions(
     """Return the actions available on a person's interests, as (URL name, label) pairs."""
     if interest is not None and has_valid_declaration(interest):
         nothing = interest.declaration.nothing_to_declare
-        return () if nothing else (("fundingcharter:examine", "Examiner"),)
+        examine = () if nothing else (("fundingcharter:examine", "Examiner"),)
+        return (*examine, ("fundingcharter:ask", "Redemander"))
     on_paper = (("fundingcharter:paper_declaration", "Déclaration papier"),) if can_read_declarations else ()
     return (("fundingcharter:ask", "Demander"), *on_paper)
 
@@ -340,10 +340,10 @@ def charters_to_complete_panel(user: User) -> dashboard.DashboardPanel:
 @dashboard.register(permission="charter.review_fundingcharter")
 def charters_to_review_panel(user: User) -> dashboard.DashboardPanel:
     """List the charters awaiting review that someone else prepared."""
-    waiting = FundingCharter.objects.filter(state=CharterState.INTERESTS_COMPLETE)
+    waiting = FundingCharter.objects.filter(state=CharterState.SUBMITTED)
     reviewable = approval.exclude_own_charters(waiting, user)
     return _build_panel(
-        "Dossiers de financement à relire", reviewable, "relire", state=CharterState.INTERESTS_COMPLETE
+        "Dossiers de financement à relire", reviewable, "relire", state=CharterState.SUBMITTED
     )
 
 

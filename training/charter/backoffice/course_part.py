@@ -77,5 +77,5 @@ class CharterPart(DetailPart):
         ):
             return []
         rows = [[render_missing_item_link(item, self.latest)] for item in self.unmet_requirements]
-        empty = "Aucun élément manquant : le dossier peut passer à l’étape suivante."
+        empty = "Aucun élément manquant."
         return [TableSection("À compléter avant la mise en ligne", ["À faire"], rows, empty)]

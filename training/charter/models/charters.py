@@ -1,12 +1,15 @@
 """The funding charter of a course, one row per version. A course is public only through its charter."""
 
+from datetime import date
 from typing import cast
 
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import F, Max, Q
 from django.urls import reverse
+from django.utils import timezone
+from django.utils.functional import cached_property
 
 from cms.core.account_field import account_field
 from cms.storage.private_storage import private_storage
@@ -178,6 +181,12 @@ class FundingCharter(models.Model):
         """Whether `content` matches the checksum taken at signing, and `valid_until` is the signed date."""
         checksum_matches = compute_checksum(self.content) == self.checksum
         return checksum_matches and self.content["valid_until"] == self.valid_until.isoformat()
+
+    @cached_property
+    def last_session_day(self) -> date | None:
+        """The day on which the course's last session ends, or None if it has no session."""
+        ends_at = self.course.sessions.not_cancelled().aggregate(last=Max("ends_at"))["last"]
+        return timezone.localdate(ends_at) if ends_at else None
 
     def get_backoffice_url(self) -> str:
         return reverse("fundingcharter:inspect", args=[self.pk])

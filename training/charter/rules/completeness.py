@@ -14,7 +14,7 @@ from training.charter.rules.independence import IndustryShare, ShareLevel
 class CharterRequirement(StrEnum):
     """A requirement that a charter can fail to meet."""
 
-    # These are required to declare the funding.
+    # These are required to submit the charter for review.
     TEXT = "text"
     THEMES = "themes"
     OBJECTIVES = "objectives"
@@ -27,7 +27,6 @@ class CharterRequirement(StrEnum):
     FUNDING = "funding"
     UNSIGNED_FUNDER = "unsigned_funder"
     AGREEMENT = "agreement"
-    # These are required to complete the declarations of interests.
     DECLARATION = "declaration"
     EXAMINATION = "examination"
     MITIGATION = "mitigation"
@@ -37,34 +36,13 @@ class CharterRequirement(StrEnum):
     PAYER_SHARE = "payer_share"
 
 
-#: The requirements of each step. A step includes those of the earlier steps.
-FUNDING_REQUIREMENTS = frozenset(
-    {
-        CharterRequirement.TEXT,
-        CharterRequirement.THEMES,
-        CharterRequirement.OBJECTIVES,
-        CharterRequirement.TEAM,
-        CharterRequirement.LEAD,
-        CharterRequirement.TITLE,
-        CharterRequirement.COMMITMENT,
-        CharterRequirement.BUDGET,
-        CharterRequirement.OVER_BUDGET,
-        CharterRequirement.FUNDING,
-        CharterRequirement.UNSIGNED_FUNDER,
-        CharterRequirement.AGREEMENT,
-    }
-)
-INTERESTS_REQUIREMENTS = FUNDING_REQUIREMENTS | {
-    CharterRequirement.DECLARATION,
-    CharterRequirement.EXAMINATION,
-    CharterRequirement.MITIGATION,
-}
 SHARE_REQUIREMENTS = (
     CharterRequirement.COURSE_SHARE,
     CharterRequirement.YEAR_SHARE,
     CharterRequirement.PAYER_SHARE,
 )
-SIGNATURE_REQUIREMENTS = INTERESTS_REQUIREMENTS | set(SHARE_REQUIREMENTS)
+SIGNATURE_REQUIREMENTS = frozenset(CharterRequirement)
+REVIEW_REQUIREMENTS = SIGNATURE_REQUIREMENTS - set(SHARE_REQUIREMENTS)
 
 
 @dataclass(frozen=True)
@@ -214,5 +192,5 @@ def _check_funding(checklist: CharterChecklist) -> list[UnmetRequirement]:
 def filter_for_step(
     step: Collection[CharterRequirement], unmet: Iterable[UnmetRequirement]
 ) -> list[UnmetRequirement]:
-    """Return the unmet requirements that block a step (a set such as FUNDING_REQUIREMENTS)."""
+    """Return the unmet requirements that block a step (a set such as REVIEW_REQUIREMENTS)."""
     return [item for item in unmet if item.requirement in step]

@@ -1,8 +1,9 @@
-"""Reviewing, signing, publishing and closing a charter."""
+"""Submitting, reviewing, signing, publishing and closing a charter."""
 
 from __future__ import annotations
 
 import hashlib
+from contextlib import suppress
 
 from dateutil.relativedelta import relativedelta
 from django.core.files.base import ContentFile
@@ -21,7 +22,7 @@ from training.charter.documents import charter_pdf
 from training.charter.models import CharterText, FundingCharter, IndependenceThresholds
 from training.charter.rules import completeness
 from training.charter.rules.checksum import compute_checksum
-from training.charter.rules.lifecycle import ChangedPart, CharterAction, CharterState
+from training.charter.rules.lifecycle import CharterAction, CharterState
 from training.charter.rules.programme_changes import describe_programme_changes
 from training.charter.services.content import (
     build_content_to_sign,
@@ -35,54 +36,27 @@ from training.charter.services.transitions import (
     lock_charter,
     reset_checks,
 )
-from training.registration.services import notifications
-
-#: A user with one of these audit log actions counts as having prepared the charter, like its author.
-PREPARATION_ACTIONS = (
-    "charter.change_funding",
-    "charter.add_line",
-    "charter.change_line",
-    "charter.remove_line",
-    "charter.keep_interests",
-    "charter.examine_interests",
-    "charter.declare_funding",
-    "charter.complete_interests",
+from training.charter.services.turns import (
+    PREPARATION_ACTIONS,
+    get_preparer_ids,
+    notify_approvers,
+    notify_preparers,
 )
+from training.registration.services import notifications
 
 
 def get_review_objection(charter: FundingCharter, user: User) -> str:
     """Return why the user may not review this charter, in French, or an empty string if they may."""
-    if user.pk in _get_preparer_ids(charter):
+    if user.pk in get_preparer_ids(charter):
         return "Vous avez préparé ce dossier : il doit être relu par une autre personne."
     return _get_trainer_objection(charter, user)
 
 
 def get_signing_objection(charter: FundingCharter, user: User) -> str:
     """Return why the user may not sign this charter, in French, or an empty string if they may."""
-    if user.pk in _get_preparer_ids(charter) | {charter.reviewed_by_id}:
+    if user.pk in get_preparer_ids(charter) | {charter.reviewed_by_id}:
         return "Vous avez préparé ou relu ce dossier : il doit être signé par une troisième personne."
     return _get_trainer_objection(charter, user)
-
-
-def get_next_approvers(charter: FundingCharter) -> list[User]:
-    """Return the users who may review the charter or, once it is reviewed, sign it.
-
-    Only group permissions count: being a superuser is not enough.
-    """
-    action = "sign" if charter.state == CharterState.REVIEWED else "review"
-    excluded_ids = _get_preparer_ids(charter) | set(charter.interests.values_list("person__user", flat=True))
-    if action == "sign":
-        excluded_ids.add(charter.reviewed_by_id)
-    permitted_users = User.objects.filter(
-        is_active=True, groups__permissions__codename=f"{action}_fundingcharter"
-    )
-    return list(permitted_users.exclude(pk__in=excluded_ids - {None}).order_by("last_name", "pk").distinct())
-
-
-def _get_preparer_ids(charter: FundingCharter) -> set[int | None]:
-    """Return the primary keys of the users who opened or edited the charter."""
-    log = AuditEntry.objects.for_instance(charter).filter(action__in=PREPARATION_ACTIONS)
-    return {charter.opened_by_id, *log.values_list("user", flat=True)}
 
 
 def exclude_own_charters(charters: QuerySet[FundingCharter], user: User) -> QuerySet[FundingCharter]:
@@ -124,10 +98,24 @@ def _check_unchanged(content: dict, expected_checksum: str | None) -> None:
 
 
 @transaction.atomic
+def submit(*, charter: FundingCharter, user: User | None = None) -> FundingCharter:
+    """Submit a draft for review and e-mail the reviewers.
+
+    Raises:
+        BusinessRuleError: The charter is not a draft, or a requirement is unmet.
+    """
+    charter = lock_charter(charter)
+    check_complete(charter, completeness.REVIEW_REQUIREMENTS)
+    charter = apply_charter_action(charter, CharterAction.SUBMIT, user=user)
+    notify_approvers(charter, user)
+    return charter
+
+
+@transaction.atomic
 def review(
     *, charter: FundingCharter, note: str = "", expected_checksum: str | None = None, user: User
 ) -> FundingCharter:
-    """Record that the user has reviewed the charter and approves its content.
+    """Record that the user has reviewed the charter and approves its content, and e-mail the signers.
 
     The checksum of the content is stored, so that no other content can be signed.
 
@@ -141,10 +129,11 @@ def review(
     charter = lock_charter(charter)
     if reason := get_review_objection(charter, user):
         raise BusinessRuleError(reason)
-    check_complete(charter, completeness.INTERESTS_REQUIREMENTS)
+    check_complete(charter, completeness.REVIEW_REQUIREMENTS)
     content = build_content_to_sign(charter)
     _check_unchanged(content, expected_checksum)
-    return apply_charter_action(
+    is_new_review = compute_checksum(content) != charter.reviewed_checksum
+    charter = apply_charter_action(
         charter,
         CharterAction.REVIEW,
         user=user,
@@ -153,24 +142,28 @@ def review(
         review_note=note.strip()[:1000],
         reviewed_checksum=compute_checksum(content),
     )
+    if is_new_review:
+        notify_approvers(charter, user)
+    return charter
 
 
 @transaction.atomic
 def send_back(*, charter: FundingCharter, note: str, user: User) -> FundingCharter:
-    """Reject a charter under review: return it to draft with the reviewer's reason."""
+    """Reject a charter under review: return it to draft, and e-mail the reason to its preparers."""
     charter = lock_charter(charter)
-    if charter.state not in (CharterState.INTERESTS_COMPLETE, CharterState.REVIEWED):
+    if charter.state not in (CharterState.SUBMITTED, CharterState.REVIEWED):
         raise BusinessRuleError("Ce dossier n’est pas en cours de relecture.")
     if not note.strip():
         raise BusinessRuleError("Indiquez les corrections à apporter.")
     charter.review_note = note.strip()[:1000]
     previous_state = CharterState(charter.state)
-    reset_checks(charter, ChangedPart.FUNDING)
+    reset_checks(charter)
     changes = {
         "state": [previous_state.label, CharterState(charter.state).label],
         "review_note": ["", charter.review_note],
     }
     audit.record(charter, "charter.send_back", user=user, changes=changes)
+    notify_preparers(charter, "charter/sent_back", by=user)
     return charter
 
 
@@ -229,6 +222,20 @@ def sign(
         signed_at=timezone.now(),
         valid_until=valid_until,
     )
+
+
+def sign_and_publish(
+    *, charter: FundingCharter, signatory: int, expected_checksum: str | None = None, user: User
+) -> FundingCharter:
+    """Sign a charter as sign() does, publish it unless publish() refuses, and e-mail its preparers.
+
+    The two steps are separate transactions, because publish() must take its first lock before the course's.
+    """
+    charter = sign(charter=charter, signatory=signatory, expected_checksum=expected_checksum, user=user)
+    with suppress(BusinessRuleError):
+        charter = publish(charter=charter, user=user)
+    notify_preparers(charter, "charter/approved")
+    return charter
 
 
 def _notify_signatory(

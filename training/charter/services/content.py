@@ -54,9 +54,17 @@ def get_charter_interests(charter: FundingCharter) -> QuerySet[ProgrammeInterest
 
 
 def has_valid_declaration(interest: ProgrammeInterest | None) -> bool:
-    """Return whether the team member has a declaration of interests that has not expired."""
-    declaration = interest.declaration if interest else None
-    return declaration is not None and declaration.valid_until > today()
+    """Return whether the team member has a declaration of interests that has not expired.
+
+    One that was made for another course must also last until the last session of this one, because a charter
+    expires with its declarations.
+    """
+    if interest is None or interest.declaration is None:
+        return False
+    needed_on = (
+        today() if interest.answered_at else max(today(), interest.charter.last_session_day or today())
+    )
+    return interest.declaration.valid_until > needed_on
 
 
 def get_year_funding(charter: FundingCharter) -> list[dict]:

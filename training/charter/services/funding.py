@@ -12,11 +12,8 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from training.charter.models import Funder, FundingCharter, FundingLine
-from training.charter.rules import completeness
-from training.charter.rules.lifecycle import ChangedPart, CharterAction
-from training.charter.services.content import check_complete, get_applicable_text, get_year_funding
+from training.charter.services.content import get_applicable_text, get_year_funding
 from training.charter.services.transitions import (
-    apply_charter_action,
     lock_charter,
     lock_unsigned_charter,
     reset_checks,
@@ -80,7 +77,7 @@ def declare_budget(
         correction = [f"{charter.budget:.2f}", f"{budget:.2f}", reason.strip()[:300], today().isoformat()]
         charter.budget_changes = [*charter.budget_changes, correction]
     charter.budget, charter.nothing_received, charter.commitments = budget, nothing_received, ticked
-    reset_checks(charter, ChangedPart.FUNDING)
+    reset_checks(charter)
     audit.record(charter, "charter.change_funding", user=user, changes=changes)
     return charter
 
@@ -200,12 +197,4 @@ def _reset_after_funding_change(charter: FundingCharter, funder: Funder | None =
     """Return the charter to draft, and clear "no industry funding" if the funder is a company."""
     if funder is not None and funder.kind == Funder.Kind.INDUSTRY:
         charter.nothing_received = False
-    reset_checks(charter, ChangedPart.FUNDING)
-
-
-@transaction.atomic
-def declare_funding(*, charter: FundingCharter, user: User | None = None) -> FundingCharter:
-    """Declare the funding complete, or raise BusinessRuleError if a requirement is unmet."""
-    charter = lock_charter(charter)
-    check_complete(charter, completeness.FUNDING_REQUIREMENTS)
-    return apply_charter_action(charter, CharterAction.DECLARE_FUNDING, user=user)
+    reset_checks(charter)

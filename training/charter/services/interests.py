@@ -21,32 +21,14 @@ from cms.core.errors import BusinessRuleError
 from cms.links.tokens import RevocableLink
 from cms.mail.services import queue_email
 from training.charter.models import FundingCharter, ProgrammeInterest
-from training.charter.rules import completeness
-from training.charter.rules.lifecycle import ChangedPart, CharterAction
-from training.charter.services.content import check_complete, has_valid_declaration
+from training.charter.services.content import has_valid_declaration
 from training.charter.services.transitions import (
-    apply_charter_action,
     lock_charter,
     lock_unsigned_charter,
     reset_checks,
 )
 
 Relevance = ProgrammeInterest.Relevance
-
-
-def sync_interests_with_team(charter: FundingCharter) -> None:
-    """Create a ProgrammeInterest for each new team member and delete those of former members.
-
-    If the team has changed, the charter must be checked again. The caller must have locked the course.
-    """
-    team = set(charter.course.team.values_list("trainer__person", flat=True))
-    known = set(charter.interests.values_list("person", flat=True))
-    ProgrammeInterest.objects.bulk_create(
-        ProgrammeInterest(charter=charter, person_id=person_id) for person_id in sorted(team - known)
-    )
-    charter.interests.filter(person__in=known - team).delete()
-    if team != known:
-        reset_checks(charter, ChangedPart.PROGRAMME)
 
 
 class InterestsLink(RevocableLink):
@@ -195,7 +177,7 @@ def _attach_declaration(
     row.relevance = row.mitigation = row.note = ""
     row.examined_by = row.examined_on = None
     row.save()
-    reset_checks(charter, ChangedPart.PROGRAMME)
+    reset_checks(charter)
     audit.record(charter, "charter.keep_interests", user=user, data={"person": row.person_id})
     return row
 
@@ -235,14 +217,6 @@ def examine(
     row.mitigation = mitigation if relevance == Relevance.RELATED else ""
     row.examined_by, row.examined_on = user, today()
     row.save()
-    reset_checks(charter, ChangedPart.PROGRAMME)
+    reset_checks(charter)
     audit.record(charter, "charter.examine_interests", user=user, data={"person": row.person_id})
     return row
-
-
-@transaction.atomic
-def complete(*, charter: FundingCharter, user: User | None = None) -> FundingCharter:
-    """Mark the declarations of interests complete, or raise BusinessRuleError if a requirement is unmet."""
-    charter = lock_charter(charter)
-    check_complete(charter, completeness.INTERESTS_REQUIREMENTS)
-    return apply_charter_action(charter, CharterAction.COMPLETE_INTERESTS, user=user)

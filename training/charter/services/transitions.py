@@ -8,13 +8,7 @@ from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from training.catalogue.models import Course
 from training.charter.models import FundingCharter
-from training.charter.rules.lifecycle import (
-    ChangedPart,
-    CharterAction,
-    CharterState,
-    get_state_after_change,
-    next_state,
-)
+from training.charter.rules.lifecycle import CharterAction, CharterState, next_state
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -69,8 +63,10 @@ def apply_charter_action(
     return charter
 
 
-def reset_checks(charter: FundingCharter, changed_part: ChangedPart) -> None:
-    """Clear the review and save the charter in the state from which the change must be checked again."""
-    charter.state = get_state_after_change(charter.state, changed_part)
+def reset_checks(charter: FundingCharter) -> None:
+    """Clear the review of an unsigned charter and save it as a draft, to be submitted again."""
+    if charter.is_signed:
+        raise ValueError("A signed charter does not change.")
+    charter.state = CharterState.DRAFT
     charter.reviewed_by, charter.reviewed_at, charter.reviewed_checksum = None, None, ""
     charter.save()

@@ -8,13 +8,14 @@ from typing import TYPE_CHECKING, cast
 from django.db import transaction
 from django.db.models import prefetch_related_objects
 
+from association.people.models import InterestDeclaration
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from training.catalogue.models import Course
 from training.charter.models import FundingCharter, FundingLine, ProgrammeInterest
 from training.charter.rules.checksum import compute_checksum
-from training.charter.rules.lifecycle import ChangedPart, CharterAction, CharterState
+from training.charter.rules.lifecycle import CharterAction, CharterState
 from training.charter.services.content import (
     build_content_to_sign,
     get_charter_interests,
@@ -22,7 +23,6 @@ from training.charter.services.content import (
     latest_charter,
     serialize_programme,
 )
-from training.charter.services.interests import sync_interests_with_team
 from training.charter.services.transitions import apply_charter_action, lock_course, reset_checks
 
 if TYPE_CHECKING:
@@ -120,6 +120,35 @@ def _copy_lines_and_interests(previous: FundingCharter, charter: FundingCharter)
             ProgrammeInterest.objects.create(
                 charter=charter, **{name: getattr(interest, name) for name in copied_fields}
             )
+
+
+def sync_interests_with_team(charter: FundingCharter) -> None:
+    """Create a ProgrammeInterest for each new team member and delete those of former members.
+
+    If the team has changed, the charter must be checked again. The caller must have locked the course.
+    """
+    team = set(charter.course.team.values_list("trainer__person", flat=True))
+    known = set(charter.interests.values_list("person", flat=True))
+    ProgrammeInterest.objects.bulk_create(
+        ProgrammeInterest(
+            charter=charter, person_id=person_id, declaration=_get_reusable_declaration(person_id)
+        )
+        for person_id in sorted(team - known)
+    )
+    charter.interests.filter(person__in=known - team).delete()
+    if team != known:
+        reset_checks(charter)
+
+
+def _get_reusable_declaration(person_id: int) -> InterestDeclaration | None:
+    """Return a person's latest declaration, if it is still valid and was made for a course.
+
+    Other declarations were made without consent to publication.
+    """
+    latest = InterestDeclaration.objects.filter(person=person_id).first()
+    if latest and latest.source == InterestDeclaration.Source.PROGRAMME and latest.valid_until > today():
+        return latest
+    return None
 
 
 def get_changed_programme_labels(charter: FundingCharter) -> list[str]:
@@ -224,7 +253,7 @@ def _sync_with_course(
             charter.state == CharterState.REVIEWED
             and compute_checksum(build_content_to_sign(charter)) != charter.reviewed_checksum
         ):
-            reset_checks(charter, ChangedPart.PROGRAMME)
+            reset_checks(charter)
         return charter
     changed = get_changed_programme_labels(charter) if charter.state != CharterState.CLOSED else []
     if not changed:
