@@ -39,6 +39,7 @@ class CharterAction(TextChoices):
     SUBMIT = "submit", "Envoyer en relecture"
     REVIEW = "review", "Relire"
     SIGN = "sign", "Signer"
+    SELF_DECLARE = "self_declare", "Déclarer l’absence de financement industriel"
     PUBLISH = "publish", "Mettre en ligne"
     REPLACE = "replace", "Remplacer"
     CLOSE = "close", "Retirer du site"
@@ -50,6 +51,7 @@ CHARTER_TRANSITIONS = {
     # A charter can be reviewed again if its content has changed since: a name, a title, the text in force.
     CharterAction.REVIEW: (frozenset({CharterState.SUBMITTED, CharterState.REVIEWED}), CharterState.REVIEWED),
     CharterAction.SIGN: (frozenset({CharterState.REVIEWED}), CharterState.SIGNED),
+    CharterAction.SELF_DECLARE: (frozenset({CharterState.DRAFT}), CharterState.SIGNED),
     CharterAction.PUBLISH: (frozenset({CharterState.SIGNED}), CharterState.PUBLISHED),
     CharterAction.REPLACE: (frozenset({CharterState.PUBLISHED}), CharterState.AMENDED),
     CharterAction.CLOSE: (frozenset({CharterState.SIGNED, CharterState.PUBLISHED}), CharterState.CLOSED),
