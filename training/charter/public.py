@@ -123,7 +123,7 @@ FIVE_YEARS = timedelta(days=5 * 365)
 
 
 class DeclareInterestsView(BaseDeclarationLinkView):
-    """The declaration form, reached by a personal link that expires when the charter is signed.
+    """The declaration form, reached by a personal link while the charter accepts declarations.
 
     A GET declares nothing.
     """

@@ -157,12 +157,13 @@ class CharterInspectView(RecordInspectView):
 
     def people(self) -> TableSection:
         headings = ["Personne", "Rôle", "Liens d’intérêts"]
-        if self.object.is_signed:
+        if not self.object.accepts_declarations:
             rows = [
                 [
                     member["name"],
                     member["role"],
-                    ", ".join(format_interest(link) for link in member["interests"]) or "Aucun",
+                    ", ".join(format_interest(link) for link in member["interests"])
+                    or ("Aucun" if member["declared_on"] else "Non déclarés"),
                 ]
                 for member in self.object.content["team"]
             ]
@@ -216,6 +217,8 @@ def get_interest_actions(
     interest: ProgrammeInterest | None, can_read_declarations: bool
 ) -> tuple[tuple[str, str], ...]:
     """Return the actions available on a person's interests, as (URL name, label) pairs."""
+    if interest is not None and interest.charter.is_signed:
+        return () if has_valid_declaration(interest) else (("fundingcharter:ask", "Demander"),)
     if interest is not None and has_valid_declaration(interest):
         nothing = interest.declaration.nothing_to_declare
         examine = () if nothing else (("fundingcharter:examine", "Examiner"),)

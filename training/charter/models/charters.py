@@ -188,6 +188,11 @@ class FundingCharter(models.Model):
         checksum_matches = compute_checksum(self.content) == self.checksum
         return checksum_matches and self.content["valid_until"] == self.valid_until.isoformat()
 
+    @property
+    def accepts_declarations(self) -> bool:
+        """Whether its team may declare interests: until it is signed or, if self-declared, while online."""
+        return not self.is_signed or (self.is_self_declared and self.state == CharterState.PUBLISHED)
+
     @cached_property
     def last_session_day(self) -> date | None:
         """The day on which the course's last session ends, or None if it has no session."""

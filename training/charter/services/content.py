@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import QuerySet
 
-from association.people.models import InterestLink
+from association.people.models import InterestDeclaration, InterestLink
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from training.charter import register
@@ -65,6 +65,28 @@ def has_valid_declaration(interest: ProgrammeInterest | None) -> bool:
         today() if interest.answered_at else max(today(), interest.charter.last_session_day or today())
     )
     return interest.declaration.valid_until > needed_on
+
+
+def has_links(interest: ProgrammeInterest) -> bool:
+    """Return whether the team member has declared at least one interest."""
+    return interest.declaration is not None and not interest.declaration.nothing_to_declare
+
+
+def get_published_team(course: Course, content: dict) -> list[dict]:
+    """Return the team in the content of a course's published charter.
+
+    A self-declared charter does not wait for the declarations of interests, so those received since are added.
+    """
+    if content["reviewed_on"]:
+        return content["team"]
+    rows = ProgrammeInterest.objects.filter(
+        charter__course=course, charter__version=content["version"], declaration__isnull=False
+    ).select_related("person", "declaration")
+    declared = {
+        row.person.formal_name: _serialize_declaration(row.declaration)
+        for row in rows.prefetch_related("declaration__links")
+    }
+    return [member | declared.get(member["name"], {}) for member in content["team"]]
 
 
 def get_year_funding(charter: FundingCharter) -> list[dict]:
@@ -161,18 +183,23 @@ def _serialize_line(line: FundingLine) -> dict:
 
 def _serialize_member(member: CourseTrainer, interest: ProgrammeInterest | None) -> dict:
     """Return the signed form of a team member and their declared interests, without any amount."""
-    declaration = interest.declaration if interest else None
     return {
         "name": member.trainer.person.formal_name,
         "titles": member.trainer.qualifications,
         "role": member.get_role_display(),
         "subject": member.subject,
-        "declared_on": _format_iso_date(declaration.declared_on if declaration else None),
-        "interests": [serialize_interest_link(link) for link in declaration.links.all()]
-        if declaration
-        else [],
+        **_serialize_declaration(interest.declaration if interest else None),
         "related": interest is not None and interest.relevance == Relevance.RELATED,
         "mitigation": interest.get_mitigation_display() if interest and interest.mitigation else "",
+    }
+
+
+def _serialize_declaration(declaration: InterestDeclaration | None) -> dict:
+    if declaration is None:
+        return {"declared_on": "", "interests": []}
+    return {
+        "declared_on": declaration.declared_on.isoformat(),
+        "interests": [serialize_interest_link(link) for link in declaration.links.all()],
     }
 
 

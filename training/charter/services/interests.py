@@ -20,19 +20,23 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import RevocableLink
 from cms.mail.services import queue_email
+from training.catalogue.models import Course
 from training.charter.models import FundingCharter, ProgrammeInterest
-from training.charter.services.content import has_valid_declaration
+from training.charter.rules.lifecycle import CharterState
+from training.charter.services.content import get_charter_interests, has_links, has_valid_declaration
 from training.charter.services.transitions import (
     lock_charter,
     lock_unsigned_charter,
     reset_checks,
 )
+from training.charter.services.turns import notify_preparers
+from training.charter.services.versions import open_version
 
 Relevance = ProgrammeInterest.Relevance
 
 
 class InterestsLink(RevocableLink):
-    """The personal link through which a trainer declares their interests, until the charter is signed."""
+    """The personal link through which a trainer declares their interests for a charter."""
 
     purpose = "charter.interests"
     url_name = "programme_interests"
@@ -54,7 +58,19 @@ class InterestsLink(RevocableLink):
             # After a merge, the link shows only what was declared under the address that it was sent to.
             emails = interest.person.get_trusted_emails()
             interest.email = next((email for email in emails if hash_declarant_email(email) == self.data), "")
-        return bool(interest.email) and not interest.charter.is_signed and not interest.person.has_departed()
+        return (
+            bool(interest.email)
+            and interest.charter.accepts_declarations
+            and not interest.person.has_departed()
+        )
+
+
+def _lock_for_declaration(charter: FundingCharter) -> FundingCharter:
+    """Lock and reload the charter, or raise BusinessRuleError if it no longer accepts declarations."""
+    charter = lock_charter(charter)
+    if not charter.accepts_declarations:
+        raise BusinessRuleError("Ce dossier est signé et ne peut plus être modifié. Créez un avenant.")
+    return charter
 
 
 @transaction.atomic
@@ -64,7 +80,7 @@ def request_declaration(*, interest: ProgrammeInterest, user: User | None = None
     Raises:
         BusinessRuleError: The person has no e-mail address, or the charter is signed.
     """
-    charter = lock_unsigned_charter(interest.charter)
+    charter = _lock_for_declaration(interest.charter)
     interest = charter.interests.select_related("person").get(pk=interest.pk)
     email = interest.person.preferred_email
     if not email:
@@ -121,11 +137,18 @@ def answer_by_link(
 ) -> ProgrammeInterest:
     """Record the interests that a team member declares through their link, for publication with the course.
 
+    The declaration also serves for the person's other courses that await it. Those who prepare each charter
+    are e-mailed if it is now their turn.
+
     Raises:
         BusinessRuleError: declare_interests() rejects the declaration, the charter is signed, or the link was
             replaced after `interest` was loaded.
     """
-    charter = lock_unsigned_charter(interest.charter)
+    rows = ProgrammeInterest.objects.filter(person=interest.person_id)
+    # Courses are locked in key order, so that two speakers who answer at once cannot deadlock.
+    courses = Course.objects.filter(pk__in=rows.values("charter__course")).order_by("pk")
+    list(courses.select_for_update(of=("self",)).values_list("pk"))
+    charter = _lock_for_declaration(interest.charter)
     if not charter.interests.filter(pk=interest.pk, asked_at=interest.asked_at).exists():
         raise BusinessRuleError("Ce lien vient d’être remplacé.")
     declaration = declare_interests(
@@ -135,7 +158,45 @@ def answer_by_link(
         source=InterestDeclaration.Source.PROGRAMME,
         declarant_email_hash=hash_declarant_email(interest.email) or None,
     )
-    return _attach_declaration(charter, interest, declaration, user=None)
+    for row in rows.select_related("charter__course", "declaration").order_by("-charter__version", "pk"):
+        if row.pk == interest.pk or _needs_declaration(row, declaration):
+            _receive_declaration(row, declaration)
+    return rows.get(pk=interest.pk)
+
+
+def _needs_declaration(interest: ProgrammeInterest, declaration: InterestDeclaration) -> bool:
+    """Return whether a declaration made for another course must replace the one on this row."""
+    charter = interest.charter
+    if not charter.accepts_declarations:
+        return False
+    if charter.is_signed and (charter.last_session_day or today()) < today():
+        return False
+    return not (
+        declaration.nothing_to_declare and has_valid_declaration(interest) and not has_links(interest)
+    )
+
+
+def _receive_declaration(interest: ProgrammeInterest, declaration: InterestDeclaration) -> None:
+    """Attach a declaration, and e-mail the preparers if they must now examine it or submit the charter.
+
+    An interest declared for a self-declared charter opens an amendment, which must be reviewed and signed.
+    """
+    charter = interest.charter
+    was_submitted = charter.state in (CharterState.SUBMITTED, CharterState.REVIEWED)
+    is_news = (
+        not has_valid_declaration(interest)
+        or bool(interest.relevance)
+        or has_links(interest) == declaration.nothing_to_declare
+    )
+    row = _attach_declaration(charter, interest, declaration, user=None)
+    if charter.is_signed:
+        if has_links(row) and not charter.course.charters.filter(state__in=CharterState.unpublished_states()):
+            amendment = open_version(course=charter.course, reason="Liens d’intérêts déclarés.")
+            notify_preparers(amendment, "charter/declared", interest=row, is_online=True)
+        return
+    is_last = all(map(has_valid_declaration, get_charter_interests(charter)))
+    if was_submitted or (is_news and (has_links(row) or (is_last and row.asked_at))):
+        notify_preparers(charter, "charter/declared", interest=row)
 
 
 @transaction.atomic
@@ -177,7 +238,8 @@ def _attach_declaration(
     row.relevance = row.mitigation = row.note = ""
     row.examined_by = row.examined_on = None
     row.save()
-    reset_checks(charter)
+    if not charter.is_signed:
+        reset_checks(charter)
     audit.record(charter, "charter.keep_interests", user=user, data={"person": row.person_id})
     return row
 

@@ -267,12 +267,19 @@ def abandon(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     """Delete an unsigned version and return the previous one.
 
     Raises:
-        BusinessRuleError: The version is signed, or is the first one, which the course cannot do without.
+        BusinessRuleError: The version is signed, is the first one, which the course cannot do without, or
+            follows a self-declared version whose speakers have declared interests.
     """
     lock_course(charter.course)
     charter = FundingCharter.objects.get(pk=charter.pk)
     if charter.is_signed or charter.version == 1:
         raise BusinessRuleError("Cette version ne peut pas être abandonnée.")
+    unreviewed = FundingCharter.objects.in_force().filter(course=charter.course, is_self_declared=True)
+    if unreviewed.filter(interests__declaration__nothing_to_declare=False).exists():
+        raise BusinessRuleError(
+            "Des liens d’intérêts ont été déclarés depuis la mise en ligne : cette version doit être relue et "
+            "signée."
+        )
     charter.delete()
     previous = cast(FundingCharter, latest_charter(charter.course))  # Version 1 is never deleted.
     audit.record(previous, "charter.abandon", user=user, data={"version": charter.version})

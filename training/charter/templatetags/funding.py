@@ -6,6 +6,7 @@ from cms.site.pages.site_sections import get_section_page
 from training.charter import documents
 from training.charter import register as funding_register
 from training.charter.models import FundingRegisterPage
+from training.charter.services.content import get_published_team
 
 register = template.Library()
 
@@ -14,6 +15,7 @@ register.filter("percent", documents.format_percent)
 register.filter("tie", documents.format_interest)
 register.filter("amount_in_words", documents.format_line_amount)
 register.filter("budget_change", documents.format_budget_change)
+register.simple_tag(get_published_team, name="published_team")
 
 
 @register.simple_tag(takes_context=True)
