@@ -75,7 +75,7 @@ def has_links(interest: ProgrammeInterest) -> bool:
 def get_published_team(course: Course, content: dict) -> list[dict]:
     """Return the team in the content of a course's published charter.
 
-    A self-declared charter does not wait for the declarations of interests, so those received since are added.
+    A self-declared charter does not wait for declarations of interests, so those received since are added.
     """
     if content["reviewed_on"]:
         return content["team"]

@@ -116,7 +116,9 @@ def _copy_lines_and_interests(previous: FundingCharter, charter: FundingCharter)
         "answered_at",
     )  # fmt: skip
     for interest in get_charter_interests(previous):
-        if has_valid_declaration(interest):
+        # If the person has declared again since, sync_interests_with_team() attaches that declaration.
+        latest = _get_reusable_declaration(interest.person_id)
+        if has_valid_declaration(interest) and latest in (None, interest.declaration):
             ProgrammeInterest.objects.create(
                 charter=charter, **{name: getattr(interest, name) for name in copied_fields}
             )
@@ -277,8 +279,8 @@ def abandon(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     unreviewed = FundingCharter.objects.in_force().filter(course=charter.course, is_self_declared=True)
     if unreviewed.filter(interests__declaration__nothing_to_declare=False).exists():
         raise BusinessRuleError(
-            "Des liens d’intérêts ont été déclarés depuis la mise en ligne : cette version doit être relue et "
-            "signée."
+            "Des liens d’intérêts ont été déclarés depuis la mise en ligne : cette version doit être "
+            "relue et signée."
         )
     charter.delete()
     previous = cast(FundingCharter, latest_charter(charter.course))  # Version 1 is never deleted.
