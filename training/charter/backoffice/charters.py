@@ -75,7 +75,9 @@ class CharterInspectView(RecordInspectView):
         if step := AWAITED_STEPS.get(charter.state):
             people = ", ".join(map(str, get_next_approvers(charter)))
             sentence = (
-                f"Personnes habilitées : {people}." if people else "Aucun autre compte n’a les droits nécessaires."
+                f"Personnes habilitées : {people}."
+                if people
+                else "Aucun autre compte n’a les droits nécessaires."
             )
             notices.append(Notice(f"Ce dossier doit être {step}. {sentence}", "info"))
         if charter.state == CharterState.SIGNED and charter.year > today().year:
