@@ -22,6 +22,7 @@ from cms.mail.services import queue_email
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.models import Course, CourseSession, SessionAlert, SessionSlot, TrainingNeed
 from training.catalogue.rules import SessionStatus
+from training.charter.services.years import update_funding_years
 from training.registration.services import attendance, cancelling, waiting_list
 
 if TYPE_CHECKING:
@@ -231,10 +232,11 @@ def record_need(
 
 @transaction.atomic
 def update_session_dates(session: CourseSession) -> CourseSession:
-    """Recompute a session's start and end from its saved half-days, then update its waiting list."""
+    """Recompute a session's start and end from its saved half-days, then update what depends on them."""
     session = CourseSession.objects.select_for_update(of=("self",)).get(pk=session.pk)
     if set_dates(session, list(session.slots.all())):
         session.save(update_fields=["starts_at", "ends_at", "updated_at"])
+    update_funding_years([session.course_id])
     waiting_list.update(session)
     return session
 
@@ -277,6 +279,7 @@ def cancel_session(*, session: CourseSession, reason: str, user: User | None = N
     changes = {"cancelled_on": [None, today()], "cancellation_reason": ["", session.cancellation_reason]}
     audit.record(session, "catalogue.cancel_session", user=user, changes=changes)
     cancelling.cancel_all(session, user)
+    update_funding_years([session.course_id])
     return session
 
 

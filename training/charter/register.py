@@ -20,6 +20,7 @@ from django.utils import timezone
 
 from cms.core.cleaners import fold_text
 from cms.site.pages.templatetags.charts import ChartBar
+from training.charter.companies import get_unreviewed_companies
 from training.charter.models.charters import FundingCharter
 from training.charter.rules.independence import FunderContribution, IndustryFunding, measure_industry_funding
 from training.charter.rules.year_funding import get_counted_amount, merge_earlier_lines
@@ -300,10 +301,21 @@ class RegisterSearch:
     def industry_funding(self) -> IndustryFunding:
         return measure_dossiers(self.dossiers)
 
+    @cached_property
+    def under_review(self) -> list[tuple[PublishedCharter, list[str]]]:
+        """The online dossiers whose course names companies that nobody has reviewed, with those names."""
+        names = get_unreviewed_companies(FundingCharter.objects.in_force())
+        return [(dossier, names[dossier.charter]) for dossier in self.dossiers if dossier.charter in names]
+
     @property
     def without_industry_funding(self) -> list[PublishedCharter]:
         """The dossiers of the courses that received no industry funding."""
-        return [dossier for dossier in self.dossiers if dossier.nothing_received]
+        doubtful = {dossier.charter for dossier, _ in self.under_review}
+        return [
+            dossier
+            for dossier in self.dossiers
+            if dossier.nothing_received and dossier.charter not in doubtful
+        ]
 
     @property
     def by_payer(self) -> list[tuple[str, Decimal]]:

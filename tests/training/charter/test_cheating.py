@@ -211,7 +211,7 @@ TRIED = {
     "sign in the name of a speaker": (signed_for_a_speaker, "pas de mandat"),
     "sign in the name of a former president": (signed_after_the_mandate, "pas de mandat"),
     "hand the course over to a partner": (of_a_partner, ""),
-    "show the charter of next year": (under_the_charter_of_next_year, "mis en ligne que cette année-là"),
+    "show the charter of next year": (under_the_charter_of_next_year, "aura lieu cette année-là"),
     "replace one company by another, below the limit each time": (one_company_after_another, ""),
     "take the course off the site": (lambda scene: approval.close(charter=latest_charter(scene.course)), ""),
 }

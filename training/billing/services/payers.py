@@ -13,6 +13,7 @@ from association.people.rules.names import TITLE_PATTERN, make_person_name_key
 from cms.core.french import ZERO_EUROS
 from training.billing.models import ATTENDANCE_LOOKUPS, BillingDocumentLine, Fee
 from training.billing.rules import ELIGIBLE_STATES_BY_KIND, BillingDocumentKind
+from training.charter.companies import CompanySeat, get_company_seats
 from training.charter.rules.checksum import compute_checksum
 from training.registration.rules.lifecycle import State
 
@@ -46,6 +47,8 @@ class Payer:
     fees: list[Fee] = field(default_factory=list)
     #: The uncredited quote, agreement and invoice lines already issued for these trainees.
     issued_lines: list[BillingDocumentLine] = field(default_factory=list)
+    #: One of the seats, if the payer is a health company.
+    company_seat: CompanySeat | None = None
 
     def __str__(self) -> str:
         return self.lines[0] if self.lines else UNKNOWN_PAYER_LABEL
@@ -59,6 +62,17 @@ class Payer:
         """Return a French sentence about the missing details that prevent issuing documents, or ""."""
         if not self.lines:
             return f"{UNKNOWN_PAYER_LABEL} : complétez-le pour chaque personne."
+        if (seat := self.company_seat) and not seat.is_employer:
+            return (
+                f"{seat.company} est une entreprise de produits de santé : elle ne doit pas recevoir le nom "
+                "d’un participant. Ajoutez son financement au dossier de la formation (« Frais "
+                "d’inscription »), puis mettez le prix de la place à 0."
+            )
+        if seat and not seat.is_declared:
+            return (
+                f"{seat.company} est une entreprise de produits de santé : son financement (« Frais "
+                "d’inscription ») doit d’abord figurer au registre, dans le dossier de l’année de la session."
+            )
         if len(self.lines) < 2:
             return f"Il manque l’adresse de {self}."
         no_employer = self.kind == Fee.Payer.FUND and not self.employer
@@ -117,11 +131,15 @@ def get_session_payers(session: CourseSession) -> list[Payer]:
     )
     for line in lines.select_related("document"):
         lines_by_registration.setdefault(line.registration_id, []).append(line)
+    company_seats = {
+        seat.fee_id: seat for seat in get_company_seats(Fee.objects.filter(registration__session=session))
+    }
     payers_by_key: dict[str, Payer] = {}
     for fee in fees:
         payer = _build_payer(fee, organisations_by_siret)
         payer = payers_by_key.setdefault(payer.key, payer)
         payer.fees.append(fee)
+        payer.company_seat = payer.company_seat or company_seats.get(fee.pk)
         payer.issued_lines += lines_by_registration.get(fee.registration_id, [])
     for payer in payers_by_key.values():
         # The key covers the names, trainees and amounts, so a selection is rejected if they have changed

@@ -32,6 +32,7 @@ from training.catalogue.imports.recorded_courses import CourseIdentifier, Record
 from training.catalogue.models import CourseSession, SessionSlot
 from training.catalogue.rules import get_changed_values
 from training.catalogue.services import check_rows_distinguishable, set_dates
+from training.charter.services.years import update_funding_years
 
 
 # The video-conference link has no column, because it is for registered participants only.
@@ -209,6 +210,7 @@ class SessionsFormat(RecordFormat):
         half_days.replace_half_days(
             {session: values["slots"] for session, values in written if "slots" in values}
         )
+        update_funding_years({session.course_id for session, _ in written})
 
     def export_rows(self):
         sessions = CourseSession.objects.select_related("course").prefetch_related("slots__trainers__person")

@@ -5,7 +5,6 @@ from django.utils.functional import cached_property
 from wagtail.admin import messages
 
 from cms.backoffice.transitions import TransitionView
-from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from training.charter.backoffice import forms
 from training.charter.backoffice.content_approval import ContentApprovalView
@@ -21,6 +20,7 @@ from training.charter.services.content import (
     get_previous_signed_version,
     get_unmet_requirements,
 )
+from training.charter.services.years import is_premature
 from training.charter.version_changes import describe_version_changes
 from training.registration.backoffice.notification_recipients import describe_notified_registrants
 from training.registration.models import Registration
@@ -248,7 +248,7 @@ class PublishCharterView(CharterTransitionView):
 
     @classmethod
     def is_possible(cls, charter):
-        return super().is_possible(charter) and charter.year <= today().year
+        return super().is_possible(charter) and not is_premature(charter)
 
     def get_consequences(self):
         sentences = [

@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 import django_filters
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
@@ -20,7 +20,6 @@ from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.dated import today
 from cms.core.dated import today as this_day
 from cms.core.french import euros, format_count, french_date
 from training.catalogue.models import CourseSession
@@ -28,7 +27,9 @@ from training.charter.backoffice import row_actions
 from training.charter.backoffice.charter_actions import CHARTER_ACTION_VIEWS
 from training.charter.backoffice.legal_routes import describe_legal_route
 from training.charter.backoffice.missing_items import render_missing_item_link
+from training.charter.backoffice.points_to_check import get_undeclared_seats, get_warnings_since_signature
 from training.charter.backoffice.signed_documents import CharterPdfView
+from training.charter.companies import get_unreviewed_companies
 from training.charter.documents import format_interest, format_line_amount, format_percent
 from training.charter.models import Funder, FundingCharter, ProgrammeInterest
 from training.charter.rules.independence import ShareLevel
@@ -44,6 +45,7 @@ from training.charter.services.content import (
     has_valid_declaration,
 )
 from training.charter.services.legal import get_required_filings
+from training.charter.services.years import is_premature
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -79,10 +81,14 @@ class CharterInspectView(RecordInspectView):
                 else "Aucun autre compte n’a les droits nécessaires."
             )
             notices.append(Notice(f"Ce dossier doit être {step}. {sentence}", "info"))
-        if charter.state == CharterState.SIGNED and charter.year > today().year:
+        if charter.state == CharterState.SIGNED and is_premature(charter):
             notices.append(
-                Notice(f"Ce dossier pourra être mis en ligne à partir du 1er janvier {charter.year}.", "info")
+                Notice(
+                    f"Ce dossier pourra être mis en ligne quand la prochaine session sera en {charter.year}.",
+                    "info",
+                )
             )
+        notices += map(Notice, get_warnings_since_signature(charter))
         if charter.received_pending:
             notices.append(Notice("Des montants reçus doivent être relus par une autre personne."))
         if not charter.is_signed and charter.review_note:
@@ -362,6 +368,15 @@ def received_amounts_panel(user: User) -> dashboard.DashboardPanel:
     return _build_panel("Montants reçus à relire", waiting.order_by("updated_at"), "relire-recu")
 
 
+@dashboard.register(permission="charter.review_fundingcharter", priority=dashboard.Priority.HIGH)
+def undeclared_companies_panel(user: User) -> dashboard.DashboardPanel:
+    """List the online courses whose text names a company, or whose seats one pays, outside their charter."""
+    online = FundingCharter.objects.in_force()
+    paid = {seat.course_id for seat in get_undeclared_seats(online.values("course"))}
+    suspect = online.filter(Q(pk__in=list(get_unreviewed_companies(online))) | Q(course__in=paid))
+    return _build_panel("Entreprises absentes du registre", suspect, state=CharterState.PUBLISHED)
+
+
 @dashboard.register(permission="charter.review_funder")
 def funder_kinds_panel(user: User) -> dashboard.DashboardPanel:
     """List the funders for which someone else has requested a change of kind."""
@@ -377,8 +392,13 @@ def funder_kinds_panel(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="charter.change_fundingcharter")
 def charters_to_publish_panel(user: User) -> dashboard.DashboardPanel:
-    """List the signed charters to publish, except those for a future year."""
-    waiting = FundingCharter.objects.filter(state=CharterState.SIGNED, year__lte=this_day().year)
+    """List the signed charters to publish, except those for a later year than their next session."""
+    upcoming = CourseSession.objects.not_cancelled().filter(
+        course=OuterRef("course"), starts_at__gt=timezone.now()
+    )
+    waiting = FundingCharter.objects.alias(next_year=Subquery(upcoming.values("starts_at__year")[:1])).filter(
+        Q(year__lte=this_day().year) | Q(year__lte=F("next_year")), state=CharterState.SIGNED
+    )
     return _build_panel("Formations à mettre en ligne", waiting, "publier", state=CharterState.SIGNED)
 
 

@@ -6,6 +6,7 @@ from cms.backoffice.views.inspection import Notice, TableSection
 from cms.core.french import format_count, french_date
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.charter.backoffice.missing_items import render_missing_item_link
+from training.charter.backoffice.points_to_check import get_warnings_since_signature
 from training.charter.models import FundingCharter
 from training.charter.rules.lifecycle import CharterState
 from training.charter.services.content import get_unmet_requirements, latest_charter
@@ -37,7 +38,7 @@ class CharterPart(DetailPart):
             notices.append(
                 Notice(f"Un avenant est en préparation{detail}. Le site affiche la version signée.")
             )
-        return notices
+        return notices + [Notice(warning) for warning in get_warnings_since_signature(self.online)]
 
     def _get_offline_reason(self) -> str:
         charter = self.latest

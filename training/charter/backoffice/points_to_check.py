@@ -1,13 +1,28 @@
-"""Warnings shown before a charter is approved: late filings, changed funders and conflicts of interest."""
+"""Warnings about a charter: late filings, doubtful funders and budgets, undeclared companies, conflicts."""
 
+from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from association.records.names import normalize_for_search
 from cms.core.dated import today
+from cms.core.french import euros, format_count, format_list
+from training.billing.models import Fee
 from training.charter.backoffice.legal_routes import describe_legal_route
+from training.charter.companies import (
+    CompanySeat,
+    get_company_seats,
+    get_named_companies,
+    get_unreviewed_companies,
+)
 from training.charter.models import Funder, FundingCharter, FundingLine
+from training.charter.rules.lifecycle import CharterState
+from training.charter.rules.sessions import get_max_plausible_budget
 from training.charter.services.content import get_charter_interests, get_charter_lines
 from training.charter.services.legal import get_required_filings
+from training.charter.services.years import get_next_session_year
+
+#: The first digit of the SIREN number of a legal entity under public law (INSEE).
+PUBLIC_SIREN_PREFIXES = ("1", "2")
 
 
 def get_points_to_check(charter: FundingCharter) -> list[str]:
@@ -18,7 +33,63 @@ def get_points_to_check(charter: FundingCharter) -> list[str]:
         *_get_late_filing_warnings(lines),
         *_get_funder_warnings(payers),
         *_get_interest_warnings(charter, payers.values()),
+        *_get_budget_warnings(charter),
+        *(
+            f"La présentation de la formation cite {name}, qui ne figure pas parmi ses financeurs : vérifiez "
+            "que cette entreprise ne paie rien."
+            for name in get_named_companies([charter.course_id])[charter.course_id]
+            if name not in {payer.name for payer in payers.values()}
+        ),
+        *_get_seat_warnings(charter, lines),
     ]
+
+
+def get_warnings_since_signature(charter: FundingCharter) -> list[str]:
+    """Return a French sentence for each thing that a published charter does not cover."""
+    if charter.state != CharterState.PUBLISHED:
+        return []
+    warnings = list(_get_seat_warnings(charter, get_charter_lines(charter)))
+    if names := get_unreviewed_companies([charter]).get(charter.pk):
+        warnings.append(
+            f"La présentation de la formation cite {format_list(names)}, et le site le signale. Retirez cette "
+            "mention, ou faites relire et signer une nouvelle version du dossier."
+        )
+    year = get_next_session_year(charter.course_id)
+    if year > charter.year and charter.course.sessions.not_cancelled().filter(starts_at__year=year).exists():
+        warnings.append(
+            f"Une session a lieu en {year}, alors que le dossier de financement porte sur {charter.year}. "
+            "Dans le dossier, cliquez sur « Préparer une autre année »."
+        )
+    return warnings
+
+
+def get_undeclared_seats(courses: Iterable) -> list[CompanySeat]:
+    """Return the seats of some courses that a company pays for, and that the register does not show."""
+    fees = Fee.objects.filter(registration__session__course__in=courses)
+    return [seat for seat in get_company_seats(fees) if not seat.is_declared]
+
+
+def _get_seat_warnings(charter: FundingCharter, lines: Iterable[FundingLine]) -> Iterator[str]:
+    declared = {line.funder.name for line in lines if line.category == FundingLine.Category.REGISTRATION}
+    for company, count in Counter(seat.company for seat in get_undeclared_seats([charter.course_id])).items():
+        if company not in declared:
+            yield (
+                f"{company} paie {format_count(count, 'place')}. Ajoutez ce financement au dossier, dans la "
+                "catégorie « Frais d’inscription », ou corrigez le payeur."
+            )
+
+
+def _get_budget_warnings(charter: FundingCharter) -> Iterator[str]:
+    """Warn about a budget that the sessions of the year, or else one run of the course, cannot explain."""
+    sessions = charter.course.sessions.not_cancelled().filter(starts_at__year=charter.year)
+    sizes = [(session.hours, session.capacity) for session in sessions.prefetch_related("slots")]
+    sizes = sizes or [(charter.course.hours, None)]
+    if charter.budget and charter.budget > get_max_plausible_budget(sizes):
+        per_hour = charter.budget / sum(hours for hours, _ in sizes)
+        yield (
+            f"Le budget de {euros(charter.budget)} représente {euros(per_hour)} par heure de formation. "
+            "Demandez-en le détail : un budget surestimé réduit la part des entreprises."
+        )
 
 
 def _get_late_filing_warnings(lines: Iterable[FundingLine]) -> Iterator[str]:
@@ -42,8 +113,13 @@ def _get_funder_warnings(payers: Mapping[int, Funder]) -> Iterator[str]:
                 f"{payer} ({now[1]}) figure dans une version signée sous le nom de {signed_as[key][0]} "
                 f"({signed_as[key][1]})."
             )
-        if payer.kind not in (Funder.Kind.INDUSTRY, Funder.Kind.PUBLIC) and not payer.siren:
+        if payer.kind != Funder.Kind.INDUSTRY and not payer.siren:
             yield f"{payer} ({now[1]}) n’a pas de n° SIREN : vérifiez que ce n’est pas une entreprise."
+        elif payer.kind == Funder.Kind.PUBLIC and not payer.siren.startswith(PUBLIC_SIREN_PREFIXES):
+            yield (
+                f"Le n° SIREN de {payer} ({payer.siren}) ne commence ni par 1 ni par 2, contrairement à celui "
+                "de la plupart des organismes publics : vérifiez-le dans l’Annuaire des entreprises."
+            )
 
 
 def _get_interest_warnings(charter: FundingCharter, payers: Collection[Funder]) -> Iterator[str]:

@@ -35,6 +35,7 @@ from training.charter.services.transitions import (
     lock_charter,
     reset_checks,
 )
+from training.charter.services.years import is_premature
 from training.registration.services import notifications
 
 #: A user with one of these audit log actions counts as having prepared the charter, like its author.
@@ -263,8 +264,8 @@ def publish(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     Registered participants are notified of any change to the programme or its funding.
 
     Raises:
-        BusinessRuleError: The charter is not signed, has expired, or is for a future year (until then, the
-            current year's charter applies); or an industry share now exceeds a blocking threshold.
+        BusinessRuleError: The charter is not signed, has expired, or is for a later year than the
+            next session; or an industry share now exceeds a blocking threshold.
     """
     # Lock the charter texts to publish one charter at a time across all courses, because the industry share
     # is computed over the whole year.
@@ -273,9 +274,10 @@ def publish(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     check_action_allowed(charter, CharterAction.PUBLISH)
     if charter.valid_until is None or charter.valid_until <= today():
         raise BusinessRuleError("Ce dossier n’est plus valable : créez une nouvelle version.")
-    if charter.year > today().year:
+    if is_premature(charter):
         raise BusinessRuleError(
-            f"Ce dossier concerne l’année {charter.year} : il ne peut être mis en ligne que cette année-là."
+            f"Ce dossier concerne l’année {charter.year} : il pourra être mis en ligne quand la "
+            "prochaine session aura lieu cette année-là."
         )
     if completeness.filter_for_step(completeness.SHARE_REQUIREMENTS, get_unmet_requirements(charter)):
         raise BusinessRuleError(

@@ -13,6 +13,7 @@ from association.people.models import InterestLink
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from training.charter import register
+from training.charter.companies import get_named_companies
 from training.charter.models import (
     CharterText,
     Funder,
@@ -97,6 +98,7 @@ def build_content_to_sign(charter: FundingCharter) -> dict:
         "year": charter.year,
         "because": charter.reason,
         **serialize_programme(course),
+        "named_companies": get_named_companies([course.pk])[course.pk],
         "text": text.version if text else None,
         "commitments": [
             [sentence, charter.commitments[sentence][0]]

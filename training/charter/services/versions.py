@@ -11,7 +11,9 @@ from django.db.models import prefetch_related_objects
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.french import format_list
 from training.catalogue.models import Course
+from training.charter.companies import get_unreviewed_companies
 from training.charter.models import FundingCharter, FundingLine, ProgrammeInterest
 from training.charter.rules.checksum import compute_checksum
 from training.charter.rules.lifecycle import ChangedPart, CharterAction, CharterState
@@ -24,6 +26,7 @@ from training.charter.services.content import (
 )
 from training.charter.services.interests import sync_interests_with_team
 from training.charter.services.transitions import apply_charter_action, lock_course, reset_checks
+from training.charter.services.years import get_funding_years
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -69,7 +72,7 @@ def open_version(
                 "abandonnez-la."
             )
         return previous
-    year = year or (previous.year if previous else today().year)
+    year = year or (previous.year if previous else get_funding_years([course.pk])[course.pk])
     if year < (previous.year if previous else today().year - 1):
         raise BusinessRuleError("Impossible de créer un dossier pour une année déjà clôturée.")
     if previous and previous.state == CharterState.SIGNED:
@@ -192,25 +195,27 @@ def update_charters(
     first_versions = _create_first_versions(
         [record for record in courses if record.pk not in latest and not record.team.all()], user
     )
+    unreviewed = get_unreviewed_companies(charter for charter in latest.values() if charter.is_signed)
+    names = {charter.course_id: unreviewed.get(charter.pk, []) for charter in latest.values()}
     return first_versions | {
-        record.pk: _sync_with_course(record, latest.get(record.pk), user)
+        record.pk: _sync_with_course(record, latest.get(record.pk), names.get(record.pk, []), user)
         for record in courses
         if record.pk not in first_versions
     }
 
 
-def _create_first_versions(courses: Iterable[Course], user: User | None) -> dict[int, FundingCharter]:
+def _create_first_versions(courses: list[Course], user: User | None) -> dict[int, FundingCharter]:
     """Bulk-create the first charter version of courses that have no team yet."""
-    year = today().year
+    years = get_funding_years([course.pk for course in courses])
     charters = FundingCharter.objects.bulk_create(
-        FundingCharter(course=course, version=1, year=year, opened_by=user) for course in courses
+        FundingCharter(course=course, version=1, year=years[course.pk], opened_by=user) for course in courses
     )
     audit.record_all(charters, "charter.open", user=user, data={"version": 1})
     return {charter.course_id: charter for charter in charters}
 
 
 def _sync_with_course(
-    course: Course, charter: FundingCharter | None, user: User | None
+    course: Course, charter: FundingCharter | None, unreviewed_companies: list[str], user: User | None
 ) -> FundingCharter | None:
     if charter is None:
         return open_version(course=course, user=user)
@@ -227,6 +232,8 @@ def _sync_with_course(
             reset_checks(charter, ChangedPart.PROGRAMME)
         return charter
     changed = get_changed_programme_labels(charter) if charter.state != CharterState.CLOSED else []
+    if unreviewed_companies and charter.state != CharterState.CLOSED:
+        changed.append(f"la mention de {format_list(unreviewed_companies)}")
     if not changed:
         return None
     reason = f"Changement du programme : {', '.join(changed)}."

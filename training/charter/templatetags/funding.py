@@ -5,6 +5,7 @@ from django import template
 from cms.site.pages.site_sections import get_section_page
 from training.charter import documents
 from training.charter import register as funding_register
+from training.charter.companies import find_unreviewed_companies, get_named_companies
 from training.charter.models import FundingRegisterPage
 
 register = template.Library()
@@ -27,3 +28,9 @@ def register_address(context: template.Context) -> str:
 def funding_online(course):
     """Return the public funding data of a published course (see register.py)."""
     return funding_register.get_online_dossier(course)
+
+
+@register.simple_tag
+def unreviewed_companies(course, content):
+    """Return the companies that the text of a course names, and that its signed content does not."""
+    return find_unreviewed_companies(get_named_companies([course.pk])[course.pk], content)

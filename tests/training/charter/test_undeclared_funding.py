@@ -1,0 +1,137 @@
+"""Tests of what can change around a signed charter: the text, the payers of seats, the dates."""
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from tests.factories import UserFactory
+from tests.training import making
+from tests.training.billing.selling import SIRET, configure_invoicing
+from tests.training.registration.writing import professional
+from training.billing.services.issuing import issue
+from training.billing.services.payers import get_session_payers
+from training.charter import register as funding_register
+from training.charter.backoffice.charters import charters_to_publish_panel, undeclared_companies_panel
+from training.charter.backoffice.points_to_check import get_points_to_check, get_warnings_since_signature
+from training.charter.models import Funder
+from training.charter.rules.company_names import find_companies, identify_employer
+from training.charter.rules.sessions import choose_funding_year
+from training.charter.services import approval
+from training.charter.services.content import latest_charter
+from training.charter.services.versions import update_charter
+from training.registration.services.registering import register
+
+COMPANY = "Laboratoires Fictiva"
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Soirée offerte par Laboratoires Fictiva", [COMPANY]),
+        ("Merci à FICTIVA.", [COMPANY]),
+        ("Merci à Fictivа", [COMPANY]),
+        ("avec les laboratoires fictiva", [COMPANY]),
+        ("Buffet offert par Inconnua", ["Inconnua"]),
+        ("Buffet offert par les Laboratoires Inconnua", ["Inconnua"]),
+        ("Une approche solide comme la roche, à La Roche-sur-Yon", []),
+        ("Repas offert par le réseau aux laboratoires de biologie", []),
+    ],
+)
+def test_companies_are_found_in_text(text, expected):
+    assert find_companies(text, [COMPANY, "Roche"]) == expected
+
+
+@pytest.mark.parametrize(
+    ("name", "siret", "expected"),
+    [("roche sas", "", "Roche"), ("Autre nom", SIRET, "Roche"), ("Clinique de la Roche", "", "")],
+)
+def test_employer_is_a_company_by_whole_name_or_siren(name, siret, expected):
+    assert identify_employer(name, siret, {"Roche": SIRET[:9]}) == expected
+
+
+@given(st.sets(st.integers(2020, 2030)))
+def test_course_counts_in_a_year_when_it_takes_place(years):
+    year = choose_funding_year(years, 2025)
+    assert year in years if max(years, default=0) >= 2024 else year == 2025
+
+
+def test_company_named_after_signature_is_shown_until_reviewed(site, client):
+    making.funder(COMPANY)
+    course = making.course()
+    making.online(course)
+    course.programme = "<p>Accueil</p><p>Buffet <b>Ficti</b>va</p>"
+    course.save()
+    for url in (f"/formations/{course.slug}/", "/financements/"):
+        page = client.get(url).text
+        assert "à vérifier" in page and COMPANY in page and "Aucun financement industriel" not in page
+    assert undeclared_companies_panel(UserFactory()).count == 1
+
+    [point] = get_points_to_check(update_charter(course=course))
+    assert f"cite {COMPANY}" in point
+    making.published_again(course)
+    assert not funding_register.RegisterSearch({}).under_review
+    assert update_charter(course=course) is None
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(("payer", "field"), [("fund", "fund"), ("employer", "billed_to")])
+def test_company_that_pays_a_seat_is_reported_and_gets_no_document(payer, field):
+    configure_invoicing()
+    company, course = making.funder(COMPANY), making.course(price=390)
+    session = making.session(course)
+    charter = making.online(course)
+    fee = {"payer": payer, "billed_to": "CH d’essai\nAlbi"} | {field: "fictiva\n1 rue Haute, Paris"}
+    register(session=session, person=professional(1), fee=fee)
+    with pytest.raises(BusinessRuleError, match="entreprise de produits de santé"):
+        issue(session=session, payer=get_session_payers(session)[0].key, kind="agreement")
+    assert f"{COMPANY} paie 1" in get_warnings_since_signature(charter)[0]
+    assert undeclared_companies_panel(UserFactory()).count == 1
+
+    making.line(course, company, 390, category="registration")
+    assert not get_warnings_since_signature(making.published_again(course))
+    assert undeclared_companies_panel(UserFactory()).count == 0
+    assert get_session_payers(session)[0].can_be_issued("agreement") == (payer == "employer")
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(("siren", "warnings"), [(None, 1), (SIRET[:9], 1), ("130008048", 0)])
+def test_public_body_without_public_siren_is_put_before_reviewer(siren, warnings):
+    institute = Funder.objects.create(name="Institut pour la santé", kind="public", siren=siren)
+    points = get_points_to_check(making.ready(making.course(), payers=[institute]))
+    assert len([point for point in points if "SIREN" in point]) == warnings
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(("seats", "warnings"), [(20, 1), (350, 0)])
+def test_budget_is_compared_with_hours_and_seats(seats, warnings):
+    course = making.course()
+    making.session(course, capacity=seats)
+    assert len(get_points_to_check(making.ready(course, budget=Decimal(90_000)))) == warnings
+
+
+def add_session_next_year(course):
+    return making.session(course, days=(date(today().year + 1, 3, 12) - today()).days)
+
+
+@pytest.mark.django_db
+def test_course_prepared_for_next_year_is_published_now_and_counts_then():
+    course = making.course()
+    add_session_next_year(course)
+    charter = making.signed(course, payers=[making.funder()])
+    assert charters_to_publish_panel(UserFactory()).count == 1
+    approval.publish(charter=charter)
+    assert [dossier.year for dossier in funding_register.get_dossiers()] == [today().year + 1]
+
+
+@pytest.mark.django_db
+def test_session_outside_signed_year_asks_for_another_charter():
+    course = making.course()
+    making.online(course)
+    add_session_next_year(course)
+    [warning] = get_warnings_since_signature(latest_charter(course))
+    assert "Préparer une autre année" in warning

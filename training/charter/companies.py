@@ -1,0 +1,120 @@
+"""The companies that appear around a charter: in the public text of its course, or as payers of seats.
+
+Neither is signed, so both are read from the current records, whatever screen or import wrote them.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+from html import unescape
+from typing import NamedTuple
+
+from django.db.models import QuerySet
+from django.utils.html import strip_tags
+from django.utils.timezone import localdate
+
+from training.billing.models import Fee
+from training.catalogue.models.courses import Course
+from training.charter.models.charters import FundingCharter
+from training.charter.models.funders import Funder
+from training.charter.models.funding import FundingLine
+from training.charter.rules.company_names import find_companies, identify_employer
+from training.registration.rules.lifecycle import State
+
+#: The texts of a course that the site shows as they are now, rather than as they were signed.
+UNSIGNED_TEXT_FIELDS = (
+    "summary", "programme", "price_note", "prerequisites", "evaluation", "complements",
+    "accessibility_contact", "sessions__place",
+)  # fmt: skip
+
+
+def _get_companies() -> dict[str, str | None]:
+    """Return the {name: SIREN number} of the industry funders."""
+    return dict(Funder.objects.filter(kind=Funder.Kind.INDUSTRY).values_list("name", "siren"))
+
+
+def get_named_companies(course_ids: Collection[int]) -> dict[int, list[str]]:
+    """Return the companies that the public text of each course names, by course id, in two queries."""
+    companies = _get_companies()
+    texts: dict[int, set[str]] = defaultdict(set)
+    courses = Course.objects.filter(pk__in=course_ids)
+    for course_id, *values in courses.values_list("pk", "title", "objectives", *UNSIGNED_TEXT_FIELDS):
+        texts[course_id].update(filter(None, values))
+    return {
+        course_id: find_companies(" ; ".join(map(_to_plain_text, sorted(texts[course_id]))), companies)
+        for course_id in course_ids
+    }
+
+
+def _to_plain_text(html: str) -> str:
+    """Remove the tags of a rich text, keeping its blocks apart."""
+    for block_end in ("</p>", "</li>", "</h3>", "<br/>"):
+        html = html.replace(block_end, " ")
+    return unescape(strip_tags(html))
+
+
+def get_unreviewed_companies(charters: Iterable[FundingCharter]) -> dict[int, list[str]]:
+    """Return, by charter id, the companies named since a signed charter was reviewed, unless they fund it.
+
+    The charters that have none are left out.
+    """
+    charters = list(charters)
+    named = get_named_companies({charter.course_id for charter in charters})
+    return {
+        charter.pk: names
+        for charter in charters
+        if (names := find_unreviewed_companies(named[charter.course_id], charter.signed_content))
+    }
+
+
+def find_unreviewed_companies(names: Iterable[str], content: dict) -> list[str]:
+    """Return the names that a signed content lists neither as named in the text nor as funders."""
+    reviewed = {*content.get("named_companies", ()), *(line["payer"] for line in content["funding"])}
+    return [name for name in names if name not in reviewed]
+
+
+class CompanySeat(NamedTuple):
+    """A seat that a company pays for.
+
+    Attributes:
+        is_employer: Whether the company is given as the participant's employer, and so knows their name.
+        is_declared: Whether the public register shows that the company pays registration fees of the course.
+    """
+
+    fee_id: int
+    course_id: int
+    company: str
+    is_employer: bool
+    is_declared: bool
+
+
+def get_company_seats(fees: QuerySet[Fee]) -> list[CompanySeat]:
+    """Return the fees that a company pays, in three queries.
+
+    Anybody who registers can type a company's name, so this must never reach a public page.
+    """
+    companies = _get_companies()
+    fees = fees.filter(price__gt=0, payer__in=(Fee.Payer.EMPLOYER, Fee.Payer.FUND))
+    fees = fees.exclude(registration__state__in=State.withdrawn())
+    lines = FundingLine.objects.filter(
+        charter__in=FundingCharter.objects.in_public_register(), category=FundingLine.Category.REGISTRATION
+    )
+    declared = set(lines.values_list("charter__course", "funder__name", "charter__year"))
+    seats = []
+    for fee in fees.select_related("registration__organisation", "registration__session"):
+        session, is_employer = fee.registration.session, fee.payer == Fee.Payer.EMPLOYER
+        if company := _identify_payer(fee, companies):
+            year = session.starts_at and localdate(session.starts_at).year
+            is_declared = (session.course_id, company, year) in declared
+            seats.append(CompanySeat(fee.pk, session.course_id, company, is_employer, is_declared))
+    return seats
+
+
+def _identify_payer(fee: Fee, companies: dict[str, str | None]) -> str:
+    """Return the name of the company that pays a fee, or an empty string."""
+    if fee.payer == Fee.Payer.FUND:
+        # People type the name of a fund in any case, on the first line of its address.
+        return next(iter(find_companies(fee.fund.strip().partition("\n")[0].title(), companies)), "")
+    name, siret = fee.billed_to.strip().partition("\n")[0], fee.siret
+    if employer := fee.registration.organisation:
+        name, siret = name or str(employer), siret or employer.siret or ""
+    return identify_employer(name, siret, companies)
