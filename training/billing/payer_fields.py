@@ -1,6 +1,7 @@
 """The payer fields (« Qui paie ? ») that registration forms include for a paid course."""
 
 from collections.abc import Mapping
+from decimal import Decimal
 from typing import Any
 
 from django import forms
@@ -33,6 +34,7 @@ def make_fee_formfield(name: str, required: bool = False, **options) -> forms.Fi
 class PayerFields(forms.Form):
     """A base form that asks who pays. It takes `price` in euros and asks nothing if the price is 0.
 
+    With `is_variable`, the amount depends on other fields, and a subclass overrides get_total_price().
     If a subclass has an `organisation` field, that is the employer, whose postal address may already be on
     file.
     """
@@ -51,17 +53,21 @@ class PayerFields(forms.Form):
     #: The default labels are in the third person. Self-registration uses FIRST_PERSON_PAYER_CHOICES.
     payers = Payer.choices
 
-    def __init__(self, *args, price, **kwargs):
+    def __init__(self, *args, price, is_variable=False, **kwargs):
         super().__init__(*args, **kwargs)
         self.current_price = price
         self.fields["displayed_price"].initial = f"{price:.2f}"
-        if price:
-            self.fields["payer"].label = f"Qui paie les {euros(price)} ?"
+        if price or is_variable:
+            self.fields["payer"].label = "Qui paie ?" if is_variable else f"Qui paie les {euros(price)} ?"
             self.fields["payer"].choices = self.payers
-            self.fields["payer"].required = self.complete
+            self.fields["payer"].required = self.complete and not is_variable
         else:
             for name in PAYER_DETAIL_FIELDS:
                 del self.fields[name]
+
+    def get_total_price(self) -> Decimal:
+        """Return the amount to pay, in euros, given the cleaned data."""
+        return self.current_price
 
     def clean_siret(self):
         try:
@@ -73,6 +79,8 @@ class PayerFields(forms.Form):
         data = super().clean()
         self._check_displayed_price()
         payer = data.get("payer")
+        if payer == "" and self.complete and (total := self.get_total_price()):
+            self.add_error("payer", f"Indiquez qui paie les {euros(total)}.")
         if payer and self.complete and data.get("billed_to") == "" and "siret" in data:
             if payer == Payer.PERSON:
                 self.add_error(

@@ -10,6 +10,7 @@ audit.register(
         "registration.walk_in": "Participation sans inscription",
         "registration.offer_to_all": "Place libre proposée à toute la liste d’attente",
         "registration.say": "Besoins particuliers modifiés",
+        "registration.change_choices": "Choix modifiés",
         "registration.told": "Personne prévenue",
         "registration.write": "E-mail envoyé",
         "registration.note_by_link": "Présence ou absence enregistrée",

@@ -6,12 +6,9 @@ from association.organisations.models import Organisation
 from association.people.models import Profession
 from cms.core.cleaners import INVALID_NAME_MESSAGE, is_invalid_name, normalize_line
 from cms.core.dated import active_on_q
-from training.billing.payer_fields import FIRST_PERSON_PAYER_CHOICES, PayerFields
+from training.billing.payer_fields import FIRST_PERSON_PAYER_CHOICES
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
-from training.registration.models import Question
-
-Kind = Question.Kind
-NO_PATIENT_DATA_HELP = "N’indiquez aucune donnée concernant un patient."
+from training.registration.question_fields import QuestionAndPayerFields
 
 
 class ParticipantNeedsForm(forms.Form):
@@ -100,7 +97,7 @@ class ColleagueOrKnownForm(ColleagueForm):
         return data
 
 
-class SignUpForm(PayerFields, ParticipantNeedsForm):
+class SignUpForm(QuestionAndPayerFields, ParticipantNeedsForm):
     """The registration form for one person, with their employers as choices and the course's questions."""
 
     profession = forms.ModelChoiceField(
@@ -113,8 +110,7 @@ class SignUpForm(PayerFields, ParticipantNeedsForm):
     field_order = ("profession", "organisation", *PAYER_DETAIL_FIELDS)
 
     def __init__(self, *args, person, terms, **kwargs):
-        super().__init__(*args, terms=terms, price=terms.course.price, **kwargs)
-        self.questions = list(terms.questions.all()) if terms.pk else []
+        super().__init__(*args, terms=terms, **kwargs)
         affiliations = (
             person.affiliations.filter(active_on_q()).order_by("-main", "pk").values("organisation")
         )
@@ -122,8 +118,6 @@ class SignUpForm(PayerFields, ParticipantNeedsForm):
         # The initial values are callables, so that they query the database only for an unbound form.
         self.fields["organisation"].initial = affiliations.values_list("organisation", flat=True).first
         self.fields["profession"].initial = person.professions.first
-        for question in self.questions:
-            self.fields[f"question_{question.pk}"] = build_question_field(question)
 
     def get_registration_values(self) -> dict:
         """Return the cleaned answers as keyword arguments for the registration service."""
@@ -132,25 +126,5 @@ class SignUpForm(PayerFields, ParticipantNeedsForm):
             "profession": data["profession"],
             "organisation": data["organisation"],
             "fee": self.fee(),
-            "answers": [
-                [question.label, answer_text(data[f"question_{question.pk}"])] for question in self.questions
-            ],
+            **self.get_choices(),
         }
-
-
-def build_question_field(question: Question) -> forms.Field:
-    options = {"label": question.label, "required": question.required}
-    choices = [(choice, choice) for choice in question.choice_list]
-    if question.kind == Kind.YES_NO:
-        return forms.ChoiceField(
-            choices=[("Oui", "Oui"), ("Non", "Non")], widget=forms.RadioSelect, **options
-        )
-    if question.kind == Kind.ONE:
-        return forms.ChoiceField(choices=choices, widget=forms.RadioSelect, **options)
-    if question.kind == Kind.MANY:
-        return forms.MultipleChoiceField(choices=choices, widget=forms.CheckboxSelectMultiple, **options)
-    return forms.CharField(max_length=500, help_text=NO_PATIENT_DATA_HELP, **options)
-
-
-def answer_text(answer: str | list[str]) -> str:
-    return ", ".join(answer) if isinstance(answer, list) else normalize_line(answer)

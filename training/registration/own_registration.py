@@ -15,10 +15,12 @@ from cms.documents.qr_codes import qr_code_data_url
 from training.catalogue.agenda_source import get_catalogue_url
 from training.registration.forms import ColleagueForm, ParticipantNeedsForm
 from training.registration.models import Registration, SignUpTerms
+from training.registration.question_fields import QuestionFields
 from training.registration.rules.lifecycle import State
 from training.registration.services import cancelling, registering, replacing, seats, waiting_list
 from training.registration.services.attendance import make_badge_code
 from training.registration.services.notifications import get_cancellation_deadline
+from training.registration.services.options import change_choices
 from training.registration.services.terms import get_sign_up_terms
 
 if TYPE_CHECKING:
@@ -89,6 +91,7 @@ class RegistrationActionsMixin:
         context |= {
             "form": kwargs.get("form") or CancelRegistrationForm(),
             "welcome": kwargs.get("welcome") or self._get_preferences_form(registration, terms),
+            "choices": kwargs.get("choices") or self._get_choices_form(),
             "colleague": kwargs.get("colleague") or self._get_replacement_form(registration),
         }
         return super().get_context_data(**kwargs) | context
@@ -102,6 +105,14 @@ class RegistrationActionsMixin:
             return None
         initial = {name: getattr(registration, name) for name in ("needs", "diet", "shares_name")}
         return ParticipantNeedsForm(data, terms=terms, initial=initial)
+
+    def _get_choices_form(self, data: QueryDict | None = None) -> QuestionFields | None:
+        """Return the form for workshops and other answers, or None if there is nothing to change."""
+        registration = self.registration
+        if registration.state not in State.upcoming() or registration.session.has_started():
+            return None
+        form = QuestionFields(data, session=registration.session, registration=registration)
+        return form if form.fields else None
 
     @staticmethod
     def _get_replacement_form(registration: Registration) -> ColleagueForm | None:
@@ -134,6 +145,8 @@ class RegistrationActionsMixin:
         action, form = request.POST.get("act", ""), CancelRegistrationForm(request.POST)
         if action == "say":
             return self.save_preferences(request.POST)
+        if action == "choose":
+            return self.save_choices(request.POST)
         if action == "replace":
             return self.replace(request.POST)
         if action not in SUCCESS_MESSAGES or (action == "cancel" and not form.is_valid()):
@@ -157,6 +170,19 @@ class RegistrationActionsMixin:
         registering.update_preferences(registration=self.registration, **form.get_registration_values())
         messages.success(self.request, SUCCESS_MESSAGES["say"])
         return self.done()
+
+    def save_choices(self, data: QueryDict) -> HttpResponse:
+        """Handle the form for workshops and other answers."""
+        form = self._get_choices_form(data)
+        if form and form.is_valid():
+            try:
+                change_choices(registration=self.registration, user=self.account, **form.get_choices())
+            except BusinessRuleError as error:
+                form.add_error(None, str(error))
+            else:
+                messages.success(self.request, "Vos choix sont enregistrés.")
+                return self.done()
+        return self.render_to_response(self.get_context_data(choices=form))
 
     def replace(self, data: QueryDict) -> HttpResponse:
         """Transfer the seat to the colleague named in the form."""

@@ -93,6 +93,7 @@ declare_table(
 declare_no_personal_data(
     "registration",
     Question="what is asked, not what is answered",
+    Option="what can be chosen, not who chose it",
     AttendanceMark="who is in registration.Registration",
 )
 declare_retention(

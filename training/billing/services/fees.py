@@ -52,7 +52,7 @@ def get_replacement_fee(registration: Registration) -> tuple[Decimal | None, dic
     fee = Fee.objects.filter(registration=registration).first()
     if fee is None:
         return None, None
-    list_price = registration.session.course.price
+    list_price = registration.list_price
     person = registration.participant
     if fee.payer != Fee.Payer.EMPLOYER or (person.user_id and person.needs_staff_confirmation):
         return list_price, None

@@ -58,7 +58,7 @@ COURSE_FORM_PANELS = [
     ),
     MultiFieldPanel(
         [
-            FieldRowPanel(["hours", "price"]),
+            FieldRowPanel(["hours", "price", "member_price"]),
             "price_note",
             "dpc_action",
             "contact_email",
@@ -118,6 +118,7 @@ class BaseCourseInspectView(RecordInspectView):
                 [
                     "hours",
                     "price",
+                    "member_price",
                     "price_note",
                     "dpc_action",
                     "contact_email",

@@ -1,6 +1,7 @@
 """Courses and their teams of trainers. The dates of a course are in its sessions."""
 
 from collections.abc import Collection
+from decimal import Decimal
 from itertools import count
 from typing import Self
 
@@ -12,6 +13,7 @@ from modelcluster.models import ClusterableModel
 from wagtail.fields import RichTextField
 from wagtail.models import Orderable
 
+from association.organisations.models import Organisation
 from association.people.models import Profession
 from association.records.names import normalize_for_search, slug_for
 from cms.site.pages.models import Theme
@@ -78,8 +80,20 @@ class Course(ClusterableModel):
         validators=[MinValueValidator(0)],
         help_text="0 : gratuit.",
     )
+    member_price = models.DecimalField(
+        "prix pour les adhérents, en euros",
+        max_digits=7,
+        decimal_places=2,
+        null=True,
+        blank=True,
+        validators=[MinValueValidator(0)],
+        help_text="Pour les professionnels des établissements adhérents. Vide : même prix pour tous.",
+    )
     price_note = models.CharField(
-        "précision sur le prix", max_length=200, blank=True, help_text="Prise en charge, tarif des adhérents."
+        "précision sur le prix",
+        max_length=200,
+        blank=True,
+        help_text="Prise en charge possible, repas compris…",
     )
     dpc_action = models.CharField("n° d’action de DPC", max_length=30, blank=True)
     complements = models.CharField(
@@ -155,6 +169,18 @@ class Course(ClusterableModel):
 
     def _get_base_slug(self) -> str:
         return slug_for(self.title, None)[:170]
+
+    @property
+    def has_member_price(self) -> bool:
+        return self.member_price is not None and self.member_price < self.price
+
+    def get_price(self, organisation: Organisation | None) -> Decimal:
+        """Return the price of a place, in euros: the members' price if the employer or its parent is one."""
+        if self.has_member_price and isinstance(organisation, Organisation):
+            employers = Organisation.objects.filter(pk__in=[organisation.pk, organisation.parent_id])
+            if employers.members().exists():
+                return self.member_price
+        return self.price
 
     def public_title(self) -> str:
         """Return the signed title, or the current title if the course is not online."""

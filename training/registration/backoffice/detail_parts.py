@@ -12,6 +12,7 @@ from cms.backoffice.views.inspection import FieldsSection, Notice, TableSection
 from cms.core.french import format_count, french_time
 from cms.core.modules import Module, is_enabled
 from training.catalogue.backoffice.detail_parts import DetailPart
+from training.registration.backoffice.answers import get_count_sections
 from training.registration.backoffice.attendance_views import get_pending_session_tasks
 from training.registration.backoffice.notification_recipients import get_registrations_to_call
 from training.registration.backoffice.session_documents import get_session_document_rows
@@ -83,6 +84,9 @@ class RegistrationsPart(DetailPart):
         if self.states:
             url = reverse("registration:session", args=url_args)
             actions.insert(0, {"url": url, "label": "Voir les inscrits", "icon": "group", "is_primary": True})
+            actions.append(
+                {"url": f"{url}?export=xlsx", "label": "Exporter les inscrits", "icon": "download"}
+            )
         if self.states and self.has_started:
             url = reverse("registration:roll", args=url_args)
             actions.append({"url": url, "label": "Saisir les présences", "icon": "check"})
@@ -129,6 +133,7 @@ class RegistrationsPart(DetailPart):
         documents = self.get_document_rows(rows) if self.can_change else []
         return [
             FieldsSection("Inscrits", rows),
+            *(get_count_sections(self.record) if self.can_view else []),
             FieldsSection("Documents", documents),
             *self.get_feedback_sections(),
         ]

@@ -53,7 +53,6 @@ class RegistrationInspectView(RecordInspectView):
         return []
 
     def get_sections(self):
-        answers = self.object.answers
         replies = self.object.needs_answers.select_related("answered_by")
         return [
             self.build_fields_section(
@@ -78,7 +77,7 @@ class RegistrationInspectView(RecordInspectView):
                 [(reply.answered_display, reply.answer or PURGED_TEXT_PLACEHOLDER) for reply in replies],
             ),
             get_fee_section(self.object),
-            FieldsSection("Réponses aux questions", [(question, answer) for question, answer in answers]),
+            FieldsSection("Réponses aux questions", self.object.get_answers()),
             *self.get_attendance_sections(),
         ]
 
@@ -207,7 +206,6 @@ class RegistrationViewSet(RecordViewSet):
         ("Organisation", "organisation"),
         ("Aménagement", "needs"),
         ("Régime alimentaire", "diet"),
-        ("Réponses", lambda row: [f"{question} {answer}" for question, answer in row.answers]),
         ("Statut", "get_state_display"),
         ("Demandée le", "asked_at"),
     ]

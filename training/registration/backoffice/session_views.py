@@ -1,17 +1,21 @@
 """Views on the registrations of one session: bulk actions, adding a person and notifying changes."""
 
 from django import forms
+from django.http import HttpResponseBase
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
+from wagtail.coreutils import multigetattr
 
 from association.meetings.emails import describe_email_count
 from association.people.backoffice.fields import PersonField
 from cms.backoffice.transitions import ActionView
 from cms.core.errors import BusinessRuleError
+from cms.documents.exports import spreadsheet_response
 from training.billing.backoffice.detail_sections import get_billing_statuses
-from training.billing.payer_fields import PayerFields
 from training.catalogue.models import CourseSession
+from training.registration.backoffice.answers import get_answer_columns
+from training.registration.question_fields import QuestionAndPayerFields
 from training.registration.services import bulk_actions, changes
 from training.registration.services.bulk_actions import BulkAction
 from training.registration.services.notifications import needs_phone_call
@@ -90,6 +94,30 @@ class SessionRegistrationsView(CourseSessionActionView):
         rows = self.session.registrations.select_related("person", "organisation", "profession")
         return rows.exclude(person=None).order_by("state", "-priority", "queued_at", "pk")
 
+    def get(self, request, *args, **kwargs):
+        file_format = request.GET.get("export")
+        return (
+            self.export(file_format)
+            if file_format in ("csv", "xlsx")
+            else super().get(request, *args, **kwargs)
+        )
+
+    def export(self, file_format: str) -> HttpResponseBase:
+        """Return a spreadsheet of the registrations, with their price and a column per question or option."""
+        registrations = self.rows.select_related("fee").prefetch_related("options__question")
+        columns = [
+            *self.viewset.get_export_columns(self.request.user),
+            ("Prix", "agreed_price"),
+            *get_answer_columns(self.session, registrations),
+        ]
+        rows = [
+            [cell(row) if callable(cell) else multigetattr(row, cell) for _, cell in columns]
+            for row in registrations
+        ]
+        return spreadsheet_response(
+            file_format, f"Inscrits {self.session.course.slug}", [heading for heading, _ in columns], rows
+        )
+
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"rows": self.rows}
 
@@ -115,7 +143,7 @@ class SessionRegistrationsView(CourseSessionActionView):
         return reverse("registration:session", args=[self.session.pk])
 
 
-class StaffRegistrationForm(PayerFields):
+class StaffRegistrationForm(QuestionAndPayerFields):
     person = PersonField()
     field_order = ("person",)
     complete = False
@@ -135,12 +163,16 @@ class StaffRegistrationView(CourseSessionActionView):
         return ["La personne reçoit la confirmation et une invitation pour son agenda."]
 
     def get_form_kwargs(self):
-        return super().get_form_kwargs() | {"price": self.session.course.price}
+        return super().get_form_kwargs() | {"session": self.session}
 
     def perform(self, data):
         person = data["person"]
         registration, created = register_by_staff(
-            session=self.session, person=person, fee=self.form.fee(), user=self.request.user
+            session=self.session,
+            person=person,
+            fee=self.form.fee(),
+            user=self.request.user,
+            **self.form.get_choices(),
         )
         if not created:
             raise BusinessRuleError(f"{person} a déjà une inscription à cette session.")

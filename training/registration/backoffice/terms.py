@@ -1,6 +1,7 @@
 """The « Conditions d’inscription » viewset, for courses whose registration settings are not the defaults."""
 
-from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel
+from wagtail.admin.forms import WagtailAdminModelForm
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel, ObjectList
 
 from cms.backoffice.viewsets import RecordViewSet
 from training.catalogue.backoffice.courses import CreateForCourseView, course_chooser
@@ -16,11 +17,44 @@ TERMS_FORM_PANELS = [
     "cancellation_notice_days",
     InlinePanel(
         "questions",
-        heading="Questions",
+        heading="Questions, ateliers et options",
         label="question",
-        panels=["label", FieldRowPanel(["kind", "required"]), "choices"],
+        help_text="Pour des ateliers en parallèle, créez une question « Un choix » par créneau.",
+        panels=[
+            "label",
+            FieldRowPanel(["kind", "required"]),
+            InlinePanel(
+                "options",
+                heading="Choix",
+                label="choix",
+                panels=["label", FieldRowPanel(["capacity", "price"])],
+            ),
+        ],
     ),
 ]
+
+
+class TermsForm(WagtailAdminModelForm):
+    """The registration settings. Each question must have the options that its kind needs."""
+
+    def clean(self):
+        for question in self.formsets["questions"].forms:
+            question.is_valid()  # This cleans the question and its options.
+            is_deleted, kept = question.cleaned_data.get("DELETE"), 0
+            for form in question.formsets["options"].forms:
+                option = form.instance
+                if not (is_deleted or form.cleaned_data.get("DELETE")):
+                    kept += bool(form.cleaned_data)
+                elif option.pk and option.registrations.not_withdrawn().exists():
+                    self.add_error(
+                        None,
+                        f"Des inscrits ont choisi « {option} ». Pour ne plus le proposer, indiquez 0 place "
+                        "au lieu de le supprimer.",
+                    )
+            if not is_deleted and question.instance.has_options != bool(kept):
+                message = "Choisissez « Un choix » ou « Plusieurs choix »." if kept else "Ajoutez un choix."
+                question.add_error("kind", message)
+        return super().clean()
 
 
 class TermsViewSet(RecordViewSet):
@@ -28,7 +62,7 @@ class TermsViewSet(RecordViewSet):
     icon = "cog"
     add_label = "Modifier les conditions d’une formation"
     add_view_class = CreateForCourseView
-    panels = TERMS_FORM_PANELS
+    edit_handler = ObjectList(TERMS_FORM_PANELS, base_form_class=TermsForm)
     select_related = ("course",)
     search_fields = ("course__search_text",)
     ordering = ("course__search_text",)

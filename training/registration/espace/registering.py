@@ -50,7 +50,11 @@ class RegisterForSessionView(PersonalAreaMixin, FormView):
         return get_sign_up_terms(self.session.course)
 
     def get_form_kwargs(self):
-        return super().get_form_kwargs() | {"person": self.person, "terms": self.terms}
+        return super().get_form_kwargs() | {
+            "person": self.person,
+            "terms": self.terms,
+            "session": self.session,
+        }
 
     def get_context_data(self, **kwargs):
         session, status = self.session, self.session.status()

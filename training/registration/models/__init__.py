@@ -5,4 +5,4 @@ from training.registration.models.certificates import Certificate
 from training.registration.models.feedback import FeedbackAnswer, FeedbackInvitation
 from training.registration.models.registrations import Registration
 from training.registration.models.session_documents import SessionDocument
-from training.registration.models.terms import Question, SignUpTerms
+from training.registration.models.terms import Option, Question, SignUpTerms

@@ -6,13 +6,14 @@ from typing import cast
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Q
+from django.db.models import Q, prefetch_related_objects
 from django.urls import reverse
 
 from association.organisations.models import Organisation
 from association.people.models import Person, Profession
 from cms.core.french import ZERO_EUROS, french_date
 from training.catalogue.models import CourseSession, SessionSlot
+from training.registration.models.terms import Option
 from training.registration.querysets import RegistrationQuerySet
 from training.registration.rules.lifecycle import State
 
@@ -90,7 +91,10 @@ class Registration(models.Model):
         verbose_name="à la place de",
     )
 
-    #: A list of [question, answer] pairs, with the wording used at the time of registration.
+    options = models.ManyToManyField(
+        Option, related_name="registrations", blank=True, editable=False, verbose_name="choix"
+    )
+    #: The [question, answer] pairs of the questions without options, as worded at the time of registration.
     answers = models.JSONField("réponses", default=list, blank=True, editable=False)
     needs = models.CharField("aménagement demandé", max_length=300, blank=True, editable=False)
     diet = models.CharField("régime alimentaire", max_length=120, blank=True, editable=False)
@@ -166,6 +170,21 @@ class Registration(models.Model):
     def agreed_price(self) -> Decimal:
         """The price agreed for this place, in euros. A place that was free at sign-up has no fee."""
         return self.fee.price if hasattr(self, "fee") else ZERO_EUROS
+
+    @property
+    def list_price(self) -> Decimal:
+        """The price of this place and its options at today's rates, in euros."""
+        options_price = sum(option.price for option in self.options.all())
+        return self.session.course.get_price(self.organisation) + options_price
+
+    def get_answers(self) -> list[tuple[str, str]]:
+        """Return (question, answer) for the chosen options, then for the other answered questions."""
+        prefetch_related_objects([self], "options__question")
+        labels: dict[str, list[str]] = {}
+        for option in sorted(self.options.all(), key=lambda option: option.question.sort_order or 0):
+            labels.setdefault(option.question.label, []).append(option.label)
+        chosen = [(question, ", ".join(options)) for question, options in labels.items()]
+        return chosen + [(question, answer) for question, answer in self.answers if answer]
 
     def get_attended_slots(self) -> list[SessionSlot]:
         """Return the half-days whose latest attendance mark says that the person was present, in order."""

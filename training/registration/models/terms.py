@@ -7,6 +7,7 @@ from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
 from wagtail.models import Orderable
 
+from association.membership.dues.models import euro_field
 from training.catalogue.models import Course
 from training.registration.rules.deadlines import DeadlineSettings
 
@@ -93,7 +94,7 @@ class SignUpTerms(ClusterableModel):
         return [int(day) for day in self.reminders.split(",") if day.strip()]
 
 
-class Question(Orderable):
+class Question(ClusterableModel, Orderable):
     """A custom question on the registration form. It must never ask about anybody's health."""
 
     class Kind(models.TextChoices):
@@ -105,7 +106,6 @@ class Question(Orderable):
     terms = ParentalKey(SignUpTerms, on_delete=models.CASCADE, related_name="questions")
     label = models.CharField("question", max_length=160)
     kind = models.CharField("réponse", max_length=6, choices=Kind, default=Kind.TEXT)
-    choices = models.TextField("choix", max_length=600, blank=True, help_text="Un par ligne.")
     required = models.BooleanField("obligatoire", default=True)
 
     class Meta(Orderable.Meta):
@@ -117,11 +117,25 @@ class Question(Orderable):
         return self.label
 
     @property
-    def choice_list(self) -> list[str]:
-        """The possible answers, one per non-empty line of `choices`."""
-        return [line.strip() for line in self.choices.splitlines() if line.strip()]
+    def has_options(self) -> bool:
+        return self.kind in (self.Kind.ONE, self.Kind.MANY)
 
-    def clean(self):
-        super().clean()
-        if self.kind in (self.Kind.ONE, self.Kind.MANY) and len(self.choice_list) < 2:
-            raise ValidationError({"choices": "Indiquez au moins deux choix, un par ligne."})
+
+class Option(Orderable):
+    """A possible answer to a question, such as a workshop or a meal. Its places are counted per session."""
+
+    question = ParentalKey(Question, on_delete=models.CASCADE, related_name="options")
+    label = models.CharField("intitulé", max_length=160)
+    capacity = models.PositiveSmallIntegerField(
+        "places", null=True, blank=True, help_text="Vide : sans limite."
+    )
+    price = euro_field("supplément en euros", default=0, validators=[MinValueValidator(0)])
+
+    class Meta(Orderable.Meta):
+        verbose_name = "choix"
+        verbose_name_plural = "choix"
+        default_permissions = ()
+        constraints = [models.CheckConstraint(condition=models.Q(price__gte=0), name="option_not_negative")]
+
+    def __str__(self):
+        return self.label

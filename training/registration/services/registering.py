@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from typing import TYPE_CHECKING, TypedDict
 
 from django.db import transaction
@@ -13,9 +14,10 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.services import same_mailbox_q
 from training.billing.services.fees import create_fee
 from training.catalogue.rules import SessionStatus, places_left
-from training.registration.models import Registration, SignUpTerms
+from training.registration.models import Option, Registration, SignUpTerms
 from training.registration.rules.lifecycle import RegistrationTransition, State
 from training.registration.services import seats, waiting_list
+from training.registration.services.options import check_places_left, sum_prices
 from training.registration.services.terms import get_sign_up_terms
 from training.registration.services.transitions import (
     apply_transition,
@@ -68,6 +70,7 @@ def register(
     user: User | None = None,
     fee: dict | None = None,
     organisation: Organisation | None = None,
+    options: Collection[Option] = (),
     **fields: object,
 ) -> tuple[Registration, bool]:
     """Register a person for a session and return (registration, created).
@@ -78,11 +81,12 @@ def register(
         by_staff: Skip moderation, and allow registering before the opening and after the closing date, until
             the session ends.
         fee: The payer's details, passed to create_fee().
+        options: The chosen workshops and other options, whose prices add to the fee.
         fields: Other Registration fields: profession, answers, needs, diet, shares_name.
 
     Raises:
         BusinessRuleError: The session is not open, the person died or left before it, or another unverified
-            account with the same mailbox is registered.
+            account with the same mailbox is registered, or an option is full.
     """
     # These checks need no lock, so they run first to keep the lock short.
     if person.has_departed(session.starts_at and timezone.localdate(session.starts_at)):
@@ -95,6 +99,7 @@ def register(
     # A self-declared employer gives no priority until staff verify the person or the employer registers them.
     is_self_declared = person.needs_staff_confirmation and user is not None and user.pk == person.user_id
     priority = waiting_list.compute_priority(terms, session, None if is_self_declared else organisation)
+    price = course.get_price(organisation) + sum_prices(options)
     session = seats.lock_session(session.pk)
     if user and is_self_declared and _is_mailbox_already_registered(session, user):
         raise BusinessRuleError(SAME_MAILBOX_MESSAGE)
@@ -104,6 +109,7 @@ def register(
     if existing_pk:
         return Registration.objects.get(pk=existing_pk), False
     check_open(session, by_staff=by_staff)
+    check_places_left(session, options)
     state, seat = _choose_state_and_seat(session, terms, by_staff, active_rows)
     now = timezone.now()
     registration = Registration.objects.create(
@@ -119,7 +125,8 @@ def register(
         needs_notification=True,
         **fields,
     )
-    create_fee(registration=registration, price=course.price, payer_details=fee)
+    registration.options.add(*options)
+    create_fee(registration=registration, price=price, payer_details=fee)
     states = [state, *(row_state for _, _, row_state, _ in active_rows)]
     seats.update_count(
         session, sum(row_state in State.holding() for row_state in states), states.count(State.WAITING)
@@ -144,6 +151,7 @@ def register_by_staff(
     organisation: Organisation | None = None,
     user: User | None = None,
     fee: dict | None = None,
+    options: Collection[Option] = (),
     **fields: object,
 ) -> tuple[Registration, bool]:
     """Call register() as staff, with the profession and employer on the person's record.
@@ -152,7 +160,16 @@ def register_by_staff(
         organisation: The sending organisation, if it is not the person's main employer.
     """
     employment = get_employment_fields(person, organisation)
-    return register(session=session, person=person, by_staff=True, user=user, fee=fee, **employment, **fields)
+    return register(
+        session=session,
+        person=person,
+        by_staff=True,
+        user=user,
+        fee=fee,
+        options=options,
+        **employment,
+        **fields,
+    )
 
 
 def get_employment_fields(person: Person, organisation: Organisation | None = None) -> EmploymentFields:

@@ -38,7 +38,7 @@ def assign_seat(
     """Assign a seat of a locked session to a person and return their confirmed registration.
 
     Args:
-        replaces: The registration that held the seat.
+        replaces: The registration that held the seat. Its options go with the seat.
         fields: The `organisation` and `profession` of the registration, if one is created.
 
     Raises:
@@ -65,7 +65,9 @@ def assign_seat(
         needs_notification=notify,
         **fields,
     )
-    price, payer_details = get_replacement_fee(replaces) if replaces else (session.course.price, None)
+    if replaces:
+        registration.options.set(replaces.options.all())
+    price, payer_details = get_replacement_fee(replaces) if replaces else (registration.list_price, None)
     create_fee(registration=registration, price=price, payer_details=payer_details)
     audit.record(registration, "registration.ask", user=user, data={"state": State.CONFIRMED})
     if notify:

@@ -1,0 +1,59 @@
+"""The options and answers of a session's registrations: their counts and their export columns."""
+
+from collections import Counter
+from collections.abc import Callable, Iterable
+
+from cms.backoffice.views.inspection import TableSection
+from training.catalogue.models import CourseSession
+from training.catalogue.rules import places_left
+from training.registration.models import Question, Registration
+from training.registration.services.options import count_places_taken
+
+
+def get_questions(session: CourseSession) -> list[Question]:
+    return list(Question.objects.filter(terms__course=session.course_id).prefetch_related("options"))
+
+
+def get_count_sections(session: CourseSession) -> list[TableSection]:
+    """Return the table of how many people with a seat chose each option, if the course has any."""
+    questions = [question for question in get_questions(session) if question.kind != Question.Kind.TEXT]
+    if not questions:
+        return []
+    seated, taken = session.registrations.holding(), count_places_taken(session)
+    chosen = Counter(seated.values_list("options", flat=True))
+    answers = Counter(tuple(pair) for pairs in seated.values_list("answers", flat=True) for pair in pairs)
+    rows = []
+    for question in questions:
+        if question.kind == Question.Kind.YES_NO:
+            rows.append([question.label, "Oui", str(answers[question.label, "Oui"]), "", ""])
+        for option in question.options.all():
+            left, number = places_left(option.capacity, taken[option.pk]), chosen[option.pk]
+            places = "Sans limite" if left is None else f"{left} sur {option.capacity}"
+            rows.append([question.label, option.label, str(number), str(taken[option.pk] - number), places])
+    return [
+        TableSection(
+            "Ateliers et options", ["Question", "Choix", "Inscrits", "En attente", "Places libres"], rows
+        )
+    ]
+
+
+def get_answer_columns(
+    session: CourseSession, registrations: Iterable[Registration]
+) -> list[tuple[str, Callable[[Registration], str]]]:
+    """Return one (heading, accessor) per question, or per option where several can be chosen.
+
+    A question that was reworded or deleted keeps the column of the answers that it received.
+    """
+    questions = get_questions(session)
+    columns = [
+        (f"{question} : {option}", lambda row, option=option: "Oui" if option in row.options.all() else "")
+        for question in questions
+        if question.kind == Question.Kind.MANY
+        for option in question.options.all()
+    ]
+    labels = [question.label for question in questions if question.kind != Question.Kind.MANY]
+    labels += [label for registration in registrations for label, _ in registration.answers]
+    return [
+        (label, lambda row, label=label: dict(row.get_answers()).get(label, ""))
+        for label in dict.fromkeys(labels)
+    ] + columns

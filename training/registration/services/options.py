@@ -1,0 +1,83 @@
+"""The options of a registration, such as workshops and meals, and their places.
+
+A registration keeps its options until it is cancelled or refused, even on the waiting list. Giving it a seat
+therefore never overfills a workshop.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection
+from decimal import Decimal
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+
+from cms.core import audit
+from cms.core.errors import BusinessRuleError
+from cms.core.french import ZERO_EUROS
+from training.billing.services.fees import correct_fee, create_fee, get_uncredited_invoice_lines
+from training.catalogue.rules import places_left
+from training.registration.models import Option, Registration
+from training.registration.rules.lifecycle import State
+from training.registration.services.transitions import lock_and_reload
+
+if TYPE_CHECKING:
+    from association.people.models import User
+    from training.catalogue.models import CourseSession
+
+
+def count_places_taken(session: CourseSession) -> Counter[int]:
+    """Count the active registrations of a session that chose each option, by option ID."""
+    return Counter(session.registrations.not_withdrawn().values_list("options", flat=True).order_by())
+
+
+def check_places_left(session: CourseSession, options: Collection[Option]) -> None:
+    """Raise BusinessRuleError if one of the options is full. The session must be locked."""
+    limited = [option for option in options if option.capacity is not None]
+    taken = count_places_taken(session) if limited else Counter()
+    for option in limited:
+        if places_left(option.capacity, taken[option.pk]) == 0:
+            raise BusinessRuleError(f"Il ne reste plus de place pour « {option} » : modifiez votre choix.")
+
+
+def sum_prices(options: Collection[Option]) -> Decimal:
+    """Return the amount that the options add to the price of a place, in euros."""
+    return sum((option.price for option in options), ZERO_EUROS)
+
+
+@transaction.atomic
+def change_choices(
+    *,
+    registration: Registration,
+    options: Collection[Option],
+    answers: list[list[str]],
+    user: User | None = None,
+) -> None:
+    """Replace the options and answers of a registration, and adjust its fee by the difference in price.
+
+    Raises:
+        BusinessRuleError: The registration has ended, a new option is full, or the price would change
+            although it is already invoiced.
+    """
+    session, registration = lock_and_reload(registration)
+    if registration.state not in State.upcoming():
+        raise BusinessRuleError("Cette inscription ne peut plus être modifiée.")
+    previous = set(registration.options.all())
+    check_places_left(session, set(options) - previous)
+    if difference := sum_prices(options) - sum_prices(previous):
+        price = max(registration.agreed_price + difference, ZERO_EUROS)
+        if get_uncredited_invoice_lines().filter(registration=registration).exists():
+            raise BusinessRuleError(
+                "Votre place est déjà facturée : écrivez-nous pour modifier un choix payant."
+            )
+        if hasattr(registration, "fee"):
+            correct_fee(fee=registration.fee, price=price, user=user)
+        else:
+            create_fee(registration=registration, price=price)
+        if registration.notified_snapshot:  # The person chose this price, so no e-mail announces it.
+            registration.notified_snapshot["price"] = f"{price:.2f}"
+    registration.options.set(options)
+    registration.answers = answers
+    registration.save(update_fields=["answers", "notified_snapshot", "changed_at"])
+    audit.record(registration, "registration.change_choices", user=user)
