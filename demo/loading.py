@@ -23,6 +23,7 @@ from demo import (
     care_pages,
     care_services,
     confirmations,
+    congress,
     crisis,
     dues,
     editorial_work,
@@ -198,6 +199,7 @@ def _make(begin):
     registrations.make(posts)
     sales.make()
     quality.make(teacher)
+    congress.make(posts)
     begin("Lettres")
     newsletters.make(correspondent)
     begin("Observatoire")

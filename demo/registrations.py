@@ -40,7 +40,7 @@ def make(posts):
         _fill_past_session(session, posts, doctor)
 
 
-def _people(session, posts, number, first):
+def pick_people(session, posts, number, first):
     """Return a deterministic list of distinct (person, organisation), led by `first` if given.
 
     For a paid course, two of them come from the organisation of the representative who has an account.
@@ -59,7 +59,7 @@ def _people(session, posts, number, first):
     return [(first, None)] * bool(first) + participants
 
 
-def _build_registration(session, rank, person, organisation, state, seat, notified_details):
+def build_registration(session, rank, person, organisation, state, seat, notified_details):
     asked = session.starts_at - timedelta(days=40) + timedelta(hours=7 * rank)
     asked = min(asked, timezone.now() - timedelta(hours=rank + 1))
     return Registration(
@@ -85,12 +85,12 @@ def _sign_up(session, posts, doctor, offered):
     """
     taken = session.external_seats_taken
     full = taken == session.capacity
-    people = _people(session, posts, taken + (WAITING if full else 0), doctor)
+    people = pick_people(session, posts, taken + (WAITING if full else 0), doctor)
     notified_details = add_agreed_price(get_session_snapshot(session), session.course.price)
     rows = [
-        _build_registration(session, rank, person, organisation, State.CONFIRMED, rank + 1, notified_details)
+        build_registration(session, rank, person, organisation, State.CONFIRMED, rank + 1, notified_details)
         if rank < taken
-        else _build_registration(session, rank, person, organisation, State.WAITING, None, notified_details)
+        else build_registration(session, rank, person, organisation, State.WAITING, None, notified_details)
         for rank, (person, organisation) in enumerate(people)
     ]
     if offered and rows:
@@ -104,10 +104,10 @@ def _sign_up(session, posts, doctor, offered):
 
 def _fill_past_session(session, posts, doctor):
     """Add about twelve participants, one of them absent, with attendance, certificates and feedback."""
-    people = _people(session, posts, min(12, session.capacity or 12), doctor)
+    people = pick_people(session, posts, min(12, session.capacity or 12), doctor)
     came, absent = State.ATTENDED, State.ABSENT
     rows = [
-        _build_registration(session, rank, person, organisation, came, rank + 1, {})
+        build_registration(session, rank, person, organisation, came, rank + 1, {})
         for rank, (person, organisation) in enumerate(people)
     ]
     rows[-1].state = absent

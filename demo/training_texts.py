@@ -11,6 +11,7 @@ FUNDERS = [
     ("Agence publique d’essai", "public", ""),
 ]
 PARTNER = "Université imaginaire d’Exempleville"
+CONGRESS = "Congrès annuel du réseau"
 FICTIVA, EXEMPLIA, IMAGIMED, FOUNDATION, AGENCY = (name for name, *_ in FUNDERS)
 GRANT, ROOM, SPEAKER = "grant", "room", "speaker"
 
@@ -127,6 +128,12 @@ COURSES = [
         "Radiothérapie : informer avant la première séance", ("parcours-de-soins",), ("98", "60"),
         "Une consultation paramédicale, du premier mot à la remise du livret.",
         "Expliquer une séance\nRépondre aux inquiétudes", (), hours=4, budget=2200, fate="draft",
+    ),
+    DemoCourse(
+        CONGRESS, ("parcours-de-soins",), (),
+        "Une journée de plénières et d’ateliers pour tous les professionnels de la région.",
+        "Connaître les travaux de l’année\nÉchanger en atelier", (), price=80, kind="event", budget=28000,
+        programme=("Plénière d’ouverture", "Ateliers du matin", "Déjeuner", "Ateliers de l’après-midi"),
     ),
 ]  # fmt: skip
 #: (subject, theme, profession, number of people).

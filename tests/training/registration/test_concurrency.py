@@ -4,6 +4,7 @@ The sign-up race first runs without its lock, to show that the harness detects t
 prevent the double booking; without them too, the session is overbooked.
 """
 
+from contextlib import nullcontext
 from functools import partial
 
 import pytest
@@ -11,10 +12,11 @@ from django.db import connection, transaction
 
 from tests.racing import run_concurrently, run_race, without_locks
 from tests.training import making
+from tests.training.registration.congress import make_congress
 from tests.training.registration.writing import professional, signed_up
 from training.catalogue.models import CourseSession
 from training.registration.models import Registration
-from training.registration.services import cancelling, registering, seats
+from training.registration.services import cancelling, options, registering, seats
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.django_db(transaction=True)]
 #: The point where a seat is computed: a thread that reaches it has read but not yet written.
@@ -68,6 +70,28 @@ def test_without_lock_or_seat_numbers_session_is_overbooked(session):
 def test_with_lock_and_seat_numbers_second_person_waits(session):
     assert run_race(*signing_up(session, *create_people(2)), before=READ) == ["done", "done"]
     assert sorted(session.registrations.values_list("state", flat=True)) == ["confirmed", "waiting"]
+
+
+@pytest.mark.parametrize(("locking", "places_given"), [(without_locks, 2), (nullcontext, 1)])
+def test_last_workshop_place_is_given_once_only_with_lock(session, locking, places_given):
+    congress = make_congress(session.course)
+    registrations = signed_up(congress.session, *create_people(2))
+    choices = [
+        partial(options.change_choices, registration=row, options=[congress.pain], answers=[])
+        for row in registrations
+    ]
+    with locking():
+        run_race(*choices, before=[(options, "places_left")])
+    assert congress.pain.registrations.count() == places_given
+
+
+def test_concurrent_sign_ups_do_not_overfill_workshop(session):
+    congress = make_congress(session.course)
+    sign_ups = [
+        partial(sign_up, options=[congress.food])
+        for sign_up in signing_up(congress.session, *create_people(6))
+    ]
+    assert run_concurrently(*sign_ups) == ["done"] * 2 + ["refused"] * 4
 
 
 def test_fifty_concurrent_requests_register_person_once(session):

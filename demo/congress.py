@@ -1,0 +1,75 @@
+"""The session of the yearly congress, with its workshops, its lunch and the people registered so far."""
+
+from datetime import timedelta
+
+from association.records.working_days import is_working_day
+from cms.core.dated import today
+from demo.chance import seeded_random
+from demo.registrations import build_registration, pick_people
+from demo.training_texts import CONGRESS
+from demo.trainings import AFTERNOON, MORNING
+from demo.writing import apply_typography
+from training.billing.models import Fee
+from training.catalogue.models import Course, CourseSession, SessionSlot
+from training.catalogue.services import update_session_dates
+from training.registration.models import Option, Question, SignUpTerms
+from training.registration.rules.lifecycle import State
+from training.registration.services import seats
+from training.registration.services.notifications import add_agreed_price, get_session_snapshot
+from training.registration.services.options import sum_prices
+
+REGISTERED = 90
+#: {question: {workshop: places}}. The first workshop of each is small enough to be full.
+WORKSHOPS = {
+    "Atelier de 11 h": {"Annonce et simulation": 20, "Thérapies orales": 170, "Oncogériatrie": 160},
+    "Atelier de 14 h": {"Hypnose et douleur": 15, "Activité physique": 135, "Retour au travail": 200},
+}
+
+
+def make(posts):
+    """Create the session and its registrations. `posts` is the result of demo.persons.make."""
+    course = Course.objects.get(title=apply_typography(CONGRESS))
+    course.member_price = 50
+    course.save(update_fields=["member_price"])
+    terms = SignUpTerms.objects.create(course=course, asks_diet=True)
+    workshops = []
+    for rank, (label, places) in enumerate(WORKSHOPS.items()):
+        question = Question.objects.create(terms=terms, label=label, kind="one", sort_order=rank)
+        workshops.append(
+            Option.objects.bulk_create(
+                Option(question=question, label=name, capacity=capacity, sort_order=order)
+                for order, (name, capacity) in enumerate(places.items())
+            )
+        )
+    meal = Question.objects.create(terms=terms, label="Repas", kind="many", required=False, sort_order=2)
+    lunch = Option.objects.create(question=meal, label="Déjeuner sur place", price=25)
+    _register(_create_session(course), posts, workshops, lunch)
+
+
+def _create_session(course):
+    day = today() + timedelta(days=95)
+    while not is_working_day(day):
+        day += timedelta(days=1)
+    session = CourseSession.objects.create(
+        course=course, capacity=350, room_seats=400, place="Centre de congrès", city="Toulouse"
+    )
+    for start, end in (MORNING, AFTERNOON):
+        SessionSlot.objects.create(session=session, day=day, start=start, end=end)
+    return update_session_dates(session)
+
+
+def _register(session, posts, workshops, lunch):
+    rng, snapshot = seeded_random("congress"), get_session_snapshot(session)
+    for rank, (person, organisation) in enumerate(
+        pick_people(session, posts, min(REGISTERED, len(posts)), None)
+    ):
+        options = [small if rank < small.capacity else rng.choice(others) for small, *others in workshops]
+        options += [lunch] if rank % 4 else []
+        price = session.course.get_price(organisation) + sum_prices(options)
+        registration = build_registration(
+            session, rank, person, organisation, State.CONFIRMED, rank + 1, add_agreed_price(snapshot, price)
+        )
+        registration.save()
+        registration.options.add(*options)
+        Fee.objects.create(registration=registration, price=price, payer=Fee.Payer.EMPLOYER)
+    seats.update_count(session)

@@ -1,0 +1,127 @@
+"""Tests of workshops, paid options and the members' price."""
+
+import csv
+
+import pytest
+from django.urls import reverse
+from wagtail.test.utils.form_data import inline_formset, nested_form_data
+
+from cms.core.errors import BusinessRuleError
+from tests import factories
+from tests.training import making
+from tests.training.registration.congress import make_congress
+from tests.training.registration.writing import professional
+from training.catalogue.models import CourseSession
+from training.registration.backoffice.answers import get_count_sections
+from training.registration.backoffice.terms import terms as terms_viewset
+from training.registration.models import Option, Question, Registration
+from training.registration.question_fields import QuestionAndPayerFields, QuestionFields
+from training.registration.services import cancelling, replacing
+from training.registration.services.options import change_choices
+from training.registration.services.registering import register
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def congress(course):
+    return make_congress(course)
+
+
+def choose(congress, number, *options, **fields):
+    person = professional(number, user=None)
+    return register(session=congress.session, person=person, options=options, **fields)[0]
+
+
+def test_full_workshop_is_refused_until_somebody_cancels(congress):
+    first = choose(congress, 1, congress.pain)
+    with pytest.raises(BusinessRuleError, match="plus de place pour .*Douleur"):
+        choose(congress, 2, congress.pain)
+    cancelling.cancel(registration=first, reason="work")
+    assert choose(congress, 3, congress.pain).get_answers() == [("Atelier de 14 h", "Douleur")]
+
+
+def test_workshop_places_are_counted_per_session(congress):
+    choose(congress, 1, congress.pain)
+    congress.session = making.session(congress.session.course, days=60)
+    assert choose(congress, 2, congress.pain).holds_seat
+
+
+def test_waiting_person_keeps_workshop_place_and_is_counted_apart(congress):
+    CourseSession.objects.update(capacity=1)
+    choose(congress, 1, congress.food, congress.lunch)
+    choose(congress, 2, congress.food, congress.lunch)
+    [section] = get_count_sections(congress.session)
+    assert [row[1:] for row in section.rows] == [
+        ["Douleur", "0", "0", "1 sur 1"],
+        ["Nutrition", "1", "1", "0 sur 2"],
+        ["Déjeuner", "1", "1", "Sans limite"],
+    ]
+
+
+def test_price_depends_on_membership_and_options(congress):
+    member = factories.member().organisation
+    assert choose(congress, 1, congress.lunch, organisation=member).agreed_price == 75
+    assert choose(congress, 2, organisation=factories.OrganisationFactory()).agreed_price == 80
+
+
+def test_changing_choices_moves_place_and_adjusts_fee(congress):
+    registration, other = choose(congress, 1, congress.pain), choose(congress, 2, congress.food)
+    with pytest.raises(BusinessRuleError, match="Douleur"):
+        change_choices(registration=other, options=[congress.pain], answers=[])
+    for _ in range(2):
+        change_choices(registration=registration, options=[congress.pain, congress.lunch], answers=[])
+    assert Registration.objects.get(pk=registration.pk).agreed_price == 105
+    change_choices(registration=registration, options=[congress.food], answers=[])
+    change_choices(registration=other, options=[congress.pain], answers=[])
+    assert Registration.objects.get(pk=registration.pk).agreed_price == 80
+
+
+def test_replacement_takes_over_options_and_their_price(congress):
+    registration = choose(congress, 1, congress.pain, congress.lunch)
+    replacement = replacing.replace(registration=registration, person=professional(2))
+    assert set(replacement.options.all()) == {congress.pain, congress.lunch}
+    assert replacement.agreed_price == 105
+
+
+def test_required_question_becomes_optional_when_every_workshop_is_full(congress):
+    choose(congress, 1, congress.pain)
+    form = QuestionFields({}, session=congress.session)
+    assert not form.is_valid()
+    assert "Douleur (complet)" in str(form)
+    assert str(form).count("disabled") == 1
+    Option.objects.filter(pk=congress.food.pk).update(capacity=0)
+    assert QuestionFields({}, session=congress.session).is_valid()
+
+
+def test_payer_is_required_only_if_something_is_due(congress):
+    congress.session.course.price = 0
+    data = {f"question_{congress.pain.question_id}": congress.pain.pk}
+    assert QuestionAndPayerFields(data, session=congress.session).is_valid()
+    data[f"question_{congress.lunch.question_id}"] = [congress.lunch.pk]
+    assert "25,00" in QuestionAndPayerFields(data, session=congress.session).errors["payer"][0]
+
+
+@pytest.mark.parametrize(("is_chosen", "has_options"), [(False, True), (True, True), (False, False)])
+def test_settings_refuse_deleting_chosen_or_last_option(congress, is_chosen, has_options):
+    question = congress.lunch.question
+    if is_chosen:
+        choose(congress, 1, congress.lunch)
+    options = [{"id": congress.lunch.pk, "label": "Déjeuner", "price": 25, "DELETE": "1"}]
+    options += [{"label": "Dîner", "price": 30}] * has_options
+    row = {"id": question.pk, "label": "Repas", "kind": "many", "options": inline_formset(options, initial=1)}
+    form_class = terms_viewset._edit_handler.get_form_class()
+    data = form_class(instance=question.terms).initial | {"questions": inline_formset([row], initial=1)}
+    form = form_class(nested_form_data(data), instance=question.terms)
+    assert form.is_valid() == (has_options and not is_chosen)
+
+
+def test_session_export_has_one_column_per_question_or_option(congress, admin_client):
+    Question.objects.create(terms=congress.pain.question.terms, label="Service", sort_order=2)
+    choose(congress, 1, congress.pain, congress.lunch, answers=[["Service", "Oncologie"]])
+    response = admin_client.get(
+        reverse("registration:session", args=[congress.session.pk]), {"export": "csv"}
+    )
+    headings, row = csv.reader(response.getvalue().decode().splitlines(), delimiter=";")
+    assert headings[-3:] == ["Atelier de 14 h", "Service", "Repas : Déjeuner"]
+    assert row[-3:] == ["Douleur", "Oncologie", "Oui"]
