@@ -38,16 +38,6 @@ declare_table(
     erase=lambda rows, subject: erase(rows, BLANK_PERSONAL_FIELDS),
 )
 declare_table(
-    "registration.Registration_options",
-    "Ateliers et options choisis à l’inscription",
-    purpose="Répartir les participants et prévoir les repas",
-    retention="Aussi longtemps que l’inscription",
-    erasure=Erasure.DELETE,
-    person=("registration__person",),
-    export_columns={"Formation": "registration__session__course__title", "Choix": "option__label"},
-    erase_first=True,
-)
-declare_table(
     "registration.Certificate",
     "Certificats de réalisation",
     purpose="Prouver qu’une personne a été formée",
