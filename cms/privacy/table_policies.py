@@ -70,6 +70,7 @@ class TablePolicy:
         export_columns: The export of a row, as {label: lookup, or function of the row}. It defaults to every
             field that is not in `hidden`.
         related: The relations that the functions of `export_columns` read, for `select_related()`.
+        many_to_many: The many-to-many fields to add to the export.
         anonymous_values: The {field: value} updates that anonymise a row.
         erase: A function `erase(rows, subject)` that replaces the default erasure.
         erase_first: Erase this table before the others.
@@ -100,6 +101,7 @@ class TablePolicy:
     export_columns: dict = field(default_factory=dict)
     hidden: tuple[str, ...] = ()
     related: tuple[str, ...] = ()
+    many_to_many: tuple[str, ...] = ()
     anonymous_values: dict = field(default_factory=dict)
     erase: Callable[[QuerySet, Subject], object] | None = None
     erase_first: bool = False

@@ -35,6 +35,7 @@ declare_table(
     active_filter=lambda cutoff: active_until("session__ends_at")(cutoff) & ~Q(state__in=State.withdrawn()),
     hidden=("change_count", "needs_notification", "notified_snapshot", "reminded_at", "priority"),
     related=("session__course",),
+    many_to_many=("options",),
     erase=lambda rows, subject: erase(rows, BLANK_PERSONAL_FIELDS),
 )
 declare_table(

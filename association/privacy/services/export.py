@@ -65,10 +65,15 @@ def _export_rows(policy: TablePolicy, subject: Subject) -> Iterator[dict]:
     mentions them is replaced by a notice, because a text such as meeting minutes concerns other people too.
     """
     columns = policy.export_columns or _get_default_columns(policy)
+    for name in policy.many_to_many:
+        label = policy.model_class._meta.get_field(name).verbose_name
+        columns = columns | {label: lambda row, name=name: ", ".join(map(str, getattr(row, name).all()))}
     if subject.is_self_service:
         columns = columns | dict.fromkeys(policy.reviewed_columns, lambda row: ON_REQUEST_MESSAGE)
     related = {*policy.related, *_iter_select_related_paths(policy.model_class, columns.values())}
-    rows = policy.get_rows(subject).select_related(*(related or [None]))
+    rows = (
+        policy.get_rows(subject).select_related(*(related or [None])).prefetch_related(*policy.many_to_many)
+    )
     # Related records are only named, so their long texts are deferred. Otherwise thousands of decisions could
     # each load the minutes of their meeting.
     rows = rows.defer(*set(_iter_text_field_paths(policy.model_class, related)) - set(columns.values()))
