@@ -13,6 +13,7 @@ from cms.backoffice.transitions import ActionView
 from cms.core.errors import BusinessRuleError
 from cms.documents.exports import spreadsheet_response
 from training.billing.backoffice.detail_sections import get_billing_statuses
+from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import CourseSession
 from training.registration.backoffice.answers import get_answer_columns
 from training.registration.question_fields import QuestionAndPayerFields
@@ -29,9 +30,8 @@ class CourseSessionMixin:
 
     @cached_property
     def session(self) -> CourseSession:
-        return get_object_or_404(
-            CourseSession.objects.select_related("course__provider"), pk=self.kwargs["pk"]
-        )
+        sessions = filter_allowed(CourseSession.objects.select_related("course__provider"), self.request.user)
+        return get_object_or_404(sessions, pk=self.kwargs["pk"])
 
 
 class CourseSessionActionView(CourseSessionMixin, ActionView):

@@ -3,8 +3,8 @@
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel, ObjectList
 
-from cms.backoffice.viewsets import RecordViewSet
 from training.catalogue.backoffice.courses import CreateForCourseView, course_chooser
+from training.catalogue.backoffice.event_scope import EventScopeViewSet
 from training.registration.models import SignUpTerms
 
 TERMS_FORM_PANELS = [
@@ -57,7 +57,7 @@ class TermsForm(WagtailAdminModelForm):
         return super().clean()
 
 
-class TermsViewSet(RecordViewSet):
+class TermsViewSet(EventScopeViewSet):
     model = SignUpTerms
     icon = "cog"
     add_label = "Modifier les conditions d’une formation"
