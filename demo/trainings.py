@@ -14,7 +14,7 @@ from demo import training_charters
 from demo.chance import seeded_random
 from demo.training_texts import COURSES, NEEDS, PARTNER
 from demo.writing import apply_typography
-from training.catalogue import services
+from training.catalogue import publishing, services
 from training.catalogue.models import (
     Course,
     CourseSession,
@@ -24,7 +24,9 @@ from training.catalogue.models import (
     TrainingNeed,
     TrainingProvider,
 )
+from training.catalogue.rules import Slot
 from training.catalogue.services import update_session_dates
+from training.charter.services.self_declaration import publish_on_declaration
 
 TRAINERS = 14
 MORNING, AFTERNOON = (time(9), time(12, 30)), (time(13, 30), time(17))
@@ -48,6 +50,7 @@ def make(posts, manager, reviewer, officer):
         (spec, _course(spec, providers[spec.partner], trainers, rank)) for rank, spec in enumerate(COURSES)
     ]
     training_charters.make(courses, manager, reviewer, officer)
+    _webinar(manager)
     _needs(posts, courses)
     _pages(manager)
 
@@ -105,6 +108,24 @@ def _course(spec, provider, trainers, rank):
     for days in spec.days:
         _session(course, spec, days)
     return course
+
+
+def _webinar(manager):
+    """Create a webinar that one person publishes, on their own declaration."""
+    day = today() + timedelta(days=33)
+    while not is_working_day(day):
+        day += timedelta(days=1)
+    course = publishing.create_course_with_session(
+        course=Course(
+            title="Webinaire sur la fatigue après un cancer",
+            summary="Une heure pour repérer la fatigue et savoir vers qui orienter.",
+            **publishing.get_course_defaults(),
+        ),
+        session=CourseSession(capacity=100, remote_link="https://visio.exemple.invalid/reserve-aux-inscrits"),
+        period=Slot(day, time(18, 30), time(19, 30)),
+        user=manager,
+    )
+    publish_on_declaration(charter=course.charters.get(), user=manager)
 
 
 def _halves(hours):

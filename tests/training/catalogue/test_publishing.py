@@ -19,7 +19,7 @@ from training.charter.services.content import latest_charter
 from training.charter.services.self_declaration import publish_on_declaration
 from training.charter.services.verification import verify_signed_charters
 from training.charter.services.versions import update_charter
-from training.registration.models import Question, SignUpTerms
+from training.registration.models import Option, Question, SignUpTerms
 
 MINUTES = st.builds(time, st.integers(0, 23), st.integers(0, 59))
 
@@ -49,6 +49,13 @@ def test_form_submitted_twice_publishes_one_course_until_its_date(submit):
     course = Course.objects.online(today() + timedelta(days=500)).get()
     assert (Course.objects.count(), course.hours, course.provider.is_network) == (1, 7, True)
     assert verify_signed_charters() == ([], 1)
+
+
+def test_communication_officer_publishes_only_events(submit, client, staff):
+    client.force_login(staff(Role.COMMUNICATION_OFFICER))
+    submit(kind="training", audience="everyone")
+    course = Course.objects.online().get()
+    assert (course.kind, course.audience) == ("event", "everyone")
 
 
 def test_invalid_form_saves_nothing(submit):
@@ -90,12 +97,17 @@ def test_duplicate_has_team_questions_and_session_but_no_funding(db):
     course = making.course()
     making.session(course)
     making.online(course, payers=[making.funder()])
-    SignUpTerms(course=course, questions=[Question(label="Service ?")]).save()
+    question = Question.objects.create(terms=SignUpTerms.objects.create(course=course), label="Atelier")
+    Option.objects.create(question=question, label="Hypnose", capacity=12)
     day = today() + timedelta(days=90)
     publishing.duplicate_course(course=course, title="Deuxième édition", first_day=day, user=UserFactory())
     copy = Course.objects.get(slug="deuxieme-edition")
     for record in (Course.objects.get(pk=course.pk), copy):
-        assert (record.team.count(), record.themes.count(), record.sign_up_terms.questions.count()) == (
+        assert (
+            record.team.count(),
+            record.themes.count(),
+            record.sign_up_terms.questions.get().options.count(),
+        ) == (
             1,
             1,
             1,

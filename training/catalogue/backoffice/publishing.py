@@ -12,7 +12,9 @@ from cms.backoffice import dashboard
 from cms.backoffice.fields import DateField, SearchableCheckboxSelect
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.dated import today
+from cms.site.pages.audiences import Audience
 from training.catalogue import publishing, rules
+from training.catalogue.backoffice.event_scope import EventScopeFormMixin
 from training.catalogue.backoffice.trainers_and_providers import trainer_chooser
 from training.catalogue.models import Course, CourseSession, Trainer
 from training.charter.services.content import latest_charter
@@ -20,7 +22,16 @@ from training.charter.services.self_declaration import get_review_reason, publis
 
 DECLARATION = "Je déclare qu’aucune entreprise de produits de santé ne finance ni n’organise cet événement."
 DECLARATION_NOTICE = "Votre nom figure avec cette déclaration dans le registre public des financements."
-COURSE_FIELDS = ("kind", "title", "summary", "price", "objectives", "contact_email", "accessibility_contact")
+COURSE_FIELDS = (
+    "kind",
+    "audience",
+    "title",
+    "summary",
+    "price",
+    "objectives",
+    "contact_email",
+    "accessibility_contact",
+)
 SESSION_FIELDS = ("place", "city", "remote_link", "capacity")
 #: How many speakers can be created from the form. Each chooser appears once the previous one is filled.
 MAX_NEW_SPEAKERS = 4
@@ -70,6 +81,7 @@ class PublishForm(forms.Form):
             formfield_callback=formfield_for_dbfield,
             labels={"place": "Lieu (salle, adresse)"},
         )
+        self.fields["audience"].choices = Audience.choices
         if not self.fields["speakers"].queryset.exists():
             del self.fields["speakers"]
         count = MAX_NEW_SPEAKERS if trainer_chooser.user_can_create(user) else 0
@@ -107,7 +119,7 @@ class PublishForm(forms.Form):
         return data
 
 
-class PublishView(ActionView):
+class PublishView(EventScopeFormMixin, ActionView):
     """The one screen that creates a course or an event with its session, and publishes it."""
 
     label, button_label = "Publier une formation ou un événement", "Publier"
@@ -117,7 +129,8 @@ class PublishView(ActionView):
     success_message = "la page est en ligne et les inscriptions sont ouvertes."
 
     def get_initial(self):
-        return publishing.get_course_defaults()
+        is_event = self.request.GET.get("kind") == Course.Kind.EVENT
+        return publishing.get_course_defaults() | ({"kind": Course.Kind.EVENT} if is_event else {})
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"user": self.request.user}

@@ -6,6 +6,8 @@ from cms.backoffice.views.inspection import Notice, TableSection
 from cms.core.french import format_count, french_date
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.backoffice.detail_parts import DetailPart
+from training.catalogue.event_access import filter_allowed, has_permission
+from training.catalogue.models import Course
 from training.charter.backoffice.missing_items import render_missing_item_link
 from training.charter.backoffice.points_to_check import get_warnings_since_signature
 from training.charter.models import FundingCharter
@@ -55,15 +57,22 @@ class CharterPart(DetailPart):
         if charter.state in (CharterState.CLOSED, CharterState.AMENDED):
             return "le dossier de financement est clôturé."
         if self.can_self_declare:
-            return "publiez sans financement industriel, ou faites signer le dossier de financement."
+            return (
+                "le dossier de financement n’est pas signé. Si aucune entreprise n’y contribue, "
+                "vous pouvez publier sans relecture."
+            )
         if self.unmet_requirements:
             missing = format_count(len(self.unmet_requirements), "élément")
             return f"le dossier de financement n’est pas signé. Il manque {missing} (voir ci-dessous)."
         return f"le dossier de financement n’est pas signé (statut : {charter.get_state_display().lower()})."
 
+    def _can_change_course(self) -> bool:
+        courses = filter_allowed(Course.objects.filter(pk=self.record.pk), self.user)
+        return has_permission(self.user, Course, "change") and courses.exists()
+
     def get_action_buttons(self):
         buttons = []
-        if self.can_self_declare and self.user.has_perm("catalogue.change_course"):
+        if self.can_self_declare and self._can_change_course():
             url = reverse("course:declare", args=[self.record.pk])
             buttons.append((url, "Publier sans financement industriel", "upload"))
         if self.latest and self.user.has_perm("charter.view_fundingcharter"):

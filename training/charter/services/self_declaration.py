@@ -9,14 +9,19 @@ from dateutil.relativedelta import relativedelta
 from django.db import transaction
 from django.utils import timezone
 
-from association.people.models import InterestDeclaration
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from training.charter.models import Funder, FundingCharter, IndependenceThresholds
-from training.charter.rules.completeness import mentions_company
+from cms.core.french import format_list
+from training.charter.companies import get_named_companies
+from training.charter.models import FundingCharter, IndependenceThresholds
 from training.charter.rules.lifecycle import CharterAction
 from training.charter.services import approval, interests
-from training.charter.services.content import build_content_to_sign, get_year_funding
+from training.charter.services.content import (
+    build_content_to_sign,
+    get_charter_interests,
+    get_year_funding,
+    has_links,
+)
 from training.charter.services.transitions import lock_unsigned_charter
 
 if TYPE_CHECKING:
@@ -30,17 +35,10 @@ def get_review_reason(charter: FundingCharter) -> str:
     """
     if charter.budget is not None or get_year_funding(charter):
         return "un budget ou un financement est déclaré"
-    course = charter.course
-    texts = [course.title, course.summary, course.objectives, course.programme, course.price_note]
-    texts += [course.provider.name, *course.sessions.values_list("place", flat=True)]
-    for company in Funder.objects.filter(kind=Funder.Kind.INDUSTRY).values_list("name", flat=True):
-        if mentions_company("\n".join(texts), company):
-            return f"le texte cite une entreprise ({company})"
-    for interest in charter.interests.select_related("person", "declaration"):
-        # The declarations that were not made for a course are private, so they must not show here.
-        for_courses = interest.person.declarations.filter(source=InterestDeclaration.Source.PROGRAMME)
-        declaration = interest.declaration or for_courses.filter(valid_until__gt=today()).first()
-        if declaration and not declaration.nothing_to_declare:
+    if companies := get_named_companies([charter.course_id])[charter.course_id]:
+        return f"la présentation cite {format_list(companies)}"
+    for interest in get_charter_interests(charter):
+        if has_links(interest):
             return f"{interest.person} a déclaré des liens d’intérêts"
     return ""
 
