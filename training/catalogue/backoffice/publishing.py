@@ -6,13 +6,15 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from wagtail.admin import messages
+from wagtail.admin.forms.models import formfield_for_dbfield
 
 from cms.backoffice import dashboard
 from cms.backoffice.fields import DateField, SearchableCheckboxSelect
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.dated import today
+from cms.site.pages.audiences import Audience
 from training.catalogue import publishing, rules
-from training.catalogue.backoffice.event_scope import restrict_form_to_events
+from training.catalogue.backoffice.event_scope import EventScopeFormMixin
 from training.catalogue.backoffice.trainers_and_providers import trainer_chooser
 from training.catalogue.models import Course, CourseSession, Trainer
 from training.charter.services.content import latest_charter
@@ -74,9 +76,12 @@ class PublishForm(forms.Form):
             widgets={"themes": SearchableCheckboxSelect, "objectives": forms.Textarea(attrs={"rows": 3})},
         )
         self.fields |= forms.fields_for_model(
-            CourseSession, SESSION_FIELDS, labels={"place": "Lieu (salle, adresse)"}
+            CourseSession,
+            SESSION_FIELDS,
+            formfield_callback=formfield_for_dbfield,
+            labels={"place": "Lieu (salle, adresse)"},
         )
-        restrict_form_to_events(self, user)
+        self.fields["audience"].choices = Audience.choices
         if not self.fields["speakers"].queryset.exists():
             del self.fields["speakers"]
         count = MAX_NEW_SPEAKERS if trainer_chooser.user_can_create(user) else 0
@@ -114,7 +119,7 @@ class PublishForm(forms.Form):
         return data
 
 
-class PublishView(ActionView):
+class PublishView(EventScopeFormMixin, ActionView):
     """The one screen that creates a course or an event with its session, and publishes it."""
 
     label, button_label = "Publier une formation ou un événement", "Publier"
