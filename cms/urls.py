@@ -74,6 +74,7 @@ urlpatterns = [
     path("confirmation/<str:token>/", ConfirmationView.as_view(), name="confirm_organisation"),
     path("espace/formation/", include("training.catalogue.espace")),
     path("espace/formation/", include("training.registration.espace.urls")),
+    path("", include("training.registration.public.sign_up")),
     path("inscription/", include("training.registration.public.registration")),
     path("presence/", include("training.registration.public.attendance_sheet")),
     path("certificat/", include("training.registration.public.certificates")),

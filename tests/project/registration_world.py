@@ -4,11 +4,18 @@ from django.core.files.base import ContentFile
 
 from tests import factories
 from training.catalogue.models import CourseSession
-from training.registration.models import FeedbackInvitation, Registration, SessionDocument, SignUpTerms
+from training.registration.models import (
+    FeedbackInvitation,
+    Registration,
+    SessionDocument,
+    SignUpRequest,
+    SignUpTerms,
+)
 from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink, get_session_trainers
 from training.registration.services.certificates import sync_certificate
 from training.registration.services.feedback import FeedbackLink
+from training.registration.services.guests import SignUpLink
 from training.registration.services.links import RegistrationLink
 from training.registration.services.registering import register
 from training.registration.services.session_documents import add_session_document
@@ -30,6 +37,7 @@ def build(canary):
     for registration in Registration.objects.all():
         sync_certificate(registration=registration, slots=list(session.slots.all()))
         FeedbackInvitation.objects.create(registration=registration, stage="hot")
+    SignUpRequest.objects.create(session=session, email="invitee@exemple.invalid")
     SignUpTerms.objects.create(course=session.course)
     attendance_sheet = ContentFile(b"%PDF-1.4 " + canary.encode(), "feuille.pdf")
     add_session_document(session=session, kind="attendance", file=attendance_sheet)
@@ -58,6 +66,8 @@ URL_PARAMETERS = {
     ("/admin/signupterms/", "pk"): lambda: SignUpTerms.objects.get().pk,
     ("/espace/formation/session/", "pk"): lambda: session().pk,
     ("/espace/formation/", "pk"): lambda: first().pk,
+    ("/formation/session/", "pk"): lambda: session().pk,
+    ("/inscription/confirmer/", "token"): lambda: SignUpLink(SignUpRequest.objects.get()).token,
     ("/inscription/", "token"): lambda: RegistrationLink(first()).token,
     ("/presence/code/", "code"): lambda: attendance.make_badge_code(first()),
     ("/presence/", "token"): lambda: get_attendance_sheet_token()[0],

@@ -44,8 +44,9 @@ from training.catalogue.services import AlertLink
 from training.charter.services.interests import InterestsLink
 from training.quality.models import PartnerOpinion
 from training.quality.services import PartnerOpinionLink
-from training.registration.models import FeedbackInvitation
+from training.registration.models import FeedbackInvitation, SignUpRequest
 from training.registration.services.feedback import FeedbackLink
+from training.registration.services.guests import SignUpLink
 from training.registration.services.links import RegistrationLink
 from training.registration.services.registering import register
 
@@ -103,6 +104,7 @@ def get_sent_links():
         "follow_application": application,
         "correct_application": application,
         "training_sheet": registration_world.get_attendance_sheet_token(),
+        "sign_up_confirm": (SignUpLink(SignUpRequest.objects.get()).token, None),
         "course_alert_confirm": (AlertLink(SessionAlert.objects.get()).token, None),
         "newsletter_confirm": (
             newsletter_links.make_subscription_token("a@exemple.invalid", newsletter),

@@ -160,6 +160,11 @@ class OfferedCourse:
         return next(iter(self.scheduled_sessions), None)
 
     @property
+    def first_open_session(self) -> ListedSession | None:
+        """The session whose sign-up form the course page shows. The others link to theirs."""
+        return next((date for date in self.dates if date.status.accepts_registrations), None)
+
+    @property
     def public_trainer_names(self) -> set[str]:
         """The names that a half-day may display: those of the signed team, if it has several members."""
         team = {member["name"] for member in self.signed.content["team"]}

@@ -1,14 +1,19 @@
 """Registration forms: employer, profession, the course's own questions and accessibility needs."""
 
 from django import forms
+from django.utils.datastructures import MultiValueDict
 
 from association.organisations.models import Organisation
-from association.people.models import Profession
-from cms.core.cleaners import INVALID_NAME_MESSAGE, is_invalid_name, normalize_line
+from association.people.models import Person, Profession
+from cms.core.cleaners import INVALID_NAME_MESSAGE, canonical_email, is_invalid_name, normalize_line
 from cms.core.dated import active_on_q
+from cms.site.pages.form_fields import HoneypotForm
 from training.billing.payer_fields import FIRST_PERSON_PAYER_CHOICES, PayerFields
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
+from training.catalogue.models import CourseSession
 from training.registration.models import Question
+from training.registration.services.terms import get_sign_up_terms
+from training.registration.workplace import WorkplaceField
 
 Kind = Question.Kind
 NO_PATIENT_DATA_HELP = "N’indiquez aucune donnée concernant un patient."
@@ -101,29 +106,49 @@ class ColleagueOrKnownForm(ColleagueForm):
 
 
 class SignUpForm(PayerFields, ParticipantNeedsForm):
-    """The registration form for one person, with their employers as choices and the course's questions."""
+    """The registration form for one person, with their employers as choices and the course's questions.
+
+    A person who has no employer on record, or a guest (`person` is None), types their workplace.
+    """
 
     profession = forms.ModelChoiceField(
         label="Profession", queryset=Profession.objects.filter(in_use=True), empty_label="Choisir"
     )
-    organisation = forms.ModelChoiceField(
-        label="Établissement", queryset=None, required=False, empty_label="À titre individuel"
-    )
+    organisation = WorkplaceField(required=False)
+    #: The typed workplace, once cleaned, if it is not a known organisation.
+    workplace = ""
+    folded_fields = ("needs", "diet", "shares_name")
     payers = FIRST_PERSON_PAYER_CHOICES
     field_order = ("profession", "organisation", *PAYER_DETAIL_FIELDS)
 
     def __init__(self, *args, person, terms, **kwargs):
         super().__init__(*args, terms=terms, price=terms.course.price, **kwargs)
         self.questions = list(terms.questions.all()) if terms.pk else []
-        affiliations = (
-            person.affiliations.filter(active_on_q()).order_by("-main", "pk").values("organisation")
-        )
-        self.fields["organisation"].queryset = Organisation.objects.filter(pk__in=affiliations)
-        # The initial values are callables, so that they query the database only for an unbound form.
-        self.fields["organisation"].initial = affiliations.values_list("organisation", flat=True).first
-        self.fields["profession"].initial = person.professions.first
+        self.fields["profession"].required = terms.course.is_training
+        if person:
+            self._prefill(person)
         for question in self.questions:
             self.fields[f"question_{question.pk}"] = build_question_field(question)
+
+    def _prefill(self, person: Person) -> None:
+        # The initial value is a callable, so that it queries the database only for an unbound form.
+        self.fields["profession"].initial = person.professions.first
+        affiliations = person.affiliations.filter(active_on_q()).order_by("-main", "pk")
+        if employer_ids := list(affiliations.values_list("organisation", flat=True)):
+            self.fields["organisation"] = forms.ModelChoiceField(
+                Organisation.objects.filter(pk__in=employer_ids),
+                label="Établissement",
+                required=False,
+                empty_label="À titre individuel",
+                initial=employer_ids[0],
+            )
+
+    def clean_organisation(self) -> Organisation | None:
+        workplace = self.cleaned_data["organisation"]
+        if isinstance(workplace, str):
+            self.workplace = workplace
+            return None
+        return workplace
 
     def get_registration_values(self) -> dict:
         """Return the cleaned answers as keyword arguments for the registration service."""
@@ -131,11 +156,37 @@ class SignUpForm(PayerFields, ParticipantNeedsForm):
         return super().get_registration_values() | {
             "profession": data["profession"],
             "organisation": data["organisation"],
+            "workplace": self.workplace,
             "fee": self.fee(),
             "answers": [
                 [question.label, answer_text(data[f"question_{question.pk}"])] for question in self.questions
             ],
         }
+
+
+class GuestSignUpForm(ColleagueForm, HoneypotForm, SignUpForm):
+    """The registration form of a visitor who is not signed in."""
+
+    field_order = ("first_name", "last_name", "email", *SignUpForm.field_order)
+
+    def __init__(self, *args, terms, **kwargs):
+        super().__init__(*args, terms=terms, **kwargs)
+        self.fields["email"].label = "Adresse e-mail"
+        self.fields["organisation"].required = terms.course.is_training
+        for name, purpose in (("first_name", "given-name"), ("last_name", "family-name"), ("email", "email")):
+            self.fields[name].widget.attrs["autocomplete"] = purpose
+
+    def clean_email(self) -> str:
+        """Normalize the address and validate it again, because lowercasing can lengthen it."""
+        return self.fields["email"].clean(canonical_email(self.cleaned_data["email"]))
+
+
+def build_sign_up_form(
+    session: CourseSession, person: Person | None, data: MultiValueDict | None = None
+) -> SignUpForm:
+    """Return the form with which a person, or a guest if `person` is None, registers for a session."""
+    form_class = SignUpForm if person else GuestSignUpForm
+    return form_class(data, person=person, terms=get_sign_up_terms(session.course))
 
 
 def build_question_field(question: Question) -> forms.Field:

@@ -32,3 +32,9 @@ kinds.register(
     "Feuille de présence d’une formation",
     resend_advice="Renvoyez-la depuis la fiche de la session.",
 )
+kinds.register(
+    "registration.confirm_address",
+    "Inscription sans compte, à confirmer",
+    is_secret=True,
+    resend_advice="La personne peut remplir de nouveau le formulaire.",
+)

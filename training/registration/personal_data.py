@@ -21,7 +21,7 @@ def session_ended_before(moment: datetime) -> Q:
 
 
 #: The empty value of each field in which a participant gives personal details.
-BLANK_PERSONAL_FIELDS = {"answers": [], "needs": "", "diet": ""}
+BLANK_PERSONAL_FIELDS = {"answers": [], "needs": "", "diet": "", "workplace": ""}
 LABOUR_CODE = "Code du travail, art. L6362-3 et suivants : contrôle de la formation professionnelle"
 
 
@@ -36,6 +36,14 @@ declare_table(
     hidden=("change_count", "needs_notification", "notified_snapshot", "reminded_at", "priority"),
     related=("session__course",),
     erase=lambda rows, subject: erase(rows, BLANK_PERSONAL_FIELDS),
+)
+declare_table(
+    "registration.SignUpRequest",
+    "Formulaires d’inscription envoyés sans compte",
+    purpose="Confirmer l’adresse e-mail, puis ouvrir l’inscription par le lien envoyé",
+    retention="Sept jours sans confirmation ; sinon l’adresse seule, un an après la session",
+    erasure=Erasure.DELETE,
+    address=("email",),
 )
 declare_table(
     "registration.Certificate",

@@ -1,7 +1,7 @@
 """The periodic jobs of the registration app."""
 
 from cms.ops.jobs.registry import periodic
-from training.registration.services import cancelling, changes, feedback, notifications
+from training.registration.services import cancelling, changes, feedback, guests, notifications
 
 
 @periodic("registration.places", label="Places de formation à proposer", cron="*/5 * * * *")
@@ -32,3 +32,8 @@ def request_self_assessments() -> None:
 @periodic("registration.opinions", label="Questionnaires trois mois après une formation", cron="0 8 * * *")
 def request_follow_up_feedback() -> None:
     feedback.send_follow_up_questionnaires()
+
+
+@periodic("registration.requests", label="Inscriptions non confirmées à supprimer", cron="0 4 * * *")
+def delete_expired_requests() -> None:
+    guests.delete_expired_requests()

@@ -52,7 +52,6 @@ def test_own_pages_show_the_agreed_price(session, client):
     for url in (
         link_in(get_last_email(), "/inscription/"),
         reverse("espace_registration", args=[registration.pk]),
-        reverse("espace_sign_up", args=[session.pk]),
     ):
         assert "<dd>180&nbsp;€</dd>" in client.get(url).text
 
@@ -94,7 +93,7 @@ def test_sign_up_asks_again_if_the_price_changed_while_the_form_was_open(session
             url, answers | {"displayed_price": page.context["form"]["displayed_price"].value()}
         )
 
-    page = client.get(url)
+    page = client.post(url)
     Course.objects.update(price=450)
     page = submit(page)
     assert "Le prix vient de changer" in page.text and not Fee.objects.exists()

@@ -4,13 +4,14 @@ from types import SimpleNamespace
 
 from association.people.models import Profession
 from tests import factories
-from training.registration.services import notifications
+from training.registration.services import guests, notifications
 from training.registration.services.registering import register
 
 
 def without_a_worker(monkeypatch):
-    """Run the queued notification task synchronously."""
+    """Run the queued notification tasks synchronously."""
     monkeypatch.setattr(notifications, "notify_later", SimpleNamespace(enqueue=notifications.notify))
+    monkeypatch.setattr(guests, "send_link_later", SimpleNamespace(enqueue=guests.send_link))
 
 
 def professional(number=1, **fields):

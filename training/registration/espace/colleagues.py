@@ -8,8 +8,10 @@ from django.db.models import QuerySet
 from django.http import Http404
 from django.shortcuts import redirect
 from django.utils.functional import cached_property
+from django.views.generic import FormView
 
 from association.organisations.models import Organisation
+from association.people.espace.pages import PersonalAreaMixin
 from association.people.models import Person
 from cms.backoffice.search import search_words
 from cms.core.cleaners import normalize_text
@@ -17,9 +19,12 @@ from cms.core.errors import BusinessRuleError
 from training.billing.models import Fee
 from training.billing.payer_fields import PayerFields
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
-from training.registration.espace.registering import RegisterForSessionView
+from training.catalogue.models import CourseSession
 from training.registration.forms import ColleagueOrKnownForm
+from training.registration.public.sign_up import get_public_session_or_404
 from training.registration.services import colleagues, replacing
+from training.registration.services.registering import CLOSED_SESSION_MESSAGES
+from training.registration.services.terms import get_sign_up_terms
 
 #: The number of people listed. Beyond it, the user searches by name.
 MAX_PEOPLE_LISTED = 40
@@ -52,10 +57,15 @@ class RegisterColleaguesForm(PayerFields, ColleagueOrKnownForm):
         return people
 
 
-class RegisterColleaguesView(RegisterForSessionView):
+class RegisterColleaguesView(PersonalAreaMixin, FormView):
     title = "Inscrire des collègues"
     template_name = "registration/espace/colleagues.html"
     form_class = RegisterColleaguesForm
+    needs_person = True
+
+    @cached_property
+    def session(self) -> CourseSession:
+        return get_public_session_or_404(self.request, self.kwargs["pk"])
 
     @cached_property
     def organisations(self) -> QuerySet[Organisation]:
@@ -74,7 +84,7 @@ class RegisterColleaguesView(RegisterForSessionView):
         return employees.distinct()
 
     def get_form_kwargs(self):
-        kwargs = super(RegisterForSessionView, self).get_form_kwargs()
+        kwargs = super().get_form_kwargs()
         self.asked = normalize_text(self.request.GET.get("q", ""))[:80]
         shown = search_words(self.people, ("search_text",), self.asked) if self.asked else self.people
         kwargs |= {
@@ -98,7 +108,10 @@ class RegisterColleaguesView(RegisterForSessionView):
         return super().get_context_data(**kwargs) | {
             "asked": self.asked,
             "many": self.people.count() > MAX_PEOPLE_LISTED,
-            "known": None,
+            "session": self.session,
+            "timetable": self.session.timetable,
+            "closed": CLOSED_SESSION_MESSAGES.get(self.session.status()),
+            "is_moderated": get_sign_up_terms(self.session.course).is_moderated,
             "replaceable": [
                 registration.pk
                 for registration in registrations

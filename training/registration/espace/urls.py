@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from training.registration.espace import colleagues, my_trainings, registering, replacing
+from training.registration.espace import colleagues, my_trainings, replacing
 
 urlpatterns = [
     path("", my_trainings.MyTrainingsView.as_view(), name="espace_trainings"),
@@ -11,7 +11,6 @@ urlpatterns = [
         "<int:pk>/certificat.pdf", my_trainings.CertificateDownloadView.as_view(), name="espace_certificate"
     ),
     path("<int:pk>/remplacer/", replacing.ReplaceParticipantView.as_view(), name="espace_replace"),
-    path("session/<int:pk>/", registering.RegisterForSessionView.as_view(), name="espace_sign_up"),
     path(
         "session/<int:pk>/collegues/",
         colleagues.RegisterColleaguesView.as_view(),

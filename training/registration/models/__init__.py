@@ -5,4 +5,5 @@ from training.registration.models.certificates import Certificate
 from training.registration.models.feedback import FeedbackAnswer, FeedbackInvitation
 from training.registration.models.registrations import Registration
 from training.registration.models.session_documents import SessionDocument
+from training.registration.models.sign_up_requests import SignUpRequest
 from training.registration.models.terms import Question, SignUpTerms

@@ -55,6 +55,8 @@ class Registration(models.Model):
         related_name="registrations",
         verbose_name="organisation",
     )
+    #: The workplace as the person typed it, if it is not a known organisation.
+    workplace = models.CharField("lieu d’exercice", max_length=200, blank=True, editable=False)
     state = models.CharField("statut", max_length=10, choices=State, editable=False)
     #: The number of the seat held, starting at 1.
     seat = models.PositiveSmallIntegerField("place", null=True, editable=False)

@@ -1,9 +1,24 @@
 """Rules for reserving and numbering the seats of a session."""
 
 from collections.abc import Collection, Iterable
+from datetime import timedelta
 from itertools import count
 
 from training.catalogue.rules import places_left
+
+#: How long a seat is held for a guest who has yet to confirm their e-mail address.
+HOLD_DURATION = timedelta(minutes=30)
+
+
+def can_hold_seat(free_seats: int | None, holds: int) -> bool:
+    """Return whether one more seat may be held for an unconfirmed address.
+
+    Holds take at most half of the free seats, so that made-up addresses cannot fill a session.
+
+    Args:
+        free_seats: The seats that no registration takes, held ones included. None means unlimited.
+    """
+    return free_seats is not None and holds < free_seats // 2
 
 
 def count_seats_for_waiting_list(capacity: int | None, taken: int, waiting: int) -> int:

@@ -13,7 +13,7 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.services import same_mailbox_q
 from training.billing.services.fees import create_fee
 from training.catalogue.rules import SessionStatus, places_left
-from training.registration.models import Registration, SignUpTerms
+from training.registration.models import Registration, SignUpRequest, SignUpTerms
 from training.registration.rules.lifecycle import RegistrationTransition, State
 from training.registration.services import seats, waiting_list
 from training.registration.services.terms import get_sign_up_terms
@@ -68,6 +68,7 @@ def register(
     user: User | None = None,
     fee: dict | None = None,
     organisation: Organisation | None = None,
+    request: SignUpRequest | None = None,
     **fields: object,
 ) -> tuple[Registration, bool]:
     """Register a person for a session and return (registration, created).
@@ -78,7 +79,8 @@ def register(
         by_staff: Skip moderation, and allow registering before the opening and after the closing date, until
             the session ends.
         fee: The payer's details, passed to create_fee().
-        fields: Other Registration fields: profession, answers, needs, diet, shares_name.
+        request: The guest form that the person is confirming. It may hold a seat for them.
+        fields: Other Registration fields: profession, workplace, answers, needs, diet, shares_name.
 
     Raises:
         BusinessRuleError: The session is not open, the person died or left before it, or another unverified
@@ -93,8 +95,11 @@ def register(
         )
     course, terms = session.course, get_sign_up_terms(session.course)
     # A self-declared employer gives no priority until staff verify the person or the employer registers them.
-    is_self_declared = person.needs_staff_confirmation and user is not None and user.pk == person.user_id
+    is_own_request = request is not None or (user is not None and user.pk == person.user_id)
+    is_self_declared = is_own_request and person.needs_staff_confirmation
     priority = waiting_list.compute_priority(terms, session, None if is_self_declared else organisation)
+    if priority and is_own_request and not person.affiliations.filter(organisation=organisation).exists():
+        priority = 0
     session = seats.lock_session(session.pk)
     if user and is_self_declared and _is_mailbox_already_registered(session, user):
         raise BusinessRuleError(SAME_MAILBOX_MESSAGE)
@@ -104,8 +109,9 @@ def register(
     if existing_pk:
         return Registration.objects.get(pk=existing_pk), False
     check_open(session, by_staff=by_staff)
-    state, seat = _choose_state_and_seat(session, terms, by_staff, active_rows)
     now = timezone.now()
+    has_hold = request is not None and request.holds_seat(now)
+    state, seat = _choose_state_and_seat(session, terms, by_staff, active_rows, has_hold)
     registration = Registration.objects.create(
         session=session,
         person=person,
@@ -179,7 +185,11 @@ def check_session_not_started(session: CourseSession) -> None:
 
 
 def _choose_state_and_seat(
-    session: CourseSession, terms: SignUpTerms, by_staff: bool, active_rows: list[tuple]
+    session: CourseSession,
+    terms: SignUpTerms,
+    by_staff: bool,
+    active_rows: list[tuple],
+    has_hold: bool = False,
 ) -> tuple[State, int | None]:
     """Return the state and the seat number of a new registration.
 
@@ -187,16 +197,15 @@ def _choose_state_and_seat(
 
     Args:
         active_rows: The result of get_active_registration_rows().
+        has_hold: A seat is held for this person, who therefore comes before the waiting list.
     """
     if terms.is_moderated and not by_staff:
         return State.PENDING, None
     held_seats = [seat for _, _, _, seat in active_rows if seat]
     waiting = sum(state == State.WAITING for _, _, state, _ in active_rows)
-    taken = (
-        session.external_seats_taken
-        + len(held_seats)
-        + seats.count_reserved_seats(session, len(held_seats), waiting)
-    )
+    taken = session.external_seats_taken + len(held_seats)
+    if not has_hold:
+        taken += seats.count_reserved_seats(session, len(held_seats), waiting) + seats.count_holds(session)
     if places_left(session.capacity, taken) == 0:
         return State.WAITING, None
     return State.CONFIRMED, seats.get_next_seat(session, held_seats)

@@ -10,6 +10,8 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import TYPE_CHECKING, cast
 
+from django.utils import timezone
+
 from cms.core import audit
 from training.catalogue.models import CourseSession
 from training.registration.rules.lifecycle import State
@@ -81,6 +83,13 @@ def count_reserved_seats(session: CourseSession, held: int, waiting: int) -> int
     if session.starts_at is None or session.has_started():
         return 0
     return count_seats_for_waiting_list(session.capacity, session.external_seats_taken + held, waiting)
+
+
+def count_holds(session: CourseSession) -> int:
+    """Count the free seats held for guests who have yet to confirm. They still show as free on the site."""
+    if session.capacity is None:
+        return 0
+    return session.sign_up_requests.filter(held_until__gt=timezone.now()).count()
 
 
 def update_count(session: CourseSession, held: int | None = None, waiting: int | None = None) -> None:

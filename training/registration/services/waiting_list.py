@@ -81,7 +81,7 @@ def offer_free_seats(session: CourseSession, now: datetime | None = None, user: 
 
     Seats may have been freed by a cancellation, a refusal, an expired offer or a higher capacity.
     """
-    held = session.registrations.holding().count()
+    held = session.registrations.holding().count() + seats.count_holds(session)
     free_seats = places_left(session.capacity, session.external_seats_taken + held)
     mode = get_offer_mode(session, now)
     if mode == OfferMode.ALL and free_seats != 0:

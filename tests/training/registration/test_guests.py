@@ -1,0 +1,152 @@
+"""Tests of signing up without an account: holds, confirmation, matching and abuse limits."""
+
+from datetime import timedelta
+
+import pytest
+import time_machine
+from django.test import Client
+from django.urls import reverse
+from django.utils import timezone
+
+from association.people.models import Person, Profession
+from cms.core.errors import BusinessRuleError
+from tests.cms.mail.reading import link_in, mailed
+from tests.training import making
+from tests.training.registration.writing import professional, signed_up
+from training.catalogue.models import Course
+from training.registration.models import Registration, SignUpRequest
+from training.registration.rules.seats import HOLD_DURATION
+from training.registration.services import cancelling, guests
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
+EMAIL = "anne@chu.invalid"
+
+
+@pytest.fixture
+def session(site, course):
+    return making.session(course, capacity=4)
+
+
+def ask(session, email=EMAIL, name="Martin"):
+    return guests.request_sign_up(session=session, email=email, form_data={"last_name": [name]})
+
+
+def confirm(request, last_name="Martin", first_name="Anne", **fields):
+    return guests.confirm_sign_up(request=request, last_name=last_name, first_name=first_name, **fields)[0]
+
+
+def submit(client, session, **answers):
+    profession = Profession.objects.get(code="10").pk
+    data = {
+        "last_name": "Martin",
+        "email": EMAIL,
+        "profession": profession,
+        "organisation": "Cabinet du Tarn",
+    }
+    return client.post(reverse("espace_sign_up", args=[session.pk]), data | answers, follow=True)
+
+
+def test_guest_is_registered_only_by_posting_to_the_emailed_link(client, session):
+    people = Person.objects.count()
+    for _ in range(2):
+        assert "retenue pendant 30 minutes" in submit(Client(enforce_csrf_checks=True), session).text
+    [email] = mailed(EMAIL)
+    link = link_in(email, "/inscription/confirmer/")
+    assert "Cabinet du Tarn" in client.get(link).text
+    assert (Person.objects.count(), Registration.objects.count()) == (people, 0)
+    assert "Votre place est réservée" in client.post(link, follow=True).text
+    for method in (client.post, client.get):
+        assert "Confirmée" in method(link, follow=True).text
+    registration = Registration.objects.get()
+    assert (registration.workplace, registration.person.preferred_email) == ("Cabinet du Tarn", EMAIL)
+    assert SignUpRequest.objects.get().form_data == {}
+
+
+def test_course_page_with_guest_form_can_be_cached(client, session):
+    response = client.get(f"/formations/{session.course.slug}/")
+    assert "M’inscrire" in response.text and "csrfmiddlewaretoken" not in response.text
+    assert not response.cookies
+
+
+def test_signed_in_form_requires_csrf_token(session):
+    client, person = Client(enforce_csrf_checks=True), professional()
+    client.force_login(person.user)
+    url = reverse("espace_sign_up", args=[session.pk])
+    assert client.post(url, {"profession": person.professions.get().pk}).status_code == 403
+
+
+def test_price_change_before_confirmation_is_put_to_the_guest(client, session):
+    submit(client, session, displayed_price="0.00")
+    Course.objects.update(price=90)
+    assert "Le prix vient de changer" in client.post(link_in(mailed(EMAIL)[0], "/inscription/")).text
+    assert not Registration.objects.exists()
+
+
+def test_filled_honeypot_sends_nothing(client, session):
+    submit(client, session, site_web="x")
+    assert not SignUpRequest.objects.exists()
+
+
+def test_known_person_is_matched_and_record_is_unchanged(session):
+    person = professional(last_name="Martin", first_name="Anne")
+    other_profession = Profession.objects.exclude(code="10").first()
+    registration = confirm(ask(session, "pro1@exemple.invalid"), "MARTIN", profession=other_profession)
+    assert (registration.person, registration.profession) == (person, other_profession)
+    assert person.professions.get().code == "10"
+
+
+def test_colleague_on_shared_mailbox_gets_own_record(session):
+    person = professional(last_name="Durand", first_name="Éva")
+    colleague = confirm(ask(session, "pro1@exemple.invalid")).person
+    assert colleague != person and not colleague.emails.reliable().exists()
+
+
+def test_holds_take_at_most_half_of_the_seats_and_are_honoured(session):
+    requests = [ask(session, f"invite{number}@chu.invalid") for number in range(6)]
+    assert [request.held_until is not None for request in requests] == [True] * 2 + [False] * 4
+    others = signed_up(session, *map(professional, (1, 2, 3)))
+    assert [registration.state for registration in others] == ["confirmed", "confirmed", "waiting"]
+    cancelling.expire_overdue_offers()
+    assert not Registration.objects.filter(state="offered").exists()
+    assert confirm(requests[0]).state == "confirmed"
+    with time_machine.travel(timezone.now() + HOLD_DURATION):
+        cancelling.expire_overdue_offers()
+        assert Registration.objects.get(state="offered") == others[2]
+        assert confirm(requests[1]).state == "waiting"
+
+
+def test_stranger_gets_a_bounded_number_of_emails(session):
+    ask(session, name="A")
+    ask(session, "anne+1@chu.invalid")
+    with pytest.raises(BusinessRuleError, match="déjà été envoyés"):
+        ask(session, name="B")
+    for _ in range(guests.MAX_UNCONFIRMED - 2):
+        request = ask(making.session(session.course))
+    with pytest.raises(BusinessRuleError, match="déjà été envoyés"):
+        ask(making.session(session.course))
+    confirm(request)
+    ask(making.session(session.course))
+
+
+def test_one_mailbox_cannot_take_a_whole_session(session):
+    for number in range(guests.MAX_GUESTS_PER_MAILBOX):
+        confirm(ask(session, f"anne+{number}@chu.invalid"))
+    with pytest.raises(BusinessRuleError, match="leur propre adresse"):
+        confirm(ask(session))
+
+
+def test_unconfirmed_request_expires_and_confirmed_one_remains(session):
+    confirmed, unconfirmed = ask(session), ask(session, "autre@chu.invalid")
+    confirm(confirmed)
+    tokens = [guests.SignUpLink(request).token for request in (confirmed, unconfirmed)]
+    with time_machine.travel(timezone.now() + timedelta(days=8)):
+        assert [bool(guests.SignUpLink.load(token)) for token in tokens] == [True, False]
+        guests.delete_expired_requests()
+    assert SignUpRequest.objects.get() == confirmed
+
+
+def test_confirmed_link_ends_when_the_address_leaves_the_record(session):
+    request = ask(session)
+    token = guests.SignUpLink(request).token
+    confirm(request).person.emails.all().delete()
+    assert guests.SignUpLink.load(token) is None

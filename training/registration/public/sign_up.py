@@ -1,0 +1,171 @@
+"""The views that receive the sign-up form of the course page, and the page where a guest confirms it."""
+
+from django.contrib import messages
+from django.http import HttpRequest
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import path
+from django.utils import timezone
+from django.utils.datastructures import MultiValueDict
+from django.utils.decorators import method_decorator
+from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt, csrf_protect
+from django.views.generic import TemplateView
+
+from association.people.espace.pages import get_linked_person
+from cms.core.errors import BusinessRuleError
+from cms.links.views import PersonalLinkMixin
+from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
+from cms.site.pages.site_sections import require_section_access
+from training.catalogue.agenda_source import get_catalogue_url
+from training.catalogue.models import CataloguePage, CourseSession
+from training.registration.forms import build_sign_up_form
+from training.registration.rules.lifecycle import State
+from training.registration.rules.seats import HOLD_DURATION
+from training.registration.services import guests
+from training.registration.services.links import RegistrationLink
+from training.registration.services.registering import CLOSED_SESSION_MESSAGES, register
+
+SUCCESS_MESSAGES = {
+    State.PENDING: "Votre demande a bien été reçue. Vous recevrez un e-mail dès sa validation.",
+    State.CONFIRMED: (
+        "Votre place est réservée. Vous allez recevoir un e-mail avec une invitation pour votre agenda."
+    ),
+    State.WAITING: "La session est complète : vous êtes sur la liste d’attente.",
+}
+
+
+def get_public_session_or_404(request: HttpRequest, pk: int) -> CourseSession:
+    """Return a dated session of the network that this visitor may see on the site."""
+    require_section_access(request, CataloguePage)
+    sessions = CourseSession.objects.online().dated().filter(course__provider__is_network=True)
+    return get_object_or_404(sessions.select_related("course__sign_up_terms"), pk=pk)
+
+
+class SignUpPage(TemplateView):
+    """The base of the pages that show a sign-up form under the facts of `self.session`."""
+
+    session: CourseSession
+
+    def get_context_data(self, **kwargs):
+        return super().get_context_data(**kwargs) | {
+            "session": self.session,
+            "course_title": self.session.course.public_title(),
+            "timetable": self.session.timetable,
+            "closed": CLOSED_SESSION_MESSAGES.get(self.session.status()),
+        }
+
+    def show(self, form, error=None):
+        """Render the page with a form, and with the BusinessRuleError that refused it, if any."""
+        if error:
+            form.add_error(None, str(error))
+        return self.render_to_response(self.get_context_data(form=form))
+
+    def announce(self, registration, created):
+        if created:
+            messages.success(self.request, SUCCESS_MESSAGES[registration.state])
+        else:
+            messages.info(
+                self.request, "Vous avez déjà une inscription à cette session. Elle n’a pas été modifiée."
+            )
+
+
+@method_decorator([csrf_exempt, never_cache], name="dispatch")
+class SignUpView(SignUpPage):
+    """The sign-up form of one session, on a page of its own.
+
+    The guest form has no CSRF token, because the course page comes from the page cache. It needs none: it
+    never acts for the signed-in user, and only sends a link to the address typed.
+    """
+
+    template_name = "registration/sign_up.html"
+
+    def dispatch(self, request, pk):
+        self.session = get_public_session_or_404(request, pk)
+        return super().dispatch(request)
+
+    def get(self, request):
+        return self.show(None)
+
+    def post(self, request):
+        person = None if "email" in request.POST else get_linked_person(request.user)
+        form = build_sign_up_form(self.session, person, request.POST)
+        if not form.is_valid():
+            return self.show(form)
+        try:
+            return self.register_user(request, person, form) if person else self.email_guest(request, form)
+        except BusinessRuleError as error:
+            return self.show(form, error)
+
+    @method_decorator(csrf_protect)
+    def register_user(self, request, person, form):
+        if is_rate_limited(request, "training_registration"):
+            return too_many_requests(request)
+        registration, created = register(
+            session=self.session, person=person, user=request.user, **form.get_registration_values()
+        )
+        self.announce(registration, created)
+        return redirect("espace_registration", pk=registration.pk)
+
+    def email_guest(self, request, form):
+        email = form.cleaned_data["email"]
+        message = f"Dernière étape : ouvrez l’e-mail envoyé à {email} et confirmez votre inscription."
+        if not form.is_honeypot_filled:
+            if is_rate_limited(request, "public_form", key=get_ip_key(request)):
+                return too_many_requests(request)
+            form_data = {name: values for name, values in request.POST.lists() if name in form.fields}
+            sign_up = guests.request_sign_up(session=self.session, email=email, form_data=form_data)
+            if sign_up.holds_seat(timezone.now()):
+                message += f" Votre place est retenue pendant {HOLD_DURATION.seconds // 60} minutes."
+        messages.info(request, message)
+        catalogue_url = get_catalogue_url(request)
+        url = f"{catalogue_url}{self.session.course.slug}/" if catalogue_url else request.path
+        return redirect(f"{url}?envoye={self.session.pk}")
+
+
+class ConfirmSignUpView(PersonalLinkMixin, SignUpPage):
+    """The page of the e-mailed link. It shows a button until the guest confirms, then their registration."""
+
+    template_name = "registration/confirm_sign_up.html"
+    link_class = guests.SignUpLink
+    target_name = "sign_up"
+    invalid_link_template = "registration/invalid_link.html"
+
+    @property
+    def session(self):
+        return self.sign_up.session
+
+    def get_form(self):
+        """Return the guest form, with the answers corrected on this page or else the stored ones."""
+        is_corrected = "last_name" in self.request.POST
+        data = self.request.POST.copy() if is_corrected else MultiValueDict(self.sign_up.form_data).copy()
+        data["email"] = self.sign_up.email
+        form = build_sign_up_form(self.session, None, data)
+        form.fields["email"].widget.attrs["readonly"] = True
+        return form
+
+    def get(self, request, token):
+        if registration := self.personal_link.get_registration():
+            return redirect(RegistrationLink(registration).path)
+        return self.show(self.get_form())
+
+    def post(self, request, token):
+        if self.sign_up.registration_id:
+            return self.get(request, token)
+        form = self.get_form()
+        if not form.is_valid():
+            return self.show(form)
+        names = {name: form.cleaned_data[name] for name in ("last_name", "first_name")}
+        try:
+            registration, created = guests.confirm_sign_up(
+                request=self.sign_up, **names, **form.get_registration_values()
+            )
+        except BusinessRuleError as error:
+            return self.show(form, error)
+        self.announce(registration, created)
+        return redirect(RegistrationLink(registration).path)
+
+
+urlpatterns = [
+    path("formation/session/<int:pk>/", SignUpView.as_view(), name="espace_sign_up"),
+    path("inscription/confirmer/<str:token>/", ConfirmSignUpView.as_view(), name="sign_up_confirm"),
+]

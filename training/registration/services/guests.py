@@ -1,0 +1,227 @@
+"""Signing up without an account: the request, its e-mailed link, and the confirmation that registers."""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from typing import TYPE_CHECKING, Any
+
+from django.db import transaction
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+from django_tasks import task
+
+from association.people.models import Person, PersonEmail
+from association.people.rules.duplicates import compare_name_keys
+from association.people.rules.names import make_person_name_key
+from association.people.services.new_people import create_person
+from cms.core.errors import BusinessRuleError
+from cms.links.tokens import PersonalLink
+from cms.mail.services import queue_email, same_mailbox_q
+from cms.ops.jobs.recovery import resumable
+from training.registration.models import Registration, SignUpRequest
+from training.registration.rules.lifecycle import State
+from training.registration.rules.seats import HOLD_DURATION, can_hold_seat
+from training.registration.services import seats
+from training.registration.services.links import get_current_registration
+from training.registration.services.registering import check_open, register
+from training.registration.services.terms import get_sign_up_terms
+
+if TYPE_CHECKING:
+    from association.organisations.models import Organisation
+    from association.people.models import Profession
+    from training.catalogue.models import CourseSession
+
+#: How long a request can be confirmed. Until then it counts against the two limits below.
+CONFIRMATION_DELAY = timedelta(days=7)
+#: The unconfirmed requests, and so the unwanted e-mails, that one mailbox can get: in all, and for a session.
+MAX_UNCONFIRMED, MAX_UNCONFIRMED_PER_SESSION = 5, 2
+#: A secretary or a relative may register a few people from one mailbox, but cannot take a whole session.
+MAX_GUESTS_PER_MAILBOX = 5
+#: How long the link of a confirmed request works after the session.
+LINK_RETENTION = timedelta(days=365)
+
+
+class SignUpLink(PersonalLink):
+    """The link that confirms a request. Afterwards it opens the registration."""
+
+    purpose = "registration.sign_up"
+    url_name = "sign_up_confirm"
+
+    @classmethod
+    def get_queryset(cls) -> QuerySet[SignUpRequest]:
+        return SignUpRequest.objects.select_related("session__course__sign_up_terms")
+
+    def get_recipient(self) -> str:
+        return self.target.email
+
+    def get_registration(self) -> Registration | None:
+        """Return the registration of a confirmed request, or None."""
+        pk = self.target.registration_id
+        return get_current_registration(Registration.objects.select_related("person"), pk) if pk else None
+
+    def is_valid(self) -> bool:
+        if self.target.registration_id is None:
+            return timezone.now() < self.target.created_at + CONFIRMATION_DELAY
+        registration = self.get_registration()
+        if registration is None:
+            return False
+        person = registration.participant
+        is_revoked = person.links_revoked_at is not None and self.issued_at < person.links_revoked_at
+        return not is_revoked and self.target.email in person.get_trusted_emails()
+
+
+def request_sign_up(*, session: CourseSession, email: str, form_data: dict[str, list[str]]) -> SignUpRequest:
+    """Store a guest's form, hold a seat if possible, and e-mail the link that confirms it.
+
+    No person is read or written, so nothing reveals whether the address is known. The same form submitted
+    twice gives one request and one e-mail.
+
+    Args:
+        email: A canonical address.
+
+    Raises:
+        BusinessRuleError: The session is not open, or the mailbox has too many unconfirmed requests.
+    """
+    is_moderated, now = get_sign_up_terms(session.course).is_moderated, timezone.now()
+    with transaction.atomic():
+        session = seats.lock_session(session.pk)
+        check_open(session)
+        unconfirmed = SignUpRequest.objects.filter(
+            same_mailbox_q("email", email), registration=None, created_at__gt=now - CONFIRMATION_DELAY
+        )
+        same_session = [other for other in unconfirmed if other.session_id == session.pk]
+        request = next((other for other in same_session if other.form_data == form_data), None)
+        if request is None:
+            if len(unconfirmed) >= MAX_UNCONFIRMED or len(same_session) >= MAX_UNCONFIRMED_PER_SESSION:
+                raise BusinessRuleError(
+                    "Plusieurs e-mails de confirmation ont déjà été envoyés à cette adresse. Ouvrez-les "
+                    "d’abord (pensez aux courriers indésirables), ou connectez-vous pour vous inscrire."
+                )
+            has_hold = not (is_moderated or same_session) and can_hold_seat(
+                session.places_left, seats.count_holds(session)
+            )
+            request = SignUpRequest.objects.create(
+                session=session,
+                email=email,
+                form_data=form_data,
+                held_until=now + HOLD_DURATION if has_hold else None,
+            )
+    send_link_later.enqueue(request.pk)
+    return request
+
+
+def send_link(request_id: int) -> None:
+    """E-mail the link of a request, once. The e-mail repeats nothing that the visitor typed."""
+    request = SignUpLink.get_queryset().filter(pk=request_id).first()
+    if request is None:
+        return
+    session = request.session
+    queue_email(
+        kind="registration.confirm_address",
+        to=request.email,
+        template="registration/confirm_address",
+        context={
+            "title": session.course.public_title(),
+            "timetable": session.timetable,
+            "held_until": request.held_until,
+            "address": SignUpLink(request).url,
+        },
+        key=f"registration.confirm_address:{request.pk}:{request.created_at.timestamp()}",
+        reply_to=session.course.contact_email,
+    )
+
+
+@resumable
+@task(backend="background")
+def send_link_later(key: int) -> None:
+    """Run send_link() in the worker, because rendering an e-mail takes longer than storing the request."""
+    send_link(key)
+
+
+@transaction.atomic
+def confirm_sign_up(
+    *,
+    request: SignUpRequest,
+    last_name: str,
+    first_name: str,
+    profession: Profession | None = None,
+    organisation: Organisation | None = None,
+    **fields: Any,
+) -> tuple[Registration, bool]:
+    """Register the owner of a request's address, and return (registration, created).
+
+    The record of a known person is left as it is: what they typed goes on the registration only.
+
+    Args:
+        fields: The other arguments of register().
+
+    Raises:
+        BusinessRuleError: register() refuses, or the mailbox has registered too many people for the session.
+    """
+    session = request.session
+    seats.lock_session(session.pk)
+    request.refresh_from_db(fields=["registration", "held_until"])
+    if request.registration is not None:
+        return request.registration, False
+    confirmed = session.sign_up_requests.filter(
+        same_mailbox_q("email", request.email), registration__state__in=State.upcoming()
+    )
+    if confirmed.values("registration").distinct().count() >= MAX_GUESTS_PER_MAILBOX:
+        raise BusinessRuleError(
+            f"{MAX_GUESTS_PER_MAILBOX} personnes sont déjà inscrites à cette session avec cette adresse "
+            "e-mail. Inscrivez les suivantes avec leur propre adresse."
+        )
+    registration, created = register(
+        session=session,
+        person=_get_or_create_guest(request.email, last_name, first_name, profession, organisation),
+        request=request,
+        profession=profession,
+        organisation=organisation,
+        **fields,
+    )
+    request.registration, request.held_until, request.form_data = registration, None, {}
+    request.save(update_fields=["registration", "held_until", "form_data"])
+    return registration, created
+
+
+def _get_or_create_guest(
+    email: str,
+    last_name: str,
+    first_name: str,
+    profession: Profession | None,
+    organisation: Organisation | None,
+) -> Person:
+    """Return the person who has this confirmed address and a similar name, or create one.
+
+    The name matters because colleagues share mailboxes. An address that is already somebody else's is
+    recorded as given by a third party, so that it still links their account to them.
+    """
+    name_key = make_person_name_key(last_name, first_name)
+    owners = list(Person.objects.not_erased().with_email(email).order_by("pk"))
+    if namesakes := [person for person in owners if compare_name_keys(name_key, person.name_key)]:
+        return min(namesakes, key=lambda person: (person.name_key != name_key, person.may_be_impostor))
+    person = create_person(
+        last_name=last_name,
+        first_name=first_name,
+        profession=profession,
+        organisation=organisation,
+        source=Person.SIGNED_UP,
+        to_confirm=Person.ToConfirm.IDENTITY,
+    )
+    PersonEmail.objects.create(
+        person=person,
+        address=email,
+        preferred=True,
+        source=PersonEmail.FROM_TRAINING if owners else Person.SIGNED_UP,
+        verified_at=None if owners else timezone.now(),
+    )
+    return person
+
+
+def delete_expired_requests(now: datetime | None = None) -> None:
+    """Delete the requests that were not confirmed in time, and those of long past sessions."""
+    now = now or timezone.now()
+    SignUpRequest.objects.filter(
+        Q(registration=None, created_at__lt=now - CONFIRMATION_DELAY)
+        | Q(created_at__lt=now - LINK_RETENTION) & ~Q(session__ends_at__gte=now - LINK_RETENTION)
+    ).delete()

@@ -1,0 +1,36 @@
+"""The template tag that puts the sign-up form on the course page, whose app cannot import this one."""
+
+from django import template
+
+from association.organisations.models import Organisation
+from association.people.espace.pages import get_linked_person
+from training.catalogue.models import CourseSession
+from training.catalogue.rules import SessionStatus
+from training.registration.forms import SignUpForm, build_sign_up_form
+from training.registration.services.terms import get_sign_up_terms
+
+register = template.Library()
+
+
+@register.inclusion_tag("registration/includes/sign_up.html", takes_context=True)
+def sign_up_form(context, session_id: int, form: SignUpForm | None = None) -> dict:
+    """Render the form of an open session: the guest form, or a single button for a signed-in person.
+
+    Args:
+        form: A submitted form to show again with its errors.
+    """
+    request = context["request"]
+    session = CourseSession.objects.select_related("course__sign_up_terms").get(pk=session_id)
+    person = get_linked_person(request.user)
+    is_moderated = get_sign_up_terms(session.course).is_moderated
+    return {
+        "session": session,
+        "form": form or build_sign_up_form(session, person),
+        "person": person,
+        "known": person and session.registrations.not_withdrawn().filter(person=person).first(),
+        "represents": person and Organisation.objects.represented_by(request.user).exists(),
+        "is_sent": request.GET.get("envoye") == str(session_id),
+        "is_full": session.status() == SessionStatus.FULL and not is_moderated,
+        "is_moderated": is_moderated,
+        "path": request.path,
+    }
