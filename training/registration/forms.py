@@ -8,15 +8,12 @@ from association.people.models import Person, Profession
 from cms.core.cleaners import INVALID_NAME_MESSAGE, canonical_email, is_invalid_name, normalize_line
 from cms.core.dated import active_on_q
 from cms.site.pages.form_fields import HoneypotForm
-from training.billing.payer_fields import FIRST_PERSON_PAYER_CHOICES, PayerFields
+from training.billing.payer_fields import FIRST_PERSON_PAYER_CHOICES
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
 from training.catalogue.models import CourseSession
-from training.registration.models import Question
+from training.registration.question_fields import QuestionAndPayerFields
 from training.registration.services.terms import get_sign_up_terms
 from training.registration.workplace import WorkplaceField
-
-Kind = Question.Kind
-NO_PATIENT_DATA_HELP = "N’indiquez aucune donnée concernant un patient."
 
 
 class ParticipantNeedsForm(forms.Form):
@@ -105,7 +102,7 @@ class ColleagueOrKnownForm(ColleagueForm):
         return data
 
 
-class SignUpForm(PayerFields, ParticipantNeedsForm):
+class SignUpForm(QuestionAndPayerFields, ParticipantNeedsForm):
     """The registration form for one person, with their employers as choices and the course's questions.
 
     A person who has no employer on record, or a guest (`person` is None), types their workplace.
@@ -122,13 +119,9 @@ class SignUpForm(PayerFields, ParticipantNeedsForm):
     field_order = ("profession", "organisation", *PAYER_DETAIL_FIELDS)
 
     def __init__(self, *args, person, terms, **kwargs):
-        super().__init__(*args, terms=terms, price=terms.course.price, **kwargs)
-        self.questions = list(terms.questions.all()) if terms.pk else []
-        self.fields["profession"].required = terms.course.is_training
+        super().__init__(*args, terms=terms, **kwargs)
         if person:
             self._prefill(person)
-        for question in self.questions:
-            self.fields[f"question_{question.pk}"] = build_question_field(question)
 
     def _prefill(self, person: Person) -> None:
         # The initial value is a callable, so that it queries the database only for an unbound form.
@@ -158,9 +151,7 @@ class SignUpForm(PayerFields, ParticipantNeedsForm):
             "organisation": data["organisation"],
             "workplace": self.workplace,
             "fee": self.fee(),
-            "answers": [
-                [question.label, answer_text(data[f"question_{question.pk}"])] for question in self.questions
-            ],
+            **self.get_choices(),
         }
 
 
@@ -186,22 +177,4 @@ def build_sign_up_form(
 ) -> SignUpForm:
     """Return the form with which a person, or a guest if `person` is None, registers for a session."""
     form_class = SignUpForm if person else GuestSignUpForm
-    return form_class(data, person=person, terms=get_sign_up_terms(session.course))
-
-
-def build_question_field(question: Question) -> forms.Field:
-    options = {"label": question.label, "required": question.required}
-    choices = [(choice, choice) for choice in question.choice_list]
-    if question.kind == Kind.YES_NO:
-        return forms.ChoiceField(
-            choices=[("Oui", "Oui"), ("Non", "Non")], widget=forms.RadioSelect, **options
-        )
-    if question.kind == Kind.ONE:
-        return forms.ChoiceField(choices=choices, widget=forms.RadioSelect, **options)
-    if question.kind == Kind.MANY:
-        return forms.MultipleChoiceField(choices=choices, widget=forms.CheckboxSelectMultiple, **options)
-    return forms.CharField(max_length=500, help_text=NO_PATIENT_DATA_HELP, **options)
-
-
-def answer_text(answer: str | list[str]) -> str:
-    return ", ".join(answer) if isinstance(answer, list) else normalize_line(answer)
+    return form_class(data, person=person, session=session, terms=get_sign_up_terms(session.course))

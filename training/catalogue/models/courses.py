@@ -1,6 +1,7 @@
 """Courses and their teams of trainers. The dates of a course are in its sessions."""
 
 from collections.abc import Collection
+from decimal import Decimal
 from itertools import count
 from typing import Self
 
@@ -12,8 +13,10 @@ from modelcluster.models import ClusterableModel
 from wagtail.fields import RichTextField
 from wagtail.models import Orderable
 
+from association.organisations.models import Organisation
 from association.people.models import Profession
 from association.records.names import normalize_for_search, slug_for
+from cms.site.pages.audiences import Audience
 from cms.site.pages.models import Theme
 from knowledge.models import GuidelinePage
 from training.catalogue.models.providers import TrainingProvider
@@ -38,6 +41,14 @@ class Course(ClusterableModel):
         EVENT = "event", "Événement (conférence, congrès, atelier)"
 
     kind = models.CharField("nature", max_length=10, choices=Kind, default=Kind.TRAINING)
+    audience = models.CharField(
+        "public",
+        max_length=15,
+        choices=Audience,
+        default=Audience.PROFESSIONALS,
+        blank=True,
+        help_text="Un événement ouvert aux patients ou à tous ne demande que le nom et l’adresse e-mail.",
+    )
     title = models.CharField(
         "titre", max_length=160, help_text="Sans nom de médicament, de marque ni d’entreprise."
     )
@@ -78,8 +89,20 @@ class Course(ClusterableModel):
         validators=[MinValueValidator(0)],
         help_text="0 : gratuit.",
     )
+    member_price = models.DecimalField(
+        "prix pour les adhérents, en euros",
+        max_digits=7,
+        decimal_places=2,
+        null=True,
+        blank=True,
+        validators=[MinValueValidator(0)],
+        help_text="Pour les professionnels des établissements adhérents. Vide : même prix pour tous.",
+    )
     price_note = models.CharField(
-        "précision sur le prix", max_length=200, blank=True, help_text="Prise en charge, tarif des adhérents."
+        "précision sur le prix",
+        max_length=200,
+        blank=True,
+        help_text="Prise en charge possible, repas compris…",
     )
     dpc_action = models.CharField("n° d’action de DPC", max_length=30, blank=True)
     complements = models.CharField(
@@ -116,6 +139,7 @@ class Course(ClusterableModel):
         verbose_name = "formation"
         verbose_name_plural = "formations"
         ordering = ["search_text", "id"]
+        permissions = [("manage_events", "Gérer les événements et leurs inscriptions")]
         constraints = [
             models.UniqueConstraint(
                 fields=["provider", "code"],
@@ -141,9 +165,11 @@ class Course(ClusterableModel):
     def prepare_for_save(self, taken_slugs: Collection[str]) -> None:
         """Set the search text and, for a new course, a slug that is not already taken.
 
-        The slug never changes afterwards, even if the title does.
+        The slug never changes afterwards, even if the title does. Training is always for professionals.
         """
         self.search_text = normalize_for_search(f"{self.title} {self.code}")
+        if self.is_training or not self.audience:
+            self.audience = Audience.PROFESSIONALS
         if not self.slug:
             base_slug = self._get_base_slug()
             numbered = (f"{base_slug}-{number}" for number in count(2))
@@ -156,6 +182,18 @@ class Course(ClusterableModel):
     def _get_base_slug(self) -> str:
         return slug_for(self.title, None)[:170]
 
+    @property
+    def has_member_price(self) -> bool:
+        return self.member_price is not None and self.member_price < self.price
+
+    def get_price(self, organisation: Organisation | None) -> Decimal:
+        """Return the price of a place, in euros: the members' price if the employer or its parent is one."""
+        if self.has_member_price and isinstance(organisation, Organisation):
+            employers = Organisation.objects.filter(pk__in=[organisation.pk, organisation.parent_id])
+            if employers.members().exists():
+                return self.member_price
+        return self.price
+
     def public_title(self) -> str:
         """Return the signed title, or the current title if the course is not online."""
         signed = type(self).objects.filter(pk=self.pk).signed_programmes().get(self.pk)
@@ -165,6 +203,11 @@ class Course(ClusterableModel):
     def is_training(self) -> bool:
         """False for an event, which stays out of Qualiopi and of the yearly declaration (BPF)."""
         return self.kind != self.Kind.EVENT
+
+    @property
+    def is_for_general_public(self) -> bool:
+        """Whether patients may register, in which case only a name and an e-mail address are asked."""
+        return self.audience != Audience.PROFESSIONALS
 
     @property
     def reference(self) -> str:

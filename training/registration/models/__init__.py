@@ -6,4 +6,4 @@ from training.registration.models.feedback import FeedbackAnswer, FeedbackInvita
 from training.registration.models.registrations import Registration
 from training.registration.models.session_documents import SessionDocument
 from training.registration.models.sign_up_requests import SignUpRequest
-from training.registration.models.terms import Question, SignUpTerms
+from training.registration.models.terms import Option, Question, SignUpTerms
