@@ -2,7 +2,9 @@
 
 ACCOUNT_ADAPTER = "association.people.accounts.adapter.AccountAdapter"
 ACCOUNT_LOGIN_METHODS = {"email"}
-ACCOUNT_SIGNUP_FIELDS = ["email*", "password1*"]
+ACCOUNT_SIGNUP_FIELDS = ["email*", "password1"]
+# The sign-in form itself sends a code, so ACCOUNT_LOGIN_BY_CODE_ENABLED and its separate page are not needed.
+ACCOUNT_LOGIN_BY_CODE_TIMEOUT = 10 * 60
 ACCOUNT_USER_MODEL_USERNAME_FIELD = None
 ACCOUNT_SIGNUP_FORM_CLASS = "association.people.accounts.forms.SignupForm"
 ACCOUNT_FORMS = {

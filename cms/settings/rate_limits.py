@@ -30,6 +30,7 @@ ACCOUNT_RATE_LIMITS = {
     "reauthentication_in_session": "20/d/key",
     "account_notice": "30/d/key",
     "uncounted_reset_link": "1/d/key",
+    "uncounted_sign_in_code": "1/d/key",
     "change_person_email": "10/h/user",
     "give_consent": "20/d/user",
     "own_interest_declaration": "10/d/user",

@@ -50,7 +50,6 @@ def test_professional_signs_up_is_linked_to_record_and_declares_interests(page):
     page.get_by_label("Prénom").fill("Anne")
     page.get_by_label("Nom", exact=True).fill("Martin")
     page.get_by_label("E-mail").fill(ADDRESS)
-    page.get_by_label("Mot de passe", exact=True).fill(CHOSEN)
     page.get_by_role("button", name="Créer mon compte").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Confirmez votre adresse")
     person.refresh_from_db()

@@ -13,6 +13,7 @@ from django.contrib.auth import logout
 from django.core.mail import EmailMultiAlternatives
 from django.core.validators import validate_email
 from django.db import transaction
+from django.db.models import Q
 from django.http import HttpRequest
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -49,6 +50,8 @@ MAIL_KINDS_BY_TEMPLATE = {
     "email_confirmation": "people.confirm_address",
     "email_confirmation_signup": "people.confirm_address",
     "login_code": "people.prove_presence",
+    "sign_in_code": "people.sign_in_code",
+    "no_login_code": "people.no_new_account",
     "password_reset_key": "people.reset_password",
     "account_already_exists": "people.no_new_account",
     "unknown_account": "people.no_new_account",
@@ -56,6 +59,11 @@ MAIL_KINDS_BY_TEMPLATE = {
 RESET_LINK_TEMPLATE = "account/email/password_reset_key"
 #: The templates that answer a password reset request, whether or not the account exists.
 RESET_TEMPLATES = (RESET_LINK_TEMPLATE, "account/email/unknown_account")
+#: allauth template → its replacement when the sign-in form sends it. allauth uses each for two purposes.
+SIGN_IN_TEMPLATES = {
+    "account/email/login_code": "account/email/sign_in_code",
+    "account/email/unknown_account": "account/email/no_login_code",
+}
 #: The maximum number of characters that the `next` parameter may add to a link in an e-mail.
 MAX_NEXT_PARAMETER_LENGTH = 400
 #: The maximum length of a redirect URL, once encoded.
@@ -74,6 +82,12 @@ def _is_first_valid_reset_link(user: User, email: str) -> bool:
     state = f"{email}:{_get_auth_fingerprint(user)}:{user.last_login}:{user.email}:{list(addresses)}"
     is_own_address = addresses.get(email) or email == user.email == strip_plus_tag(email)
     return is_own_address and not is_rate_limited(None, "uncounted_reset_link", key=state)
+
+
+def _is_first_code_since_sign_in(email: str) -> bool:
+    """Return whether a code is exempt from the daily limit, which only unused codes should reach."""
+    user = password_attempts.find_account_by_email(email)
+    return not is_rate_limited(None, "uncounted_sign_in_code", key=f"{email}:{user and user.last_login}")
 
 
 def _get_auth_fingerprint(user: User) -> str:
@@ -105,6 +119,8 @@ class AccountAdapter(DefaultAccountAdapter):
             else MAIL_KINDS_BY_TEMPLATE.get(name, "people.account_notice")
         )
         if name == "password_reset_key" and _is_first_valid_reset_link(context["user"], email):
+            mail.extra_headers[RATE_LIMIT_EXEMPT_HEADER] = "yes"
+        if name == "sign_in_code" and _is_first_code_since_sign_in(email):
             mail.extra_headers[RATE_LIMIT_EXEMPT_HEADER] = "yes"
         return mail
 
@@ -159,6 +175,12 @@ class AccountAdapter(DefaultAccountAdapter):
         A reset request is logged for an unknown address too, so that the response time does not reveal which
         addresses have an account.
         """
+        if template_prefix in SIGN_IN_TEMPLATES and self.request.path == reverse("account_login"):
+            template_prefix = SIGN_IN_TEMPLATES[template_prefix]
+            accounts = User.objects.filter(
+                Q(email=email) | Q(emailaddress__email=email, emailaddress__verified=True)
+            )
+            context = context | {"has_account": accounts.exists()}
         if template_prefix in RESET_TEMPLATES:
             security_log.record(Kind.PASSWORD_RESET_REQUESTED, user=context.get("user"))
         # A mistyped address belongs to a stranger, who must not receive a `next` URL that contains a personal

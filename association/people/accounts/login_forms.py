@@ -8,20 +8,35 @@ from django.db import IntegrityError
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.people.services import sign_in_codes
 from cms.core.cleaners import canonical_email
 
 
 class LoginForm(forms.LoginForm):
-    """The sign-in form. Its « Mot de passe oublié » link preserves the `next` URL."""
+    """The sign-in form, which e-mails a code if one is asked for or the password is left empty."""
+
+    use_required_attribute = False
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
+        self.by_code = self.is_bound and ("by_code" in self.data or not self.data.get("password"))
+        self.fields["password"].required = not self.by_code
         reset_url = passthrough_next_redirect_url(self.request, reverse("account_reset_password"), "next")
         self.fields["password"].help_text = format_html('<a href="{}">Mot de passe oublié ?</a>', reset_url)
 
     def clean_login(self):
         """Normalise the address, or allauth would add each variant spelling of it to the account."""
         return canonical_email(super().clean_login())
+
+    def clean_password(self):
+        """Ignore a password that the browser filled in when the user asks for a code."""
+        return "" if self.by_code else self.cleaned_data["password"]
+
+    def login(self, request, redirect_url=None):
+        if self.by_code:
+            self.user = sign_in_codes.get_or_create_account(email=self.cleaned_data["login"])
+            request.session.set_expiry(0)  # As with a password, the session ends when the browser closes.
+        return super().login(request, redirect_url)
 
 
 class ChangePasswordForm(forms.ChangePasswordForm):
@@ -40,10 +55,12 @@ class TimingSafeSignupForm(forms.SignupForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         # The other password rules are shown only when one is broken.
-        self.fields["password1"].help_text = "Douze caractères au moins. Vous pouvez utiliser une phrase."
+        self.fields[
+            "password1"
+        ].help_text = "Douze caractères au moins. Sinon, vous recevrez un code par e-mail."
 
     def try_save(self, request):
-        if self.account_already_exists:
+        if self.account_already_exists and self.cleaned_data["password1"]:
             get_user_model()().set_password(self.cleaned_data["password1"])
         try:
             return super().try_save(request)

@@ -25,6 +25,13 @@ kinds.register(
     has_unverified_recipient=True,
     resend_advice="La personne en demande un autre depuis la page de connexion, « Mot de passe oublié ».",
 )
+kinds.register(
+    "people.sign_in_code",
+    "Code de connexion",
+    is_secret=True,
+    has_unverified_recipient=True,
+    resend_advice="La personne en demande un autre depuis la page de connexion.",
+)
 # This is secret like the password reset e-mail, or its text would show staff who has an account.
 kinds.register(
     "people.no_new_account",
