@@ -112,14 +112,13 @@ def add_two_days(manager, course):
     return CourseSession.objects.get()
 
 
-def sign_up(page, siret, sound):
+def sign_up(page, sound):
     page.goto("/formations/")
     page.get_by_role("link", name=TITLE).click()
     page.get_by_role("link", name="S’inscrire", exact=True).click()
-    expect(page.get_by_label("N° SIRET de l’employeur")).to_be_hidden()
     page.get_by_label("Mon employeur").check()
     sound(page, fits=True)
-    page.get_by_label("N° SIRET de l’employeur").fill(siret)
+    expect(page.get_by_label("N° SIRET de l’employeur")).to_be_hidden()
     page.get_by_role("button", name="M’inscrire").click()
     expect(page.get_by_text("Votre place est réservée")).to_be_visible()
 
@@ -155,7 +154,7 @@ def test_two_day_course_from_creation_to_paid_invoice(enter, signed_in, open_pag
     organisation, representative = employer()
     doctor = professional()
     factories.affiliation(doctor, organisation, main=True)
-    sign_up(signed_in(doctor.user), organisation.siret, sound)
+    sign_up(signed_in(doctor.user), sound)
     issue_documents(manager, session, "convention")
     sound(manager)
     payer = signed_in(representative.user)

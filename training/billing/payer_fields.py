@@ -59,9 +59,26 @@ class PayerFields(forms.Form):
             self.fields["payer"].label = f"Qui paie les {euros(price)} ?"
             self.fields["payer"].choices = self.payers
             self.fields["payer"].required = self.complete
+            if self.payers is FIRST_PERSON_PAYER_CHOICES:
+                self._add_other_employer_field()
         else:
             for name in PAYER_DETAIL_FIELDS:
                 del self.fields[name]
+
+    def _add_other_employer_field(self) -> None:
+        """Add the checkbox that reveals the SIRET and address, which otherwise come from the record.
+
+        static/css/sign-up.css does the hiding. It needs a placeholder to tell that a field is empty.
+        """
+        names = list(self.fields)
+        self.fields["other_employer"] = forms.BooleanField(
+            label="Facturer un autre employeur ou une autre adresse",
+            required=False,
+            help_text="Sinon, nous reprenons le SIRET et l’adresse de votre établissement.",
+        )
+        self.order_fields([*names[: names.index("payer") + 1], "other_employer"])
+        for name in ("siret", "billed_to"):
+            self.fields[name].widget.attrs["placeholder"] = " "
 
     def clean_siret(self):
         try:
@@ -101,7 +118,7 @@ class PayerFields(forms.Form):
         """Return whether a postal address is on file for the SIRET, or else the chosen organisation."""
         siret, chosen = data["siret"], data.get("organisation")
         employer = Organisation.objects.filter(siret=siret).first() if siret else chosen
-        return bool(employer and employer.address_lines)
+        return isinstance(employer, Organisation) and bool(employer.address_lines)
 
     def fee(self) -> dict[str, str] | None:
         """Return the payer details in the form that `register()` takes, or None for a free course.

@@ -7,8 +7,9 @@ from typing import TYPE_CHECKING
 from django import forms
 from django.conf import settings
 from django.contrib import messages
-from django.http import HttpResponse, QueryDict
+from django.http import Http404, HttpResponse, QueryDict
 from django.urls import reverse
+from django.utils.http import content_disposition_header
 
 from cms.core.errors import BusinessRuleError
 from cms.documents.qr_codes import qr_code_data_url
@@ -18,7 +19,8 @@ from training.registration.models import Registration, SignUpTerms
 from training.registration.rules.lifecycle import State
 from training.registration.services import cancelling, registering, replacing, seats, waiting_list
 from training.registration.services.attendance import make_badge_code
-from training.registration.services.notifications import get_cancellation_deadline
+from training.registration.services.feedback import get_open_questionnaire
+from training.registration.services.notifications import build_calendar_files, get_cancellation_deadline
 from training.registration.services.terms import get_sign_up_terms
 
 if TYPE_CHECKING:
@@ -57,6 +59,17 @@ class RegistrationActionsMixin:
 
     refused = ""
 
+    def get(self, request, *args, **kwargs):
+        """Show the page or, with `?agenda=1`, download the calendar file of the first day."""
+        if "agenda" not in request.GET:
+            return super().get(request, *args, **kwargs)
+        files = build_calendar_files(self.registration, self.registration.session)
+        for number, file in enumerate(files, 1):
+            if request.GET["agenda"] == str(number):
+                headers = {"Content-Disposition": content_disposition_header(True, file.name)}
+                return HttpResponse(file.content, file.content_type, headers=headers)
+        raise Http404
+
     def get_context_data(self, **kwargs):
         registration = self.registration
         session = registration.session
@@ -82,6 +95,7 @@ class RegistrationActionsMixin:
             and cancelling.can_cancel_online(registration),
             "cancel_before": get_cancellation_deadline(registration),
             "certificate": registration.certificates.filter(revoked_at=None).first(),
+            "questionnaire": get_open_questionnaire(registration),
             "badge": self._get_badge_qr_code(registration, session),
             "others": self._get_other_participant_names(registration, session),
             "refused": self.refused,

@@ -23,6 +23,7 @@ PARTS = {
     "care/includes/otherwise",
     "groups/answers",
     "governance/meeting_details",
+    "registration/connections",
     "registration/facts",
     "registration/other_dates",
     "registration/price",

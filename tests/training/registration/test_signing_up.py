@@ -14,6 +14,7 @@ from tests import factories
 from tests.cms.mail.reading import link_in, mailed
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
+from training.billing.models import Fee
 from training.catalogue import services
 from training.catalogue.models import CataloguePage, CourseSession
 from training.registration.models import Question, Registration, SignUpTerms
@@ -89,6 +90,7 @@ def test_registration_of_another_user_is_not_found(client, session):
 def test_cancellation_with_reason_is_allowed_until_deadline(client, session):
     person = professional()
     sign_up(client, session, person)
+    Fee.objects.create(registration=person.registrations.get(), price=390)
     url = reverse("espace_registration", args=[person.registrations.get().pk])
     assert "Champ requis" in client.post(url, {"act": "cancel"}).text
     CourseSession.objects.update(starts_at=timezone.now() + timedelta(days=2))

@@ -64,6 +64,7 @@ class SignUpTerms(ClusterableModel):
         "annulation en ligne (jours avant)",
         default=3,
         validators=[MaxValueValidator(MAX_DAYS_BEFORE_SESSION)],
+        help_text="Pour les places payantes. Une place gratuite s’annule jusqu’au début de la session.",
     )
     reminders = models.CharField(
         "rappels (jours avant)",

@@ -70,6 +70,7 @@ def compute_cancellation_deadline(
     """Return the time from which a participant can no longer cancel online.
 
     Args:
-        freely: The session changed after the person registered, so they may cancel until it starts.
+        freely: The place is free of charge, or the session changed after the person registered. They may
+            then cancel until it starts.
     """
     return starts_at if freely else starts_at - timedelta(days=terms.cancellation_notice_days)

@@ -82,6 +82,15 @@ def record_answer(*, asked: FeedbackInvitation, **fields: object) -> FeedbackAns
     return FeedbackAnswer.objects.create(session=asked.registration.session, stage=asked.stage, **fields)
 
 
+def get_open_questionnaire(registration: Registration) -> FeedbackLink | None:
+    """Return the link of the latest questionnaire sent to a participant, if they can still answer it."""
+    invitations = registration.feedback_invitations.filter(asked_at__gt=timezone.now() - RESPONSE_PERIOD)
+    if registration.session.has_started() or registration.state != State.CONFIRMED:
+        invitations = invitations.exclude(stage=Stage.BEFORE)
+    latest = invitations.order_by("asked_at").last()
+    return FeedbackLink(latest) if latest and not latest.answered else None
+
+
 def get_objectives_to_rate(session: CourseSession, stage: str) -> list[str]:
     """Return the course objectives on which participants rate themselves. The follow-up has none."""
     return [] if stage == Stage.COLD else session.course.objectives.splitlines()

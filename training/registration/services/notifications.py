@@ -143,7 +143,7 @@ def send_registration_email(
         template=f"registration/{template}",
         context=get_registration_email_context(registration) | extra_context,
         recipient=person,
-        attachments=_build_calendar_files(registration, session, days_known),
+        attachments=build_calendar_files(registration, session, days_known),
         key=f"registration:{registration.pk}:{template}:{key_suffix}",
         not_before=not_before,
         reply_to=session.course.contact_email,
@@ -177,7 +177,7 @@ def get_cancellation_deadline(registration: Registration) -> datetime | None:
     return compute_cancellation_deadline(
         session.starts_at,
         get_sign_up_terms(session.course).deadline_settings,
-        freely=registration.can_cancel_freely,
+        freely=registration.can_cancel_freely or not registration.agreed_price,
     )
 
 
@@ -202,8 +202,8 @@ def _get_registrar_name(registration: Registration) -> str:
     return registrar.get_full_name() or "le réseau"
 
 
-def _build_calendar_files(
-    registration: Registration, session: CourseSession, days_known: int
+def build_calendar_files(
+    registration: Registration, session: CourseSession, days_known: int = 0
 ) -> list[AttachmentFile]:
     """Return one iCalendar attachment per day of the session, for a confirmed or cancelled registration.
 
@@ -216,6 +216,7 @@ def _build_calendar_files(
     files = []
     for index, sitting in enumerate([*sittings, *removed_days]):
         cancelled = registration.state == State.CANCELLED or index >= len(sittings)
+        video_url = "" if cancelled else sitting.slots[0].connection
         files.append(
             make_calendar_attachment(
                 uid=f"{session.uid}-{registration.pk}" + (f"-{index + 1}" if index else ""),
@@ -223,6 +224,8 @@ def _build_calendar_files(
                 start=sitting.starts_at,
                 end=sitting.ends_at,
                 place=sitting.place,
+                description=video_url and f"Lien de connexion : {video_url}",
+                url=video_url,
                 sequence=registration.change_count,
                 cancelled=cancelled,
             )
