@@ -44,7 +44,7 @@ class ParticipantNeedsForm(forms.Form):
         """Return the cleaned answers, keyed by Registration field name."""
         data = self.cleaned_data
         texts = {name: normalize_line(data[name]) for name in ("needs", "diet") if name in data}
-        return texts | {"shares_name": data["shares_name"]}
+        return texts | {"shares_name": data.get("shares_name", False)}
 
 
 class ColleagueForm(forms.Form):
@@ -120,8 +120,14 @@ class SignUpForm(QuestionAndPayerFields, ParticipantNeedsForm):
 
     def __init__(self, *args, person, terms, **kwargs):
         super().__init__(*args, terms=terms, **kwargs)
-        if person:
+        if terms.course.is_for_general_public:
+            # Patients register here too, so nothing is asked that could reveal their health.
+            for name in ("profession", "organisation", *self.folded_fields):
+                self.fields.pop(name, None)
+        elif person:
             self._prefill(person)
+        else:
+            self.fields["organisation"].required = True
 
     def _prefill(self, person: Person) -> None:
         # The initial value is a callable, so that it queries the database only for an unbound form.
@@ -147,8 +153,8 @@ class SignUpForm(QuestionAndPayerFields, ParticipantNeedsForm):
         """Return the cleaned answers as keyword arguments for the registration service."""
         data = self.cleaned_data
         return super().get_registration_values() | {
-            "profession": data["profession"],
-            "organisation": data["organisation"],
+            "profession": data.get("profession"),
+            "organisation": data.get("organisation"),
             "workplace": self.workplace,
             "fee": self.fee(),
             **self.get_choices(),
@@ -160,10 +166,9 @@ class GuestSignUpForm(ColleagueForm, HoneypotForm, SignUpForm):
 
     field_order = ("first_name", "last_name", "email", *SignUpForm.field_order)
 
-    def __init__(self, *args, terms, **kwargs):
-        super().__init__(*args, terms=terms, **kwargs)
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
         self.fields["email"].label = "Adresse e-mail"
-        self.fields["organisation"].required = terms.course.is_training
         for name, purpose in (("first_name", "given-name"), ("last_name", "family-name"), ("email", "email")):
             self.fields[name].widget.attrs["autocomplete"] = purpose
 

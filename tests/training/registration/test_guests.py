@@ -150,3 +150,12 @@ def test_confirmed_link_ends_when_the_address_leaves_the_record(session):
     token = guests.SignUpLink(request).token
     confirm(request).person.emails.all().delete()
     assert guests.SignUpLink.load(token) is None
+
+
+def test_general_public_gives_only_a_name_and_stays_out_of_the_address_book(client, session):
+    Course.objects.update(kind=Course.Kind.EVENT, audience="patients")
+    page = client.get(reverse("espace_sign_up", args=[session.pk])).text
+    assert not any(f'name="{name}"' in page for name in ("profession", "organisation", "needs"))
+    submit(client, session)
+    client.post(link_in(mailed(EMAIL)[0], "/inscription/"))
+    assert Registration.objects.get().person == Person.objects.general_public().get()

@@ -173,7 +173,7 @@ def confirm_sign_up(
         )
     registration, created = register(
         session=session,
-        person=_get_or_create_guest(request.email, last_name, first_name, profession, organisation),
+        person=_get_or_create_guest(request, last_name, first_name, profession, organisation),
         request=request,
         profession=profession,
         organisation=organisation,
@@ -185,27 +185,28 @@ def confirm_sign_up(
 
 
 def _get_or_create_guest(
-    email: str,
+    request: SignUpRequest,
     last_name: str,
     first_name: str,
     profession: Profession | None,
     organisation: Organisation | None,
 ) -> Person:
-    """Return the person who has this confirmed address and a similar name, or create one.
+    """Return the person who has the confirmed address and a similar name, or create one.
 
     The name matters because colleagues share mailboxes. An address that is already somebody else's is
     recorded as given by a third party, so that it still links their account to them.
     """
-    name_key = make_person_name_key(last_name, first_name)
+    email, name_key = request.email, make_person_name_key(last_name, first_name)
     owners = list(Person.objects.not_erased().with_email(email).order_by("pk"))
     if namesakes := [person for person in owners if compare_name_keys(name_key, person.name_key)]:
         return min(namesakes, key=lambda person: (person.name_key != name_key, person.may_be_impostor))
+    is_general_public = request.session.course.is_for_general_public
     person = create_person(
         last_name=last_name,
         first_name=first_name,
         profession=profession,
         organisation=organisation,
-        source=Person.SIGNED_UP,
+        source=Person.GENERAL_PUBLIC if is_general_public else Person.SIGNED_UP,
         to_confirm=Person.ToConfirm.IDENTITY,
     )
     PersonEmail.objects.create(
@@ -219,9 +220,10 @@ def _get_or_create_guest(
 
 
 def delete_expired_requests(now: datetime | None = None) -> None:
-    """Delete the requests that were not confirmed in time, and those of long past sessions."""
+    """Delete the requests that were not confirmed in time, and those of anonymised or old registrations."""
     now = now or timezone.now()
     SignUpRequest.objects.filter(
         Q(registration=None, created_at__lt=now - CONFIRMATION_DELAY)
+        | Q(registration__isnull=False, registration__person=None)
         | Q(created_at__lt=now - LINK_RETENTION) & ~Q(session__ends_at__gte=now - LINK_RETENTION)
     ).delete()
