@@ -38,7 +38,7 @@ def get_expired_public_participants(cutoff: datetime) -> QuerySet[Person]:
 
 
 #: The empty value of each field in which a participant gives personal details.
-BLANK_PERSONAL_FIELDS = {"answers": [], "needs": "", "diet": ""}
+BLANK_PERSONAL_FIELDS = {"answers": [], "needs": "", "diet": "", "workplace": ""}
 GENERAL_PUBLIC_BASIS = "RGPD, art. 5-1 e et 9 : une participation peut révéler un état de santé"
 LABOUR_CODE = "Code du travail, art. L6362-3 et suivants : contrôle de la formation professionnelle"
 
@@ -56,6 +56,14 @@ declare_table(
     related=("session__course",),
     many_to_many=("options",),
     erase=lambda rows, subject: erase(rows, BLANK_PERSONAL_FIELDS),
+)
+declare_table(
+    "registration.SignUpRequest",
+    "Formulaires d’inscription envoyés sans compte",
+    purpose="Confirmer l’adresse e-mail, puis ouvrir l’inscription par le lien envoyé",
+    retention="Sept jours sans confirmation ; sinon l’adresse seule, un an après la session",
+    erasure=Erasure.DELETE,
+    address=("email",),
 )
 declare_table(
     "registration.Certificate",
