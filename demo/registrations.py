@@ -32,7 +32,7 @@ COMMENTS = ("Les mises en situation, surtout.", "Plus de temps pour les question
 def make(posts):
     """Create the registrations. `posts` is the result of demo.persons.make."""
     doctor = Person.objects.get(user__email=DOCTOR)
-    ours = CourseSession.objects.not_cancelled().filter(course__provider__is_network=True)
+    ours = CourseSession.objects.not_cancelled().network_training()
     ahead = ours.filter(starts_at__gt=timezone.now()).order_by("starts_at")
     for rank, session in enumerate(ahead):
         _sign_up(session, posts, doctor if rank in (1, 4) else None, offered=rank == 4)

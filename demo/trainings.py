@@ -8,6 +8,7 @@ from association.people.models import Profession
 from association.records.working_days import is_working_day
 from cms.core.dated import today
 from cms.site.pages import site_sections
+from cms.site.pages.audiences import Audience
 from cms.site.pages.models import NetworkSettings, Theme
 from cms.site.pages.site_section_creation import create_missing_sections
 from demo import training_charters
@@ -51,6 +52,7 @@ def make(posts, manager, reviewer, officer):
     ]
     training_charters.make(courses, manager, reviewer, officer)
     _webinar(manager)
+    _patient_workshop(manager)
     _needs(posts, courses)
     _pages(manager)
 
@@ -123,6 +125,25 @@ def _webinar(manager):
         ),
         session=CourseSession(capacity=100, remote_link="https://visio.exemple.invalid/reserve-aux-inscrits"),
         period=Slot(day, time(18, 30), time(19, 30)),
+        user=manager,
+    )
+    publish_on_declaration(charter=course.charters.get(), user=manager)
+
+
+def _patient_workshop(manager):
+    day = today() + timedelta(days=47)
+    while not is_working_day(day):
+        day += timedelta(days=1)
+    course = publishing.create_course_with_session(
+        course=Course(
+            kind=Course.Kind.EVENT,
+            audience=Audience.PATIENTS,
+            title="Atelier sur le retour au travail",
+            summary="Deux heures pour connaître ses droits et préparer la reprise, ouvertes aux proches.",
+            **publishing.get_course_defaults(),
+        ),
+        session=CourseSession(capacity=15, room_seats=20, place="Maison des associations", city="Albi"),
+        period=Slot(day, time(14), time(16)),
         user=manager,
     )
     publish_on_declaration(charter=course.charters.get(), user=manager)

@@ -89,7 +89,9 @@ class Screens:
         return meter.industry, meter.budget
 
     def sessions(self):
-        network_references = {course.reference for course in Course.objects.filter(provider__is_network=True)}
+        network_references = {
+            course.reference for course in Course.objects.training().filter(provider__is_network=True)
+        }
         return [
             row
             for row in self.rows("coursesession", "Début", Statut="Passée")

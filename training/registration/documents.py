@@ -91,7 +91,7 @@ def badges_pdf(session: CourseSession) -> bytes:
         badges.append(
             {
                 "person": registration.person.formal_name,
-                "organisation": str(registration.organisation or ""),
+                "organisation": str(registration.organisation or registration.workplace),
                 "detail": str(registration.profession or ""),
                 "qr": qr_code_svg(f"{settings.SITE_URL}{path}"),
                 "code": "",

@@ -115,8 +115,8 @@ class RegistrationActionsMixin:
     def _get_preferences_form(
         registration: Registration, terms: SignUpTerms, data: QueryDict | None = None
     ) -> ParticipantNeedsForm | None:
-        """Return the form for needs, diet and name sharing, or None if the registration has ended."""
-        if registration.state not in State.upcoming():
+        """Return the form for needs, diet and name sharing, or None if they are not or no longer asked."""
+        if registration.state not in State.upcoming() or terms.course.is_for_general_public:
             return None
         initial = {name: getattr(registration, name) for name in ("needs", "diet", "shares_name")}
         return ParticipantNeedsForm(data, terms=terms, initial=initial)

@@ -5,7 +5,6 @@ from datetime import datetime
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from association.people.models import Person
 from association.privacy.services.former_contacts import erase_former_contacts, get_former_contacts
 from cms.backoffice.personal_data import find_expired_batches, purge_batches
 from cms.backoffice.soft_deletion import connect_file_cleanup
@@ -27,14 +26,6 @@ def get_expired_public_registrations(cutoff: datetime) -> QuerySet[Registration]
     """Return the registrations for events for the general public that still name a person."""
     named = Registration.objects.filter(session_ended_before(cutoff), person__isnull=False)
     return named.exclude(session__course__audience=Audience.PROFESSIONALS)
-
-
-def get_expired_public_participants(cutoff: datetime) -> QuerySet[Person]:
-    """Return the members of the general public who have no recent or upcoming registration."""
-    professional = Registration.objects.filter(
-        session__course__audience=Audience.PROFESSIONALS, person__isnull=False
-    )
-    return get_former_contacts(cutoff).general_public().exclude(pk__in=professional.values("person"))
 
 
 #: The empty value of each field in which a participant gives personal details.
@@ -166,7 +157,7 @@ declare_retention(
     "Personnes connues uniquement par un événement grand public",
     months=3,
     basis=GENERAL_PUBLIC_BASIS,
-    find_expired=get_expired_public_participants,
+    find_expired=lambda cutoff: get_former_contacts(cutoff).general_public(),
     purge=erase_former_contacts,
 )
 declare_retention(

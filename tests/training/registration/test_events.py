@@ -93,16 +93,6 @@ def test_communication_officer_reaches_events_but_not_training(course, workshop,
     assert "course" in form.errors
 
 
-def test_communication_officer_publishes_an_event_whatever_kind_is_posted(site, staff_client):
-    data = {
-        "kind": "training", "audience": "everyone", "title": "Conférence", "summary": "Le point.", "price": 0,
-        "day": today() + timedelta(days=9), "start": "18:00", "end": "20:00", "funding": "none",
-        "contact_email": "contact@exemple.invalid", "accessibility_contact": "Écrivez-nous.", "city": "Albi",
-    }  # fmt: skip
-    staff_client(Role.COMMUNICATION_OFFICER).post(reverse("course:publish"), data)
-    assert Course.objects.online().values_list("kind", "audience").get() == ("event", "everyone")
-
-
 def test_reading_training_through_another_role_does_not_let_the_officer_change_it(course, client, staff):
     user, session = staff(Role.COMMUNICATION_OFFICER), making.session(course)
     user.groups.add(*staff(Role.NEWSLETTER_MANAGER).groups.all())
@@ -124,6 +114,11 @@ def test_public_event_forgets_its_participants_after_three_months(workshop):
         assert workshop.registrations.exclude(person=None).count() == remaining
         assert Person.objects.not_erased().contains(patient) == bool(remaining)
     assert Person.objects.not_erased().contains(nurse)
+
+
+def test_member_of_the_public_who_registers_for_training_joins_the_address_book(course):
+    [registration] = signed_up(making.session(course), factories.person(source=Person.GENERAL_PUBLIC))
+    assert Person.objects.in_address_book().contains(registration.person)
 
 
 def test_check_in_finds_a_person_by_name_or_badge_and_records_the_arrival(workshop, staff_client):

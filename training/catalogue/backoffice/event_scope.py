@@ -1,29 +1,21 @@
 """Base viewset and form views that show only events to those who do not manage training."""
 
-from django.forms import BaseForm
-from wagtail.permissions import policy_registry
-
-from association.people.models import User
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
 from cms.backoffice.viewsets import RecordViewSet
 from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import Course
 
 
-def restrict_form_to_events(form: BaseForm, user: User) -> None:
-    """Keep a user who manages only events from creating a training course, or attaching a record to one."""
-    if not policy_registry.get_by_type(Course).is_limited_to_events(user, "change"):
-        return
-    if "course" in form.fields:
-        form.fields["course"].queryset = Course.objects.filter(kind=Course.Kind.EVENT)
-    if "kind" in form.fields:
-        form.initial["kind"], form.fields["kind"].disabled = Course.Kind.EVENT, True
-
-
 class EventScopeFormMixin:
+    """A mixin that keeps a form from creating a training course, or from attaching a record to one."""
+
     def get_form(self, form_class=None):
-        form = super().get_form(form_class)
-        restrict_form_to_events(form, self.request.user)
+        form, user = super().get_form(form_class), self.request.user
+        if "course" in form.fields:
+            form.fields["course"].queryset = filter_allowed(Course.objects.all(), user)
+        if self.model is Course and self.permission_policy.is_limited_to_events(user, "change"):
+            form.initial["kind"] = Course.Kind.EVENT
+            form.fields["kind"].disabled = True
         return form
 
 

@@ -16,7 +16,7 @@ from training.registration.public.attendance_sheet import get_requested_slot
 from training.registration.services import attendance
 from training.registration.services.replay import share_replay
 
-SEARCH_FIELDS = ("person__search_text", "organisation__search_text")
+SEARCH_FIELDS = ("person__search_text", "organisation__search_text", "workplace")
 
 
 class CheckInForm(forms.Form):
@@ -76,7 +76,10 @@ class CheckInView(CourseSessionActionView):
             "slots": self.session.slots.all(),
             "is_open": attendance.has_begun(self.slot),
             "query": query,
-            "rows": [(registration, is_present.get(registration.pk)) for registration in matches],
+            "rows": [
+                (registration, is_present.get(registration.pk))
+                for registration in matches.prefetch_related("options")
+            ],
             "present_count": sum(map(bool, is_present.values())),
             "expected_count": len(is_present),
         }

@@ -137,6 +137,10 @@ def register(
     seats.update_count(
         session, sum(row_state in State.holding() for row_state in states), states.count(State.WAITING)
     )
+    if person.source == person.GENERAL_PUBLIC and not course.is_for_general_public:
+        # The person turns out to be a professional, so the record is kept like any other.
+        person.source = person.SIGNED_UP
+        person.save(update_fields=["source"])
     audit.record(registration, "registration.ask", user=user, data={"state": state})
     notify_after_commit(registration)
     return registration, True
