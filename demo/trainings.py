@@ -112,7 +112,7 @@ def _course(spec, provider, trainers, rank):
 
 def _webinar(manager):
     """Create a webinar that one person publishes, on their own declaration."""
-    day = today() + timedelta(days=33)
+    day = today() + timedelta(days=130)
     while not is_working_day(day):
         day += timedelta(days=1)
     course = publishing.create_course_with_session(

@@ -1,0 +1,55 @@
+"""Browser test of a webinar that one person publishes from a telephone."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from playwright.sync_api import expect
+
+from cms.backoffice.roles import Role
+from cms.core.dated import today
+from cms.site.pages.models import NetworkSettings
+from tests.browser.conftest import NARROW
+from tests.public_site import publish
+from tests.training import making
+from training.catalogue.models import CataloguePage
+from training.charter.models import FundingRegisterPage
+
+pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+TITLE = "Thérapies orales à domicile"
+
+
+def test_one_person_publishes_a_webinar_in_one_screen(site, signed_in, staff, sound):
+    """It takes eleven clicks from the dashboard: the link, seven fields, two boxes and the button."""
+    publish(site.home, CataloguePage(title="Formations", slug="formations"))
+    publish(site.home, FundingRegisterPage(title="Financements", slug="financements"))
+    network = NetworkSettings.current()
+    network.email = "contact@exemple.invalid"
+    network.save()
+    speaker, manager = making.trainer(), staff(Role.TRAINING_MANAGER)
+    page = signed_in(manager, NARROW, unfolded=False)
+
+    page.goto(reverse("wagtailadmin_home"))
+    page.get_by_role("link", name="Publier une formation ou un événement").click()
+    for label, value in {
+        "Titre": TITLE,
+        "Résumé": "Une heure pour faire le point.",
+        "Date": str(today() + timedelta(days=20)),
+        "Début": "18:30",
+        "Fin": "19:30",
+        "Lien de la visioconférence": "https://visio.exemple.invalid/orales",
+        "Places": "100",
+    }.items():
+        page.get_by_label(label).first.fill(value)
+    page.get_by_label(str(speaker)).check()
+    page.get_by_label("Je déclare qu’aucune entreprise").check()
+    sound(page, fits=True)
+    page.set_viewport_size(NARROW)
+    page.get_by_role("button", name="Publier").click()
+
+    page.get_by_role("link", name="Voir sur le site").click()
+    expect(page.get_by_role("heading", name=TITLE)).to_be_visible()
+    expect(page.get_by_text("À distance").first).to_be_visible()
+    sound(page, fits=True)
+    page.get_by_role("link", name="Voir le registre des financements").click()
+    expect(page.get_by_text(f"déclaré par {manager.get_full_name()}")).to_be_visible()
