@@ -1,14 +1,19 @@
 """Registration forms: employer, profession, the course's own questions and accessibility needs."""
 
 from django import forms
+from django.utils.datastructures import MultiValueDict
 
 from association.organisations.models import Organisation
-from association.people.models import Profession
-from cms.core.cleaners import INVALID_NAME_MESSAGE, is_invalid_name, normalize_line
+from association.people.models import Person, Profession
+from cms.core.cleaners import INVALID_NAME_MESSAGE, canonical_email, is_invalid_name, normalize_line
 from cms.core.dated import active_on_q
+from cms.site.pages.form_fields import HoneypotForm
 from training.billing.payer_fields import FIRST_PERSON_PAYER_CHOICES
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
+from training.catalogue.models import CourseSession
 from training.registration.question_fields import QuestionAndPayerFields
+from training.registration.services.terms import get_sign_up_terms
+from training.registration.workplace import WorkplaceField
 
 
 class ParticipantNeedsForm(forms.Form):
@@ -39,7 +44,7 @@ class ParticipantNeedsForm(forms.Form):
         """Return the cleaned answers, keyed by Registration field name."""
         data = self.cleaned_data
         texts = {name: normalize_line(data[name]) for name in ("needs", "diet") if name in data}
-        return texts | {"shares_name": data["shares_name"]}
+        return texts | {"shares_name": data.get("shares_name", False)}
 
 
 class ColleagueForm(forms.Form):
@@ -98,33 +103,83 @@ class ColleagueOrKnownForm(ColleagueForm):
 
 
 class SignUpForm(QuestionAndPayerFields, ParticipantNeedsForm):
-    """The registration form for one person, with their employers as choices and the course's questions."""
+    """The registration form for one person, with their employers as choices and the course's questions.
+
+    A person who has no employer on record, or a guest (`person` is None), types their workplace.
+    """
 
     profession = forms.ModelChoiceField(
         label="Profession", queryset=Profession.objects.filter(in_use=True), empty_label="Choisir"
     )
-    organisation = forms.ModelChoiceField(
-        label="Établissement", queryset=None, required=False, empty_label="À titre individuel"
-    )
+    organisation = WorkplaceField(required=False)
+    #: The typed workplace, once cleaned, if it is not a known organisation.
+    workplace = ""
+    folded_fields = ("needs", "diet", "shares_name")
     payers = FIRST_PERSON_PAYER_CHOICES
     field_order = ("profession", "organisation", *PAYER_DETAIL_FIELDS)
 
     def __init__(self, *args, person, terms, **kwargs):
         super().__init__(*args, terms=terms, **kwargs)
-        affiliations = (
-            person.affiliations.filter(active_on_q()).order_by("-main", "pk").values("organisation")
-        )
-        self.fields["organisation"].queryset = Organisation.objects.filter(pk__in=affiliations)
-        # The initial values are callables, so that they query the database only for an unbound form.
-        self.fields["organisation"].initial = affiliations.values_list("organisation", flat=True).first
+        if terms.course.is_for_general_public:
+            # Patients register here too, so nothing is asked that could reveal their health.
+            for name in ("profession", "organisation", *self.folded_fields):
+                self.fields.pop(name, None)
+        elif person:
+            self._prefill(person)
+        else:
+            self.fields["organisation"].required = True
+
+    def _prefill(self, person: Person) -> None:
+        # The initial value is a callable, so that it queries the database only for an unbound form.
         self.fields["profession"].initial = person.professions.first
+        affiliations = person.affiliations.filter(active_on_q()).order_by("-main", "pk")
+        if employer_ids := list(affiliations.values_list("organisation", flat=True)):
+            self.fields["organisation"] = forms.ModelChoiceField(
+                Organisation.objects.filter(pk__in=employer_ids),
+                label="Établissement",
+                required=False,
+                empty_label="À titre individuel",
+                initial=employer_ids[0],
+            )
+
+    def clean_organisation(self) -> Organisation | None:
+        workplace = self.cleaned_data["organisation"]
+        if isinstance(workplace, str):
+            self.workplace = workplace
+            return None
+        return workplace
 
     def get_registration_values(self) -> dict:
         """Return the cleaned answers as keyword arguments for the registration service."""
         data = self.cleaned_data
         return super().get_registration_values() | {
-            "profession": data["profession"],
-            "organisation": data["organisation"],
+            "profession": data.get("profession"),
+            "organisation": data.get("organisation"),
+            "workplace": self.workplace,
             "fee": self.fee(),
             **self.get_choices(),
         }
+
+
+class GuestSignUpForm(ColleagueForm, HoneypotForm, SignUpForm):
+    """The registration form of a visitor who is not signed in."""
+
+    field_order = ("first_name", "last_name", "email", *SignUpForm.field_order)
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.fields["email"].label = "Adresse e-mail"
+        for name, purpose in (("first_name", "given-name"), ("last_name", "family-name"), ("email", "email")):
+            self.fields[name].widget.attrs["autocomplete"] = purpose
+
+    def clean_email(self) -> str:
+        """Normalize the address and validate it again, because lowercasing can lengthen it."""
+        return self.fields["email"].clean(canonical_email(self.cleaned_data["email"]))
+
+
+def build_sign_up_form(
+    session: CourseSession, person: Person | None, data: MultiValueDict | None = None
+) -> SignUpForm:
+    """Return the form with which a person, or a guest if `person` is None, registers for a session."""
+    form_class = SignUpForm if person else GuestSignUpForm
+    return form_class(data, person=person, session=session, terms=get_sign_up_terms(session.course))

@@ -5,7 +5,6 @@ from datetime import datetime
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from association.people.models import Person
 from association.privacy.services.former_contacts import erase_former_contacts, get_former_contacts
 from cms.backoffice.personal_data import find_expired_batches, purge_batches
 from cms.backoffice.soft_deletion import connect_file_cleanup
@@ -29,16 +28,8 @@ def get_expired_public_registrations(cutoff: datetime) -> QuerySet[Registration]
     return named.exclude(session__course__audience=Audience.PROFESSIONALS)
 
 
-def get_expired_public_participants(cutoff: datetime) -> QuerySet[Person]:
-    """Return the members of the general public who have no recent or upcoming registration."""
-    professional = Registration.objects.filter(
-        session__course__audience=Audience.PROFESSIONALS, person__isnull=False
-    )
-    return get_former_contacts(cutoff).general_public().exclude(pk__in=professional.values("person"))
-
-
 #: The empty value of each field in which a participant gives personal details.
-BLANK_PERSONAL_FIELDS = {"answers": [], "needs": "", "diet": ""}
+BLANK_PERSONAL_FIELDS = {"answers": [], "needs": "", "diet": "", "workplace": ""}
 GENERAL_PUBLIC_BASIS = "RGPD, art. 5-1 e et 9 : une participation peut révéler un état de santé"
 LABOUR_CODE = "Code du travail, art. L6362-3 et suivants : contrôle de la formation professionnelle"
 
@@ -56,6 +47,14 @@ declare_table(
     related=("session__course",),
     many_to_many=("options",),
     erase=lambda rows, subject: erase(rows, BLANK_PERSONAL_FIELDS),
+)
+declare_table(
+    "registration.SignUpRequest",
+    "Formulaires d’inscription envoyés sans compte",
+    purpose="Confirmer l’adresse e-mail, puis ouvrir l’inscription par le lien envoyé",
+    retention="Sept jours sans confirmation ; sinon l’adresse seule, un an après la session",
+    erasure=Erasure.DELETE,
+    address=("email",),
 )
 declare_table(
     "registration.Certificate",
@@ -158,7 +157,7 @@ declare_retention(
     "Personnes connues uniquement par un événement grand public",
     months=3,
     basis=GENERAL_PUBLIC_BASIS,
-    find_expired=get_expired_public_participants,
+    find_expired=lambda cutoff: get_former_contacts(cutoff).general_public(),
     purge=erase_former_contacts,
 )
 declare_retention(
