@@ -3,10 +3,13 @@
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 
+from django.db.models import F
+
 from association.records.names import normalize_for_search
 from cms.core.dated import today
 from cms.core.french import euros, format_count, format_list
 from training.billing.models import Fee
+from training.catalogue.models import CourseSession
 from training.charter.backoffice.legal_routes import describe_legal_route
 from training.charter.companies import (
     CompanySeat,
@@ -51,8 +54,8 @@ def get_warnings_since_signature(charter: FundingCharter) -> list[str]:
     warnings = list(_get_seat_warnings(charter, get_charter_lines(charter)))
     if names := get_unreviewed_companies([charter]).get(charter.pk):
         warnings.append(
-            f"La présentation de la formation cite {format_list(names)}, et le site le signale. Retirez cette "
-            "mention, ou faites relire et signer une nouvelle version du dossier."
+            f"La présentation de la formation cite {format_list(names)}, et le site le signale. Retirez "
+            "cette mention, ou faites relire et signer une nouvelle version du dossier."
         )
     year = get_next_session_year(charter.course_id)
     if year > charter.year and charter.course.sessions.not_cancelled().filter(starts_at__year=year).exists():
@@ -63,15 +66,18 @@ def get_warnings_since_signature(charter: FundingCharter) -> list[str]:
     return warnings
 
 
-def get_undeclared_seats(courses: Iterable) -> list[CompanySeat]:
-    """Return the seats of some courses that a company pays for, and that the register does not show."""
-    fees = Fee.objects.filter(registration__session__course__in=courses)
+def get_undeclared_seats(charters: Iterable[FundingCharter]) -> list[CompanySeat]:
+    """Return the seats that a company pays for outside the register, from the year of each charter on."""
+    sessions = CourseSession.objects.filter(
+        course__charters__in=charters, starts_at__year__gte=F("course__charters__year")
+    )
+    fees = Fee.objects.filter(registration__session__in=sessions)
     return [seat for seat in get_company_seats(fees) if not seat.is_declared]
 
 
 def _get_seat_warnings(charter: FundingCharter, lines: Iterable[FundingLine]) -> Iterator[str]:
     declared = {line.funder.name for line in lines if line.category == FundingLine.Category.REGISTRATION}
-    for company, count in Counter(seat.company for seat in get_undeclared_seats([charter.course_id])).items():
+    for company, count in Counter(seat.company for seat in get_undeclared_seats([charter])).items():
         if company not in declared:
             yield (
                 f"{company} paie {format_count(count, 'place')}. Ajoutez ce financement au dossier, dans la "
@@ -117,8 +123,8 @@ def _get_funder_warnings(payers: Mapping[int, Funder]) -> Iterator[str]:
             yield f"{payer} ({now[1]}) n’a pas de n° SIREN : vérifiez que ce n’est pas une entreprise."
         elif payer.kind == Funder.Kind.PUBLIC and not payer.siren.startswith(PUBLIC_SIREN_PREFIXES):
             yield (
-                f"Le n° SIREN de {payer} ({payer.siren}) ne commence ni par 1 ni par 2, contrairement à celui "
-                "de la plupart des organismes publics : vérifiez-le dans l’Annuaire des entreprises."
+                f"Le n° SIREN de {payer} ({payer.siren}) ne commence ni par 1 ni par 2, contrairement à "
+                "celui de la plupart des organismes publics : vérifiez-le dans l’Annuaire des entreprises."
             )
 
 
