@@ -45,6 +45,7 @@ from training.charter.services.content import (
     has_valid_declaration,
 )
 from training.charter.services.legal import get_required_filings
+from training.charter.services.turns import get_next_approvers
 from training.charter.services.years import is_premature
 
 if TYPE_CHECKING:
@@ -57,7 +58,7 @@ LEVEL_SUFFIXES = {
     ShareLevel.BLOCKED: " (au-delà du seuil)",
 }
 #: The states that wait for someone other than the author, with the French participle of the next step.
-AWAITED_STEPS = {CharterState.INTERESTS_COMPLETE: "relu", CharterState.REVIEWED: "signé"}
+AWAITED_STEPS = {CharterState.SUBMITTED: "relu", CharterState.REVIEWED: "signé"}
 LINE_ACTIONS = (("fundingcharter:line", "Modifier"), ("fundingcharter:drop", "Retirer"))
 
 
@@ -74,7 +75,7 @@ class CharterInspectView(RecordInspectView):
         ):
             notices.append(Notice("Un avenant est en préparation. Le site affiche cette version.", "info"))
         if step := AWAITED_STEPS.get(charter.state):
-            people = ", ".join(map(str, approval.get_next_approvers(charter)))
+            people = ", ".join(map(str, get_next_approvers(charter)))
             sentence = (
                 f"Personnes habilitées : {people}."
                 if people
@@ -103,7 +104,7 @@ class CharterInspectView(RecordInspectView):
             empty = (
                 "Aucun élément manquant."
                 if charter.state in AWAITED_STEPS
-                else "Aucun élément manquant : passez à l’étape suivante."
+                else "Aucun élément manquant : envoyez le dossier en relecture."
             )
             sections.append(TableSection("À compléter avant la mise en ligne", ["À faire"], rows, empty))
         funding = get_year_funding(charter)
@@ -129,7 +130,7 @@ class CharterInspectView(RecordInspectView):
         rows = [
             ("Formation", link_to_record(charter.course)),
             ("Année", str(charter.year)),
-            ("Budget", euros(charter.budget) if charter.budget is not None else "À indiquer"),
+            ("Budget", euros(charter.budget) if charter.budget is not None else "Non indiqué"),
             (
                 "Part des entreprises",
                 f"{format_percent(course_share.percentage)}{LEVEL_SUFFIXES[course_share.level]}",
@@ -164,12 +165,13 @@ class CharterInspectView(RecordInspectView):
 
     def people(self) -> TableSection:
         headings = ["Personne", "Rôle", "Liens d’intérêts"]
-        if self.object.is_signed:
+        if not self.object.accepts_declarations:
             rows = [
                 [
                     member["name"],
                     member["role"],
-                    ", ".join(format_interest(link) for link in member["interests"]) or "Aucun",
+                    ", ".join(format_interest(link) for link in member["interests"])
+                    or ("Aucun" if member["declared_on"] else "Non déclarés"),
                 ]
                 for member in self.object.content["team"]
             ]
@@ -223,9 +225,12 @@ def get_interest_actions(
     interest: ProgrammeInterest | None, can_read_declarations: bool
 ) -> tuple[tuple[str, str], ...]:
     """Return the actions available on a person's interests, as (URL name, label) pairs."""
+    if interest is not None and interest.charter.is_signed:
+        return () if has_valid_declaration(interest) else (("fundingcharter:ask", "Demander"),)
     if interest is not None and has_valid_declaration(interest):
         nothing = interest.declaration.nothing_to_declare
-        return () if nothing else (("fundingcharter:examine", "Examiner"),)
+        examine = () if nothing else (("fundingcharter:examine", "Examiner"),)
+        return (*examine, ("fundingcharter:ask", "Redemander"))
     on_paper = (("fundingcharter:paper_declaration", "Déclaration papier"),) if can_read_declarations else ()
     return (("fundingcharter:ask", "Demander"), *on_paper)
 
@@ -346,10 +351,10 @@ def charters_to_complete_panel(user: User) -> dashboard.DashboardPanel:
 @dashboard.register(permission="charter.review_fundingcharter")
 def charters_to_review_panel(user: User) -> dashboard.DashboardPanel:
     """List the charters awaiting review that someone else prepared."""
-    waiting = FundingCharter.objects.filter(state=CharterState.INTERESTS_COMPLETE)
+    waiting = FundingCharter.objects.filter(state=CharterState.SUBMITTED)
     reviewable = approval.exclude_own_charters(waiting, user)
     return _build_panel(
-        "Dossiers de financement à relire", reviewable, "relire", state=CharterState.INTERESTS_COMPLETE
+        "Dossiers de financement à relire", reviewable, "relire", state=CharterState.SUBMITTED
     )
 
 
@@ -409,6 +414,9 @@ def expiring_charters_panel(user: User) -> dashboard.DashboardPanel:
     expiring = FundingCharter.objects.filter(
         state=CharterState.PUBLISHED, valid_until__lte=day + EXPIRY_NOTICE_PERIOD
     )
+    # What one person published for a single date needs no renewal once that date is past.
+    upcoming = CourseSession.objects.filter(course=OuterRef("course"), starts_at__gt=timezone.now())
+    expiring = expiring.filter(Exists(upcoming) | Q(is_self_declared=False))
     panel = _build_panel(
         "Dossiers de financement à renouveler", expiring.order_by("valid_until"), state=CharterState.PUBLISHED
     )

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, cast
 from django.db import transaction
 from django.db.models import prefetch_related_objects
 
+from association.people.models import InterestDeclaration
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -16,7 +17,7 @@ from training.catalogue.models import Course
 from training.charter.companies import get_unreviewed_companies
 from training.charter.models import FundingCharter, FundingLine, ProgrammeInterest
 from training.charter.rules.checksum import compute_checksum
-from training.charter.rules.lifecycle import ChangedPart, CharterAction, CharterState
+from training.charter.rules.lifecycle import CharterAction, CharterState
 from training.charter.services.content import (
     build_content_to_sign,
     get_charter_interests,
@@ -24,7 +25,6 @@ from training.charter.services.content import (
     latest_charter,
     serialize_programme,
 )
-from training.charter.services.interests import sync_interests_with_team
 from training.charter.services.transitions import apply_charter_action, lock_course, reset_checks
 from training.charter.services.years import get_funding_years
 
@@ -119,10 +119,41 @@ def _copy_lines_and_interests(previous: FundingCharter, charter: FundingCharter)
         "answered_at",
     )  # fmt: skip
     for interest in get_charter_interests(previous):
-        if has_valid_declaration(interest):
+        # If the person has declared again since, sync_interests_with_team() attaches that declaration.
+        latest = _get_reusable_declaration(interest.person_id)
+        if has_valid_declaration(interest) and latest in (None, interest.declaration):
             ProgrammeInterest.objects.create(
                 charter=charter, **{name: getattr(interest, name) for name in copied_fields}
             )
+
+
+def sync_interests_with_team(charter: FundingCharter) -> None:
+    """Create a ProgrammeInterest for each new team member and delete those of former members.
+
+    If the team has changed, the charter must be checked again. The caller must have locked the course.
+    """
+    team = set(charter.course.team.values_list("trainer__person", flat=True))
+    known = set(charter.interests.values_list("person", flat=True))
+    ProgrammeInterest.objects.bulk_create(
+        ProgrammeInterest(
+            charter=charter, person_id=person_id, declaration=_get_reusable_declaration(person_id)
+        )
+        for person_id in sorted(team - known)
+    )
+    charter.interests.filter(person__in=known - team).delete()
+    if team != known:
+        reset_checks(charter)
+
+
+def _get_reusable_declaration(person_id: int) -> InterestDeclaration | None:
+    """Return a person's latest declaration, if it is still valid and was made for a course.
+
+    Other declarations were made without consent to publication.
+    """
+    latest = InterestDeclaration.objects.filter(person=person_id).first()
+    if latest and latest.source == InterestDeclaration.Source.PROGRAMME and latest.valid_until > today():
+        return latest
+    return None
 
 
 def get_changed_programme_labels(charter: FundingCharter) -> list[str]:
@@ -229,7 +260,7 @@ def _sync_with_course(
             charter.state == CharterState.REVIEWED
             and compute_checksum(build_content_to_sign(charter)) != charter.reviewed_checksum
         ):
-            reset_checks(charter, ChangedPart.PROGRAMME)
+            reset_checks(charter)
         return charter
     changed = get_changed_programme_labels(charter) if charter.state != CharterState.CLOSED else []
     if unreviewed_companies and charter.state != CharterState.CLOSED:
@@ -245,12 +276,19 @@ def abandon(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     """Delete an unsigned version and return the previous one.
 
     Raises:
-        BusinessRuleError: The version is signed, or is the first one, which the course cannot do without.
+        BusinessRuleError: The version is signed, is the first one, which the course cannot do without, or
+            follows a self-declared version whose speakers have declared interests.
     """
     lock_course(charter.course)
     charter = FundingCharter.objects.get(pk=charter.pk)
     if charter.is_signed or charter.version == 1:
         raise BusinessRuleError("Cette version ne peut pas être abandonnée.")
+    unreviewed = FundingCharter.objects.in_force().filter(course=charter.course, is_self_declared=True)
+    if unreviewed.filter(interests__declaration__nothing_to_declare=False).exists():
+        raise BusinessRuleError(
+            "Des liens d’intérêts ont été déclarés depuis la mise en ligne : cette version doit être "
+            "relue et signée."
+        )
     charter.delete()
     previous = cast(FundingCharter, latest_charter(charter.course))  # Version 1 is never deleted.
     audit.record(previous, "charter.abandon", user=user, data={"version": charter.version})
