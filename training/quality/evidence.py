@@ -65,7 +65,7 @@ def evidence_for_indicator(number: int) -> Callable:
 
 
 def get_published_network_courses() -> QuerySet[Course]:
-    return Course.objects.filter(provider__is_network=True).online().order_by("search_text", "pk")
+    return Course.objects.training().filter(provider__is_network=True).online().order_by("search_text", "pk")
 
 
 def get_courses_link() -> tuple[str, str]:
@@ -160,8 +160,9 @@ def get_needs_evidence() -> Evidence:
 
 @evidence_for_indicator(5)
 def get_objectives_evidence() -> Evidence:
-    """Report no gaps: objectives are signed in the charter, so every published course has them."""
-    return Evidence([get_courses_link()] if get_published_network_courses().exists() else [])
+    courses = get_published_network_courses()
+    gaps = list_course_gaps(courses.filter(objectives=""), "n’a pas d’objectifs", "objectives")
+    return Evidence([get_courses_link()] if courses.exists() else [], gaps)
 
 
 @evidence_for_indicator(6)
@@ -299,7 +300,7 @@ Kind = WelcomeDocument.Kind
 def get_past_year_sessions() -> QuerySet[CourseSession]:
     """Return the network's sessions that ended in the last 365 days."""
     now = timezone.now()
-    network_sessions = CourseSession.objects.not_cancelled().filter(course__provider__is_network=True)
+    network_sessions = CourseSession.objects.not_cancelled().network_training()
     return network_sessions.filter(ends_at__lt=now, ends_at__gt=now - timedelta(days=365))
 
 
