@@ -8,12 +8,13 @@ from collections.abc import Collection, Iterable
 from html import unescape
 from typing import NamedTuple
 
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet
 from django.utils.html import strip_tags
 from django.utils.timezone import localdate
 
 from training.billing.models import Fee
 from training.catalogue.models.courses import Course
+from training.catalogue.models.sessions import CourseSession
 from training.charter.models.charters import FundingCharter
 from training.charter.models.funders import Funder
 from training.charter.models.funding import FundingLine
@@ -23,7 +24,7 @@ from training.registration.rules.lifecycle import State
 #: The texts of a course that the site shows as they are now, rather than as they were signed.
 UNSIGNED_TEXT_FIELDS = (
     "summary", "programme", "price_note", "prerequisites", "evaluation", "complements",
-    "accessibility_contact", "sessions__place",
+    "accessibility_contact", "provider__name", "sessions__place",
 )  # fmt: skip
 
 
@@ -107,6 +108,15 @@ def get_company_seats(fees: QuerySet[Fee]) -> list[CompanySeat]:
             is_declared = (session.course_id, company, year) in declared
             seats.append(CompanySeat(fee.pk, session.course_id, company, is_employer, is_declared))
     return seats
+
+
+def get_undeclared_seats(charters: Iterable[FundingCharter]) -> list[CompanySeat]:
+    """Return the seats that a company pays for outside the register, from the year of each charter on."""
+    sessions = CourseSession.objects.filter(
+        course__charters__in=charters, starts_at__year__gte=F("course__charters__year")
+    )
+    fees = Fee.objects.filter(registration__session__in=sessions)
+    return [seat for seat in get_company_seats(fees) if not seat.is_declared]
 
 
 def _identify_payer(fee: Fee, companies: dict[str, str | None]) -> str:

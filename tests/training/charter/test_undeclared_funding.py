@@ -23,6 +23,7 @@ from training.charter.rules.company_names import find_companies, identify_employ
 from training.charter.rules.sessions import choose_funding_year
 from training.charter.services import approval
 from training.charter.services.content import latest_charter
+from training.charter.services.self_declaration import get_review_reason
 from training.charter.services.versions import update_charter
 from training.registration.services.registering import register
 
@@ -76,6 +77,12 @@ def test_company_named_after_signature_is_shown_until_reviewed(site, client):
     making.published_again(course)
     assert not funding_register.RegisterSearch({}).under_review
     assert update_charter(course=course) is None
+
+
+@pytest.mark.django_db
+def test_one_person_cannot_publish_text_that_names_an_unknown_company():
+    course = making.course(price_note="Soirée offerte par Inconnua")
+    assert "Inconnua" in get_review_reason(latest_charter(course))
 
 
 @pytest.mark.django_db

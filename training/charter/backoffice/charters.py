@@ -27,9 +27,9 @@ from training.charter.backoffice import row_actions
 from training.charter.backoffice.charter_actions import CHARTER_ACTION_VIEWS
 from training.charter.backoffice.legal_routes import describe_legal_route
 from training.charter.backoffice.missing_items import render_missing_item_link
-from training.charter.backoffice.points_to_check import get_undeclared_seats, get_warnings_since_signature
+from training.charter.backoffice.points_to_check import get_warnings_since_signature
 from training.charter.backoffice.signed_documents import CharterPdfView
-from training.charter.companies import get_unreviewed_companies
+from training.charter.companies import get_undeclared_seats, get_unreviewed_companies
 from training.charter.documents import format_interest, format_line_amount, format_percent
 from training.charter.models import Funder, FundingCharter, ProgrammeInterest
 from training.charter.rules.independence import ShareLevel

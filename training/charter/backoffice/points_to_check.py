@@ -3,18 +3,13 @@
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 
-from django.db.models import F
-
 from association.records.names import normalize_for_search
 from cms.core.dated import today
 from cms.core.french import euros, format_count, format_list
-from training.billing.models import Fee
-from training.catalogue.models import CourseSession
 from training.charter.backoffice.legal_routes import describe_legal_route
 from training.charter.companies import (
-    CompanySeat,
-    get_company_seats,
     get_named_companies,
+    get_undeclared_seats,
     get_unreviewed_companies,
 )
 from training.charter.models import Funder, FundingCharter, FundingLine
@@ -64,15 +59,6 @@ def get_warnings_since_signature(charter: FundingCharter) -> list[str]:
             "Dans le dossier, cliquez sur « Préparer une autre année »."
         )
     return warnings
-
-
-def get_undeclared_seats(charters: Iterable[FundingCharter]) -> list[CompanySeat]:
-    """Return the seats that a company pays for outside the register, from the year of each charter on."""
-    sessions = CourseSession.objects.filter(
-        course__charters__in=charters, starts_at__year__gte=F("course__charters__year")
-    )
-    fees = Fee.objects.filter(registration__session__in=sessions)
-    return [seat for seat in get_company_seats(fees) if not seat.is_declared]
 
 
 def _get_seat_warnings(charter: FundingCharter, lines: Iterable[FundingLine]) -> Iterator[str]:

@@ -161,14 +161,14 @@ def _check_programme(checklist: CharterChecklist) -> list[UnmetRequirement]:
     unmet += [
         UnmetRequirement(CharterRequirement.TITLE, name)
         for name in checklist.companies
-        if mentions_company(checklist.title, name)
+        if _mentions_company(checklist.title, name)
     ]
     return unmet + [
         UnmetRequirement(CharterRequirement.COMMITMENT, sentence) for sentence in checklist.commitments
     ]
 
 
-def mentions_company(title: str, company: str) -> bool:
+def _mentions_company(title: str, company: str) -> bool:
     """Return whether a title contains a company's name as whole words: "approche" does not match Roche."""
     return re.search(rf"(?<!\w){re.escape(company)}(?!\w)", title, re.IGNORECASE) is not None
 

@@ -12,8 +12,8 @@ from django.utils import timezone
 from association.people.models import InterestDeclaration
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from training.charter.models import Funder, FundingCharter, IndependenceThresholds
-from training.charter.rules.completeness import mentions_company
+from training.charter.companies import get_named_companies, get_undeclared_seats
+from training.charter.models import FundingCharter, IndependenceThresholds
 from training.charter.rules.lifecycle import CharterAction
 from training.charter.services import approval, interests
 from training.charter.services.content import build_content_to_sign, get_year_funding
@@ -30,12 +30,10 @@ def get_review_reason(charter: FundingCharter) -> str:
     """
     if charter.budget is not None or get_year_funding(charter):
         return "un budget ou un financement est déclaré"
-    course = charter.course
-    texts = [course.title, course.summary, course.objectives, course.programme, course.price_note]
-    texts += [course.provider.name, *course.sessions.values_list("place", flat=True)]
-    for company in Funder.objects.filter(kind=Funder.Kind.INDUSTRY).values_list("name", flat=True):
-        if mentions_company("\n".join(texts), company):
-            return f"le texte cite une entreprise ({company})"
+    if companies := get_named_companies([charter.course_id])[charter.course_id]:
+        return f"le texte cite une entreprise ({companies[0]})"
+    if seats := get_undeclared_seats([charter]):
+        return f"une entreprise paie une place ({seats[0].company})"
     for interest in charter.interests.select_related("person", "declaration"):
         # The declarations that were not made for a course are private, so they must not show here.
         for_courses = interest.person.declarations.filter(source=InterestDeclaration.Source.PROGRAMME)
