@@ -54,6 +54,7 @@ declare_table(
     active_filter=lambda cutoff: active_until("session__ends_at")(cutoff) & ~Q(state__in=State.withdrawn()),
     hidden=("change_count", "needs_notification", "notified_snapshot", "reminded_at", "priority"),
     related=("session__course",),
+    many_to_many=("options",),
     erase=lambda rows, subject: erase(rows, BLANK_PERSONAL_FIELDS),
 )
 declare_table(
@@ -112,6 +113,7 @@ declare_table(
 declare_no_personal_data(
     "registration",
     Question="what is asked, not what is answered",
+    Option="what can be chosen, not who chose it",
     AttendanceMark="who is in registration.Registration",
 )
 declare_retention(

@@ -64,7 +64,7 @@ COURSE_FORM_PANELS = [
     ),
     MultiFieldPanel(
         [
-            FieldRowPanel(["hours", "price"]),
+            FieldRowPanel(["hours", "price", "member_price"]),
             "price_note",
             "dpc_action",
             "contact_email",
@@ -124,6 +124,7 @@ class BaseCourseInspectView(RecordInspectView):
                 [
                     "hours",
                     "price",
+                    "member_price",
                     "price_note",
                     "dpc_action",
                     "contact_email",
