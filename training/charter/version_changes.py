@@ -39,6 +39,11 @@ def describe_version_changes(before: dict, after: dict) -> list[str]:
         for _, _, reason, day in after["budget_changes"]
         if [reason, day] not in [change[2:] for change in before.get("budget_changes", [])]
     ]
+    sentences += [
+        f"La présentation cite désormais {name}."
+        for name in after.get("named_companies", ())
+        if name not in before.get("named_companies", ())
+    ]
     if after["nothing_received"] and not before["nothing_received"]:
         sentences.append("La mention « Aucun financement industriel » a été ajoutée.")
     return [
