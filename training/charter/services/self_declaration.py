@@ -12,7 +12,7 @@ from django.utils import timezone
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_list
-from training.charter.companies import get_named_companies
+from training.charter.companies import get_named_companies, get_undeclared_seats
 from training.charter.models import FundingCharter, IndependenceThresholds
 from training.charter.rules.lifecycle import CharterAction
 from training.charter.services import approval, interests
@@ -37,6 +37,8 @@ def get_review_reason(charter: FundingCharter) -> str:
         return "un budget ou un financement est déclaré"
     if companies := get_named_companies([charter.course_id])[charter.course_id]:
         return f"la présentation cite {format_list(companies)}"
+    if seats := get_undeclared_seats([charter]):
+        return f"{seats[0].company} paie une place"
     for interest in get_charter_interests(charter):
         if has_links(interest):
             return f"{interest.person} a déclaré des liens d’intérêts"
