@@ -12,6 +12,7 @@ from cms.core.errors import BusinessRuleError
 from tests.cms.mail.reading import link_in, mailed
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
+from training.billing.models import Fee
 from training.catalogue.backoffice.sessions import CANCELLATION_REASONS
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.services import update_session_dates
@@ -88,6 +89,7 @@ def test_offer_expires_without_email_once_session_has_started(site, course):
 def test_change_is_notified_automatically_and_allows_late_cancellation(site, course, manager, client):
     session = making.session(course)
     [registration] = signed_up(session, professional())
+    Fee.objects.create(registration=registration, price=390)
     session.slots.last().delete()
     session.slots.update(day=making.today() + timedelta(days=1))
     session.place, session.remote_link = "Salle Garonne", "https://visio.exemple.invalid/1"

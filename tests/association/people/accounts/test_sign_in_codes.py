@@ -83,5 +83,5 @@ def test_only_unused_codes_count_towards_the_daily_limit(client, monkeypatch):
     enter_code(client)
     request_code(Client())
     request_code(Client())
-    first, second, third = (message.status for message in mailed(EMAIL))
+    first, second, third = (message.state for message in mailed(EMAIL))
     assert first == second != third
