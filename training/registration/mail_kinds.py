@@ -16,6 +16,7 @@ MAIL_KIND_LABELS = {
     "before": "Questionnaire avant une formation",
     "thanks": "Certificat d’une formation, et questionnaire",
     "afterwards": "Questionnaire trois mois après une formation",
+    "replay": "Replay d’une formation ou d’un événement",
     "refused": "Inscription à une formation, non retenue",
     "cancelled": "Inscription à une formation, annulée",
 }
@@ -31,4 +32,10 @@ kinds.register(
     "registration.sheet",
     "Feuille de présence d’une formation",
     resend_advice="Renvoyez-la depuis la fiche de la session.",
+)
+kinds.register(
+    "registration.confirm_address",
+    "Inscription sans compte, à confirmer",
+    is_secret=True,
+    resend_advice="La personne peut remplir de nouveau le formulaire.",
 )
