@@ -115,8 +115,11 @@ class RegistrationActionsMixin:
     def _get_preferences_form(
         registration: Registration, terms: SignUpTerms, data: QueryDict | None = None
     ) -> ParticipantNeedsForm | None:
-        """Return the form for needs, diet and name sharing, or None if the registration has ended."""
-        if registration.state not in State.upcoming():
+        """Return the form for needs, diet and name sharing, or None if the registration has ended.
+
+        The general public is not asked, because the answers could reveal a patient's health.
+        """
+        if registration.state not in State.upcoming() or registration.session.course.is_for_general_public:
             return None
         initial = {name: getattr(registration, name) for name in ("needs", "diet", "shares_name")}
         return ParticipantNeedsForm(data, terms=terms, initial=initial)
