@@ -60,6 +60,8 @@ def _providers():
         is_network=True,
         nda_number="76 31 00000 31",
         qualiopi_until=today() + timedelta(500),
+        signatory="Camille Exemple, responsable de la formation",
+        signing_city="Toulouse",
     )
     partner = TrainingProvider.objects.create(
         name=PARTNER, nda_number="76 34 00000 34", website="https://exemple.invalid/"

@@ -67,10 +67,14 @@ def format_list(items: Iterable[str]) -> str:
 def format_count(number: int, words: str) -> str:
     """Format a number and a noun phrase: "1 lettre partie", "2 lettres parties".
 
-    From two upwards, an "s" is added to every word that does not end in "s", "x" or "z".
+    From two upwards, an "s" is added to every word that does not end in "s", "x" or "z"
+    ("x" after "eau").
     """
     invariable_endings = ("s", "x", "z")
-    plural_words = [word if word.endswith(invariable_endings) else f"{word}s" for word in words.split()]
+    plural_words = [
+        word if word.endswith(invariable_endings) else word + ("x" if word.endswith("eau") else "s")
+        for word in words.split()
+    ]
     return f"{number} {_agree(number, words, ' '.join(plural_words))}"
 
 

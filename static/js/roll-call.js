@@ -14,7 +14,7 @@ function say(what) {
   }
 }
 
-// Everybody present, and back.
+// One button ticks the remaining lines, except those that ask a question: present, or absent after a connection log.
 let ticked = [];
 
 function showButtons() {
@@ -23,8 +23,8 @@ function showButtons() {
 }
 
 all?.addEventListener("click", () => {
-  const lines = [...form.querySelectorAll(".bo-roll-line")].filter((line) => !line.querySelector(":checked"));
-  ticked = lines.map((line) => line.querySelector("[value=oui]"));
+  const lines = [...form.querySelectorAll(".bo-roll-line")].filter((line) => !line.querySelector(":checked, .bo-notice"));
+  ticked = lines.map((line) => line.querySelector(`[value=${all.value}]`));
   for (const box of ticked) {
     box.checked = true;
   }

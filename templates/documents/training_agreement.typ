@@ -39,7 +39,7 @@ L’organisme dispense l’action de formation «~*#data.course.title*~», dont 
 ] Seules les formations suivies sont facturées.
 
 == 3. Le suivi
-La présence est relevée à chaque demi-journée. #if data.course.evaluation != "" [Les acquis sont évalués~: #data.course.evaluation.] Un certificat de réalisation est remis à la fin.
+La présence est relevée à chaque créneau. #if data.course.evaluation != "" [Les acquis sont évalués~: #data.course.evaluation.] Un certificat de réalisation est remis à la fin.
 
 #if data.alone [
   == 4. Rétractation et interruption

@@ -110,7 +110,7 @@ def test_training_day_produces_its_evidence(session, enter, open_page, sound, tm
             trainer.get_by_role("button", name="Je certifie ces présences").click()
             trainer.wait_for_selector("html[data-answered]")
             trainer.wait_for_timeout(300)  # A late response would show the attendance as unsigned again.
-            expect(trainer.get_by_text("Cette demi-journée est signée")).to_be_visible()
+            expect(trainer.get_by_text("Ces présences sont signées")).to_be_visible()
 
     with time_machine.travel(session.ends_at + timedelta(hours=1)):
         manager = enter(Role.TRAINING_MANAGER)

@@ -31,7 +31,7 @@ def test_signed_attendance_sheet_proves_attendance(session, enter, sound, tmp_pa
     manager = enter(Role.TRAINING_MANAGER)
     manager.goto(reverse("training_quality"))
     sound(manager)
-    manager.get_by_role("link", name="Présences à signer pour 2 demi-journées").click()
+    manager.get_by_role("link", name="Présences à signer pour 2 créneaux").click()
     manager.get_by_role("button", name="Tous présents", exact=True).click()
     manager.locator("[name=signatory]").fill("Dr Anne Martin")
     manager.locator("[name=sheet]").set_input_files(pdf_path)
@@ -40,4 +40,4 @@ def test_signed_attendance_sheet_proves_attendance(session, enter, sound, tmp_pa
     expect(manager.get_by_text("Feuille de présence signée")).to_be_visible()
 
     manager.goto(reverse("training_quality"))
-    expect(manager.locator("#sessions")).to_contain_text("Présences à signer pour 1 demi-journée")
+    expect(manager.locator("#sessions")).to_contain_text("Présences à signer pour 1 créneau")

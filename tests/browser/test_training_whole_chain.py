@@ -143,7 +143,7 @@ def record_attendance(trainer, session):
         with time_machine.travel(slot.ends_at + timedelta(minutes=10)):
             trainer.goto(f"{link}?demi-journee={slot.pk}")
             trainer.get_by_role("button", name="Je certifie ces présences").click()
-            expect(trainer.get_by_text("Cette demi-journée est signée")).to_be_visible()
+            expect(trainer.get_by_text("Ces présences sont signées")).to_be_visible()
 
 
 def test_two_day_course_from_creation_to_paid_invoice(enter, signed_in, open_page, sound):

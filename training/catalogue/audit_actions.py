@@ -8,5 +8,5 @@ audit.register(
         "catalogue.copy_session": "Session dupliquée",
         "catalogue.settle_need": "Suite donnée à un besoin",
     },
-    fields={"slots": "demi-journées", "team": "intervenants"},
+    fields={"slots": "créneaux", "team": "intervenants"},
 )

@@ -45,6 +45,15 @@ declare_table(
     texts=("accessibility_contact", "contact_email"),
     hidden=("search_text",),
 )
+declare_table(
+    "catalogue.TrainingProvider",
+    "Signataire des certificats d’un organisme de formation",
+    purpose="Délivrer les certificats de réalisation",
+    retention="Jusqu’au changement de signataire",
+    erasure=Erasure.KEEP,
+    reason="Un certificat doit porter le nom de son signataire.",
+    texts=("signatory",),
+)
 declare_no_personal_data(
     "catalogue",
     CourseSession="where it is held, and how many people come",

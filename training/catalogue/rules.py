@@ -66,7 +66,7 @@ def get_slots_error(slots: Sequence[Slot]) -> str:
     """
     for slot in slots:
         if get_slot_duration(slot) <= timedelta(0):
-            return f"La demi-journée du {slot.day:%d/%m/%Y} finit avant de commencer."
+            return f"Le créneau du {slot.day:%d/%m/%Y} finit avant de commencer."
         if get_slot_duration(slot) > MAX_SLOT_DURATION:
             return (
                 f"Le {slot.day:%d/%m/%Y}, ce créneau dure plus de cinq heures : divisez-le en deux "
@@ -75,7 +75,7 @@ def get_slots_error(slots: Sequence[Slot]) -> str:
     ordered = sorted(slots)
     for before, after in zip(ordered, ordered[1:], strict=False):
         if before.day == after.day and after.start < before.end:
-            return f"Deux demi-journées du {after.day:%d/%m/%Y} se chevauchent."
+            return f"Deux créneaux du {after.day:%d/%m/%Y} se chevauchent."
     return ""
 
 

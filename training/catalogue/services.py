@@ -268,7 +268,7 @@ def cancel_session(*, session: CourseSession, reason: str, user: User | None = N
     if attendance.get_marked_slots([session.pk]) and session.slots.count() > 1:
         raise BusinessRuleError(
             "Cette session ne peut plus être annulée, car des présences y sont enregistrées. Supprimez les "
-            "demi-journées qui n’auront pas lieu."
+            "créneaux qui n’auront pas lieu."
         )
     if not reason.strip():
         raise BusinessRuleError("Indiquez le motif : il sera affiché sur la page de la formation.")

@@ -139,7 +139,7 @@ def _check_agreement(evidence: SessionEvidence) -> str:
 
 def _check_attendance(evidence: SessionEvidence) -> str:
     if evidence.unsigned_slots:
-        return f"Présences à signer pour {format_count(evidence.unsigned_slots, 'demi-journée')}"
+        return f"Présences à signer pour {format_count(evidence.unsigned_slots, 'créneau')}"
     if evidence.open_attendances:
         return f"Présences à clôturer pour {format_count(evidence.open_attendances, 'personne')}"
     is_upload_missing = evidence.transcribed_slots and ProofKind.ATTENDANCE not in evidence.uploaded_kinds

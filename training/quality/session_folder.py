@@ -43,7 +43,7 @@ if TYPE_CHECKING:
 
 
 MANIFEST_FILE_NAME = "MANIFESTE.txt"
-ATTENDANCE_HEADINGS = ["Personne", "Demi-journée", "Présence", "Preuve", "Saisie"]
+ATTENDANCE_HEADINGS = ["Personne", "Créneau", "Présence", "Preuve", "Saisie"]
 NO_ANSWERS_MESSAGE = "Aucune réponse sur le site."
 
 
@@ -80,7 +80,9 @@ def _iter_files(session: CourseSession) -> Iterator[tuple[str, bytes]]:
     if charter := _get_charter_in_force(session):
         yield _read_stored_file("Dossier de financement", charter.document)
     certificates = Certificate.objects.filter(registration__session=session, revoked_at=None)
-    for certificate in certificates.select_related("registration__person"):
+    for certificate in certificates.select_related(
+        "registration__person", "registration__session__course__provider"
+    ):
         name = _sanitize_file_name(
             f"{certificate.content['person']}, {format_certificate_code(certificate.code)}"
         )
@@ -150,7 +152,7 @@ def _programme(session: CourseSession) -> Iterator[dict]:
     hours = f"{figure(session.hours)} heure{plural(session.hours)}"
     yield _section(course.public_title(), f"{course.provider.name}\n{hours}")
     texts = {
-        "Demi-journées": "\n".join(f"{slot} : {slot.venue.location_display}" for slot in session.slots.all()),
+        "Créneaux": "\n".join(f"{slot} : {slot.venue.location_display}" for slot in session.slots.all()),
         "Objectifs": course.objectives,
         "Public": ", ".join(map(str, course.professions.all())) or "Tout professionnel.",
         "Prérequis": course.prerequisites or "Aucun.",
@@ -215,8 +217,8 @@ def _attendance(session: CourseSession) -> Iterator[dict]:
     )
     yield _section(
         "Signatures",
-        "" if signatures else "Aucune demi-journée n’est signée.",
-        ["Demi-journée", "Justificatif", "Présents", "Empreinte des présences"],
+        "" if signatures else "Aucun créneau n’est signé.",
+        ["Créneau", "Justificatif", "Présents", "Empreinte des présences"],
         [
             [signature.slot, signature.description, signature.present, signature.checksum[:16]]
             for signature in signatures

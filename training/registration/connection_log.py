@@ -1,18 +1,16 @@
 """Reading a video conference's connection log and matching it to a half-day and its participants."""
 
-import re
 from collections import Counter, defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 from django.core.files.uploadedfile import UploadedFile
 from django.utils import timezone
 
 from association.people.models import PersonEmail
-from association.people.rules.names import TITLE_PATTERN
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date, french_time
 from cms.imports.bounded_reading import PUBLIC_UPLOAD_LIMITS
-from cms.imports.columns import normalise_label
 from cms.imports.file_validation import MAX_BYTES, MAX_SMALL_FILE_TEXT_LENGTH, check_file
 from cms.imports.reading import read_rows
 from training.catalogue.models import SessionSlot
@@ -20,13 +18,25 @@ from training.registration.models import Registration
 from training.registration.rules import connection_reports
 from training.registration.rules.attendance import has_connected_long_enough
 from training.registration.rules.connection_durations import ONE_MINUTE, Connection, count_minutes
+from training.registration.rules.connection_names import (
+    find_similar_people,
+    get_name_variants,
+    get_name_words,
+)
 
 #: This allows for five hundred people who each connect ten times.
 MAX_LOG_ROWS = 5_000
 MAX_NAME_LENGTH = 200
 #: The log of the next or previous half-day may overlap this one a little, but not by this share of it.
 MIN_COVERAGE_RATIO = 0.25
-BRACKETS_PATTERN = re.compile(r"[(\[]([^()\[\]]*)[)\]]")
+
+
+@dataclass(frozen=True)
+class PossibleMatch:
+    """The unrecognised names that resemble a participant's, and their minutes if these names are theirs."""
+
+    names: list[str]
+    minutes: int
 
 
 @dataclass(frozen=True)
@@ -36,22 +46,33 @@ class ConnectionLog:
     Attributes:
         minutes: For each registration found in the log, the minutes that they certainly attended.
         present: For each registration found, whether they attended, or None if the log cannot tell.
-        unmatched_names: The names that match no registration.
+        possible_matches: The registrations that the user must be asked about. None of them is absent.
+        unmatched_names: The minutes of each name that resembles no registration.
         period: The date and hours of the log, in French; empty if it gives none.
         warnings: French sentences about what the user must check.
-        proves_absence: Whether the log is complete enough to mark as absent those who are not in it.
+        proves_absence: Whether those who are not in the log were absent. They may not be if it is
+            incomplete, or if a connection under an unmatched name lasted long enough.
     """
 
     minutes: dict[Registration, int]
     present: dict[Registration, bool | None]
-    unmatched_names: list[str]
+    possible_matches: dict[Registration, PossibleMatch]
+    unmatched_names: dict[str, int]
     period: str
     warnings: list[str]
     proves_absence: bool
 
 
-def read_log(file: UploadedFile, registrations: list[Registration], slot: SessionSlot) -> ConnectionLog:
+def read_log(
+    file: UploadedFile,
+    registrations: list[Registration],
+    slot: SessionSlot,
+    trainer_names: Iterable[str] = (),
+) -> ConnectionLog:
     """Read an uploaded connection log. Only the time within the half-day counts, waiting room excluded.
+
+    Args:
+        trainer_names: These people are expected in the log although they are not registered.
 
     Raises:
         BusinessRuleError: The file is unreadable or too long, or is the log of another day or half-day.
@@ -72,7 +93,7 @@ def read_log(file: UploadedFile, registrations: list[Registration], slot: Sessio
     length = (slot.ends_at - slot.starts_at) // ONE_MINUTE
     if period and covered < length * MIN_COVERAGE_RATIO:
         raise BusinessRuleError(
-            f"Ce relevé n’est pas celui de cette demi-journée. Ses connexions ont eu lieu {period}."
+            f"Ce relevé ne correspond pas à ces horaires. Ses connexions ont eu lieu {period}."
         )
     if not is_dated:
         warnings.append("La date de ce relevé n’a pas pu être contrôlée. Vérifiez que c’est le bon fichier.")
@@ -87,21 +108,42 @@ def read_log(file: UploadedFile, registrations: list[Registration], slot: Sessio
             f"Ce relevé ne couvre que {covered} minutes sur {length}. Vérifiez qu’il est complet et "
             "dans le bon fuseau horaire, puis cochez vous-même les présences."
         )
-    by_registration, unmatched_names = _group_by_registration(report.lines, by_line, registrations)
-    minutes, present = {}, {}
-    for registration, own_connections in by_registration.items():
-        bounds = count_minutes(own_connections, slot.starts_at, slot.ends_at)
-        certainly, possibly = (
-            has_connected_long_enough(bound, slot.starts_at, slot.ends_at) for bound in bounds
-        )
-        minutes[registration] = bounds[0]
-        present[registration] = certainly if is_complete and certainly == possibly else None
-    if is_complete and (undecided := [str(row.person) for row in present if present[row] is None]):
+    grouped, unknown = _group_by_registration(report.lines, by_line, registrations, trainer_names)
+    possible_matches, unmatched = _find_possible_matches(grouped, unknown, registrations, slot)
+    anybodys = [connection for connections in unmatched.values() for connection in connections]
+    minutes, present, undecided = {}, {}, []
+    for registration, own in grouped.items():
+        minutes[registration] = count_minutes(own, slot.starts_at, slot.ends_at)[0]
+        present[registration] = _get_presence(own, slot) if is_complete else None
+        if is_complete and present[registration] is None:
+            undecided.append(str(registration.person))
+        elif not present[registration] and (
+            registration in possible_matches or _get_presence(own + anybodys, slot) is not False
+        ):
+            present[registration] = None
+    if undecided:
         warnings.append(
             f"À cocher vous-même : {', '.join(undecided)}. Le relevé donne une durée de connexion, "
             "sans le détail des horaires ; seules les minutes certaines sont comptées."
         )
-    return ConnectionLog(minutes, present, unmatched_names, period, warnings, is_complete and bool(minutes))
+    return ConnectionLog(
+        minutes,
+        present,
+        possible_matches,
+        {name: count_minutes(own, slot.starts_at, slot.ends_at)[1] for name, own in unmatched.items()},
+        period,
+        warnings,
+        proves_absence=is_complete and bool(minutes) and _get_presence(anybodys, slot) is False,
+    )
+
+
+def _get_presence(connections: list[Connection], slot: SessionSlot) -> bool | None:
+    """Return whether connections last long enough to count as attendance, or None if the log cannot tell."""
+    certainly, possibly = (
+        has_connected_long_enough(minutes, slot.starts_at, slot.ends_at)
+        for minutes in count_minutes(connections, slot.starts_at, slot.ends_at)
+    )
+    return certainly if certainly == possibly else None
 
 
 def _read_rows(file: UploadedFile) -> tuple[list, list[str]]:
@@ -113,7 +155,7 @@ def _read_rows(file: UploadedFile) -> tuple[list, list[str]]:
         checked.kind, content, limits=PUBLIC_UPLOAD_LIMITS, max_text=len(content) + MAX_SMALL_FILE_TEXT_LENGTH
     )
     if len(rows) > MAX_LOG_ROWS:
-        raise BusinessRuleError("Ce fichier est trop long pour le relevé d’une demi-journée.")
+        raise BusinessRuleError("Ce fichier est trop long pour un relevé de connexion.")
     return rows, notes
 
 
@@ -127,26 +169,55 @@ def _describe_period(connections: list[Connection], is_dated: bool) -> str:
     return f"le {french_date(start)}, {hours}" if is_dated else hours
 
 
-def _group_by_registration(lines: list, connections: dict, registrations: list) -> tuple[dict, list[str]]:
-    """Return the connections of each registration, and the names that match none.
+def _group_by_registration(
+    lines: list, connections: dict, registrations: list[Registration], trainer_names: Iterable[str]
+) -> tuple[dict[Registration, list[Connection]], dict[str, list[Connection]]]:
+    """Return the connections of each registration, and those of each unknown name.
 
-    A person is recognised by their e-mail address, else by their name. Platforms put in brackets either a
-    remark, as in « Anne Martin (Externe) », or the original name, as in « iPhone (Anne Martin) ».
+    A person is recognised by their e-mail address, else by their name. The organiser and the trainers are not
+    reported as unknown.
     """
     by_email, by_name = _index_registrations(registrations)
-    grouped, unmatched_names = {}, []
+    trainers = set(map(get_name_words, trainer_names))
+    grouped, unknown = {}, {}
     for line in lines:
-        name = line.name[:MAX_NAME_LENGTH]
-        names = [
-            _get_name_words(text)
-            for text in (name, BRACKETS_PATTERN.sub(" ", name), *BRACKETS_PATTERN.findall(name))
+        name = (line.name or line.email or "Sans nom")[:MAX_NAME_LENGTH]
+        variants = get_name_variants(name)
+        own = [connections[line]] if line in connections else []
+        if registration := by_email.get(line.email) or next(filter(None, map(by_name.get, variants)), None):
+            grouped.setdefault(registration, []).extend(own)
+            if "@" in line.email:  # A later connection may have the same address and another name, or none.
+                by_email[line.email] = registration
+        elif own and not line.is_organiser and trainers.isdisjoint(variants):
+            unknown.setdefault(name, []).extend(own)
+    return grouped, unknown
+
+
+def _find_possible_matches(
+    grouped: dict, unknown: dict, registrations: list[Registration], slot: SessionSlot
+) -> tuple[dict[Registration, PossibleMatch], dict[str, list[Connection]]]:
+    """Return the names to ask about for each person not known to be present, and the names left over."""
+    people = {registration: registration.person for registration in registrations}
+    names_by_registration, unmatched = defaultdict(list), {}
+    for name, connections in unknown.items():
+        similar = [
+            registration
+            for registration in find_similar_people(name, people)
+            if not _get_presence(grouped.get(registration, []), slot)
         ]
-        registration = by_email.get(line.email) or next(filter(None, map(by_name.get, names)), None)
-        if registration is None:
-            unmatched_names.append(name or line.email)
-        else:
-            grouped.setdefault(registration, []).extend([connections[line]] if line in connections else [])
-    return grouped, list(dict.fromkeys(filter(None, unmatched_names)))
+        for registration in similar:
+            names_by_registration[registration].append(name)
+        if not similar:
+            unmatched[name] = connections
+    matches = {}
+    for registration, names in names_by_registration.items():
+        connections = grouped.get(registration, []) + [
+            connection for name in names for connection in unknown[name]
+        ]
+        matches[registration] = PossibleMatch(
+            names, count_minutes(connections, slot.starts_at, slot.ends_at)[0]
+        )
+    return matches, unmatched
 
 
 def _index_registrations(
@@ -157,7 +228,7 @@ def _index_registrations(
     emails = PersonEmail.objects.trusted().filter(person__in=people).values_list("address", "person")
     by_name = defaultdict(list)
     for registration in registrations:
-        by_name[_get_name_words(f"{registration.person.first_name} {registration.person.last_name}")].append(
+        by_name[get_name_words(f"{registration.person.first_name} {registration.person.last_name}")].append(
             registration
         )
     by_unique_name = {
@@ -167,8 +238,3 @@ def _index_registrations(
     return {
         email.lower(): people[person_id] for email, person_id in emails if email_counts[email.lower()] == 1
     }, by_unique_name
-
-
-def _get_name_words(name: str) -> frozenset[str]:
-    """Return the words of a name, in any order and without titles such as « Dr »."""
-    return frozenset(word for word in normalise_label(name).split() if not TITLE_PATTERN.match(f"{word} "))

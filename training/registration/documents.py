@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from django.conf import settings
 from django.urls import reverse
 
+from cms.core.dated import today
 from cms.core.french import french_date, french_time
 from cms.documents import pdf
 from cms.documents.qr_codes import qr_code_svg
@@ -58,25 +59,37 @@ PRESENCE_LABELS = {True: "Présence enregistrée", False: "Absence enregistrée"
 
 
 def certificate_pdf(certificate: Certificate) -> bytes:
-    """Render a certificate from the content frozen when it was issued."""
+    """Render a certificate from the content frozen when it was issued.
+
+    The provider's current signatory and stamp are printed. If the signatory has changed since, the document
+    is a duplicate dated today. A revoked certificate has no stamp.
+    """
     content, code = certificate.content, format_certificate_code(certificate.code)
     check_url = f"{settings.SITE_URL}{reverse('certificate_check', args=[code])}"
     hours = Decimal(content["hours"])
     first, last = (date.fromisoformat(content[name]) for name in ("from", "to"))
-    return pdf.compile(
-        "training_certificate",
-        content
-        | {
-            "title": "Certificat de réalisation",
-            "declared": certificate.has_self_declared_name,
-            "dates": f"le {french_date(first)}"
-            if first == last
-            else f"du {french_date(first)} au {french_date(last)}",
-            "hours": f"{figure(hours)} heure{plural(hours)}",
-            "issued_on": french_date(certificate.issued_at),
-            "revoked": f"Retiré le {french_date(certificate.revoked_at)}." if certificate.revoked_at else "",
-            "code": code,
-            "address": check_url,
-            "qr": qr_code_svg(check_url),
-        },
-    )
+    provider = certificate.registration.session.course.provider
+    is_training = content.get("is_training", True)
+    data = content | {
+        "title": "Certificat de réalisation" if is_training else "Attestation de participation",
+        "is_training": is_training,
+        "declared": certificate.has_self_declared_name,
+        "dates": f"le {french_date(first)}"
+        if first == last
+        else f"du {french_date(first)} au {french_date(last)}",
+        "hours": f"{figure(hours)} heure{plural(hours)}",
+        "signatory": provider.signatory,
+        "city": provider.signing_city,
+        "has_stamp": bool(provider.stamp) and not certificate.revoked_at,
+        "issued_on": french_date(certificate.issued_at),
+        "duplicated_on": french_date(today()) if provider.signatory != content.get("signatory", "") else "",
+        "revoked": f"Retiré le {french_date(certificate.revoked_at)}." if certificate.revoked_at else "",
+        "code": code,
+        "address": check_url,
+        "qr": qr_code_svg(check_url),
+    }
+    with pdf.temporary_template_folder() as folder:
+        if data["has_stamp"]:
+            with provider.stamp.storage.open(provider.stamp.name) as stamp:
+                (folder / "stamp.png").write_bytes(stamp.read())
+        return pdf.compile("training_certificate", data, folder=folder)

@@ -49,7 +49,7 @@ declare_table(
 )
 declare_table(
     "registration.SlotSignature",
-    "Signature des présences d’une demi-journée",
+    "Signature des présences d’un créneau",
     purpose="Justifier de la participation aux formations",
     retention="Aussi longtemps que la session",
     erasure=Erasure.KEEP,

@@ -90,7 +90,7 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     assert board()[1] == [
         "Convocations à joindre : aucune n’a été envoyée depuis le site",
         "Convention à établir pour 2 personnes",
-        "Présences à signer pour 2 demi-journées",
+        "Présences à signer pour 2 créneaux",
         "Acquis non évalués, avant ou après",
         "Aucun avis de participant",
         f"CV ou diplôme à joindre pour {Trainer.objects.get()}",

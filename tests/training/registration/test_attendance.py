@@ -9,13 +9,16 @@ import pytest
 import time_machine
 from django.core.files.base import ContentFile
 from django.urls import reverse
+from PIL import Image
 
 from association.people.models import Person
 from association.people.services.own_profile import edit_own_profile
 from association.people.services.public_profiles import confirm_identity
+from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
+from tests.cms.documents.reading import read
 from tests.cms.mail.reading import link_in, mailed
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
@@ -141,7 +144,7 @@ def test_history_records_whose_link_signed_half_day(client, session):
 def test_trainer_records_attendance_only_during_half_day(client, session):
     registration = attendance.get_expected_registrations(session)[0]
     page = client.post(get_attendance_sheet_url(session), {"present": registration.pk})
-    assert "n’est possible que pendant la demi-journée" in page.text
+    assert "n’est possible que pendant la formation" in page.text
     assert not AttendanceMark.objects.exists()
 
 
@@ -154,7 +157,7 @@ def test_half_day_is_signed_only_when_attendance_is_complete(client, session):
         page = client.get(get_attendance_sheet_url(session)).text
         assert "à partir de 12 h 30" in page and "Je certifie" not in page
         assert (
-            "Cette demi-journée se termine à 12 h 30"
+            "Ce créneau se termine à 12 h 30"
             in client.post(get_attendance_sheet_url(session), sign_data).text
         )
     with at_the_end(session):
@@ -165,7 +168,7 @@ def test_half_day_is_signed_only_when_attendance_is_complete(client, session):
         client.post(get_attendance_sheet_url(session), {"absent": second.pk} | morning)
         assert "Je certifie" in client.get(get_attendance_sheet_url(session), morning).text
         assert (
-            "Cette demi-journée est signée"
+            "Ces présences sont signées"
             in client.post(get_attendance_sheet_url(session), sign_data, follow=True).text
         )
 
@@ -218,6 +221,36 @@ def test_only_attendees_get_certificate(client, session):
     link = link_in(mailed("pro1@exemple.invalid")[0], "/inscription/")
     assert client.get(f"{link}certificat.pdf").content.startswith(b"%PDF")
     assert len(mailed("pro2@exemple.invalid")) == 1
+
+
+def test_certificate_carries_signatory_stamp_and_employer(client, staff, session):
+    client.force_login(staff(Role.TRAINING_MANAGER))
+    provider, stamp = session.course.provider, io.BytesIO()
+    Image.new("CMYK", (1200, 600), "blue").save(stamp, "JPEG")
+    url = reverse("trainingprovider:edit", args=[provider.pk])
+    data = {
+        "name": provider.name,
+        "is_network": "on",
+        "signatory": "Léa Roux, présidente",
+        "signing_city": "Albi",
+    }
+    truncated = ContentFile(stamp.getvalue()[:900], "cachet.jpg")
+    assert "pas une image PNG ou JPEG lisible" in client.post(url, data | {"stamp": truncated}).text
+    client.post(url, data | {"stamp": ContentFile(stamp.getvalue(), "cachet.jpg")})
+    assert client.get(url).status_code == 200
+    employer = factories.OrganisationFactory()
+    session.registrations.update(organisation=employer)
+    with after(session):
+        complete_session(CourseSession.objects.get(pk=session.pk), True, False)
+    document = certificate_pdf(Certificate.objects.get())
+    words = read(document).words
+    assert all(
+        text in words for text in ("Léa Roux, présidente", str(employer), "Albi", "action de formation")
+    )
+    assert b"/Subtype/Image" in document
+    assert "duplicata" not in words
+    client.post(url, data | {"signatory": "Paul Blanc, président"})
+    assert "duplicata" in read(certificate_pdf(Certificate.objects.get())).words
 
 
 def test_a_certificate_verifies_and_a_forged_code_does_not(client, session):

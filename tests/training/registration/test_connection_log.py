@@ -11,14 +11,14 @@ from association.people.models import Person
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from training.catalogue.models import SessionSlot
-from training.registration.connection_log import read_log
+from training.registration.connection_log import PossibleMatch, read_log
 from training.registration.models import Registration
 from training.registration.rules.connection_durations import ONE_MINUTE, Connection, count_minutes
 
 pytestmark = pytest.mark.django_db
 
 ZOOM_HEADINGS = "Nom (nom original),E-mail,Heure d’arrivée,Heure de départ,Durée (minutes),En salle d’attente"
-HOST = "Réseau,,29/01/2027 08:50:00,29/01/2027 12:35:00,225,Non"
+HOST = "Dr Paul Roux (Hôte),,29/01/2027 08:50:00,29/01/2027 12:35:00,225,Non"
 
 TEAMS_ENGLISH = """1. Summary
 Meeting title\tAnnonce, écoute, soutien
@@ -59,6 +59,7 @@ Dr Zoé Durand\t29/01/27, 09:00:00\t29/01/27, 12:30:00\t1 h 30 min\t\t\tParticip
 Nom\tType de salle\tNom de la salle\tHeure d’arrivée\tHeure de départ\tDurée\tE-mail\tRôle
 Anne Martin (Externe)\tPrincipale\t\t29/01/27, 08:50:00\t29/01/27, 12:40:00\t3 h 50 min\t\tParticipant
 Dr Zoé Durand\tPrincipale\t\t29/01/27, 09:00:00\t29/01/27, 10:00:00\t1 h\t\tParticipant
+Réseau\tPrincipale\t\t29/01/27, 08:50:00\t29/01/27, 12:40:00\t3 h 50 min\t\tOrganisateur
 Dr Zoé Durand\tAtelier\tSalle 1\t29/01/27, 12:00:00\t29/01/27, 12:30:00\t30 min\t\tParticipant
 """
 ZOOM_ENGLISH = """Meeting ID,Topic,Start Time,End Time,User Email,Duration (Minutes),Participants
@@ -93,7 +94,8 @@ Attended,User Name (Original Name),Email,Join Time,Leave Time,Time in Session (m
 Yes,Anne Martin,,"Jan 29, 2027 08:50:00","Jan 29, 2027 12:40:00",230,France
 Attendee Details,
 Attended,User Name,First Name,Last Name,Email,Registration Time,Join Time,Leave Time,Time in Session (minutes)
-Yes,ZD,Zoé,Durand,,"Jan 4, 2027 10:00:00","Jan 29, 2027 11:00:00","Jan 29, 2027 12:30:00",90
+Yes,ZD,Zoé,Durand,zd@chu.invalid,"Jan 4, 2027 10:00:00","Jan 29, 2027 11:00:00","Jan 29, 2027 12:00:00",60
+Yes,ZD,,,zd@chu.invalid,,"Jan 29, 2027 12:00:00","Jan 29, 2027 12:30:00",30
 No,LP,Léa,Petit,,"Jan 5, 2027 10:00:00",--,--,--
 """
 
@@ -107,7 +109,9 @@ def read():
 
     def read(*lines, encoding="utf-8", day=date(2027, 1, 29)):
         file = SimpleUploadedFile("releve.csv", "\n".join(lines).replace("\n", "\r\n").encode(encoding))
-        return read_log(file, registrations, SessionSlot(day=day, start=time(9), end=time(12, 30)))
+        return read_log(
+            file, registrations, SessionSlot(day=day, start=time(9), end=time(12, 30)), ["Paul Roux"]
+        )
 
     return read
 
@@ -131,13 +135,13 @@ def get_results(log):
 def test_report_is_read_as_downloaded_and_only_for_its_own_day(read, text, encoding):
     log = read(text, encoding=encoding)
     assert get_results(log) == {"Martin": (True, 210), "Durand": (False, 90)}
-    assert (log.unmatched_names, log.warnings, log.proves_absence) == ([], [], True)
-    with pytest.raises(BusinessRuleError, match=r"n’est pas celui de cette demi-journée.*29.janvier 2027"):
+    assert (log.unmatched_names, log.warnings, log.proves_absence) == ({}, [], True)
+    with pytest.raises(BusinessRuleError, match=r"ne correspond pas à ces horaires.*29.janvier 2027"):
         read(text, encoding=encoding, day=date(2027, 1, 22))
 
 
 def test_log_of_the_afternoon_is_refused_even_if_the_host_joined_early(read):
-    with pytest.raises(BusinessRuleError, match="Ce relevé n’est pas celui de cette demi-journée"):
+    with pytest.raises(BusinessRuleError, match="Ce relevé ne correspond pas à ces horaires"):
         read(
             ZOOM_HEADINGS,
             "Réseau,,29/01/2027 12:20:00,29/01/2027 17:00:00,280,Non",
@@ -180,7 +184,34 @@ def test_log_in_another_time_zone_marks_nobody_absent(read):
 
 def test_log_that_matches_nobody_marks_nobody_absent(read):
     log = read(ZOOM_HEADINGS, HOST)
-    assert (log.unmatched_names, log.proves_absence) == (["Réseau"], False)
+    assert (log.unmatched_names, log.proves_absence) == ({}, False)
+
+
+@pytest.mark.parametrize(
+    "name", ["Pr MARTIN Anne (Non vérifié)", "Anne Martin - CHU d’Albi", "IDE | Anne Martin"]
+)
+def test_name_with_title_or_remark_is_recognised(read, name):
+    assert get_results(read("Nom;Minutes", f"{name};210")) == {"Martin": (True, 210)}
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["Dr Martin", "A. Martin (Externe)", "Anne Martni", "amartin", "iPhone de Anne", "Marie-Anne Martin"],
+)
+def test_doubtful_name_is_asked_about_and_its_person_is_not_absent(read, name):
+    log = read(
+        ZOOM_HEADINGS,
+        "Anne Martin,,29/01/2027 09:00,29/01/2027 09:10,10,Non",
+        f"{name},,29/01/2027 09:10,29/01/2027 12:30,200,Non",
+    )
+    assert get_results(log) == {"Martin": (None, 10)}
+    assert list(log.possible_matches.values()) == [PossibleMatch([name], 210)]
+
+
+def test_long_connection_under_unknown_name_marks_nobody_absent(read):
+    log = read("Nom;Minutes", "Anne Martin;20", "33612345678;210")
+    assert get_results(log) == {"Martin": (None, 20)}
+    assert (log.unmatched_names, log.proves_absence) == ({"33612345678": 210}, False)
 
 
 def test_ambiguous_date_read_month_first_gives_warning(read):

@@ -62,7 +62,7 @@ def test_offline_entries_are_applied_in_order_and_once(client, session, sheet):
         assert get_attendance_marks() == [(first.pk, True), (second.pk, True), (second.pk, False)]
         assert "Saisie hors connexion le" in AttendanceMark.objects.first().reason
         late = client.post(sheet, {"tap": [tap(first, "absent", seen=99, hours=2)]})
-        assert "n’est possible que pendant la demi-journée. Contactez" in late.text
+        assert "n’est possible que pendant la formation. Contactez" in late.text
 
 
 def test_conflicting_entry_by_someone_else_is_reported_and_kept(client, session, sheet):

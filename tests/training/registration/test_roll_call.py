@@ -76,11 +76,23 @@ def test_connection_log_prefills_form_without_saving(manager, session):
     file = SimpleUploadedFile("releve.csv", csv_text.encode())
     page = manager.post(address(session), {"read": "1", "log": file})
     assert "2&nbsp;personnes reconnues" in page.text
-    assert "Pas reconnues&nbsp;: iPhone." in page.text
+    assert "Noms non reconnus&nbsp;: iPhone (90&nbsp;min)." in page.text
     assert not AttendanceMark.objects.exists()
     form = page.context["form"]
     manager.post(address(session), {name: value for name, value in form.initial.items() if value is not None})
     assert marks(session) == {("Martin", True, 205), ("Durand", False, 12), ("Petit", False, 0)}
+
+
+@pytest.mark.parametrize(("answer", "mark"), [("oui", (True, 210)), ("non", (False, 0))])
+def test_minutes_of_doubtful_name_count_only_if_confirmed(manager, session, answer, mark):
+    file = SimpleUploadedFile("releve.csv", b"Nom;Minutes\r\nAnne Martin;210\r\nL. Petit;210\r\n")
+    page = manager.post(address(session), {"read": "1", "log": file})
+    assert "Le relevé mentionne « L. Petit »" in page.text
+    field = f"came_{session.registrations.get(person__last_name='Petit').pk}"
+    assert page.context["form"].initial[field] == ""
+    manager.post(address(session), page.context["form"].initial | {field: answer})
+    assert marks(session) == {("Martin", True, 210), ("Durand", False, 0), ("Petit", *mark)}
+    assert session.slots.first().signature.description.startswith("Présences certifiées par")
 
 
 def test_log_of_another_half_day_is_refused_and_ticks_nobody(manager, session):
@@ -88,7 +100,7 @@ def test_log_of_another_half_day_is_refused_and_ticks_nobody(manager, session):
     page = manager.post(
         address(session), {"read": "1", "log": SimpleUploadedFile("releve.csv", csv_text.encode())}
     )
-    assert "Ce relevé n’est pas celui de cette demi-journée" in page.text
+    assert "Ce relevé ne correspond pas à ces horaires" in page.text
     assert not page.context["form"].initial
 
 
@@ -164,4 +176,4 @@ def test_on_site_attendee_is_not_marked_absent_by_connection_log(manager, sessio
 def test_log_with_thousands_of_unknown_people_is_refused(manager, session):
     csv_text = "Nom;Minutes\r\n" + "".join(f"Inconnu {number};5\r\n" for number in range(5001))
     file = SimpleUploadedFile("releve.csv", csv_text.encode())
-    assert "trop long pour le relevé" in manager.post(address(session), {"read": "1", "log": file}).text
+    assert "trop long pour un relevé" in manager.post(address(session), {"read": "1", "log": file}).text

@@ -66,7 +66,7 @@ class HalfDaysPanel(InlinePanel):
             FieldPanel("trainers", widget=forms.CheckboxSelectMultiple),
         ]
         panels = [FieldRowPanel(SLOT_TIME_PANELS), SlotVenuePanel(elsewhere)]
-        super().__init__(**{"relation_name": "slots", "panels": panels, "label": "demi-journée"} | kwargs)
+        super().__init__(**{"relation_name": "slots", "panels": panels, "label": "créneau"} | kwargs)
 
     def get_form_options(self):
         options = super().get_form_options()
@@ -142,14 +142,14 @@ class SessionForm(WagtailAdminModelForm):
         for form in formset.forms:
             if form.instance.pk in noted and (form.has_changed() or form in formset.deleted_forms):
                 raise ValidationError(
-                    f"La demi-journée du {form.instance.day:%d/%m/%Y} ne peut plus être modifiée : des "
+                    f"Le créneau du {form.instance.day:%d/%m/%Y} ne peut plus être modifié : des "
                     "présences y sont enregistrées."
                 )
 
 
 SESSION_FORM_PANELS = [
     MultiFieldPanel([FieldPanel("course", widget=course_chooser.widget_class), "code"], heading="Formation"),
-    HalfDaysPanel(heading="Demi-journées"),
+    HalfDaysPanel(heading="Créneaux"),
     MultiFieldPanel(
         [
             FieldRowPanel(["modality", "room_seats"]),
@@ -159,7 +159,7 @@ SESSION_FORM_PANELS = [
             "remote_link",
         ],
         heading="Lieu",
-        help_text="Si une demi-journée a lieu ailleurs, indiquez son lieu dans « Demi-journées ».",
+        help_text="Si un créneau a lieu ailleurs, indiquez son lieu dans « Créneaux ».",
     ),
     MultiFieldPanel(
         [

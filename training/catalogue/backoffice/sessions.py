@@ -43,7 +43,7 @@ class RepeatSessionView(TransitionView):
     form_class = RepeatSessionForm
     success_message = "la session est programmée."
     consequences = [
-        "Les demi-journées, le lieu et le nombre de places sont repris ; vous pourrez les changer.",
+        "Les créneaux, le lieu et le nombre de places sont repris ; vous pourrez les changer.",
         "Les inscriptions ouvrent aussitôt, si la formation est en ligne.",
     ]
 
@@ -119,7 +119,7 @@ class BaseSessionInspectView(RecordInspectView):
         if session.starts_at is None:
             notices.append(
                 Notice(
-                    "Ajoutez au moins une demi-journée pour que cette session apparaisse dans le catalogue.",
+                    "Ajoutez au moins un créneau pour que cette session apparaisse dans le catalogue.",
                     "info",
                 )
             )
@@ -140,9 +140,9 @@ class BaseSessionInspectView(RecordInspectView):
             return []
         return [
             Notice(
-                f"Les demi-journées totalisent {figure(planned)} h, alors que le programme annonce "
+                f"Les créneaux totalisent {figure(planned)} h, alors que le programme annonce "
                 f"{figure(announced)} h. Les conventions, factures et certificats indiquent la durée "
-                "des demi-journées."
+                "des créneaux."
             )
         ]
 
@@ -176,7 +176,7 @@ class BaseSessionInspectView(RecordInspectView):
             for slot in self.object.slots.prefetch_related("trainers__person")
         ]
         headings = ["Jour", "Heures", "Lieu", "Intervenants"]
-        return TableSection("Demi-journées", headings, rows, "Aucune : la date reste à fixer.")
+        return TableSection("Créneaux", headings, rows, "Aucun : la date reste à fixer.")
 
     def get_restricted_fields(self) -> list[str]:
         """Return the video-conference link field, only for users who may change the session."""

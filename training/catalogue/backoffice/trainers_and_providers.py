@@ -1,7 +1,13 @@
 """The back-office views of trainers and training providers."""
 
+import uuid
+from io import BytesIO
+
 from django import forms
+from django.core.files.base import ContentFile
+from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
+from PIL import Image, ImageOps
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column
@@ -13,11 +19,15 @@ from association.people.backoffice.new_person import NewPersonForm
 from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.search import Number
+from cms.backoffice.uploaded_documents import StoredFileInput
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core import audit
 from training.catalogue.backoffice.detail_parts import DetailPartsMixin
 from training.catalogue.models import Trainer, TrainingProvider
+
+#: A larger image would take too much memory to decode. A stamp is printed about 6 cm wide.
+MAX_STAMP_PIXELS, STAMP_SIZE = 30_000_000, (900, 900)
 
 
 class NewTrainerForm(NewPersonForm):
@@ -125,6 +135,23 @@ class TrainerChooserViewSet(RecordChooserViewSet):
         return super().user_can_create(user) and user.has_perm("people.add_person")
 
 
+class ProviderForm(WagtailAdminModelForm):
+    def clean_stamp(self):
+        """Convert a new stamp to a small PNG, so that no upload can prevent certificates from printing."""
+        upload, png = self.cleaned_data["stamp"], BytesIO()
+        if not isinstance(upload, UploadedFile):
+            return upload
+        try:
+            image = Image.open(upload, formats=["PNG", "JPEG"])
+            if image.width * image.height > MAX_STAMP_PIXELS:
+                raise forms.ValidationError("Cette image est trop grande : recadrez-la autour du cachet.")
+            image.thumbnail(STAMP_SIZE)
+            ImageOps.exif_transpose(image).convert("RGBA").save(png, "PNG", icc_profile=None)
+        except (OSError, SyntaxError, ValueError, Image.DecompressionBombError):
+            raise forms.ValidationError("Ce fichier n’est pas une image PNG ou JPEG lisible.") from None
+        return ContentFile(png.getvalue(), f"{uuid.uuid4().hex}.png")
+
+
 class ProviderViewSet(RecordViewSet):
     model = TrainingProvider
     icon = "home"
@@ -132,16 +159,23 @@ class ProviderViewSet(RecordViewSet):
     search_fields = ("name", "nda_number")
     search_numbers = (Number.stored_in("nda_number"), Number.stored_in("dpc_number"))
     ordering = ("-is_network", "name")
-    panels = [
-        "name",
-        "is_network",
-        FieldPanel("organisation", widget=organisation_chooser.widget_class),
-        MultiFieldPanel(
-            [FieldRowPanel(["nda_number", "dpc_number"]), "qualiopi_until"],
-            heading="Agréments",
-        ),
-        "website",
-    ]
+    edit_handler = ObjectList(
+        [
+            FieldPanel("name"),
+            FieldPanel("is_network"),
+            FieldPanel("organisation", widget=organisation_chooser.widget_class),
+            MultiFieldPanel(
+                [FieldRowPanel(["nda_number", "dpc_number"]), "qualiopi_until"],
+                heading="Agréments",
+            ),
+            MultiFieldPanel(
+                ["signatory", "signing_city", FieldPanel("stamp", widget=StoredFileInput)],
+                heading="Certificats",
+            ),
+            FieldPanel("website"),
+        ],
+        base_form_class=ProviderForm,
+    )
     list_display = [
         "name",
         Column("nda_number", label="N° de déclaration d’activité", classname="bo-wide"),
@@ -158,6 +192,14 @@ class ProviderViewSet(RecordViewSet):
     sections = [
         ("Organisme", ["name", "is_network", "organisation", "website"]),
         ("Agréments", ["nda_number", "dpc_number", "qualiopi_until"]),
+        (
+            "Certificats",
+            [
+                "signatory",
+                "signing_city",
+                ("Cachet et signature", lambda provider: "Enregistrés" if provider.stamp else "À ajouter"),
+            ],
+        ),
     ]
 
 

@@ -6,6 +6,7 @@ from django.db import models
 from django.db.models import Q
 
 from association.organisations.models import Organisation
+from cms.storage.private_storage import private_storage
 
 
 class TrainingProvider(models.Model):
@@ -42,6 +43,20 @@ class TrainingProvider(models.Model):
     )
     dpc_number = models.CharField("n° d’organisme de DPC", max_length=20, blank=True)
     website = models.URLField("site internet", blank=True)
+    signatory = models.CharField(
+        "signataire",
+        max_length=160,
+        blank=True,
+        help_text="Nom et qualité du représentant légal. Exemple : « Dr Anne Martin, présidente ».",
+    )
+    signing_city = models.CharField("fait à", max_length=80, blank=True, help_text="La commune du siège.")
+    stamp = models.FileField(
+        "cachet et signature",
+        upload_to="catalogue/stamps/",
+        storage=private_storage,
+        blank=True,
+        help_text="Une image PNG ou JPEG, sur fond blanc. Elle n’apparaît que sur les certificats.",
+    )
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
     class Meta:

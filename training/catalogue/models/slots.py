@@ -35,8 +35,8 @@ class SessionSlot(Venue, ClusterableModel):
     )
 
     class Meta:
-        verbose_name = "demi-journée"
-        verbose_name_plural = "demi-journées"
+        verbose_name = "créneau"
+        verbose_name_plural = "créneaux"
         ordering = ["day", "start"]
         constraints = [
             models.CheckConstraint(
@@ -47,7 +47,7 @@ class SessionSlot(Venue, ClusterableModel):
             models.CheckConstraint(
                 condition=~Q(modality="") | Q(place="", address="", city="", department=None, remote_link=""),
                 name="slot_place_of_its_own",
-                violation_error_message="Indiquez si cette demi-journée est sur place ou à distance.",
+                violation_error_message="Indiquez si ce créneau est sur place ou à distance.",
             ),
         ]
 
@@ -85,6 +85,6 @@ class SessionSlot(Venue, ClusterableModel):
         elif not self.modality and self.remote_link:
             self.modality = self.Modality.REMOTE
         if self.modality in (self.Modality.ON_SITE, self.Modality.HYBRID) and not (self.place or self.city):
-            raise ValidationError({"place": "Indiquez la salle ou la commune de cette demi-journée."})
+            raise ValidationError({"place": "Indiquez la salle ou la commune de ce créneau."})
         if self.day and self.start and self.end and (error := rules.get_slots_error([self.as_period])):
             raise ValidationError(error)

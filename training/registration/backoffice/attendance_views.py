@@ -65,6 +65,16 @@ class CloseAttendanceView(CourseSessionActionView):
         "jour.",
     ]
 
+    def get_consequences(self):
+        provider = self.session.course.provider
+        if provider.signatory and provider.stamp:
+            return self.consequences
+        return [
+            *self.consequences,
+            "Les financeurs demandent un certificat signé : ajoutez le signataire et le cachet sur la fiche "
+            f"de l’organisme de formation « {provider} ».",
+        ]
+
     def perform(self, data):
         count = attendance.close(session=self.session, user=self.request.user)
         self.success_message = (

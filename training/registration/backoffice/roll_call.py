@@ -42,7 +42,8 @@ class RollCallForm(forms.Form):
         label="Signée par",
         max_length=150,
         required=False,
-        help_text="L’intervenant qui a signé la feuille. À indiquer une fois toutes les présences saisies.",
+        help_text="L’intervenant qui a signé la feuille, ou la personne qui a vérifié le relevé. À indiquer "
+        "une fois toutes les présences saisies.",
     )
     sheet = DocumentField(
         label="Feuille signée",
@@ -76,6 +77,11 @@ class RollCallForm(forms.Form):
                     max_value=1440,
                     required=False,
                 )
+                # These two are filled in when the log has names that resemble the participant's.
+                self.fields[f"similar_{row.pk}"] = forms.CharField(required=False, widget=forms.HiddenInput)
+                self.fields[f"certain_{row.pk}"] = forms.IntegerField(
+                    min_value=0, max_value=1440, required=False, widget=forms.HiddenInput
+                )
         if not remote:
             del self.fields["log"]
         if not on_site:
@@ -88,21 +94,20 @@ class RollCallForm(forms.Form):
     def lines(self):
         """Yield (registration, its bound fields) for each row of the table."""
         for row in self.rows:
-            names = (f"came_{row.pk}", f"minutes_{row.pk}")
+            names = (f"came_{row.pk}", f"minutes_{row.pk}", f"similar_{row.pk}", f"certain_{row.pk}")
             yield row, [self[name] for name in names if name in self.fields]
 
     def clean(self):
         """Add the key "presences": {registration: (present, minutes)} for the rows that were filled in."""
         data = super().clean()
-        entries = {
-            registration: (data.get(f"came_{registration.pk}"), data.get(f"minutes_{registration.pk}"))
-            for registration in self.rows
-        }
-        return data | {
-            "presences": {
-                registration: entry for registration, entry in entries.items() if entry[0] is not None
-            }
-        }
+        presences = {}
+        for row in self.rows:
+            present, minutes = data.get(f"came_{row.pk}"), data.get(f"minutes_{row.pk}")
+            if not present and data.get(f"similar_{row.pk}"):
+                minutes = data.get(f"certain_{row.pk}")  # The similar names were somebody else's.
+            if present is not None:
+                presences[row] = (present, minutes)
+        return data | {"presences": presences}
 
 
 class RollCallView(CourseSessionActionView):
@@ -162,7 +167,11 @@ class RollCallView(CourseSessionActionView):
         try:
             if "log" not in self.request.FILES:
                 raise BusinessRuleError("Choisissez le fichier du relevé.")
-            self.log = read_log(self.request.FILES["log"], roll["rows"], self.slot)
+            people = [
+                member.trainer.person for member in self.session.course.team.select_related("trainer__person")
+            ]
+            trainer_names = [f"{person.first_name} {person.last_name}" for person in people]
+            self.log = read_log(self.request.FILES["log"], roll["rows"], self.slot, trainer_names)
         except BusinessRuleError as error:
             form = RollCallForm({}, **roll)
             form.add_error("log", str(error))
@@ -174,13 +183,18 @@ class RollCallView(CourseSessionActionView):
         """Return the initial values of the form according to the connection report.
 
         A person missing from a conclusive report is proposed as absent, unless the half-day is hybrid.
+        A person whose name resembles one in the report is left for the user to decide.
         """
         hybrid = self.slot.venue.modality == CourseSession.Modality.HYBRID
-        values = {}
+        values = {} if hybrid else {"signatory": str(self.request.user)}
         for registration in form_kwargs["rows"]:
             minutes = self.log.minutes.get(registration)
             present = self.log.present.get(registration, form_kwargs["presences"].get(registration.pk))
-            if present is None and minutes is None and not hybrid and self.log.proves_absence:
+            if match := self.log.possible_matches.get(registration):
+                values[f"similar_{registration.pk}"] = ", ".join(f"« {name} »" for name in match.names)
+                values[f"certain_{registration.pk}"] = minutes or 0
+                minutes = match.minutes
+            elif present is None and minutes is None and not hybrid and self.log.proves_absence:
                 present = False
             values |= {
                 f"came_{registration.pk}": CHOICE_BY_PRESENCE[present],

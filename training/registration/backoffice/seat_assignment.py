@@ -42,10 +42,10 @@ class WalkInForm(forms.Form):
 
     person = PersonField("Personne présente")
     slots = forms.ModelMultipleChoiceField(
-        label="Demi-journées suivies",
+        label="Créneaux suivis",
         queryset=SessionSlot.objects.none(),
         widget=forms.CheckboxSelectMultiple,
-        error_messages={"required": "Cochez au moins une demi-journée suivie."},
+        error_messages={"required": "Cochez au moins un créneau suivi."},
     )
     reason = forms.CharField(
         label="Justificatif",
@@ -87,7 +87,7 @@ class WalkInView(CourseSessionActionView):
         if not walk_ins.get_started_slots(self.session):
             return ["Cette session n’a pas commencé : inscrivez la personne."]
         sentences = [
-            "La personne sera enregistrée comme présente aux demi-journées cochées, et absente aux autres."
+            "La personne sera enregistrée comme présente aux créneaux cochés, et absente aux autres."
         ]
         anonymous_seats = self.session.external_seats_taken
         if anonymous_seats and self.session.status() == SessionStatus.PAST:

@@ -37,7 +37,7 @@ class AttendanceMark(AppendOnlyModel):
     registration = models.ForeignKey(
         Registration, models.PROTECT, related_name="marks", verbose_name="inscription"
     )
-    slot = models.ForeignKey(SessionSlot, models.PROTECT, related_name="marks", verbose_name="demi-journée")
+    slot = models.ForeignKey(SessionSlot, models.PROTECT, related_name="marks", verbose_name="créneau")
     present = models.BooleanField("présent")
     method = models.CharField("preuve", max_length=10, choices=Method)
     minutes = models.PositiveSmallIntegerField("minutes de connexion", null=True, blank=True)
@@ -66,12 +66,10 @@ class AttendanceMark(AppendOnlyModel):
 class SlotSignature(AppendOnlyModel):
     """The signature by which the trainer of a half-day certifies who attended."""
 
-    slot = models.OneToOneField(
-        SessionSlot, models.PROTECT, related_name="signature", verbose_name="demi-journée"
-    )
+    slot = models.OneToOneField(SessionSlot, models.PROTECT, related_name="signature", verbose_name="créneau")
     signatory = models.CharField("signé par", max_length=150)
     #: The staff member who entered the signature from a paper attendance sheet. Empty if the trainer signed
-    #: online.
+    #: online, or if staff certified a remote half-day in their own name.
     copied_by = models.CharField("saisi par", max_length=150, blank=True)
     present = models.PositiveSmallIntegerField("présents")
     #: SHA-256 of the attendance marks in force at the time of signing.
@@ -79,8 +77,8 @@ class SlotSignature(AppendOnlyModel):
     signed_at = models.DateTimeField("signé le", auto_now_add=True)
 
     class Meta:
-        verbose_name = "signature d’une demi-journée"
-        verbose_name_plural = "signatures de demi-journées"
+        verbose_name = "signature d’un créneau"
+        verbose_name_plural = "signatures de créneaux"
         default_permissions = ()
 
     def __str__(self):

@@ -209,7 +209,7 @@ class ScannedBadgeView(TemplateView):
         slot = attendance.get_current_slot(self.registration.session)
         try:
             if slot is None:
-                raise BusinessRuleError("Aucune demi-journée n’est en cours.")
+                raise BusinessRuleError("Aucun créneau n’est en cours.")
             with PersonalLinkLogContext(user=user, sent_to=self.sheet_link.person):
                 attendance.record_attendance(
                     registration=self.registration, slot=slot, present=True, method=Method.BADGE

@@ -31,6 +31,7 @@ WAITING_ROOM_HEADING_PATTERN = re.compile(r"^(in |en |dans la )?(waiting room|sa
 REGISTRATION_HEADING_PATTERN = re.compile(r"regist|inscri")
 MEETING_HEADING_PATTERN = re.compile(r"^(topic|sujet|(meeting|webinar) id)$")
 IN_WAITING_ROOM = {"yes": True, "oui": True, "no": False, "non": False, "": False}
+ORGANISER_ROLES = ("organizer", "organiser", "organisateur")
 
 TIMESTAMP_PATTERN = re.compile(
     r"(?P<day>.*?)[ ,T]*(?<!\d)(?P<hour>\d{1,2})(?::| ?h ?)(?P<minute>\d\d)(?::(?P<second>\d\d)(?:\.\d+)?)?"
@@ -58,6 +59,7 @@ class ReportLine:
     minutes: int | None
     timestamps: tuple[str, ...]
     in_waiting_room: bool
+    is_organiser: bool
 
 
 @dataclass
@@ -174,7 +176,8 @@ def _parse_line(number: int, cells: list[str], columns: ColumnPositions) -> Repo
         )
     name = " ".join(cells[position] for position in columns.names).strip()
     email = "" if columns.email is None else cells[columns.email].lower()
-    return ReportLine(number, name, email, minutes, tuple(timestamps), IN_WAITING_ROOM[waiting])
+    is_organiser = any(cells[position].lower() in ORGANISER_ROLES for position in columns.others)
+    return ReportLine(number, name, email, minutes, tuple(timestamps), IN_WAITING_ROOM[waiting], is_organiser)
 
 
 def _match_timestamp(text: str) -> re.Match | None:

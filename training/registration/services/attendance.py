@@ -130,19 +130,19 @@ def record_attendance(
         raise BusinessRuleError("Cette personne n’est pas inscrite à cette session.")
     if user is None and not is_check_in_open(slot.starts_at, slot.ends_at, made_at or timezone.now()):
         raise BusinessRuleError(
-            "La saisie des présences n’est possible que pendant la demi-journée. Contactez le réseau pour "
+            "La saisie des présences n’est possible que pendant la formation. Contactez le réseau pour "
             "une correction."
         )
     if not has_begun(slot):
-        raise BusinessRuleError("Cette demi-journée n’a pas commencé.")
+        raise BusinessRuleError("Ce créneau n’a pas commencé.")
     latest_mark = registration.marks.filter(slot=slot).order_by("pk").last()
     if latest_mark and latest_mark.present == present:
         return latest_mark
     is_correction = SlotSignature.objects.filter(slot=slot).exists() or registration.state != State.CONFIRMED
     if is_correction and user is None:
-        raise BusinessRuleError("Cette demi-journée est signée : demandez au réseau de la corriger.")
+        raise BusinessRuleError("Ces présences sont signées : demandez au réseau de les corriger.")
     if is_correction and not reason.strip():
-        raise BusinessRuleError("Cette demi-journée est signée : indiquez le motif de la correction.")
+        raise BusinessRuleError("Ces présences sont signées : indiquez le motif de la correction.")
     mark = AttendanceMark.objects.create(
         registration=registration,
         slot=slot,
@@ -254,7 +254,7 @@ def sign(*, slot: SessionSlot, signatory: str, user: User | None = None) -> Slot
         raise BusinessRuleError("Saisissez votre nom.")
     if timezone.now() < slot.ends_at:
         raise BusinessRuleError(
-            f"Cette demi-journée se termine à {french_time(slot.ends_at)} : vous pourrez la signer ensuite."
+            f"Ce créneau se termine à {french_time(slot.ends_at)} : vous pourrez signer ensuite."
         )
     presence_by_registration = {
         registration_id: present
@@ -269,10 +269,12 @@ def sign(*, slot: SessionSlot, signatory: str, user: User | None = None) -> Slot
         )
     audit.record(session, "registration.sign", user=user, data={"slot": slot.pk})
     text = json.dumps(sorted(presence_by_registration.items()))
+    # Staff who certify a remote half-day in their own name have no paper sheet to transcribe.
+    is_own = slot.venue.modality == slot.Modality.REMOTE and signatory.strip() == str(user)
     return SlotSignature.objects.create(
         slot=slot,
         signatory=signatory.strip()[:150],
-        copied_by=str(user)[:150] if user else "",
+        copied_by=str(user)[:150] if user and not is_own else "",
         present=sum(presence_by_registration.values()),
         checksum=hashlib.sha256(text.encode()).hexdigest(),
     )
@@ -292,7 +294,7 @@ def close(*, session: CourseSession, user: User | None = None) -> int:
         raise BusinessRuleError("Cette session n’est pas terminée.")
     unsigned = session.slots.filter(signature=None).count()
     if unsigned:
-        raise BusinessRuleError(f"Il manque la signature de {format_count(unsigned, 'demi-journée')}.")
+        raise BusinessRuleError(f"Il manque la signature de {format_count(unsigned, 'créneau')}.")
     attended = [
         conclude_and_request_feedback(registration, user)
         for registration in get_expected_registrations(session).filter(state=State.CONFIRMED)

@@ -51,7 +51,7 @@ def cancel(
     if registration.marks.exists():
         raise BusinessRuleError(
             "Une présence est déjà enregistrée pour cette personne : saisissez plutôt son absence aux "
-            "autres demi-journées."
+            "autres créneaux."
         )
     if not by_staff and not can_cancel_online(registration):
         raise BusinessRuleError(

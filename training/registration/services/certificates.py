@@ -140,6 +140,8 @@ def build_certificate_content(registration: Registration, slots: list[SessionSlo
         "declared": person.has_unverified_identity,
         "course": programme.title if programme else course.title,
         "kind": course.get_kind_display(),
+        "is_training": course.is_training,
+        "signatory": course.provider.signatory,
         "provider": course.provider.name,
         "activity_number": course.provider.nda_number,
         "from": slots[0].day.isoformat(),

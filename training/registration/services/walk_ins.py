@@ -90,7 +90,7 @@ def add_walk_in(
     if not started_slots:
         raise BusinessRuleError("Cette session n’a pas commencé : inscrivez la personne.")
     if not slots:
-        raise BusinessRuleError("Cochez au moins une demi-journée suivie.")
+        raise BusinessRuleError("Cochez au moins un créneau suivi.")
     registration = _assign_late_seat(session, person, None, user)
     for slot in {*started_slots, *slots}:
         attendance.record_attendance(
