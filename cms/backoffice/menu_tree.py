@@ -52,7 +52,10 @@ SITE = Section(
         Screen("Catégories", "news_categories:index", "pages.view_newscategory"),
         Screen("Thèmes", "themes:index", "pages.view_theme", "mots-clés étiquettes"),
     ),
-    Screen("Agenda", "events:index", EDIT_SITE, "événement congrès journée"),
+    Subject(
+        Screen("Agenda", "events:index", EDIT_SITE, "événement congrès journée"),
+        Screen("Événements avec inscription", "training_events", "catalogue.manage_events", "atelier badges"),
+    ),
     Subject(
         Screen("Images", "wagtailimages:index", "wagtailimages.add_image", "photo médiathèque"),
         Screen("Images sans description", "editorial_images", "wagtailimages.add_image", "accessibilité"),
@@ -196,6 +199,7 @@ TRAINING = Section(
     "openquote",
     Subject(
         Screen("Formations", "course:index", "catalogue.view_course", "webinaire programme DPC"),
+        Screen("Publier", "course:publish", "catalogue.add_course", "webinaire événement conférence"),
         Screen("Besoins", "trainingneed:index", "catalogue.view_trainingneed"),
         Screen("Besoins et offre", "training_adequacy", "catalogue.view_trainingneed"),
         Screen("Organismes de formation", "trainingprovider:index", "catalogue.view_trainingprovider"),

@@ -7,18 +7,22 @@ from typing import TYPE_CHECKING
 from django import forms
 from django.conf import settings
 from django.contrib import messages
-from django.http import HttpResponse, QueryDict
+from django.http import Http404, HttpResponse, QueryDict
 from django.urls import reverse
+from django.utils.http import content_disposition_header
 
 from cms.core.errors import BusinessRuleError
 from cms.documents.qr_codes import qr_code_data_url
 from training.catalogue.agenda_source import get_catalogue_url
 from training.registration.forms import ColleagueForm, ParticipantNeedsForm
 from training.registration.models import Registration, SignUpTerms
+from training.registration.question_fields import QuestionFields
 from training.registration.rules.lifecycle import State
 from training.registration.services import cancelling, registering, replacing, seats, waiting_list
-from training.registration.services.attendance import make_badge_code
-from training.registration.services.notifications import get_cancellation_deadline
+from training.registration.services.attendance import EXPECTED_STATES, make_badge_code
+from training.registration.services.feedback import get_open_questionnaire
+from training.registration.services.notifications import build_calendar_files, get_cancellation_deadline
+from training.registration.services.options import change_choices
 from training.registration.services.terms import get_sign_up_terms
 
 if TYPE_CHECKING:
@@ -57,6 +61,17 @@ class RegistrationActionsMixin:
 
     refused = ""
 
+    def get(self, request, *args, **kwargs):
+        """Show the page or, with `?agenda=1`, download the calendar file of the first day."""
+        if "agenda" not in request.GET:
+            return super().get(request, *args, **kwargs)
+        files = build_calendar_files(self.registration, self.registration.session)
+        for number, file in enumerate(files, 1):
+            if request.GET["agenda"] == str(number):
+                headers = {"Content-Disposition": content_disposition_header(True, file.name)}
+                return HttpResponse(file.content, file.content_type, headers=headers)
+        raise Http404
+
     def get_context_data(self, **kwargs):
         registration = self.registration
         session = registration.session
@@ -73,6 +88,7 @@ class RegistrationActionsMixin:
             "course_title": session.course.public_title(),
             "timetable": session.timetable,
             "connections": session.connections if registration.state == State.CONFIRMED else {},
+            "replay_url": session.replay_url if registration.state in EXPECTED_STATES else "",
             "course_address": self._get_course_url(session),
             "over": session.has_started(),
             "ended": session.has_ended(),
@@ -82,6 +98,7 @@ class RegistrationActionsMixin:
             and cancelling.can_cancel_online(registration),
             "cancel_before": get_cancellation_deadline(registration),
             "certificate": registration.certificates.filter(revoked_at=None).first(),
+            "questionnaire": get_open_questionnaire(registration),
             "badge": self._get_badge_qr_code(registration, session),
             "others": self._get_other_participant_names(registration, session),
             "refused": self.refused,
@@ -89,6 +106,7 @@ class RegistrationActionsMixin:
         context |= {
             "form": kwargs.get("form") or CancelRegistrationForm(),
             "welcome": kwargs.get("welcome") or self._get_preferences_form(registration, terms),
+            "choices": kwargs.get("choices") or self._get_choices_form(),
             "colleague": kwargs.get("colleague") or self._get_replacement_form(registration),
         }
         return super().get_context_data(**kwargs) | context
@@ -102,6 +120,14 @@ class RegistrationActionsMixin:
             return None
         initial = {name: getattr(registration, name) for name in ("needs", "diet", "shares_name")}
         return ParticipantNeedsForm(data, terms=terms, initial=initial)
+
+    def _get_choices_form(self, data: QueryDict | None = None) -> QuestionFields | None:
+        """Return the form for workshops and other answers, or None if there is nothing to change."""
+        registration = self.registration
+        if registration.state not in State.upcoming() or registration.session.has_started():
+            return None
+        form = QuestionFields(data, session=registration.session, registration=registration)
+        return form if form.fields else None
 
     @staticmethod
     def _get_replacement_form(registration: Registration) -> ColleagueForm | None:
@@ -134,6 +160,8 @@ class RegistrationActionsMixin:
         action, form = request.POST.get("act", ""), CancelRegistrationForm(request.POST)
         if action == "say":
             return self.save_preferences(request.POST)
+        if action == "choose":
+            return self.save_choices(request.POST)
         if action == "replace":
             return self.replace(request.POST)
         if action not in SUCCESS_MESSAGES or (action == "cancel" and not form.is_valid()):
@@ -157,6 +185,19 @@ class RegistrationActionsMixin:
         registering.update_preferences(registration=self.registration, **form.get_registration_values())
         messages.success(self.request, SUCCESS_MESSAGES["say"])
         return self.done()
+
+    def save_choices(self, data: QueryDict) -> HttpResponse:
+        """Handle the form for workshops and other answers."""
+        form = self._get_choices_form(data)
+        if form and form.is_valid():
+            try:
+                change_choices(registration=self.registration, user=self.account, **form.get_choices())
+            except BusinessRuleError as error:
+                form.add_error(None, str(error))
+            else:
+                messages.success(self.request, "Vos choix sont enregistrés.")
+                return self.done()
+        return self.render_to_response(self.get_context_data(choices=form))
 
     def replace(self, data: QueryDict) -> HttpResponse:
         """Transfer the seat to the colleague named in the form."""

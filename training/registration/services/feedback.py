@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
+from training.catalogue.models import Course
 from training.registration.models import FeedbackAnswer, FeedbackInvitation, Registration
 from training.registration.rules.feedback import FeedbackSummary, summarize_feedback
 from training.registration.rules.lifecycle import State
@@ -82,6 +83,15 @@ def record_answer(*, asked: FeedbackInvitation, **fields: object) -> FeedbackAns
     return FeedbackAnswer.objects.create(session=asked.registration.session, stage=asked.stage, **fields)
 
 
+def get_open_questionnaire(registration: Registration) -> FeedbackLink | None:
+    """Return the link of the latest questionnaire sent to a participant, if they can still answer it."""
+    invitations = registration.feedback_invitations.filter(asked_at__gt=timezone.now() - RESPONSE_PERIOD)
+    if registration.session.has_started() or registration.state != State.CONFIRMED:
+        invitations = invitations.exclude(stage=Stage.BEFORE)
+    latest = invitations.order_by("asked_at").last()
+    return FeedbackLink(latest) if latest and not latest.answered else None
+
+
 def get_objectives_to_rate(session: CourseSession, stage: str) -> list[str]:
     """Return the course objectives on which participants rate themselves. The follow-up has none."""
     return [] if stage == Stage.COLD else session.course.objectives.splitlines()
@@ -93,6 +103,7 @@ def send_pre_session_questionnaires() -> int:
     upcoming = Registration.objects.filter(
         state=State.CONFIRMED,
         person__isnull=False,
+        session__course__in=Course.objects.training(),
         session__starts_at__range=(now, now + PRE_SESSION_LEAD_TIME),
     )
     not_yet_asked = upcoming.exclude(feedback_invitations__stage=Stage.BEFORE).select_related(
@@ -109,6 +120,7 @@ def send_follow_up_questionnaires() -> int:
     attendees = Registration.objects.filter(
         state=State.ATTENDED, person__isnull=False, session__ends_at__lte=now - FOLLOW_UP_DELAY,
         session__ends_at__gt=now - FOLLOW_UP_DELAY - timedelta(days=30),
+        session__course__in=Course.objects.training(),
     )  # fmt: skip
     not_yet_asked = attendees.exclude(feedback_invitations__stage=Stage.COLD).select_related(
         "session__course", "person"
