@@ -44,7 +44,7 @@ def attendance_pdf(session: CourseSession) -> bytes:
                     "rows": [
                         [
                             registration.person.formal_name,
-                            str(registration.organisation or ""),
+                            str(registration.organisation or registration.workplace),
                             PRESENCE_LABELS[presences.get((registration.pk, slot.pk))],
                         ]
                         for registration in registrations
@@ -104,7 +104,7 @@ def badges_pdf(session: CourseSession) -> bytes:
         badges.append(
             {
                 "person": registration.person.formal_name,
-                "organisation": str(registration.organisation or ""),
+                "organisation": str(registration.organisation or registration.workplace),
                 "detail": str(registration.profession or ""),
                 "qr": qr_code_svg(f"{settings.SITE_URL}{path}"),
                 "code": "",
