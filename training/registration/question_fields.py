@@ -87,8 +87,8 @@ class QuestionAndPayerFields(QuestionFields, PayerFields):
         self.course = course = session.course
         terms = get_sign_up_terms(course)
         has_paid_options = bool(terms.pk) and terms.questions.filter(options__price__gt=0).exists()
-        is_variable = has_paid_options or course.has_member_price
-        super().__init__(*args, session=session, price=course.price, is_variable=is_variable, **kwargs)
+        self.is_variable = has_paid_options or course.has_member_price
+        super().__init__(*args, session=session, price=course.price, is_variable=self.is_variable, **kwargs)
         # A subclass's `field_order` lists the fields that come before the questions.
         first = [name for name in self.field_order or () if name not in PAYER_DETAIL_FIELDS]
         self.order_fields([*first, *self.questions, "payer", "other_employer", *PAYER_DETAIL_FIELDS[1:]])

@@ -116,6 +116,18 @@ def test_settings_refuse_deleting_chosen_or_last_option(congress, is_chosen, has
     assert form.is_valid() == (has_options and not is_chosen)
 
 
+def test_new_settings_are_saved_with_their_options_and_can_be_copied(course):
+    form_class = terms_viewset._edit_handler.get_form_class()
+    row = {"label": "Repas", "kind": "many", "options": inline_formset([{"label": "Dîner", "price": 30}])}
+    data = form_class().initial | {"course": course.pk, "questions": inline_formset([row])}
+    form = form_class(nested_form_data(data))
+    assert form.is_valid()
+    copy, _ = form.save().copy_cluster(exclude_fields=["id", "course"])
+    copy.course = making.course("Deuxième édition")
+    copy.save()
+    assert Option.objects.values("question__terms").distinct().count() == 2
+
+
 def test_session_export_has_one_column_per_question_or_option(congress, admin_client):
     Question.objects.create(terms=congress.pain.question.terms, label="Service", sort_order=2)
     choose(congress, 1, congress.pain, congress.lunch, answers=[["Service", "Oncologie"]])

@@ -93,6 +93,7 @@ class RegisterColleaguesView(PersonalAreaMixin, FormView):
             "shown": shown[:MAX_PEOPLE_LISTED],
         }
         kwargs["price"] = self.session.course.price
+        kwargs["is_variable"] = self.session.course.has_member_price
         if self.request.method == "POST":
             # On POST, every eligible person is a choice, whatever the search displayed.
             kwargs["shown"] = self.people
