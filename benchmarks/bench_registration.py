@@ -1,27 +1,30 @@
-"""People signing up for trainings over HTTP, beside a bare view that writes a row of the same form.
+"""Guests signing up for trainings over HTTP, beside a bare view that writes a row of the same form.
 
     make bench-registration        (python -m benchmarks.bench_registration; PostgreSQL)
 
-200 people ask for the 20 places of one session, 16 at once, through gunicorn as in production
-(gunicorn.conf.py): 20 have one, 180 wait, in order. Then 2,000 registrations over 50 sessions. In the same
-round the same clients post the same form to a view that inserts one row, behind the same server and
-middleware. Medians of BENCH_ROUNDS (3):
+200 people without an account ask for the 20 places of one session, 16 at once and from one IP address,
+through gunicorn as in production (gunicorn.conf.py). They then confirm through their e-mailed link: 20 have a
+place and 180 wait. Then 2,000 forms are sent for 50 sessions. In the same round the same form is posted to a
+view that inserts one row, behind the same server and middleware. Medians of BENCH_ROUNDS (3):
 
     asked, confirmed, waiting, errors, oversold    of the one session, of all the rounds
-    per_minute                                     registrations a minute, over the 50 sessions
+    confirmations_per_minute                       links confirmed a minute, for the one session
+    per_minute                                     forms a minute, over the 50 sessions
     ratio_to_bare_post                             the same over bare inserts a minute (goal: 0.35 at least)
 """
 
 import os
 from collections import Counter
+from urllib.parse import urlencode
 
-from benchmarks import databases, measuring, serving, voters
+from benchmarks import databases, measuring, serving
 from benchmarks.measuring import SMOKE
-from benchmarks.posting import map_concurrently
+from benchmarks.posting import map_concurrently, send_request
 
 PEOPLE, PLACES, SESSIONS, MANY = (10, 4, 2, 20) if SMOKE else (200, 20, 50, 2000)
 ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 3))
 BARE = "/ecriture-nue/"
+CSRF_TOKEN = "a" * 32
 
 
 def benchmark():
@@ -29,65 +32,70 @@ def benchmark():
         from django.core.management import call_command
         from django.db import connection
 
+        from association.people.models import Profession
         from tests.training import making
 
         call_command("load_reference", verbosity=0)
         course = making.published_course()
-        people = [person for _, person in voters.represented(PEOPLE)]
-        profession = voters.professions(people)
-        browsers = [voters.Browser(person.user, profession=profession) for person in people]
+        answers = {
+            "first_name": "Anne",
+            "last_name": "Martin",
+            "profession": Profession.objects.get(code="10").pk,
+            "organisation": "Cabinet du Tarn",
+        }
         with connection.cursor() as cursor:
             cursor.execute("CREATE TABLE bare_row (id bigserial PRIMARY KEY, text varchar(50))")
         measuring.vacuum()
         with serving.gunicorn("benchmarks.bare_post:application", environment) as port:
-            rounds, medians = measuring.rounds(ROUNDS, lambda: one_round(port, course, browsers))
+            rounds, medians = measuring.rounds(ROUNDS, lambda: one_round(port, course, answers))
     summed_names = ("asked", "confirmed", "waiting", "errors", "oversold")
     return {name: sum(result[name] for result in rounds) for name in summed_names} | {
+        "confirmations_per_minute": medians["confirmations_per_minute"],
         "per_minute": medians["per_minute"],
         "bare_per_minute": medians["bare_per_minute"],
         "ratio_to_bare_post": round(medians["per_minute"] / medians["bare_per_minute"], 2),
     }
 
 
-def one_round(port, course, browsers):
-    from django.core.cache import cache
+def post(port, path, form, hospital=0):
+    """Post a form from the IP address of a hospital, and return whether the answer is a redirection."""
+    headers = {
+        "Cookie": f"csrftoken={CSRF_TOKEN}",
+        "Content-Type": "application/x-www-form-urlencoded",
+        "X-Forwarded-For": f"192.0.2.{hospital}",
+    }
+    body = urlencode(form | {"csrfmiddlewaretoken": CSRF_TOKEN})
+    return send_request(port, "POST", path, headers, body)[0].status == 302
 
-    cache.clear()  # Each round is another day for the daily limit of sign-ups per account.
-    contested_session, *other_sessions = [create_course_session(course) for _ in range(1 + SESSIONS)]
-    map_concurrently(lambda browser: browser.opens(port, get_registration_path(contested_session)), browsers)
-    taken, _ = map_concurrently(
-        lambda browser: browser.sends(port, get_registration_path(contested_session)).status == 302, browsers
-    )
-    states = Counter(contested_session.registrations.values_list("state", flat=True))
-    attempts = [
-        (browser, other_sessions[(rank + turn) % SESSIONS])
-        for turn in range(MANY // len(browsers))
-        for rank, browser in enumerate(browsers)
-    ]
-    _, bare = map_concurrently(lambda pair: pair[0].sends(port, BARE), attempts)
-    many, spent = map_concurrently(
-        lambda pair: pair[0].sends(port, get_registration_path(pair[1])).status == 302, attempts
-    )
+
+def one_round(port, course, answers):
+    from tests.training import making
+    from training.registration.models import SignUpRequest
+    from training.registration.services.guests import SignUpLink
+
+    def sign_up(session, rank, path=None):
+        form = answers | {"email": f"invite{session.pk}.{rank}@demo.invalid"}
+        return post(port, path or f"/formation/session/{session.pk}/", form, hospital=rank // PEOPLE)
+
+    SignUpRequest.objects.all().delete()  # Unconfirmed requests count against their IP address.
+    contested, *others = [making.session(course, days=60, capacity=PLACES) for _ in range(1 + SESSIONS)]
+    asked, _ = map_concurrently(lambda rank: sign_up(contested, rank), range(PEOPLE))
+    links = [SignUpLink(request).path for request in contested.sign_up_requests.order_by("?")]
+    confirmed, confirming = map_concurrently(lambda link: post(port, link, {}), links)
+    states = Counter(contested.registrations.values_list("state", flat=True))
+    _, bare = map_concurrently(lambda rank: sign_up(contested, rank, BARE), range(MANY))
+    many, spent = map_concurrently(lambda rank: sign_up(others[rank % SESSIONS], rank), range(MANY))
     return {
-        "asked": len(browsers),
+        "asked": len(links),
         "confirmed": states["confirmed"],
         "waiting": states["waiting"],
-        "errors": taken.count(False) + many.count(False),
+        "errors": [*asked, *confirmed, *many].count(False),
         "oversold": max(0, states["confirmed"] - PLACES),
-        "per_minute": round(len(attempts) * 60 / spent),
-        "bare_per_minute": round(len(attempts) * 60 / bare),
+        "confirmations_per_minute": round(len(links) * 60 / confirming),
+        "per_minute": round(MANY * 60 / spent),
+        "bare_per_minute": round(MANY * 60 / bare),
     }
 
 
-def get_registration_path(session):
-    return f"/espace/formation/session/{session.pk}/"
-
-
-def create_course_session(course):
-    from tests.training import making
-
-    return making.session(course, days=60, capacity=PLACES)
-
-
 if __name__ == "__main__":
-    databases.run(benchmark, sqlite=False)
+    databases.run(benchmark, sqlite=False, TRUSTED_PROXY_COUNT="1")

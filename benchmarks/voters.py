@@ -126,13 +126,3 @@ class Browser:
         """Post the stored form to the path and return the response."""
         answer, _ = send_request(port, "POST", path, self.headers, self.form)
         return answer
-
-
-def professions(people):
-    """Give all of them one profession. Returns its key."""
-    from association.people.models import Person, Profession
-
-    profession = Profession.objects.get(code="10")
-    through = Person.professions.through
-    through.objects.bulk_create(through(person=person, profession=profession) for person in people)
-    return profession.pk

@@ -3,6 +3,7 @@
 allauth's views apply the first group. The others are applied by `cms.security.rate_limits.is_rate_limited`.
 A limit is by account or by personal link wherever there is one. A limit by IP address must let through
 300 people who share a hospital's address and all do the same thing at once (`make bench-crowd`).
+Guest sign-ups are limited only while unconfirmed (training/registration/services/guests.py).
 """
 
 ALLAUTH_RATE_LIMIT_IPV6_PREFIX = 48  # The same as cms.security.ip_networks.IPV6_SITE_PREFIX_LENGTH.

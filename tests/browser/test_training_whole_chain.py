@@ -115,7 +115,6 @@ def add_two_days(manager, course):
 def sign_up(page, sound):
     page.goto("/formations/")
     page.get_by_role("link", name=TITLE).click()
-    page.get_by_role("link", name="S’inscrire", exact=True).click()
     page.get_by_label("Mon employeur").check()
     sound(page, fits=True)
     expect(page.get_by_label("N° SIRET de l’employeur")).to_be_hidden()

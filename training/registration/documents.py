@@ -43,7 +43,7 @@ def attendance_pdf(session: CourseSession) -> bytes:
                     "rows": [
                         [
                             registration.person.formal_name,
-                            str(registration.organisation or ""),
+                            registration.workplace_name,
                             PRESENCE_LABELS[presences.get((registration.pk, slot.pk))],
                         ]
                         for registration in registrations
@@ -91,7 +91,7 @@ def badges_pdf(session: CourseSession) -> bytes:
         badges.append(
             {
                 "person": registration.person.formal_name,
-                "organisation": str(registration.organisation or ""),
+                "organisation": registration.workplace_name,
                 "detail": str(registration.profession or ""),
                 "qr": qr_code_svg(f"{settings.SITE_URL}{path}"),
                 "code": "",

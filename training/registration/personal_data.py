@@ -64,6 +64,7 @@ declare_table(
     retention="Sept jours sans confirmation ; sinon l’adresse seule, un an après la session",
     erasure=Erasure.DELETE,
     address=("email",),
+    hidden=("ip_key",),
 )
 declare_table(
     "registration.Certificate",

@@ -216,15 +216,16 @@ class Person(ClusterableModel):
         )
 
     @property
-    def has_unverified_account(self) -> bool:
-        """Whether the person has an account and an unverified identity."""
-        return self.user_id is not None and self.has_unverified_identity
+    def has_self_declared_identity(self) -> bool:
+        """Whether the person gave their own name, with an account or as a guest, and nobody verified it."""
+        is_guest = self.source in (self.SIGNED_UP, self.GENERAL_PUBLIC)
+        return self.has_unverified_identity and (self.user_id is not None or is_guest)
 
     @property
     def may_be_impostor(self) -> bool:
-        """Whether the identity is unverified and the person has an account or was enrolled by a colleague."""
-        return self.has_unverified_identity and (
-            self.user_id is not None or self.source == PersonEmail.FROM_TRAINING
+        """Whether the identity is unverified and was given by the person or by a colleague."""
+        return self.has_self_declared_identity or (
+            self.has_unverified_identity and self.source == PersonEmail.FROM_TRAINING
         )
 
     @property

@@ -1,5 +1,6 @@
 """Tests that a participant is always shown the price agreed at sign-up, even if the catalogue changes."""
 
+import re
 from datetime import timedelta
 from decimal import Decimal
 
@@ -90,10 +91,11 @@ def test_sign_up_asks_again_if_the_price_changed_while_the_form_was_open(session
 
     def submit(page):
         return client.post(
-            url, answers | {"displayed_price": page.context["form"]["displayed_price"].value()}
+            url,
+            answers | {"displayed_price": re.search(r'name="displayed_price" value="(.+?)"', page.text)[1]},
         )
 
-    page = client.post(url)
+    page = client.get(url)
     Course.objects.update(price=450)
     page = submit(page)
     assert "Le prix vient de changer" in page.text and not Fee.objects.exists()

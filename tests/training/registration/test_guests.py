@@ -28,7 +28,7 @@ def session(site, course):
 
 
 def ask(session, email=EMAIL, name="Martin"):
-    return guests.request_sign_up(session=session, email=email, form_data={"last_name": [name]})
+    return guests.request_sign_up(session=session, email=email, form_data={"last_name": [name]}, ip_key="chu")
 
 
 def confirm(request, last_name="Martin", first_name="Anne", **fields):
@@ -126,6 +126,14 @@ def test_stranger_gets_a_bounded_number_of_emails(session):
         ask(making.session(session.course))
     confirm(request)
     ask(making.session(session.course))
+
+
+def test_only_unconfirmed_requests_count_against_an_ip_address(session, monkeypatch):
+    monkeypatch.setattr(guests, "MAX_UNCONFIRMED_PER_IP_ADDRESS", 1)
+    confirm(ask(session))
+    ask(session, "b@chu.invalid")
+    with pytest.raises(BusinessRuleError, match="connexion Internet"):
+        ask(session, "c@chu.invalid")
 
 
 def test_one_mailbox_cannot_take_a_whole_session(session):

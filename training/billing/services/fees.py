@@ -54,7 +54,8 @@ def get_replacement_fee(registration: Registration) -> tuple[Decimal | None, dic
         return None, None
     list_price = registration.list_price
     person = registration.participant
-    if fee.payer != Fee.Payer.EMPLOYER or (person.user_id and person.needs_staff_confirmation):
+    is_unverified = person.has_self_declared_identity or (person.user_id and person.needs_staff_confirmation)
+    if fee.payer != Fee.Payer.EMPLOYER or is_unverified:
         return list_price, None
     if fee.siret and is_paid_by_another(fee, Organisation.objects.filter(siret=fee.siret).first()):
         return list_price, None

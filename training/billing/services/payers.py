@@ -163,7 +163,7 @@ def _get_payer_warning(payer: Payer, fee: Fee, confirmed_posts: Collection[tuple
     person = fee.registration.participant
     if not payer.lines:
         return ""
-    if person.has_unverified_account or (payer.person and person.has_unverified_identity):
+    if person.has_self_declared_identity or (payer.person and person.has_unverified_identity):
         return "identité non vérifiée"
     if payer.person:
         by_another = fee.registration.asked_by_id not in (None, person.user_id) and fee.billed_to

@@ -63,6 +63,7 @@ class RegistrationInspectView(RecordInspectView):
                     "person",
                     "profession",
                     "organisation",
+                    *(["workplace"] if self.object.workplace else []),
                     "asked_at",
                     "asked_by",
                     ("Convocation", "convocation"),

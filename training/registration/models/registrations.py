@@ -165,6 +165,11 @@ class Registration(models.Model):
         return cast(Person, self.person)
 
     @property
+    def workplace_name(self) -> str:
+        """The name of the organisation, or else the workplace as typed. It may be empty."""
+        return str(self.organisation or self.workplace)
+
+    @property
     def holds_seat(self) -> bool:
         return self.state in State.holding()
 

@@ -22,6 +22,8 @@ class SignUpRequest(models.Model):
     email = models.EmailField("adresse e-mail", db_index=True)
     #: {field name: list of submitted values}. The form is validated again on confirmation.
     form_data = models.JSONField("réponses", default=dict)
+    #: A keyed hash of the visitor's IP address, until they confirm.
+    ip_key = models.CharField(max_length=64, blank=True, db_index=True)
     created_at = models.DateTimeField("demandée le", auto_now_add=True)
     held_until = models.DateTimeField("place retenue jusqu’à", null=True)
     registration = models.ForeignKey(

@@ -12,6 +12,7 @@ from django.views.decorators.csrf import csrf_exempt, csrf_protect
 from django.views.generic import TemplateView
 
 from association.people.espace.pages import get_linked_person
+from cms.core import shared_cache
 from cms.core.errors import BusinessRuleError
 from cms.links.views import PersonalLinkMixin
 from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_requests
@@ -34,9 +35,15 @@ SUCCESS_MESSAGES = {
 }
 
 
+def get_public_catalogue_url() -> str:
+    """Return the URL of the catalogue, or "" if it is not public, usually without a query."""
+    return shared_cache.cached("registration.catalogue_url", get_catalogue_url)
+
+
 def get_public_session_or_404(request: HttpRequest, pk: int) -> CourseSession:
     """Return a dated session of the network that this visitor may see on the site."""
-    require_section_access(request, CataloguePage)
+    if not get_public_catalogue_url():
+        require_section_access(request, CataloguePage)
     sessions = CourseSession.objects.online().dated().filter(course__provider__is_network=True)
     return get_object_or_404(sessions.select_related("course__sign_up_terms"), pk=pk)
 
@@ -110,14 +117,14 @@ class SignUpView(SignUpPage):
         email = form.cleaned_data["email"]
         message = f"Dernière étape : ouvrez l’e-mail envoyé à {email} et confirmez votre inscription."
         if not form.is_honeypot_filled:
-            if is_rate_limited(request, "public_form", key=get_ip_key(request)):
-                return too_many_requests(request)
             form_data = {name: values for name, values in request.POST.lists() if name in form.fields}
-            sign_up = guests.request_sign_up(session=self.session, email=email, form_data=form_data)
+            sign_up = guests.request_sign_up(
+                session=self.session, email=email, form_data=form_data, ip_key=get_ip_key(request)
+            )
             if sign_up.holds_seat(timezone.now()):
                 message += f" Votre place est retenue pendant {HOLD_DURATION.seconds // 60} minutes."
         messages.info(request, message)
-        catalogue_url = get_catalogue_url(request)
+        catalogue_url = get_public_catalogue_url()
         url = f"{catalogue_url}{self.session.course.slug}/" if catalogue_url else request.path
         return redirect(f"{url}?envoye={self.session.pk}")
 

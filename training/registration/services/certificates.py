@@ -118,7 +118,7 @@ def get_holder_names(registration: Registration) -> dict[str, str]:
     """Return the current names of the person and their organisation, as a certificate stores them."""
     return {
         "person": registration.participant.formal_name,
-        "organisation": str(registration.organisation or ""),
+        "organisation": registration.workplace_name,
     }
 
 

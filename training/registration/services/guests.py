@@ -31,10 +31,12 @@ if TYPE_CHECKING:
     from association.people.models import Profession
     from training.catalogue.models import CourseSession
 
-#: How long a request can be confirmed. Until then it counts against the two limits below.
+#: How long a request can be confirmed. Until then it counts against the limits below.
 CONFIRMATION_DELAY = timedelta(days=7)
 #: The unconfirmed requests, and so the unwanted e-mails, that one mailbox can get: in all, and for a session.
 MAX_UNCONFIRMED, MAX_UNCONFIRMED_PER_SESSION = 5, 2
+#: The same for one IP address. Confirmed requests do not count, so a whole hospital can register at once.
+MAX_UNCONFIRMED_PER_IP_ADDRESS = 1000
 #: A secretary or a relative may register a few people from one mailbox, but cannot take a whole session.
 MAX_GUESTS_PER_MAILBOX = 5
 #: How long the link of a confirmed request works after the session.
@@ -70,7 +72,9 @@ class SignUpLink(PersonalLink):
         return not is_revoked and self.target.email in person.get_trusted_emails()
 
 
-def request_sign_up(*, session: CourseSession, email: str, form_data: dict[str, list[str]]) -> SignUpRequest:
+def request_sign_up(
+    *, session: CourseSession, email: str, form_data: dict[str, list[str]], ip_key: str
+) -> SignUpRequest:
     """Store a guest's form, hold a seat if possible, and e-mail the link that confirms it.
 
     No person is read or written, so nothing reveals whether the address is known. The same form submitted
@@ -78,11 +82,17 @@ def request_sign_up(*, session: CourseSession, email: str, form_data: dict[str, 
 
     Args:
         email: A canonical address.
+        ip_key: The result of get_ip_key().
 
     Raises:
-        BusinessRuleError: The session is not open, or the mailbox has too many unconfirmed requests.
+        BusinessRuleError: The session is not open, or too many requests are unconfirmed.
     """
     is_moderated, now = get_sign_up_terms(session.course).is_moderated, timezone.now()
+    if SignUpRequest.objects.filter(ip_key=ip_key).count() >= MAX_UNCONFIRMED_PER_IP_ADDRESS:
+        raise BusinessRuleError(
+            "Trop d’inscriptions venant de votre connexion Internet n’ont pas été confirmées. "
+            "Connectez-vous pour vous inscrire, ou utilisez une autre connexion."
+        )
     with transaction.atomic():
         session = seats.lock_session(session.pk)
         check_open(session)
@@ -104,9 +114,10 @@ def request_sign_up(*, session: CourseSession, email: str, form_data: dict[str, 
                 session=session,
                 email=email,
                 form_data=form_data,
+                ip_key=ip_key,
                 held_until=now + HOLD_DURATION if has_hold else None,
             )
-    send_link_later.enqueue(request.pk)
+            send_link_later.enqueue(request.pk)
     return request
 
 
@@ -179,8 +190,9 @@ def confirm_sign_up(
         organisation=organisation,
         **fields,
     )
-    request.registration, request.held_until, request.form_data = registration, None, {}
-    request.save(update_fields=["registration", "held_until", "form_data"])
+    SignUpRequest.objects.filter(pk=request.pk).update(
+        registration=registration, held_until=None, form_data={}, ip_key=""
+    )
     return registration, created
 
 
