@@ -3,6 +3,7 @@
 allauth's views apply the first group. The others are applied by `cms.security.rate_limits.is_rate_limited`.
 A limit is by account or by personal link wherever there is one. A limit by IP address must let through
 300 people who share a hospital's address and all do the same thing at once (`make bench-crowd`).
+Guest sign-ups are limited only while unconfirmed (training/registration/services/guests.py).
 """
 
 ALLAUTH_RATE_LIMIT_IPV6_PREFIX = 48  # The same as cms.security.ip_networks.IPV6_SITE_PREFIX_LENGTH.
@@ -30,6 +31,7 @@ ACCOUNT_RATE_LIMITS = {
     "reauthentication_in_session": "20/d/key",
     "account_notice": "30/d/key",
     "uncounted_reset_link": "1/d/key",
+    "uncounted_sign_in_code": "1/d/key",
     "change_person_email": "10/h/user",
     "give_consent": "20/d/user",
     "own_interest_declaration": "10/d/user",

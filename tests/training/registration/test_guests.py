@@ -28,7 +28,7 @@ def session(site, course):
 
 
 def ask(session, email=EMAIL, name="Martin"):
-    return guests.request_sign_up(session=session, email=email, form_data={"last_name": [name]})
+    return guests.request_sign_up(session=session, email=email, form_data={"last_name": [name]}, ip_key="chu")
 
 
 def confirm(request, last_name="Martin", first_name="Anne", **fields):
@@ -128,6 +128,14 @@ def test_stranger_gets_a_bounded_number_of_emails(session):
     ask(making.session(session.course))
 
 
+def test_only_unconfirmed_requests_count_against_an_ip_address(session, monkeypatch):
+    monkeypatch.setattr(guests, "MAX_UNCONFIRMED_PER_IP_ADDRESS", 1)
+    confirm(ask(session))
+    ask(session, "b@chu.invalid")
+    with pytest.raises(BusinessRuleError, match="connexion Internet"):
+        ask(session, "c@chu.invalid")
+
+
 def test_one_mailbox_cannot_take_a_whole_session(session):
     for number in range(guests.MAX_GUESTS_PER_MAILBOX):
         confirm(ask(session, f"anne+{number}@chu.invalid"))
@@ -150,3 +158,12 @@ def test_confirmed_link_ends_when_the_address_leaves_the_record(session):
     token = guests.SignUpLink(request).token
     confirm(request).person.emails.all().delete()
     assert guests.SignUpLink.load(token) is None
+
+
+def test_general_public_gives_only_a_name_and_stays_out_of_the_address_book(client, session):
+    Course.objects.update(kind=Course.Kind.EVENT, audience="patients")
+    page = client.get(reverse("espace_sign_up", args=[session.pk])).text
+    assert not any(f'name="{name}"' in page for name in ("profession", "organisation", "needs"))
+    submit(client, session)
+    client.post(link_in(mailed(EMAIL)[0], "/inscription/"))
+    assert Registration.objects.get().person == Person.objects.general_public().get()
