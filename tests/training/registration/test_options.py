@@ -3,6 +3,7 @@
 import csv
 
 import pytest
+from django.forms import model_to_dict
 from django.urls import reverse
 from wagtail.test.utils.form_data import inline_formset, nested_form_data
 
@@ -14,7 +15,7 @@ from tests.training.registration.writing import professional
 from training.catalogue.models import CourseSession
 from training.registration.backoffice.answers import get_count_sections
 from training.registration.backoffice.terms import terms as terms_viewset
-from training.registration.models import Option, Question, Registration
+from training.registration.models import Option, Question, Registration, SignUpTerms
 from training.registration.question_fields import QuestionAndPayerFields, QuestionFields
 from training.registration.services import cancelling, replacing
 from training.registration.services.options import change_choices
@@ -119,7 +120,7 @@ def test_settings_refuse_deleting_chosen_or_last_option(congress, is_chosen, has
 def test_new_settings_are_saved_with_their_options_and_can_be_copied(course):
     form_class = terms_viewset._edit_handler.get_form_class()
     row = {"label": "Repas", "kind": "many", "options": inline_formset([{"label": "Dîner", "price": 30}])}
-    data = form_class().initial | {"course": course.pk, "questions": inline_formset([row])}
+    data = model_to_dict(SignUpTerms()) | {"course": course.pk, "questions": inline_formset([row])}
     form = form_class(nested_form_data(data))
     assert form.is_valid()
     copy, _ = form.save().copy_cluster(exclude_fields=["id", "course"])
