@@ -272,6 +272,7 @@ def mark_every_text(made):
 MACHINERY = {
     "people.Person": ("search_text", "name_key"),
     "organisations.OrganisationContact": ("email",),
+    "registration.SignUpRequest": ("email", "ip_key"),
     "people.RppsEntry": ("number", "search_text"),
     "socialaccount.SocialAccount": ("provider",),
     "catalogue.SessionAlert": ("address",),
