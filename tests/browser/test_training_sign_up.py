@@ -1,18 +1,21 @@
 """Course registration on mobile, with and without an account, and for a seat freed the day before."""
 
+from datetime import timedelta
+
 import pytest
+import time_machine
 from playwright.sync_api import expect
 
-from association.people.models import Person
-from tests.association.people.accounts.doing import CHOSEN
-from tests.browser.conftest import NARROW, PASSWORD
+from association.people.models import Profession
+from tests import factories
+from tests.browser.conftest import NARROW, sign_in
 from tests.cms.mail.reading import link_in, mailed
 from tests.public_site import make_site, publish
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up, without_a_worker
 from training.catalogue.models import CataloguePage
-from training.registration.models import Registration
-from training.registration.services import cancelling
+from training.registration.models import AttendanceMark, Registration
+from training.registration.services import attendance, cancelling
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 ADDRESS = "anne.martin@chu.invalid"
@@ -31,6 +34,10 @@ class MobileUser:
     def fill(self, label, text):
         self.fields += 1
         self.page.get_by_label(label, exact=True).fill(text)
+
+    def choose(self, label, record):
+        self.fields += 1
+        self.page.get_by_label(label, exact=True).select_option(str(record.pk))
 
 
 @pytest.fixture
@@ -53,59 +60,51 @@ def open_course_page(open_page, course):
     return MobileUser(page)
 
 
-def test_registration_with_account_takes_three_taps_and_two_fields(session, open_page, sound):
-    visitor, person = open_course_page(open_page, session.course), professional()
-    visitor.tap("link", "S’inscrire")
-    visitor.fill("E-mail", person.user.email)
-    visitor.fill("Mot de passe", PASSWORD)
-    visitor.tap("button", "Se connecter")
-    expect(visitor.page.get_by_text("Gratuit", exact=True)).to_be_visible()
-    sound(visitor.page, fits=True)
-    visitor.tap("button", "M’inscrire")
-    expect(visitor.page.get_by_text("Votre place est réservée")).to_be_visible()
-    assert (visitor.taps, visitor.fields) == (3, 2)
+def test_signed_in_professional_registers_in_one_tap(session, open_page, sound):
+    page = sign_in(open_page(NARROW), professional().user, "/espace/")
+    page.goto(f"/formations/{session.course.slug}/")
+    sound(page, fits=True)
+    page.get_by_role("button", name="M’inscrire").click()
+    expect(page.get_by_text("Votre place est réservée")).to_be_visible()
 
 
-def open_account(thumb):
-    """Create an account, and return the link of the confirmation e-mail."""
-    thumb.tap("link", "S’inscrire")
-    thumb.tap("link", "Créez-le")
-    thumb.fill("Prénom (facultatif)", "Anne")
-    thumb.fill("Nom", "Martin")
-    thumb.fill("E-mail", ADDRESS)
-    thumb.fill("Mot de passe", CHOSEN)
-    thumb.tap("button", "Créer mon compte")
-    expect(thumb.page.get_by_role("heading", level=1)).to_have_text("Confirmez votre adresse")
-    thumb.taps += 1  # Count the tap on the link in the e-mail.
-    return link_in(mailed(ADDRESS)[0], "/compte/confirm-email/")
+def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, open_page, sound):
+    session = making.session(course, capacity=20)
+    hospital = factories.OrganisationFactory(finess="810000331", display_name="Centre hospitalier d’Albi")
+    nurse = open_course_page(open_page, course)
+    page = nurse.page
+    sound(page, fits=True)
+    expect(page.get_by_role("form", name="Inscription")).to_contain_text("Gratuit · 20 places disponibles")
+    nurse.fill("Prénom (facultatif)", "Anne")
+    nurse.fill("Nom", "Martin")
+    nurse.fill("Adresse e-mail", ADDRESS)
+    nurse.choose("Profession", Profession.objects.get(code="60"))
+    nurse.fill("Lieu d’exercice", page.locator("datalist option[value*=Albi]").get_attribute("value"))
+    nurse.tap("button", "M’inscrire")
+    expect(page.get_by_text("Votre place est retenue pendant 30 minutes")).to_be_visible()
 
+    [email] = mailed(ADDRESS)
+    link = link_in(email, "/inscription/confirmer/")
+    page.goto(link)
+    sound(page, fits=True)
+    nurse.tap("button", "Confirmer mon inscription")
+    expect(page.get_by_text("Votre place est réservée")).to_be_visible()
+    assert (nurse.taps, nurse.fields) == (2, 5)
+    registration = Registration.objects.get()
+    assert (registration.organisation, registration.person.user) == (hospital, None)
 
-def sign_up(thumb):
-    thumb.fields += 1
-    thumb.page.get_by_label("Profession").select_option(index=1)
-    thumb.tap("button", "M’inscrire")
-    expect(thumb.page.get_by_text("Votre place est réservée")).to_be_visible()
-    assert Registration.objects.get().person == Person.objects.get(emails__address=ADDRESS)
-
-
-def test_registration_without_account_resumes_after_confirmation(session, open_page, sound):
-    visitor = open_course_page(open_page, session.course)
-    visitor.page.goto(open_account(visitor))
-    sound(visitor.page, fits=True)
-    visitor.tap("button", "Confirmer mon adresse")
-    sign_up(visitor)
-    assert (visitor.taps, visitor.fields) == (6, 5)
-
-
-def test_registration_resumes_after_confirmation_on_another_device(session, open_page):
-    link = open_account(open_course_page(open_page, session.course))
-    other_device = MobileUser(open_page(NARROW))
-    other_device.page.goto(link)
-    other_device.tap("button", "Confirmer mon adresse")
-    other_device.fill("E-mail", ADDRESS)
-    other_device.fill("Mot de passe", CHOSEN)
-    other_device.tap("button", "Se connecter")
-    sign_up(other_device)
+    for slot in session.slots.all():
+        with time_machine.travel(slot.ends_at + timedelta(minutes=5)):
+            attendance.record_attendance(
+                registration=registration, slot=slot, present=True, method=AttendanceMark.Method.PAPER
+            )
+            attendance.sign(slot=slot, signatory="Dr Durand")
+    with time_machine.travel(session.ends_at + timedelta(hours=1)):
+        attendance.close(session=session)
+        page.goto(link)
+        sound(page, fits=True)
+        address = page.get_by_role("link", name="Télécharger mon certificat").get_attribute("href")
+        assert page.request.get(address).body().startswith(b"%PDF")
 
 
 def test_seat_freed_the_day_before_goes_to_first_to_accept(course, open_page, sound):

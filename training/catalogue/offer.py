@@ -161,8 +161,9 @@ class OfferedCourse:
 
     @property
     def first_open_session(self) -> ListedSession | None:
-        """The session whose sign-up form the course page shows. The others link to theirs."""
-        return next((date for date in self.dates if date.status.accepts_registrations), None)
+        """The session whose sign-up form the course page shows: if possible, one that is not full."""
+        dates = [date for date in self.dates if date.status.accepts_registrations]
+        return min(dates, key=lambda date: date.status == SessionStatus.FULL, default=None)
 
     @property
     def public_trainer_names(self) -> set[str]:
