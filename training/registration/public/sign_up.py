@@ -41,11 +41,18 @@ def get_public_catalogue_url() -> str:
 
 
 def get_public_session_or_404(request: HttpRequest, pk: int) -> CourseSession:
-    """Return a dated session of the network that this visitor may see on the site."""
+    """Return a dated session of the network that this visitor may see on the site.
+
+    The instance is shared between requests and must not be modified. The services reload it under a lock.
+    """
     if not get_public_catalogue_url():
         require_section_access(request, CataloguePage)
-    sessions = CourseSession.objects.online().dated().filter(course__provider__is_network=True)
-    return get_object_or_404(sessions.select_related("course__sign_up_terms"), pk=pk)
+
+    def load() -> CourseSession:
+        sessions = CourseSession.objects.online().dated().filter(course__provider__is_network=True)
+        return get_object_or_404(sessions.select_related("course__sign_up_terms"), pk=pk)
+
+    return shared_cache.cached(f"registration.session.{pk}.{timezone.localdate()}", load)
 
 
 class SignUpPage(TemplateView):
