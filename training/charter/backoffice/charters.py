@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 import django_filters
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
@@ -20,7 +20,6 @@ from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.search import Number
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.dated import today
 from cms.core.dated import today as this_day
 from cms.core.french import euros, format_count, french_date
 from training.catalogue.models import CourseSession
@@ -28,7 +27,9 @@ from training.charter.backoffice import row_actions
 from training.charter.backoffice.charter_actions import CHARTER_ACTION_VIEWS
 from training.charter.backoffice.legal_routes import describe_legal_route
 from training.charter.backoffice.missing_items import render_missing_item_link
+from training.charter.backoffice.points_to_check import get_undeclared_seats, get_warnings_since_signature
 from training.charter.backoffice.signed_documents import CharterPdfView
+from training.charter.companies import get_unreviewed_companies
 from training.charter.documents import format_interest, format_line_amount, format_percent
 from training.charter.models import Funder, FundingCharter, ProgrammeInterest
 from training.charter.rules.independence import ShareLevel
@@ -44,6 +45,8 @@ from training.charter.services.content import (
     has_valid_declaration,
 )
 from training.charter.services.legal import get_required_filings
+from training.charter.services.turns import get_next_approvers
+from training.charter.services.years import is_premature
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -55,7 +58,7 @@ LEVEL_SUFFIXES = {
     ShareLevel.BLOCKED: " (au-delà du seuil)",
 }
 #: The states that wait for someone other than the author, with the French participle of the next step.
-AWAITED_STEPS = {CharterState.INTERESTS_COMPLETE: "relu", CharterState.REVIEWED: "signé"}
+AWAITED_STEPS = {CharterState.SUBMITTED: "relu", CharterState.REVIEWED: "signé"}
 LINE_ACTIONS = (("fundingcharter:line", "Modifier"), ("fundingcharter:drop", "Retirer"))
 
 
@@ -72,17 +75,21 @@ class CharterInspectView(RecordInspectView):
         ):
             notices.append(Notice("Un avenant est en préparation. Le site affiche cette version.", "info"))
         if step := AWAITED_STEPS.get(charter.state):
-            people = ", ".join(map(str, approval.get_next_approvers(charter)))
+            people = ", ".join(map(str, get_next_approvers(charter)))
             sentence = (
                 f"Personnes habilitées : {people}."
                 if people
                 else "Aucun autre compte n’a les droits nécessaires."
             )
             notices.append(Notice(f"Ce dossier doit être {step}. {sentence}", "info"))
-        if charter.state == CharterState.SIGNED and charter.year > today().year:
+        if charter.state == CharterState.SIGNED and is_premature(charter):
             notices.append(
-                Notice(f"Ce dossier pourra être mis en ligne à partir du 1er janvier {charter.year}.", "info")
+                Notice(
+                    f"Ce dossier pourra être mis en ligne quand la prochaine session sera en {charter.year}.",
+                    "info",
+                )
             )
+        notices += map(Notice, get_warnings_since_signature(charter))
         if charter.received_pending:
             notices.append(Notice("Des montants reçus doivent être relus par une autre personne."))
         if not charter.is_signed and charter.review_note:
@@ -97,7 +104,7 @@ class CharterInspectView(RecordInspectView):
             empty = (
                 "Aucun élément manquant."
                 if charter.state in AWAITED_STEPS
-                else "Aucun élément manquant : passez à l’étape suivante."
+                else "Aucun élément manquant : envoyez le dossier en relecture."
             )
             sections.append(TableSection("À compléter avant la mise en ligne", ["À faire"], rows, empty))
         funding = get_year_funding(charter)
@@ -158,12 +165,13 @@ class CharterInspectView(RecordInspectView):
 
     def people(self) -> TableSection:
         headings = ["Personne", "Rôle", "Liens d’intérêts"]
-        if self.object.is_signed:
+        if not self.object.accepts_declarations:
             rows = [
                 [
                     member["name"],
                     member["role"],
-                    ", ".join(format_interest(link) for link in member["interests"]) or "Aucun",
+                    ", ".join(format_interest(link) for link in member["interests"])
+                    or ("Aucun" if member["declared_on"] else "Non déclarés"),
                 ]
                 for member in self.object.content["team"]
             ]
@@ -217,9 +225,12 @@ def get_interest_actions(
     interest: ProgrammeInterest | None, can_read_declarations: bool
 ) -> tuple[tuple[str, str], ...]:
     """Return the actions available on a person's interests, as (URL name, label) pairs."""
+    if interest is not None and interest.charter.is_signed:
+        return () if has_valid_declaration(interest) else (("fundingcharter:ask", "Demander"),)
     if interest is not None and has_valid_declaration(interest):
         nothing = interest.declaration.nothing_to_declare
-        return () if nothing else (("fundingcharter:examine", "Examiner"),)
+        examine = () if nothing else (("fundingcharter:examine", "Examiner"),)
+        return (*examine, ("fundingcharter:ask", "Redemander"))
     on_paper = (("fundingcharter:paper_declaration", "Déclaration papier"),) if can_read_declarations else ()
     return (("fundingcharter:ask", "Demander"), *on_paper)
 
@@ -340,10 +351,10 @@ def charters_to_complete_panel(user: User) -> dashboard.DashboardPanel:
 @dashboard.register(permission="charter.review_fundingcharter")
 def charters_to_review_panel(user: User) -> dashboard.DashboardPanel:
     """List the charters awaiting review that someone else prepared."""
-    waiting = FundingCharter.objects.filter(state=CharterState.INTERESTS_COMPLETE)
+    waiting = FundingCharter.objects.filter(state=CharterState.SUBMITTED)
     reviewable = approval.exclude_own_charters(waiting, user)
     return _build_panel(
-        "Dossiers de financement à relire", reviewable, "relire", state=CharterState.INTERESTS_COMPLETE
+        "Dossiers de financement à relire", reviewable, "relire", state=CharterState.SUBMITTED
     )
 
 
@@ -362,6 +373,15 @@ def received_amounts_panel(user: User) -> dashboard.DashboardPanel:
     return _build_panel("Montants reçus à relire", waiting.order_by("updated_at"), "relire-recu")
 
 
+@dashboard.register(permission="charter.review_fundingcharter", priority=dashboard.Priority.HIGH)
+def undeclared_companies_panel(user: User) -> dashboard.DashboardPanel:
+    """List the online courses whose text names a company, or whose seats one pays, outside their charter."""
+    online = FundingCharter.objects.in_force()
+    paid = {seat.course_id for seat in get_undeclared_seats(online.values("course"))}
+    suspect = online.filter(Q(pk__in=list(get_unreviewed_companies(online))) | Q(course__in=paid))
+    return _build_panel("Entreprises absentes du registre", suspect, state=CharterState.PUBLISHED)
+
+
 @dashboard.register(permission="charter.review_funder")
 def funder_kinds_panel(user: User) -> dashboard.DashboardPanel:
     """List the funders for which someone else has requested a change of kind."""
@@ -377,8 +397,13 @@ def funder_kinds_panel(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="charter.change_fundingcharter")
 def charters_to_publish_panel(user: User) -> dashboard.DashboardPanel:
-    """List the signed charters to publish, except those for a future year."""
-    waiting = FundingCharter.objects.filter(state=CharterState.SIGNED, year__lte=this_day().year)
+    """List the signed charters to publish, except those for a later year than their next session."""
+    upcoming = CourseSession.objects.not_cancelled().filter(
+        course=OuterRef("course"), starts_at__gt=timezone.now()
+    )
+    waiting = FundingCharter.objects.alias(next_year=Subquery(upcoming.values("starts_at__year")[:1])).filter(
+        Q(year__lte=this_day().year) | Q(year__lte=F("next_year")), state=CharterState.SIGNED
+    )
     return _build_panel("Formations à mettre en ligne", waiting, "publier", state=CharterState.SIGNED)
 
 

@@ -8,13 +8,16 @@ from typing import TYPE_CHECKING, cast
 from django.db import transaction
 from django.db.models import prefetch_related_objects
 
+from association.people.models import InterestDeclaration
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.french import format_list
 from training.catalogue.models import Course
+from training.charter.companies import get_unreviewed_companies
 from training.charter.models import FundingCharter, FundingLine, ProgrammeInterest
 from training.charter.rules.checksum import compute_checksum
-from training.charter.rules.lifecycle import ChangedPart, CharterAction, CharterState
+from training.charter.rules.lifecycle import CharterAction, CharterState
 from training.charter.services.content import (
     build_content_to_sign,
     get_charter_interests,
@@ -22,8 +25,8 @@ from training.charter.services.content import (
     latest_charter,
     serialize_programme,
 )
-from training.charter.services.interests import sync_interests_with_team
 from training.charter.services.transitions import apply_charter_action, lock_course, reset_checks
+from training.charter.services.years import get_funding_years
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -69,7 +72,7 @@ def open_version(
                 "abandonnez-la."
             )
         return previous
-    year = year or (previous.year if previous else today().year)
+    year = year or (previous.year if previous else get_funding_years([course.pk])[course.pk])
     if year < (previous.year if previous else today().year - 1):
         raise BusinessRuleError("Impossible de créer un dossier pour une année déjà clôturée.")
     if previous and previous.state == CharterState.SIGNED:
@@ -116,10 +119,41 @@ def _copy_lines_and_interests(previous: FundingCharter, charter: FundingCharter)
         "answered_at",
     )  # fmt: skip
     for interest in get_charter_interests(previous):
-        if has_valid_declaration(interest):
+        # If the person has declared again since, sync_interests_with_team() attaches that declaration.
+        latest = _get_reusable_declaration(interest.person_id)
+        if has_valid_declaration(interest) and latest in (None, interest.declaration):
             ProgrammeInterest.objects.create(
                 charter=charter, **{name: getattr(interest, name) for name in copied_fields}
             )
+
+
+def sync_interests_with_team(charter: FundingCharter) -> None:
+    """Create a ProgrammeInterest for each new team member and delete those of former members.
+
+    If the team has changed, the charter must be checked again. The caller must have locked the course.
+    """
+    team = set(charter.course.team.values_list("trainer__person", flat=True))
+    known = set(charter.interests.values_list("person", flat=True))
+    ProgrammeInterest.objects.bulk_create(
+        ProgrammeInterest(
+            charter=charter, person_id=person_id, declaration=_get_reusable_declaration(person_id)
+        )
+        for person_id in sorted(team - known)
+    )
+    charter.interests.filter(person__in=known - team).delete()
+    if team != known:
+        reset_checks(charter)
+
+
+def _get_reusable_declaration(person_id: int) -> InterestDeclaration | None:
+    """Return a person's latest declaration, if it is still valid and was made for a course.
+
+    Other declarations were made without consent to publication.
+    """
+    latest = InterestDeclaration.objects.filter(person=person_id).first()
+    if latest and latest.source == InterestDeclaration.Source.PROGRAMME and latest.valid_until > today():
+        return latest
+    return None
 
 
 def get_changed_programme_labels(charter: FundingCharter) -> list[str]:
@@ -192,25 +226,27 @@ def update_charters(
     first_versions = _create_first_versions(
         [record for record in courses if record.pk not in latest and not record.team.all()], user
     )
+    unreviewed = get_unreviewed_companies(charter for charter in latest.values() if charter.is_signed)
+    names = {charter.course_id: unreviewed.get(charter.pk, []) for charter in latest.values()}
     return first_versions | {
-        record.pk: _sync_with_course(record, latest.get(record.pk), user)
+        record.pk: _sync_with_course(record, latest.get(record.pk), names.get(record.pk, []), user)
         for record in courses
         if record.pk not in first_versions
     }
 
 
-def _create_first_versions(courses: Iterable[Course], user: User | None) -> dict[int, FundingCharter]:
+def _create_first_versions(courses: list[Course], user: User | None) -> dict[int, FundingCharter]:
     """Bulk-create the first charter version of courses that have no team yet."""
-    year = today().year
+    years = get_funding_years([course.pk for course in courses])
     charters = FundingCharter.objects.bulk_create(
-        FundingCharter(course=course, version=1, year=year, opened_by=user) for course in courses
+        FundingCharter(course=course, version=1, year=years[course.pk], opened_by=user) for course in courses
     )
     audit.record_all(charters, "charter.open", user=user, data={"version": 1})
     return {charter.course_id: charter for charter in charters}
 
 
 def _sync_with_course(
-    course: Course, charter: FundingCharter | None, user: User | None
+    course: Course, charter: FundingCharter | None, unreviewed_companies: list[str], user: User | None
 ) -> FundingCharter | None:
     if charter is None:
         return open_version(course=course, user=user)
@@ -224,9 +260,11 @@ def _sync_with_course(
             charter.state == CharterState.REVIEWED
             and compute_checksum(build_content_to_sign(charter)) != charter.reviewed_checksum
         ):
-            reset_checks(charter, ChangedPart.PROGRAMME)
+            reset_checks(charter)
         return charter
     changed = get_changed_programme_labels(charter) if charter.state != CharterState.CLOSED else []
+    if unreviewed_companies and charter.state != CharterState.CLOSED:
+        changed.append(f"la mention de {format_list(unreviewed_companies)}")
     if not changed:
         return None
     reason = f"Changement du programme : {', '.join(changed)}."
@@ -238,12 +276,19 @@ def abandon(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     """Delete an unsigned version and return the previous one.
 
     Raises:
-        BusinessRuleError: The version is signed, or is the first one, which the course cannot do without.
+        BusinessRuleError: The version is signed, is the first one, which the course cannot do without, or
+            follows a self-declared version whose speakers have declared interests.
     """
     lock_course(charter.course)
     charter = FundingCharter.objects.get(pk=charter.pk)
     if charter.is_signed or charter.version == 1:
         raise BusinessRuleError("Cette version ne peut pas être abandonnée.")
+    unreviewed = FundingCharter.objects.in_force().filter(course=charter.course, is_self_declared=True)
+    if unreviewed.filter(interests__declaration__nothing_to_declare=False).exists():
+        raise BusinessRuleError(
+            "Des liens d’intérêts ont été déclarés depuis la mise en ligne : cette version doit être "
+            "relue et signée."
+        )
     charter.delete()
     previous = cast(FundingCharter, latest_charter(charter.course))  # Version 1 is never deleted.
     audit.record(previous, "charter.abandon", user=user, data={"version": charter.version})

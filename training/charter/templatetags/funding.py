@@ -5,7 +5,9 @@ from django import template
 from cms.site.pages.site_sections import get_section_page
 from training.charter import documents
 from training.charter import register as funding_register
+from training.charter.companies import find_unreviewed_companies, get_named_companies
 from training.charter.models import FundingRegisterPage
+from training.charter.services.content import get_published_team
 
 register = template.Library()
 
@@ -14,6 +16,7 @@ register.filter("percent", documents.format_percent)
 register.filter("tie", documents.format_interest)
 register.filter("amount_in_words", documents.format_line_amount)
 register.filter("budget_change", documents.format_budget_change)
+register.simple_tag(get_published_team, name="published_team")
 
 
 @register.simple_tag(takes_context=True)
@@ -27,3 +30,9 @@ def register_address(context: template.Context) -> str:
 def funding_online(course):
     """Return the public funding data of a published course (see register.py)."""
     return funding_register.get_online_dossier(course)
+
+
+@register.simple_tag
+def unreviewed_companies(course, content):
+    """Return the companies that the text of a course names, and that its signed content does not."""
+    return find_unreviewed_companies(get_named_companies([course.pk])[course.pk], content)
