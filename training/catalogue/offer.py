@@ -62,7 +62,7 @@ class ListedSession(NamedTuple):
 
     @property
     def sign_up_url(self) -> str:
-        return reverse("espace_sign_up", args=[self.pk])
+        return reverse("session_sign_up", args=[self.pk])
 
     @property
     def month(self) -> str:

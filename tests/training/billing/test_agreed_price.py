@@ -85,7 +85,7 @@ def test_auditor_files_state_the_agreed_price_and_the_hours_of_the_session(sessi
 
 
 def test_sign_up_asks_again_if_the_price_changed_while_the_form_was_open(session, client):
-    person, url = professional(), reverse("espace_sign_up", args=[session.pk])
+    person, url = professional(), reverse("session_sign_up", args=[session.pk])
     client.force_login(person.user)
     answers = {"profession": person.professions.get().pk, "payer": "person", "billed_to": "1 rue X\nAlbi"}
 

@@ -28,7 +28,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifica
 
 def sign_up(client, session, person, **answers):
     client.force_login(person.user)
-    url = reverse("espace_sign_up", args=[session.pk])
+    url = reverse("session_sign_up", args=[session.pk])
     return client.post(url, {"profession": person.professions.get().pk} | answers, follow=True).text
 
 
@@ -37,7 +37,7 @@ def test_free_course_does_not_ask_for_payer(client, site):
     making.online(course)
     session, person = making.session(course), professional()
     client.force_login(person.user)
-    assert "Qui paie" not in client.get(reverse("espace_sign_up", args=[session.pk])).text
+    assert "Qui paie" not in client.get(reverse("session_sign_up", args=[session.pk])).text
     assert "Votre place est réservée" in sign_up(client, session, person)
     assert not Fee.objects.exists()
 
@@ -79,7 +79,7 @@ def test_employer_registers_its_staff_and_is_the_payer(client, session):
     colleague = professional(2)
     factories.affiliation(colleague, organisation)
     client.force_login(representative.user)
-    url = reverse("espace_sign_up_others", args=[session.pk])
+    url = reverse("session_sign_up_others", args=[session.pk])
     form_data = {"organisation": organisation.pk, "people": [colleague.pk], "payer": "employer"}
     assert "1 inscription confirmée" in client.post(url, form_data, follow=True).text
     assert Fee.objects.get().payer == "employer"
@@ -163,7 +163,7 @@ def test_person_is_notified_when_employer_registers_them_as_self_payer(client, s
         "payer": "person",
         "billed_to": "Ici",
     }
-    client.post(reverse("espace_sign_up_others", args=[session.pk]), form_data)
+    client.post(reverse("session_sign_up_others", args=[session.pk]), form_data)
     (notification,) = mailed(colleague.preferred_email)
     assert "a indiqué que vous payez vous-même" in " ".join(notification.text.split())
 

@@ -43,7 +43,7 @@ def submit(client, session, **answers):
         "profession": profession,
         "organisation": "Cabinet du Tarn",
     }
-    return client.post(reverse("espace_sign_up", args=[session.pk]), data | answers, follow=True)
+    return client.post(reverse("session_sign_up", args=[session.pk]), data | answers, follow=True)
 
 
 def test_guest_is_registered_only_by_posting_to_the_emailed_link(client, session):
@@ -71,7 +71,7 @@ def test_course_page_with_guest_form_can_be_cached(client, session):
 def test_signed_in_form_requires_csrf_token(session):
     client, person = Client(enforce_csrf_checks=True), professional()
     client.force_login(person.user)
-    url = reverse("espace_sign_up", args=[session.pk])
+    url = reverse("session_sign_up", args=[session.pk])
     assert client.post(url, {"profession": person.professions.get().pk}).status_code == 403
 
 
@@ -162,7 +162,7 @@ def test_confirmed_link_ends_when_the_address_leaves_the_record(session):
 
 def test_general_public_gives_only_a_name_and_stays_out_of_the_address_book(client, session):
     Course.objects.update(kind=Course.Kind.EVENT, audience="patients")
-    page = client.get(reverse("espace_sign_up", args=[session.pk])).text
+    page = client.get(reverse("session_sign_up", args=[session.pk])).text
     assert not any(f'name="{name}"' in page for name in ("profession", "organisation", "needs"))
     submit(client, session)
     client.post(link_in(mailed(EMAIL)[0], "/inscription/"))

@@ -138,14 +138,14 @@ def test_cancellation_notice_lists_other_dates_and_no_health_data(site, course, 
     manager.post(url, {"reason": CANCELLATION_REASONS[1]})
     assert CANCELLATION_REASONS[1] in last_mail(1).text
     assert "Rodez" in last_mail(1).text
-    assert reverse("espace_sign_up", args=[other.pk]) in last_mail(1).text
+    assert reverse("session_sign_up", args=[other.pk]) in last_mail(1).text
 
 
 def test_price_is_shown_before_and_after_sign_up(site, course, client):
     Course.objects.filter(pk=course.pk).update(price=320)
     session, person = making.session(course), professional()
     client.force_login(person.user)
-    assert "320&nbsp;€" in client.get(reverse("espace_sign_up", args=[session.pk])).text
+    assert "320&nbsp;€" in client.get(reverse("session_sign_up", args=[session.pk])).text
     signed_up(session, person)
     assert "320 €" in last_mail(1).text
 

@@ -129,7 +129,7 @@ def test_employer_cannot_transfer_self_paid_seat(client, session):
     )
     client.force_login(representative.user)
     url = reverse("espace_replace", args=[holder.pk])
-    assert url not in client.get(reverse("espace_sign_up_others", args=[session.pk])).text
+    assert url not in client.get(reverse("session_sign_up_others", args=[session.pk])).text
     assert client.post(url, build_form_data("noe@exemple.invalid")).status_code == 404
 
 
@@ -143,7 +143,7 @@ def test_member_and_staff_can_substitute_participant(client, session, staff):
         organisation=holder.organisation, person=representative, kind="holder", start_on=making.today()
     )
     client.force_login(representative.user)
-    assert url in client.get(reverse("espace_sign_up_others", args=[session.pk])).text
+    assert url in client.get(reverse("session_sign_up_others", args=[session.pk])).text
     assert (
         "La place a été transférée à Noé Petit"
         in client.post(url, build_form_data("noe@exemple.invalid"), follow=True).text

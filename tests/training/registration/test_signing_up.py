@@ -30,7 +30,7 @@ def session(site, course):
 
 def sign_up(client, session, person, **answers):
     client.force_login(person.user)
-    url = reverse("espace_sign_up", args=[session.pk])
+    url = reverse("session_sign_up", args=[session.pk])
     return client.post(url, {"profession": person.professions.get().pk} | answers, follow=True)
 
 
@@ -169,7 +169,7 @@ def test_member_registers_its_staff(client, session):
     unverified = {"source": Person.SIGNED_UP, "to_confirm": Person.ToConfirm.IDENTITY}
     factories.affiliation(factories.person(last_name="Inconnu", **unverified), organisation)
     client.force_login(representative.user)
-    url = reverse("espace_sign_up_others", args=[session.pk])
+    url = reverse("session_sign_up_others", args=[session.pk])
     assert "Inconnu" not in client.get(url).text
     newcomer_data = {"last_name": "Petit", "first_name": "Noé", "email": "noe@exemple.invalid"}
     assert "indiquez son nom" in client.post(url, newcomer_data | {"organisation": organisation.pk}).text
@@ -186,7 +186,7 @@ def test_member_registers_its_staff(client, session):
 
 def test_registering_others_requires_representing_them(client, session):
     client.force_login(professional().user)
-    assert client.get(reverse("espace_sign_up_others", args=[session.pk])).status_code == 404
+    assert client.get(reverse("session_sign_up_others", args=[session.pk])).status_code == 404
 
 
 def test_one_seat_per_mailbox_until_staff_verify_identity(client, session):
@@ -219,5 +219,5 @@ def test_restricted_catalogue_is_closed_from_mon_espace_too(client, session, clo
     else:
         page.unpublish()
     assert sign_up(client, session, professional()).status_code == 404
-    assert client.get(reverse("espace_sign_up", args=[session.pk])).status_code == 404
+    assert client.get(reverse("session_sign_up", args=[session.pk])).status_code == 404
     assert not Registration.objects.exists()

@@ -63,7 +63,7 @@ class ReplaceParticipantView(PersonalAreaMixin, FormView):
         }
 
     def get_back_url(self) -> str:
-        return reverse("espace_sign_up_others", args=[self.registration.session_id])
+        return reverse("session_sign_up_others", args=[self.registration.session_id])
 
     def form_valid(self, form):
         try:

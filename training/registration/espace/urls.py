@@ -14,6 +14,6 @@ urlpatterns = [
     path(
         "session/<int:pk>/collegues/",
         colleagues.RegisterColleaguesView.as_view(),
-        name="espace_sign_up_others",
+        name="session_sign_up_others",
     ),
 ]

@@ -180,6 +180,6 @@ class ConfirmSignUpView(PersonalLinkMixin, SignUpPage):
 
 
 urlpatterns = [
-    path("formation/session/<int:pk>/", SignUpView.as_view(), name="espace_sign_up"),
+    path("formation/session/<int:pk>/", SignUpView.as_view(), name="session_sign_up"),
     path("inscription/confirmer/<str:token>/", ConfirmSignUpView.as_view(), name="sign_up_confirm"),
 ]
