@@ -169,17 +169,18 @@ FROM_THE_TOP = """() => document.querySelectorAll('*')
 def defects_at_both_widths(defects):
     """Return a function of (page, fits=False) that lists defects at mobile, then desktop width.
 
-    With `fits`, horizontal overflow is also a defect.
+    With `fits`, horizontal overflow is also a defect. The page keeps its width afterwards.
     """
 
     def find(page, fits=False):
-        problems = []
+        problems, initial_viewport = [], page.viewport_size
         for viewport in (NARROW, WIDE):
             page.set_viewport_size(viewport)
             page.evaluate(FROM_THE_TOP)
             problems += [f"at {viewport['width']}: {defect}" for defect in defects(page)]
             if fits and page.evaluate("document.documentElement.scrollWidth > window.innerWidth"):
                 problems.append(f"{page.url} is wider than {viewport['width']}")
+        page.set_viewport_size(initial_viewport)
         return problems
 
     return find

@@ -35,11 +35,6 @@ class MobileUser:
         self.fields += 1
         self.page.get_by_label(label, exact=True).fill(text)
 
-    def check(self, sound):
-        """Check the page, then restore the phone's width, which the check changes."""
-        sound(self.page, fits=True)
-        self.page.set_viewport_size(NARROW)
-
     def choose(self, label, record):
         self.fields += 1
         self.page.get_by_label(label, exact=True).select_option(str(record.pk))
@@ -78,7 +73,7 @@ def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, ope
     hospital = factories.OrganisationFactory(finess="810000331", display_name="Centre hospitalier d’Albi")
     nurse = open_course_page(open_page, course)
     page = nurse.page
-    nurse.check(sound)
+    sound(nurse.page, fits=True)
     expect(page.get_by_role("form", name="Inscription")).to_contain_text("Gratuit · 20 places disponibles")
     nurse.fill("Prénom (facultatif)", "Anne")
     nurse.fill("Nom", "Martin")
@@ -91,7 +86,7 @@ def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, ope
     [email] = mailed(ADDRESS)
     link = link_in(email, "/inscription/confirmer/")
     page.goto(link)
-    nurse.check(sound)
+    sound(nurse.page, fits=True)
     nurse.tap("button", "Confirmer mon inscription")
     expect(page.get_by_text("Votre place est réservée")).to_be_visible()
     assert (nurse.taps, nurse.fields) == (2, 5)
@@ -107,7 +102,7 @@ def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, ope
     with time_machine.travel(session.ends_at + timedelta(hours=1)):
         attendance.close(session=session)
         page.goto(link)
-        nurse.check(sound)
+        sound(nurse.page, fits=True)
         address = page.get_by_role("link", name="Télécharger mon certificat").get_attribute("href")
         assert page.request.get(address).body().startswith(b"%PDF")
 
