@@ -11,16 +11,19 @@ logger = logging.getLogger("maillage.security")
 
 
 class BankDetailsAlertMixin:
-    """A mixin for settings models that logs and e-mails any change to `how_to_pay` made during a request."""
+    """A mixin for settings models that logs and e-mails a change of bank details made in a request."""
+
+    bank_detail_fields: tuple[str, ...] = ("how_to_pay",)
 
     def save(self, *args, **kwargs):
-        before = type(self).objects.filter(pk=self.pk).values_list("how_to_pay", flat=True).first() or ""
+        before = type(self).objects.filter(pk=self.pk).values_list(*self.bank_detail_fields).first() or ()
         super().save(*args, **kwargs)
-        if context.request is None or before.split() == self.how_to_pay.split():
+        text = "\n".join(filter(None, (getattr(self, name) for name in self.bank_detail_fields)))
+        if context.request is None or " ".join(before).split() == text.split():
             return
         fields = {"event": "bank_details_changed", "account": context.request.user.pk, "of": self._meta.label}
         logger.warning("bank details changed", extra={"fields": fields})
-        details = {"user": context.request.user, "where": self._meta.verbose_name, "text": self.how_to_pay}
+        details = {"user": context.request.user, "where": self._meta.verbose_name, "text": text}
         for email in get_alert_recipients().values_list("email", flat=True):
             queue_email(
                 kind="backoffice.security_alert", to=email, template="security/bank_details", context=details

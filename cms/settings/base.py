@@ -50,6 +50,7 @@ INSTALLED_APPS = [
     "association.organisations.apps.OrganisationsConfig",
     "association.people.apps.PeopleConfig",
     "association.privacy.apps.PrivacyConfig",
+    "association.finance.apps.FinanceConfig",
     "association.membership.apps.MembershipConfig",
     "association.groups.apps.GroupsConfig",
     "association.governance.apps.GovernanceConfig",

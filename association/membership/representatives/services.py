@@ -18,6 +18,7 @@ from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import EventKind
 from association.organisations.models import Organisation, OrganisationContact
 from association.people.models import Person, PersonEmail, User
+from association.people.recipients import Recipient, organisation_recipient_finders
 from association.records.term_services import TermService, get_remaining_terms
 from association.records.terms import HOLDER, TermConflict
 from cms.core import audit
@@ -224,25 +225,6 @@ def has_onboarding_started() -> bool:
 # E-mail recipients of organisations.
 
 
-@dataclass(frozen=True)
-class Recipient:
-    """The e-mail recipient for an organisation.
-
-    Attributes:
-        name: The name for the greeting, or "" for a shared mailbox.
-        record: The Person or Organisation under which the e-mail is logged, if there is one.
-    """
-
-    address: str
-    name: str
-    record: Person | Organisation | None
-
-    @property
-    def reader(self) -> Person | str:
-        """The owner of a personal link sent to this recipient: the person, or else the e-mail address."""
-        return self.record if isinstance(self.record, Person) else self.address
-
-
 def get_organisation_recipients(organisations: Iterable[int], on: date | None = None) -> dict[int, Recipient]:
     """Return the e-mail recipient of each organisation, by primary key, in a constant number of queries.
 
@@ -278,6 +260,9 @@ def get_organisation_recipients(organisations: Iterable[int], on: date | None = 
 def get_organisation_recipient(organisation: Organisation, on: date | None = None) -> Recipient | None:
     """Return the e-mail recipient of one organisation, or None. See get_organisation_recipients()."""
     return get_organisation_recipients([organisation.pk], on).get(organisation.pk)
+
+
+organisation_recipient_finders.append(get_organisation_recipient)
 
 
 def get_link_recipients(organisation: Organisation) -> Iterator[Person | str]:

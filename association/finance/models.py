@@ -1,0 +1,406 @@
+"""Models of the ledger: invoices and their lines, payments and their allocations, write-offs, settings."""
+
+from decimal import Decimal
+from typing import Self
+
+from django.core.exceptions import ValidationError
+from django.core.validators import RegexValidator
+from django.db import models
+from django.db.models import F, Q
+from django.urls import reverse
+from stdnum import bic, iban
+from wagtail.admin.panels import MultiFieldPanel
+from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
+
+from association.finance.querysets import InvoiceLineQuerySet, InvoiceQuerySet, PaymentQuerySet
+from association.finance.rules import InvoiceState, Series, Source, VatRegime
+from association.organisations.models import Organisation
+from association.people.models import Person
+from cms.core.account_field import account_field
+from cms.core.fields import CleanedField
+from cms.core.french import round_to_cents
+from cms.security.bank_details import BankDetailsAlertMixin
+
+
+def euro_field(label: str, **options: object) -> models.DecimalField:
+    """Return a model field for an amount in euros, to the cent."""
+    return models.DecimalField(label, max_digits=9, decimal_places=2, **options)
+
+
+class NumberSeries(models.Model):
+    """The last number given in one series and one year. See `take_number()`."""
+
+    prefix = models.CharField("série", max_length=2, choices=Series)
+    year = models.PositiveSmallIntegerField("année")
+    last_number = models.PositiveIntegerField("dernier numéro", default=0)
+
+    class Meta:
+        verbose_name = "série de numéros"
+        verbose_name_plural = "séries de numéros"
+        default_permissions = ()
+        constraints = [models.UniqueConstraint(fields=["prefix", "year"], name="number_series_once_a_year")]
+
+    def __str__(self):
+        return f"{self.prefix}{self.year}"
+
+
+class CustomerRecord(models.Model):
+    """A numbered record of one customer: an organisation, else a person, else only a name (a funder)."""
+
+    number = models.CharField("numéro", max_length=16, unique=True)
+    organisation = models.ForeignKey(
+        Organisation, models.SET_NULL, null=True, related_name="%(class)ss", verbose_name="organisation"
+    )
+    person = models.ForeignKey(
+        Person, models.SET_NULL, null=True, related_name="%(class)ss", verbose_name="personne"
+    )
+    customer_name = models.CharField("au nom de", max_length=400)
+
+    class Meta:
+        abstract = True
+
+    def get_backoffice_url(self) -> str:
+        return reverse(f"{self._meta.model_name}:inspect", args=[self.pk])
+
+    @property
+    def customer_key(self) -> tuple[str, int | str]:
+        """A value that is equal for the records of one customer, and only for them."""
+        if self.organisation_id:
+            return ("organisation", self.organisation_id)
+        return ("person", self.person_id) if self.person_id else ("name", self.customer_name)
+
+    @property
+    def is_imported(self) -> bool:
+        return self.number.startswith(Series.IMPORTED)
+
+
+class Invoice(CustomerRecord):
+    """An invoice, a call for dues, or a credit note. What it prints is copied on the day of issue.
+
+    The amounts of a credit note are positive. The balance properties need `with_balance()`.
+    """
+
+    source = models.CharField("origine", max_length=10, choices=Source)
+    subject = models.CharField("objet", max_length=300)
+    notes = models.TextField("précisions", blank=True)
+    issued_on = models.DateField("date")
+    due_on = models.DateField("échéance", null=True)
+    customer_address = models.TextField("adresse", blank=True)
+    siret = models.CharField("n° SIRET", max_length=14, blank=True)
+    service_code = models.CharField("code service", max_length=100, blank=True)
+    order_number = models.CharField("n° de commande", max_length=60, blank=True)
+    #: The address that the customer gave for this invoice. If it is empty, e-mails go to the one on file.
+    email = models.EmailField("adresse e-mail", blank=True)
+    reply_to = models.EmailField("adresse de réponse", blank=True)
+    #: The network's `name`, `legal` line, `address` lines, `siren` and `vat_number`.
+    seller = models.JSONField("émetteur")
+    vat_regime = models.CharField("régime de TVA", max_length=8, choices=VatRegime)
+    net = euro_field("hors taxes")
+    vat = euro_field("TVA")
+    total = euro_field("montant")
+    corrected_invoice = models.ForeignKey(
+        "self", models.PROTECT, null=True, related_name="credit_notes", verbose_name="facture d’origine"
+    )
+    reason = models.CharField("motif", max_length=300, blank=True)
+    reminded_on = models.DateField("dernière relance", null=True)
+    issued_by = account_field("établie par")
+
+    # Annotations of InvoiceQuerySet.with_balance().
+    paid_sum: Decimal
+    credited_sum: Decimal
+    written_off_sum: Decimal
+    outstanding_sum: Decimal
+    state: str
+
+    objects = InvoiceQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "facture"
+        ordering = ["-issued_on", "-pk"]
+        default_permissions = ("view",)
+        permissions = [("manage_invoice", "Gérer facture")]
+        constraints = [
+            models.CheckConstraint(
+                condition=Q(net__gte=0, vat__gte=0, total__gte=0), name="invoice_not_negative"
+            ),
+            models.CheckConstraint(
+                condition=Q(
+                    corrected_invoice=None, reason="", due_on__isnull=False, due_on__gte=F("issued_on")
+                )
+                | Q(corrected_invoice__isnull=False, due_on=None) & ~Q(reason=""),
+                name="invoice_is_due_or_corrects_another",
+            ),
+        ]
+
+    def __str__(self):
+        return f"{self.title} {self.number}"
+
+    @property
+    def is_credit_note(self) -> bool:
+        return self.corrected_invoice_id is not None
+
+    @property
+    def title(self) -> str:
+        if self.is_credit_note:
+            return "Avoir"
+        return "Appel de cotisation" if self.source == Source.DUES else "Facture"
+
+    @property
+    def customer_lines(self) -> list[str]:
+        return [self.customer_name, *self.customer_address.splitlines()]
+
+    @property
+    def rounding(self) -> Decimal:
+        """The cent, if any, by which the total differs from net plus VAT. See `compute_vat()`."""
+        return self.total - self.net - self.vat
+
+    def sign(self, amount: Decimal) -> Decimal:
+        """Return one of its amounts as it counts in sales: negative for a credit note."""
+        return -amount if self.is_credit_note else amount
+
+    @property
+    def paid(self) -> Decimal:
+        return round_to_cents(self.paid_sum)
+
+    @property
+    def credited(self) -> Decimal:
+        return round_to_cents(self.credited_sum)
+
+    @property
+    def written_off(self) -> Decimal:
+        return round_to_cents(self.written_off_sum)
+
+    @property
+    def outstanding(self) -> Decimal:
+        return round_to_cents(self.outstanding_sum)
+
+    @property
+    def status_display(self) -> str:
+        return InvoiceState(self.state).label
+
+
+class InvoiceLine(models.Model):
+    """One line of an invoice or a credit note. `total` is its price, VAT included."""
+
+    invoice = models.ForeignKey(Invoice, models.CASCADE, related_name="lines", verbose_name="facture")
+    label = models.CharField("désignation", max_length=300)
+    description = models.TextField("détail", blank=True)
+    net = euro_field("hors taxes")
+    total = euro_field("montant")
+    credited_line = models.ForeignKey(
+        "self", models.CASCADE, null=True, related_name="credit_lines", verbose_name="ligne corrigée"
+    )
+
+    remainder_sum: Decimal  # An annotation of InvoiceLineQuerySet.with_remainder().
+
+    objects = InvoiceLineQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "ligne de facture"
+        verbose_name_plural = "lignes de facture"
+        ordering = ["pk"]
+        default_permissions = ()
+        constraints = [models.CheckConstraint(condition=Q(total__gte=0), name="invoice_line_not_negative")]
+
+    def __str__(self):
+        return self.label
+
+    @property
+    def remainder(self) -> Decimal:
+        return round_to_cents(self.remainder_sum)
+
+
+class Payment(CustomerRecord):
+    """Money received from a customer or, if `refunded_payment` is set, given back. The amount is positive.
+
+    A wrong entry is cancelled with a reason, and remains visible.
+    """
+
+    class Means(models.TextChoices):
+        TRANSFER = "transfer", "Virement"
+        CHEQUE = "cheque", "Chèque"
+        CARD = "card", "Carte bancaire"
+        OTHER = "other", "Autre"
+
+    amount = euro_field("montant")
+    received_on = models.DateField("date")
+    means = models.CharField("moyen", max_length=10, choices=Means, default=Means.TRANSFER)
+    reference = models.CharField("référence", max_length=100, blank=True)
+    refunded_payment = models.ForeignKey(
+        "self", models.PROTECT, null=True, related_name="refunds", verbose_name="paiement remboursé"
+    )
+    cancelled_on = models.DateField("annulé le", null=True)
+    cancellation_reason = models.CharField("motif de l’annulation", max_length=300, blank=True)
+    recorded_by = account_field("saisi par")
+    recorded_on = models.DateField("saisi le")
+
+    credit_sum: Decimal  # An annotation of PaymentQuerySet.with_credit().
+
+    objects = PaymentQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "paiement"
+        ordering = ["-received_on", "-pk"]
+        default_permissions = ("view",)
+        permissions = [("manage_payment", "Gérer paiement")]
+        constraints = [
+            models.CheckConstraint(condition=Q(amount__gt=0), name="payment_positive"),
+            models.CheckConstraint(
+                condition=Q(cancelled_on=None, cancellation_reason="")
+                | Q(cancelled_on__isnull=False) & ~Q(cancellation_reason=""),
+                name="payment_cancelled_for_a_reason",
+            ),
+        ]
+
+    def __str__(self):
+        return f"{'Remboursement' if self.is_refund else 'Paiement'} {self.number}"
+
+    @property
+    def is_refund(self) -> bool:
+        return self.refunded_payment_id is not None
+
+    @property
+    def has_receipt(self) -> bool:
+        return not (self.is_refund or self.is_imported)
+
+    @property
+    def signed_amount(self) -> Decimal:
+        return -self.amount if self.is_refund else self.amount
+
+    @property
+    def credit(self) -> Decimal:
+        """The part that is neither allocated nor refunded. It needs `with_credit()`."""
+        return round_to_cents(self.credit_sum)
+
+
+class Allocation(models.Model):
+    """The part of a payment that settles an invoice. It stops counting if the payment is cancelled."""
+
+    payment = models.ForeignKey(Payment, models.CASCADE, related_name="allocations", verbose_name="paiement")
+    invoice = models.ForeignKey(Invoice, models.PROTECT, related_name="allocations", verbose_name="facture")
+    amount = euro_field("montant")
+
+    class Meta:
+        verbose_name = "affectation"
+        ordering = ["pk"]
+        default_permissions = ()
+        constraints = [
+            models.UniqueConstraint(fields=["payment", "invoice"], name="allocation_once"),
+            models.CheckConstraint(condition=Q(amount__gt=0), name="allocation_positive"),
+        ]
+
+    def __str__(self):
+        return f"{self.payment}, {self.invoice}"
+
+
+class WriteOff(models.Model):
+    """The balance of an invoice that the network no longer expects. The customer is not notified."""
+
+    invoice = models.ForeignKey(Invoice, models.CASCADE, related_name="write_offs", verbose_name="facture")
+    amount = euro_field("montant")
+    written_off_on = models.DateField("passée en perte le")
+    reason = models.CharField("motif", max_length=300)
+    reversed_on = models.DateField("rétablie le", null=True)
+
+    class Meta:
+        verbose_name = "perte"
+        ordering = ["pk"]
+        default_permissions = ()
+        constraints = [models.CheckConstraint(condition=Q(amount__gt=0), name="write_off_positive")]
+
+    def __str__(self):
+        return f"{self.invoice}, perte"
+
+
+def clean_iban(text: str) -> str:
+    if not iban.is_valid(text):
+        raise ValueError("Cet IBAN n’est pas valide : vérifiez-le sur votre RIB.")
+    return iban.format(text)
+
+
+def clean_bic(text: str) -> str:
+    if not bic.is_valid(text):
+        raise ValueError("Ce BIC n’est pas valide : il compte 8 ou 11 caractères.")
+    return bic.compact(text)
+
+
+def account_number_field(label: str, default: str) -> models.CharField:
+    """Return a field for an account of the chart of accounts, which the FEC starts with three digits."""
+    validator = RegexValidator(r"^[0-9]{3}[0-9A-Z]*\Z", "Un numéro de compte commence par trois chiffres.")
+    return models.CharField(label, max_length=12, default=default, validators=[validator])
+
+
+@register_setting(icon="tag")
+class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
+    """How and when the network is paid, its VAT regime, and the accounts of the journal."""
+
+    iban = CleanedField("IBAN", cleaner=clean_iban, max_length=42, blank=True)
+    bic = CleanedField("BIC", cleaner=clean_bic, max_length=11, blank=True)
+    payment_link = models.URLField(
+        "lien de paiement en ligne",
+        blank=True,
+        help_text="Page HelloAsso ou de votre banque. Le lien est imprimé à côté de l’IBAN.",
+    )
+    how_to_pay = models.TextField(
+        "autres moyens de paiement", blank=True, help_text="Par exemple, l’ordre et l’adresse pour un chèque."
+    )
+    dues_payment_days = models.PositiveSmallIntegerField(
+        "délai de paiement des cotisations (jours)", default=60
+    )
+    training_payment_days = models.PositiveSmallIntegerField(
+        "délai de paiement des formations (jours)", default=30
+    )
+    reminder_days = models.PositiveSmallIntegerField("délai minimal entre deux relances (jours)", default=21)
+    vat = models.CharField(
+        "régime de TVA des formations",
+        max_length=8,
+        choices=[choice for choice in VatRegime.choices if choice[0] != VatRegime.OUT_OF_SCOPE],
+        default=VatRegime.EXEMPT,
+        help_text="L’exonération suppose l’attestation n° 3511 de l’administration.",
+    )
+    vat_number = models.CharField("n° de TVA", max_length=20, blank=True)
+    customer_account = account_number_field("clients et adhérents", "411000")
+    bank_account = account_number_field("banque", "512000")
+    dues_account = account_number_field("cotisations", "756000")
+    training_account = account_number_field("formations", "706000")
+    vat_account = account_number_field("TVA collectée", "445710")
+    write_off_account = account_number_field("pertes sur créances", "654000")
+
+    bank_detail_fields = ("iban", "bic", "payment_link", "how_to_pay")
+    panels = [
+        MultiFieldPanel(bank_detail_fields, "Comment payer"),
+        MultiFieldPanel(["dues_payment_days", "training_payment_days", "reminder_days"], "Délais"),
+        MultiFieldPanel(["vat", "vat_number"], "TVA"),
+        MultiFieldPanel(
+            [f"{name}_account" for name in ("customer", "bank", "dues", "training", "vat", "write_off")],
+            "Numéros de compte",
+        ),
+    ]
+
+    class Meta:
+        verbose_name = "factures et paiements"
+
+    @classmethod
+    def current(cls) -> Self:
+        """Return the saved settings, or unsaved defaults. Unlike load(), this never writes."""
+        return cls.objects.first() or cls()
+
+    def clean(self):
+        super().clean()
+        if self.vat == VatRegime.FULL and not self.vat_number.strip():
+            raise ValidationError(
+                {"vat_number": "Le numéro de TVA du réseau est obligatoire pour facturer avec TVA."}
+            )
+
+    @property
+    def payment_instructions(self) -> str:
+        """The ways to pay, one a line, as documents and e-mails print them. It is empty on a new site."""
+        lines = [
+            self.iban and f"Par virement : IBAN {self.iban}{self.bic and f', BIC {self.bic}'}",
+            self.payment_link and f"En ligne : {self.payment_link}",
+            self.how_to_pay.strip(),
+        ]
+        return "\n".join(filter(None, lines))
+
+    def get_payment_days(self, source: str) -> int:
+        return self.dues_payment_days if source == Source.DUES else self.training_payment_days

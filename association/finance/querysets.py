@@ -1,0 +1,134 @@
+"""Querysets of the ledger. Balances, states and the rule for overdue invoices are written here only."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING, Any, Self
+
+from django.db import models
+from django.db.models import Case, F, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
+from django.db.models.functions import Coalesce, Round
+
+from association.finance.rules import InvoiceState
+from association.organisations.models import Organisation
+from cms.core.dated import today
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+
+MONEY_FIELD: models.DecimalField = models.DecimalField(max_digits=11, decimal_places=2)
+ZERO = Value(0, output_field=MONEY_FIELD)
+
+
+def round_sum(expression: Any) -> Round:
+    """Round an expression to the cent, because SQLite adds decimals as floating-point numbers."""
+    return Round(expression, 2, output_field=MONEY_FIELD)
+
+
+def sum_related(model: type[models.Model], relation: str, column: str, **filters: object) -> Round:
+    """Return an expression that sums a column over the rows of a reverse relation, or gives 0."""
+    related: Any = model._meta.get_field(relation)
+    key = related.field.name
+    rows = related.related_model.objects.filter(**{key: OuterRef("pk")}, **filters).order_by()
+    sums = rows.values(key).annotate(sum=Sum(column)).values("sum")
+    return round_sum(Coalesce(Subquery(sums, output_field=MONEY_FIELD), ZERO))
+
+
+class CustomerRecordQuerySet(QuerySet):
+    def of_same_customer(self, record: Any) -> Self:
+        """Return the rows of the customer of an invoice, a payment or a `Customer`."""
+        if record.organisation:
+            return self.filter(organisation=record.organisation)
+        if record.person:
+            return self.filter(organisation=None, person=record.person)
+        return self.filter(organisation=None, person=None, customer_name=record.customer_name)
+
+    def visible_to(self, user: User) -> Self:
+        """Return the user's rows and those of the organisations they represent today, sites included."""
+        organisation_ids = Organisation.objects.visible_to(user).order_by().values("pk")
+        return self.filter(Q(person__user=user) | Q(organisation__in=organisation_ids))
+
+
+class InvoiceQuerySet(CustomerRecordQuerySet):
+    def with_balance(self, on: date | None = None) -> Self:
+        """Annotate `paid_sum`, `credited_sum`, `written_off_sum`, `outstanding_sum` and `state`.
+
+        An invoice is overdue from the day after its due date.
+
+        Args:
+            on: Leave out the payments and write-offs after this day. Credit notes count whatever their date,
+                because they say that the amount was never owed.
+        """
+        if on is None and "outstanding_sum" in self.query.annotations:
+            return self
+        until = on or date.max
+        balance = F("total") - F("paid_sum") - F("credited_sum") - F("written_off_sum")
+        annotated = self.annotate(
+            paid_sum=sum_related(
+                self.model,
+                "allocations",
+                "amount",
+                payment__cancelled_on=None,
+                payment__received_on__lte=until,
+            ),
+            credited_sum=sum_related(self.model, "credit_notes", "total"),
+            written_off_sum=sum_related(
+                self.model, "write_offs", "amount", reversed_on=None, written_off_on__lte=until
+            ),
+            outstanding_sum=Case(When(corrected_invoice=None, then=round_sum(balance)), default=ZERO),
+        )
+        unpaid_state = Case(
+            When(due_on__lt=on or today(), then=Value(InvoiceState.LATE.value)),
+            When(paid_sum__gt=0, then=Value(InvoiceState.PARTLY.value)),
+            default=Value(InvoiceState.TO_PAY.value),
+        )
+        return annotated.annotate(
+            state=Case(
+                When(corrected_invoice__isnull=False, then=Value(InvoiceState.CREDIT_NOTE.value)),
+                When(outstanding_sum__gt=0, then=unpaid_state),
+                When(written_off_sum__gt=0, then=Value(InvoiceState.WRITTEN_OFF.value)),
+                When(paid_sum=0, credited_sum__gt=0, then=Value(InvoiceState.CREDITED.value)),
+                default=Value(InvoiceState.PAID.value),
+            )
+        )
+
+    def unpaid(self, on: date | None = None) -> Self:
+        """Return the invoices that have an outstanding balance, overdue or not."""
+        issued = self.filter(issued_on__lte=on) if on else self
+        return issued.with_balance(on).filter(outstanding_sum__gt=0)
+
+    def late(self, on: date | None = None) -> Self:
+        return self.with_balance(on).filter(state=InvoiceState.LATE)
+
+
+class InvoiceLineQuerySet(QuerySet):
+    def with_remainder(self) -> Self:
+        """Annotate `remainder_sum`, the part of each line that no credit note cancels."""
+        return self.annotate(
+            remainder_sum=round_sum(F("total") - sum_related(self.model, "credit_lines", "total"))
+        )
+
+    def uncredited(self) -> Self:
+        """Return the lines of invoices, except those that credit notes cancel in full."""
+        lines = self.filter(credited_line=None).with_remainder()
+        return lines.filter(Q(remainder_sum__gt=0) | Q(total=0))
+
+
+class PaymentQuerySet(CustomerRecordQuerySet):
+    def received(self) -> Self:
+        """Return the money received: neither refunds nor cancelled entries."""
+        return self.filter(refunded_payment=None, cancelled_on=None)
+
+    def with_credit(self) -> Self:
+        """Annotate `credit_sum`, the part of each payment that is neither allocated nor refunded."""
+        allocated = sum_related(self.model, "allocations", "amount")
+        refunded = sum_related(self.model, "refunds", "amount", cancelled_on=None)
+        credit = round_sum(F("amount") - allocated - refunded)
+        return self.annotate(
+            credit_sum=Case(When(refunded_payment=None, cancelled_on=None, then=credit), default=ZERO)
+        )
+
+    def unallocated(self) -> Self:
+        """Return the payments of which a part is still to allocate or to refund."""
+        return self.with_credit().filter(credit_sum__gt=0)

@@ -1,0 +1,90 @@
+"""Pure rules of the ledger: number series, VAT, and the division of an amount. Amounts are in euros."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from decimal import ROUND_HALF_UP, Decimal
+from itertools import accumulate, pairwise
+
+from django.db.models import TextChoices
+
+from cms.core.french import ONE_CENT, ZERO_EUROS
+
+
+class Series(TextChoices):
+    """Every series of numbers. The value is the prefix, so two series cannot share one."""
+
+    INVOICE = "F", "Factures"
+    CREDIT_NOTE = "A", "Avoirs"
+    RECEIPT = "R", "Reçus"
+    REFUND = "RB", "Remboursements"
+    QUOTE = "D", "Devis"
+    AGREEMENT = "C", "Conventions"
+    #: What was issued or received before Maillage. Undoing an import leaves gaps in this series only.
+    IMPORTED = "H", "Historique importé"
+
+
+class Source(TextChoices):
+    """What an invoice is for, which decides its title, its payment terms and its revenue account."""
+
+    DUES = "dues", "Cotisation"
+    TRAINING = "training", "Formation"
+
+
+class InvoiceState(TextChoices):
+    """The state of an invoice, which `InvoiceQuerySet.with_balance()` computes."""
+
+    TO_PAY = "to_pay", "À payer"
+    PARTLY = "partly", "Payée en partie"
+    LATE = "late", "En retard"
+    PAID = "paid", "Payée"
+    CREDITED = "credited", "Annulée par un avoir"
+    WRITTEN_OFF = "written_off", "Passée en perte"
+    CREDIT_NOTE = "credit_note", "Avoir"
+
+
+class VatRegime(TextChoices):
+    EXEMPT = "exempt", "Exonérée : formation professionnelle (CGI, art. 261-4-4° a)"
+    SMALL = "small", "Non applicable : franchise en base (CGI, art. 293 B)"
+    FULL = "full", "20 %"
+    OUT_OF_SCOPE = "outside", "Hors du champ de la TVA"
+
+
+VAT_RATES: dict[str, Decimal] = dict.fromkeys(VatRegime, Decimal(0)) | {VatRegime.FULL: Decimal("0.20")}
+VAT_LEGAL_NOTICES: dict[str, str] = {
+    VatRegime.EXEMPT: "TVA non applicable : formation professionnelle exonérée, art. 261-4-4° a du CGI.",
+    VatRegime.SMALL: "TVA non applicable, art. 293 B du CGI.",
+    VatRegime.FULL: "",
+    VatRegime.OUT_OF_SCOPE: "Cotisation hors du champ d’application de la TVA.",
+}
+
+
+@dataclass(frozen=True)
+class VatBreakdown:
+    """The amounts of a document: the net amount of each line, their sum, the VAT, and the sum to pay."""
+
+    line_nets: list[Decimal]
+    net: Decimal
+    vat: Decimal
+    total: Decimal
+
+
+def compute_vat(prices: Sequence[Decimal], regime: str) -> VatBreakdown:
+    """Split prices that include VAT as EN 16931 does: the VAT is the rate of the sum of the net amounts.
+
+    Rounding is carried from line to line, so twelve lines of 100 € give 1,000 € net and 200 € of VAT. Some
+    totals with odd cents are not the sum of any net amount and its VAT: they then differ from it by one cent,
+    which is the standard's rounding amount (BT-114).
+    """
+    rate = VAT_RATES[regime]
+    totals = list(accumulate(prices, initial=ZERO_EUROS))
+    nets = [(total / (1 + rate)).quantize(ONE_CENT, ROUND_HALF_UP) for total in totals]
+    vat = (nets[-1] * rate).quantize(ONE_CENT, ROUND_HALF_UP)
+    return VatBreakdown([after - before for before, after in pairwise(nets)], nets[-1], vat, totals[-1])
+
+
+def spread(amount: Decimal, limits: Iterable[Decimal]) -> list[Decimal]:
+    """Divide an amount into one share per limit, filling each in turn. What exceeds them all is left out."""
+    filled = [min(total, amount) for total in accumulate(limits, initial=ZERO_EUROS)]
+    return [after - before for before, after in pairwise(filled)]

@@ -1,0 +1,251 @@
+"""Services that issue invoices and credit notes, and write off what will not be paid."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from decimal import Decimal
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+
+from association.finance.models import FinanceSettings, Invoice, InvoiceLine, WriteOff
+from association.finance.rules import Series, Source, VatRegime, compute_vat, spread
+from association.finance.services.numbering import take_number
+from association.finance.services.sending import send_invoice
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.core.french import ONE_CENT, ZERO_EUROS, euros
+from cms.site.pages.models import NetworkSettings
+
+if TYPE_CHECKING:
+    from association.organisations.models import Organisation
+    from association.people.models import Person, User
+
+
+@dataclass(frozen=True)
+class Customer:
+    """Whom an invoice is made out to. Each attribute is copied to the `Invoice` field of the same name."""
+
+    customer_name: str
+    customer_address: str = ""
+    organisation: Organisation | None = None
+    person: Person | None = None
+    siret: str = ""
+    service_code: str = ""
+    order_number: str = ""
+    email: str = ""
+
+    @classmethod
+    def from_organisation(cls, organisation: Organisation) -> Customer:
+        address = "\n".join(organisation.address_lines)
+        return cls(str(organisation), address, organisation, siret=organisation.siret or "")
+
+
+#: What a credit note repeats from its invoice.
+COPIED_FIELDS = (
+    *Customer.__dataclass_fields__,
+    "source",
+    "subject",
+    "notes",
+    "reply_to",
+    "seller",
+    "vat_regime",
+)
+
+
+@transaction.atomic
+def issue_invoice(
+    *,
+    customer: Customer,
+    source: str,
+    subject: str,
+    lines: Sequence[InvoiceLine],
+    notes: str = "",
+    reply_to: str = "",
+    on: date | None = None,
+    due_on: date | None = None,
+    send: bool = True,
+    imported: bool = False,
+    user: User | None = None,
+) -> Invoice:
+    """Issue a numbered invoice, and e-mail it if an address is known.
+
+    Args:
+        subject: What is invoiced, such as « Cotisation 2026 » or the title of a course.
+        lines: Unsaved lines with their `label`, their `total` (VAT included) and maybe a `description`. They
+            are saved in place, so the caller can then point at them.
+        due_on: The last day to pay. It defaults to the payment terms of the source.
+        imported: The invoice was issued before Maillage. It is numbered apart, and not sent.
+
+    Raises:
+        BusinessRuleError: The due date is before the date of issue.
+    """
+    on, settings, network = on or today(), FinanceSettings.current(), NetworkSettings.current()
+    due_on = due_on or on + timedelta(days=settings.get_payment_days(source))
+    if due_on < on:
+        raise BusinessRuleError("L’échéance ne peut pas précéder la date d’émission.")
+    invoice = Invoice(
+        **vars(customer),
+        source=source,
+        subject=subject,
+        notes=notes,
+        reply_to=reply_to,
+        issued_on=on,
+        due_on=due_on,
+        vat_regime=VatRegime.OUT_OF_SCOPE if source == Source.DUES else settings.vat,
+        seller={
+            "name": network.name,
+            "legal": network.legal_line(),
+            "address": network.address.splitlines(),
+            "siren": network.siren,
+            "vat_number": settings.vat_number,
+        },
+    )
+    return _save_numbered(invoice, lines, Series.IMPORTED if imported else Series.INVOICE, send, user)
+
+
+def _save_numbered(
+    invoice: Invoice, lines: Sequence[InvoiceLine], series: Series, send: bool, user: User | None
+) -> Invoice:
+    amounts = compute_vat([line.total for line in lines], invoice.vat_regime)
+    invoice.net, invoice.vat, invoice.total = amounts.net, amounts.vat, amounts.total
+    invoice.number, invoice.issued_by = take_number(series, invoice.issued_on), user
+    invoice.save()
+    for line, net in zip(lines, amounts.line_nets, strict=True):
+        line.invoice, line.net = invoice, net
+    InvoiceLine.objects.bulk_create(lines)
+    audit.record(invoice, "finance.issue", user=user, changes={"total": [None, invoice.total]})
+    invoice = Invoice.objects.with_balance().get(pk=invoice.pk)
+    if send and not invoice.is_imported:
+        send_invoice(invoice)
+    return invoice
+
+
+@transaction.atomic
+def issue_credit_note(
+    *,
+    invoice: Invoice,
+    reason: str,
+    amount: Decimal | None = None,
+    line_amounts: Mapping[int, Decimal] | None = None,
+    creditable: Decimal | None = None,
+    on: date | None = None,
+    send: bool = True,
+    user: User | None = None,
+) -> Invoice:
+    """Issue and return a credit note, by default for all that is left of an invoice.
+
+    If the invoice is then overpaid, the excess returns to its latest payments, as the customer's credit.
+
+    Args:
+        amount: Euros to credit, VAT included, taken from the lines in their order.
+        line_amounts: Instead of `amount`, the euros to credit by primary key of line.
+        creditable: The total less earlier credit notes, as the form showed it. See `check_unchanged()`.
+
+    Raises:
+        BusinessRuleError: An amount is not valid or exceeds what is left, or it was written off.
+    """
+    [invoice] = lock_invoices([invoice])
+    lines = list(invoice.lines.uncredited())
+    remainders = [line.remainder for line in lines]
+    left = sum(remainders, ZERO_EUROS)
+    check_unchanged(creditable, left)
+    if not left:
+        raise BusinessRuleError(f"« {invoice} » : il ne reste rien à annuler.")
+    if line_amounts is None:
+        amount = left if amount is None else amount
+        check_amount(amount, left)
+        shares = spread(amount, remainders)
+    else:
+        shares = [line_amounts.get(line.pk, ZERO_EUROS) for line in lines]
+    credit_lines = []
+    for line, share in zip(lines, shares, strict=True):
+        if share:
+            check_amount(share, line.remainder)
+            credit_lines.append(InvoiceLine(label=line.label, total=share, credited_line=line))
+    check_amount(sum(shares, ZERO_EUROS))
+    if (excess := sum(shares) - invoice.outstanding) > 0:
+        _release_payments(invoice, excess)
+    credit_note = Invoice(
+        **{name: getattr(invoice, name) for name in COPIED_FIELDS},
+        corrected_invoice=invoice,
+        reason=reason.strip(),
+        issued_on=max(on or today(), invoice.issued_on),
+    )
+    credit_note = _save_numbered(credit_note, credit_lines, Series.CREDIT_NOTE, send, user)
+    audit.record(invoice, "finance.credit", user=user, changes={"amount": [None, credit_note.total]})
+    return credit_note
+
+
+def _release_payments(invoice: Invoice, excess: Decimal) -> None:
+    if invoice.written_off:
+        raise BusinessRuleError(f"« {invoice} » : annulez d’abord le passage en perte.")
+    allocations = list(invoice.allocations.filter(payment__cancelled_on=None).order_by("-pk"))
+    for allocation, share in zip(
+        allocations, spread(excess, (row.amount for row in allocations)), strict=True
+    ):
+        allocation.amount -= share
+        if allocation.amount:
+            allocation.save(update_fields=["amount"])
+        else:
+            allocation.delete()
+
+
+@transaction.atomic
+def write_off(*, invoice: Invoice, reason: str, on: date | None = None, user: User | None = None) -> WriteOff:
+    """Write off the outstanding balance of an invoice, which is then neither owed nor reminded.
+
+    Raises:
+        BusinessRuleError: Nothing is outstanding.
+    """
+    [invoice] = lock_invoices([invoice])
+    if not invoice.outstanding:
+        raise BusinessRuleError(f"« {invoice} » : il ne reste rien à payer.")
+    changes: dict[str, list] = {"amount": [None, invoice.outstanding], "reason": [None, reason]}
+    audit.record(invoice, "finance.write_off", user=user, changes=changes)
+    return invoice.write_offs.create(amount=invoice.outstanding, written_off_on=on or today(), reason=reason)
+
+
+@transaction.atomic
+def reverse_write_off(*, invoice: Invoice, user: User | None = None) -> None:
+    """Make what was written off on an invoice owed again.
+
+    Raises:
+        BusinessRuleError: Nothing is written off.
+    """
+    [invoice] = lock_invoices([invoice])
+    if not invoice.write_offs.filter(reversed_on=None).update(reversed_on=today()):
+        raise BusinessRuleError(f"« {invoice} » : aucun montant n’est passé en perte.")
+    audit.record(
+        invoice, "finance.reverse_write_off", user=user, changes={"amount": [invoice.written_off, None]}
+    )
+
+
+def lock_invoices(invoices: Iterable[Invoice]) -> list[Invoice]:
+    """Lock invoices until the transaction ends, and return them with their balance, earliest due first."""
+    rows = Invoice.objects.filter(pk__in=[invoice.pk for invoice in invoices])
+    list(rows.select_for_update(of=("self",)).order_by("pk").values_list("pk"))
+    return list(rows.with_balance().order_by("due_on", "pk"))
+
+
+def check_amount(amount: Decimal, maximum: Decimal | None = None) -> None:
+    """Raise BusinessRuleError unless an amount is in whole cents, above zero and at most the maximum."""
+    if amount <= 0 or amount != amount.quantize(ONE_CENT):
+        raise BusinessRuleError("Saisissez un montant en euros supérieur à 0, avec deux décimales au plus.")
+    if maximum is not None and amount > maximum:
+        raise BusinessRuleError(f"Le montant ne peut pas dépasser {euros(maximum)}.")
+
+
+def check_unchanged(seen: Decimal | None, balance: Decimal) -> None:
+    """Raise BusinessRuleError if a balance differs from the one that the user saw. None skips the check.
+
+    Without this, a partial amount submitted twice (a double click, or two colleagues) would count twice.
+    """
+    if seen not in (None, balance):
+        raise BusinessRuleError(
+            "Le solde vient de changer : cette opération est peut-être déjà enregistrée. Retournez à la "
+            "fiche pour le vérifier."
+        )

@@ -1,0 +1,168 @@
+"""Services that record, allocate, refund and cancel payments."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from decimal import Decimal
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+
+from association.finance.models import Allocation, Invoice, Payment
+from association.finance.rules import Series, spread
+from association.finance.services.invoices import check_amount, check_unchanged, lock_invoices
+from association.finance.services.numbering import take_number
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.core.french import ZERO_EUROS
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+
+@transaction.atomic
+def record_payment(
+    *,
+    invoices: Sequence[Invoice],
+    amount: Decimal,
+    received_on: date,
+    means: str = Payment.Means.TRANSFER,
+    reference: str = "",
+    owed: Decimal | None = None,
+    imported: bool = False,
+    on: date | None = None,
+    user: User | None = None,
+) -> Payment:
+    """Record a payment and allocate it to invoices, earliest due first. The rest is the customer's credit.
+
+    Args:
+        invoices: At least one, all of the same customer. They may be already paid.
+        owed: The balance of the first invoice, as the form showed it. See `check_unchanged()`.
+        imported: The payment was recorded before Maillage. It is numbered apart, and has no receipt.
+        on: The day of entry, which dates and numbers the receipt. It defaults to today.
+
+    Raises:
+        BusinessRuleError: The amount is not valid, the date is in the future, the invoices have several
+            customers, or the balance has changed.
+    """
+    check_amount(amount)
+    locked = lock_invoices(invoices)
+    first = locked[locked.index(invoices[0])]
+    check_unchanged(owed, first.outstanding)
+    payment = Payment(
+        amount=amount, received_on=received_on, means=means, reference=reference, recorded_on=on or today()
+    )
+    _save_numbered(payment, first, Series.IMPORTED if imported else Series.RECEIPT, user)
+    _allocate(payment, amount, locked, user)
+    return payment
+
+
+def _save_numbered(payment: Payment, customer: Invoice | Payment, series: Series, user: User | None) -> None:
+    if payment.received_on > today():
+        raise BusinessRuleError("La date ne peut pas être dans le futur.")
+    payment.organisation_id, payment.person_id = customer.organisation_id, customer.person_id
+    payment.customer_name, payment.recorded_by = customer.customer_name, user
+    payment.number = take_number(series, payment.recorded_on)
+    payment.save()
+    changes: dict[str, list] = {"amount": [None, payment.amount], "received_on": [None, payment.received_on]}
+    audit.record(payment, "finance.record", user=user, changes=changes)
+
+
+def _allocate(payment: Payment, amount: Decimal, invoices: Sequence[Invoice], user: User | None) -> None:
+    if any(invoice.customer_key != payment.customer_key for invoice in invoices):
+        raise BusinessRuleError("Un paiement ne peut régler que les factures d’un même client.")
+    shares = spread(amount, (invoice.outstanding for invoice in invoices))
+    for invoice, share in zip(invoices, shares, strict=True):
+        if share:
+            allocation = payment.allocations.filter(invoice=invoice).first()
+            allocation = allocation or Allocation(payment=payment, invoice=invoice, amount=ZERO_EUROS)
+            allocation.amount += share
+            allocation.save()
+            audit.record(invoice, "finance.allocate", user=user, changes={"amount": [None, share]})
+
+
+@transaction.atomic
+def allocate_payment(*, payment: Payment, invoices: Sequence[Invoice], user: User | None = None) -> None:
+    """Choose again the invoices that a payment settles, earliest due first. The rest is credit.
+
+    The invoices that it already settles keep their share if they are listed, and lose it otherwise.
+
+    Raises:
+        BusinessRuleError: The payment is cancelled or is a refund, or an invoice is another customer's.
+    """
+    payment = _lock_payment(payment)
+    if payment.is_refund:
+        raise BusinessRuleError("Un remboursement ne règle pas de facture.")
+    dropped = list(
+        Invoice.objects.filter(allocations__payment=payment).exclude(pk__in=[row.pk for row in invoices])
+    )
+    locked = lock_invoices([*invoices, *dropped])
+    payment.allocations.filter(invoice__in=dropped).delete()
+    audit.record_all(dropped, "finance.deallocate", user=user)
+    kept = [invoice for invoice in locked if invoice not in dropped]
+    _allocate(payment, _lock_payment(payment).credit, kept, user)
+
+
+@transaction.atomic
+def refund_payment(
+    *,
+    payment: Payment,
+    amount: Decimal,
+    received_on: date,
+    means: str = Payment.Means.TRANSFER,
+    reference: str = "",
+    credit: Decimal | None = None,
+    user: User | None = None,
+) -> Payment:
+    """Record that some of a payment's credit was given back to the customer, and return the refund.
+
+    Args:
+        received_on: The date of the refund.
+        credit: The payment's credit, as the form showed it. See `check_unchanged()`.
+
+    Raises:
+        BusinessRuleError: The amount exceeds the credit, or the date is in the future or before the payment.
+    """
+    payment = _lock_payment(payment)
+    check_unchanged(credit, payment.credit)
+    check_amount(amount, payment.credit)
+    if received_on < payment.received_on:
+        raise BusinessRuleError("Le remboursement ne peut pas précéder le paiement.")
+    refund = Payment(
+        refunded_payment=payment,
+        amount=amount,
+        received_on=received_on,
+        means=means,
+        reference=reference,
+        recorded_on=today(),
+    )
+    _save_numbered(refund, payment, Series.REFUND, user)
+    return refund
+
+
+@transaction.atomic
+def cancel_payment(*, payment: Payment, reason: str, user: User | None = None) -> Payment:
+    """Cancel a payment or a refund that was entered by mistake or rejected by the bank.
+
+    The invoices that it settled are owed again. Its receipt keeps its number, and is marked as cancelled.
+
+    Raises:
+        BusinessRuleError: It is already cancelled, or a part of it was refunded.
+    """
+    payment = _lock_payment(payment)
+    if payment.refunds.filter(cancelled_on=None).exists():
+        raise BusinessRuleError("Ce paiement a donné lieu à un remboursement : annulez d’abord celui-ci.")
+    payment.cancelled_on, payment.cancellation_reason = today(), reason.strip()
+    payment.save(update_fields=["cancelled_on", "cancellation_reason"])
+    audit.record(payment, "finance.cancel", user=user, changes={"reason": [None, reason]})
+    audit.record_all(Invoice.objects.filter(allocations__payment=payment), "finance.cancel", user=user)
+    return payment
+
+
+def _lock_payment(payment: Payment) -> Payment:
+    """Lock a payment until the transaction ends, and return it with its credit, unless it is cancelled."""
+    if Payment.objects.select_for_update(of=("self",)).get(pk=payment.pk).cancelled_on:
+        raise BusinessRuleError(f"« {payment} » est déjà annulé.")
+    return Payment.objects.with_credit().get(pk=payment.pk)

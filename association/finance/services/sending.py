@@ -1,0 +1,108 @@
+"""Services that e-mail invoices, credit notes and reminders, with the document attached."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+
+from association.finance.documents import render_invoice
+from association.finance.models import FinanceSettings, Invoice
+from association.finance.rules import InvoiceState
+from association.people.recipients import get_billing_recipient
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.core.french import euros
+from cms.mail.services import AttachmentFile, queue_email
+from cms.reminders import can_remind
+
+if TYPE_CHECKING:
+    from association.people.models import User
+    from cms.mail.models import Message
+
+
+NO_ADDRESS = "Aucune adresse e-mail n’est connue : imprimez le document et envoyez-le par courrier."
+
+
+def send_invoice(invoice: Invoice, template: str = "invoice") -> Message | None:
+    """Queue an e-mail with an invoice loaded by `with_balance()`. Return None if no address is known."""
+    recipient = get_billing_recipient(invoice.organisation, invoice.person, invoice.email)
+    if recipient is None:
+        return None
+    return queue_email(
+        kind=f"finance.{template}",
+        to=recipient.address,
+        template=f"finance/{template}",
+        context={
+            "invoice": invoice,
+            "name": recipient.name,
+            "total": euros(invoice.total),
+            "outstanding": euros(invoice.outstanding),
+            "how_to_pay": FinanceSettings.current().payment_instructions,
+        },
+        recipient=recipient.record,
+        related_record=invoice,
+        attachments=[AttachmentFile(f"{invoice.number}.pdf", "application/pdf", render_invoice(invoice))],
+        reply_to=invoice.reply_to,
+    )
+
+
+@transaction.atomic
+def resend_invoice(*, invoice: Invoice, email: str = "", user: User | None = None) -> None:
+    """Send an invoice or a credit note again.
+
+    Args:
+        email: The address for this e-mail and the later reminders, or "" for the customer's address on file.
+
+    Raises:
+        BusinessRuleError: No address is known.
+    """
+    invoice = Invoice.objects.with_balance().get(pk=invoice.pk)
+    changes = {"email": [invoice.email, email]} if email != invoice.email else None
+    invoice.email = email
+    invoice.save(update_fields=["email"])
+    if send_invoice(invoice) is None:
+        raise BusinessRuleError(NO_ADDRESS)
+    audit.record(invoice, "finance.resend", user=user, changes=changes)
+
+
+@transaction.atomic
+def send_reminder(*, invoice: Invoice, on: date | None = None, user: User | None = None) -> None:
+    """E-mail a reminder for an overdue invoice.
+
+    Raises:
+        BusinessRuleError: The invoice is not overdue, the last reminder is too recent, the network has not
+            said how to pay, or no address is known.
+    """
+    on, settings = on or today(), FinanceSettings.current()
+    Invoice.objects.select_for_update(of=("self",)).get(pk=invoice.pk)
+    invoice = Invoice.objects.with_balance(on).get(pk=invoice.pk)
+    if invoice.state != InvoiceState.LATE:
+        raise BusinessRuleError(f"« {invoice} » n’est pas en retard.")
+    if not can_remind(invoice.reminded_on, on, min_days=max(settings.reminder_days, 1)):
+        raise BusinessRuleError(
+            f"Une relance a été envoyée le {invoice.reminded_on:%d/%m/%Y} : le délai entre deux relances est "
+            f"de {settings.reminder_days} jours."
+        )
+    check_payment_instructions()
+    if send_invoice(invoice, "reminder") is None:
+        raise BusinessRuleError(NO_ADDRESS)
+    audit.record(invoice, "finance.remind", user=user, changes={"reminded_on": [invoice.reminded_on, on]})
+    Invoice.objects.filter(pk=invoice.pk).update(reminded_on=on)
+
+
+def get_invoices_to_remind() -> list[Invoice]:
+    """Return the overdue invoices that have had no recent reminder, the oldest first."""
+    min_days = max(FinanceSettings.current().reminder_days, 1)
+    late = Invoice.objects.late().order_by("due_on", "pk")
+    return [invoice for invoice in late if can_remind(invoice.reminded_on, today(), min_days=min_days)]
+
+
+def check_payment_instructions() -> None:
+    """Raise BusinessRuleError if the network has not said how to pay it."""
+    if not FinanceSettings.current().payment_instructions:
+        raise BusinessRuleError(
+            "Le réseau n’a pas indiqué comment payer. Saisissez son IBAN dans les réglages des factures."
+        )

@@ -1,0 +1,39 @@
+"""Helpers that put invoices and payments in the ledger, through its services."""
+
+from decimal import Decimal
+
+from association.finance.models import FinanceSettings, Invoice, InvoiceLine
+from association.finance.rules import Source
+from association.finance.services.invoices import Customer, issue_invoice
+from association.finance.services.payments import record_payment
+from cms.core.dated import today
+
+IBAN = "FR76 3000 6000 0112 3456 7890 189"
+
+
+def set_finance_settings(**values):
+    """Save the settings, with an IBAN unless another is given."""
+    FinanceSettings.objects.update_or_create(pk=FinanceSettings.load().pk, defaults={"iban": IBAN} | values)
+
+
+def make_invoice(*prices, organisation=None, customer=None, **options):
+    """Issue an invoice with one line per price (100 € by default), without sending it."""
+    if customer is None:
+        customer = Customer.from_organisation(organisation) if organisation else Customer("OPCO Santé")
+    lines = [
+        InvoiceLine(label=f"Place {rank}", total=Decimal(price))
+        for rank, price in enumerate(prices or [100], 1)
+    ]
+    defaults = {"source": Source.TRAINING, "subject": "Annonce du diagnostic", "send": False}
+    return issue_invoice(customer=customer, lines=lines, **defaults | options)
+
+
+def pay(*invoices, amount=None, **options):
+    """Record one payment for these invoices, by default of all that they owe, received today."""
+    amount = sum(reload(invoice).outstanding for invoice in invoices) if amount is None else Decimal(amount)
+    return record_payment(invoices=invoices, amount=amount, **{"received_on": today()} | options)
+
+
+def reload(invoice):
+    """Return an invoice with its current balance."""
+    return Invoice.objects.with_balance().get(pk=invoice.pk)
