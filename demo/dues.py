@@ -2,16 +2,16 @@
 
 from datetime import date, timedelta
 from decimal import Decimal
+from itertools import cycle
 
-from association.membership.models import (
-    Due,
-    DuesRate,
-    DuesSettings,
-    Membership,
-    Payment,
-    Receipt,
-    ReceiptBook,
-)
+from django.db.models import prefetch_related_objects
+
+from association.finance.models import FinanceSettings, Payment
+from association.finance.services.invoices import issue_credit_note
+from association.finance.services.payments import record_payment
+from association.membership.dues.services.dues import issue_call
+from association.membership.models import Due, DuesRate, DuesSettings, Membership
+from cms.core.dated import today
 from demo.chance import seeded_random
 from demo.existing import update
 from demo.organisations import DEMO_SUFFIX
@@ -33,17 +33,19 @@ YEARS = {
            date(2026, 1, 19), date(2026, 3, 31)),
 }  # fmt: skip
 #: The statuses given in rotation to the latest dues of fictitious members.
-PAYMENT_SCENARIOS = ("paid", "late", "paid", "partly", "exempt", "paid", "to_call", "called", "paid")
+PAYMENT_SCENARIOS = ("paid", "late", "reduced", "partly", "exempt", "paid", "to_call", "called", "paid")
 RECENT_CALL_DATES = date(2026, 11, 16), date(2027, 1, 31)
 
 
 def make(colleges):
-    """Create the rates, dues, payments and receipts. `colleges` maps slugs to colleges."""
-    settings = DuesSettings.load()
+    """Create the rates, dues, calls and payments. `colleges` maps slugs to colleges."""
     update(
-        settings,
+        FinanceSettings.load(),
         how_to_pay=f"Virement au compte du réseau, IBAN FR00 0000 0000 0000 0000 0000 000{DEMO_SUFFIX}.\n"
         "Chèque à l’ordre du réseau, à son adresse.",
+    )
+    update(
+        DuesSettings.load(),
         arrears_suspend_vote=True,
         article="Article 8 des statuts (démonstration) : « le droit de vote est suspendu tant que "
         "la cotisation n’est pas réglée »",
@@ -57,94 +59,47 @@ def make(colleges):
         ]
     )
     by_key = {college.pk: slug for slug, college in colleges.items()}
-    payments = []
     for year, (_, called_on, due_on) in YEARS.items():
-        payments += _create_year(year, called_on, due_on, by_key)
-    _receipts(payments)
+        _call_year(_create_dues(year, called_on, by_key), called_on, due_on)
 
 
-def _create_year(year, called_on, due_on, slugs):
-    """Create a year's dues and payments, and return the payments."""
+def _create_dues(year, called_on, slugs):
+    """Create a year's dues, and return the scenario of each one that has an amount."""
     members = Membership.objects.active(called_on).with_college(called_on).select_related("organisation")
-    dues, scenarios, turn = [], {}, 0
-    for membership in members.order_by("organisation__search_text", "pk"):
-        amount = Decimal(AMOUNTS[slugs[membership.college_id]])
-        scenario = "paid"
-        if membership.organisation.name.endswith(DEMO_SUFFIX) and amount:
-            scenario = (
-                PAYMENT_SCENARIOS[turn % len(PAYMENT_SCENARIOS)]
-                if year == max(YEARS)
-                else _previous_year_scenario(turn)
-            )
-            turn += 1
-        dues.append(
-            Due(
-                membership=membership,
-                year=year,
-                college_id=membership.college_id,
-                amount=amount,
-                **_dates(scenario, called_on, due_on, amount),
-            )
+    dues = Due.objects.bulk_create(
+        Due(
+            membership=row,
+            year=year,
+            college_id=row.college_id,
+            amount=Decimal(AMOUNTS[slugs[row.college_id]]),
         )
-        scenarios[membership.pk] = scenario
-    created = Due.objects.bulk_create(dues)
-    return Payment.objects.bulk_create(
-        payment for due in created for payment in _payments(due, scenarios[due.membership_id], called_on)
+        for row in members.order_by("organisation__search_text", "pk")
     )
+    prefetch_related_objects(dues, "college")
+    scenarios = {due: "paid" for due in dues if due.amount}
+    fictitious = [due for due in scenarios if due.membership.organisation.name.endswith(DEMO_SUFFIX)]
+    rotation = cycle(PAYMENT_SCENARIOS) if year == max(YEARS) else ("paid", "late")
+    return scenarios | dict(zip(fictitious, rotation, strict=False))
 
 
-def _previous_year_scenario(turn):
-    """Return the scenario for the earlier year, in which all members but one paid."""
-    return "late" if turn == 1 else "paid"
-
-
-def _dates(scenario, called_on, due_on, amount):
-    if scenario == "to_call" or not amount:
-        return {}
-    if scenario == "called":
-        return {"called_on": RECENT_CALL_DATES[0], "due_on": RECENT_CALL_DATES[1]}
-    dates = {"called_on": called_on, "due_on": due_on}
-    if scenario == "exempt":
-        return dates | {"exempt_on": due_on, "exempt_reason": "Association en création, décision du bureau"}
-    return dates
-
-
-def _payments(due, scenario, called_on):
-    if not due.amount or scenario not in ("paid", "partly"):
-        return
-    rng = seeded_random(f"{due.membership}{due.year}")
-    parts = [due.amount]
-    if scenario == "partly" or rng.random() < 0.06:
-        parts = [due.amount / 2, due.amount / 2]
-    if scenario == "partly":
-        parts = parts[:1]
-    day = called_on + timedelta(days=rng.randint(6, 60))
-    for part in parts:
-        yield Payment(
-            due=due,
-            amount=part,
-            received_on=day,
-            means=rng.choices(Payment.Means.values, weights=[8, 2, 0])[0],
-            reference=f"{due.call_number}{DEMO_SUFFIX}",
-        )
-        day += timedelta(days=7)
-
-
-def _receipts(payments):
-    """Create one receipt per payment, numbered in order of payment."""
-    books = {year: ReceiptBook(year=year) for year in sorted({item.received_on.year for item in payments})}
-    ReceiptBook.objects.bulk_create(books.values())
-    receipts, numbers = [], dict.fromkeys(books, 0)
-    for payment in sorted(payments, key=lambda item: (item.received_on, item.pk)):
-        year, organisation = payment.received_on.year, payment.due.membership.organisation
-        numbers[year] += 1
-        receipts.append(
-            Receipt(
-                payment=payment,
-                book=books[year],
-                number=numbers[year],
-                issued_on=payment.received_on,
-                payer="\n".join([str(organisation), *organisation.address_lines]),
-            )
-        )
-    Receipt.objects.bulk_create(receipts)
+def _call_year(scenarios, called_on, due_on):
+    """Issue the calls without e-mails, then record the payments in order of date."""
+    payments = []
+    for due, scenario in sorted(scenarios.items(), key=lambda pair: pair[1] == "called"):
+        if scenario == "to_call":
+            continue
+        if scenario == "reduced":
+            due.reduction, due.reduction_reason = due.amount / 2, "Demi-tarif, décision du bureau"
+        on, deadline = RECENT_CALL_DATES if scenario == "called" else (called_on, due_on)
+        invoice = issue_call(due, on=on, due_on=deadline, send=False)
+        if scenario == "exempt":
+            reason = "Association en création, décision du bureau"
+            issue_credit_note(invoice=invoice, reason=reason, on=due_on, send=False)
+        elif scenario in ("paid", "reduced", "partly"):
+            rng = seeded_random(f"{due.membership}{due.year}")
+            day = min(called_on + timedelta(days=rng.randint(6, 60)), today())
+            means = Payment.Means.CHEQUE if rng.random() < 0.2 else Payment.Means.TRANSFER
+            payments.append((day, invoice, invoice.total / (2 if scenario == "partly" else 1), means))
+    Due.objects.bulk_update(scenarios, ["invoice", "reduction", "reduction_reason"])
+    for day, invoice, amount, means in sorted(payments, key=lambda payment: payment[0]):
+        record_payment(invoices=[invoice], amount=amount, received_on=day, means=means, on=day)

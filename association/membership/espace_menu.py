@@ -4,7 +4,8 @@ from django.http import HttpRequest
 from django.urls import reverse
 
 from association.membership.confirmations.services.confirmations import ConfirmationLink
-from association.membership.models import ChangeProposal, Confirmation, ConfirmationCampaign
+from association.membership.dues.services.arrears import get_voting_rights
+from association.membership.models import ChangeProposal, Confirmation, ConfirmationCampaign, DuesSettings
 from association.organisations.models import Organisation
 from association.people.espace.registry import (
     EspacePanel,
@@ -54,7 +55,19 @@ def pending_confirmation_panels(request: HttpRequest) -> list[EspacePanel]:
     ]
 
 
+@register_espace_panel(order=45)
+def arrears_panels(request: HttpRequest) -> list[EspacePanel]:
+    """Return a panel for each represented organisation whose overdue dues suspend its vote, or soon will."""
+    if not is_representative(request) or not DuesSettings.current().arrears_suspend_vote:
+        return []
+    organisations = {row.pk: row for row in Organisation.objects.represented_by(request.user)}
+    return [
+        EspacePanel(f"Droit de vote : {organisations[pk]}", right.explanation, reverse("espace_invoices"))
+        for pk, right in get_voting_rights(organisations).items()
+        if right.overdue
+    ]
+
+
 register_entry(
     "Mon organisation", "espace_organisation", Section.ORGANISATION, order=40, shown=is_representative
 )
-register_entry("Cotisations", "espace_dues", Section.ORGANISATION, order=42, shown=is_representative)

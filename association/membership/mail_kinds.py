@@ -3,8 +3,6 @@
 from cms.mail import kinds
 
 kinds.register("membership.proposal_answer", "Réponse à une proposition de modification")
-kinds.register("membership.dues_call", "Appel de cotisation", permission="membership.view_due")
-kinds.register("membership.dues_reminder", "Rappel de cotisation", permission="membership.view_due")
 kinds.register(
     "membership.confirmation",
     "Confirmation annuelle",

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import ForeignObjectRel, Model
 
+from association.membership.dues.rules import DueState
 from association.membership.models import (
     Application,
     CollegePeriod,
@@ -98,7 +99,7 @@ def plan_memberships_merge(sides: MergeSides) -> list:
 def _plan_related_rows(relation: ForeignObjectRel, survivor: Membership, other: Membership) -> list:
     """Return the merge steps for one related table.
 
-    Of two duplicates, the one that has a payment or a proof is kept. If both have, the merge is blocked.
+    Of two duplicates, the one that has a call or a proof is kept. If both have, the merge is blocked.
     """
     model, changes = relation.related_model, {"membership_id": survivor.pk}
     rows = list(model._base_manager.filter(membership__in=[survivor, other]).order_by("pk"))
@@ -119,8 +120,8 @@ def _plan_related_rows(relation: ForeignObjectRel, survivor: Membership, other: 
         elif duplicate and not _is_disposable(duplicate):
             steps.append(
                 MergeObstacle(
-                    f"« {row} » existe dans les deux adhésions, avec un paiement ou une preuve. Mettez fin "
-                    "à l’une d’elles avant de fusionner."
+                    f"« {row} » existe dans les deux adhésions, avec un appel ou une preuve. Mettez fin "
+                    "à l’une d’elles, ou exonérez la cotisation en double, avant de fusionner."
                 )
             )
         else:
@@ -132,7 +133,9 @@ def _plan_related_rows(relation: ForeignObjectRel, survivor: Membership, other: 
 
 
 def _is_disposable(row: Model) -> bool:
-    """Return whether the row is a due without a payment, or a signature without a proof."""
+    """Return whether the row is a due whose call, if any, is cancelled, or a signature without a proof."""
+    if isinstance(row, Due):
+        return row.invoice_id is None or Due.objects.filter(pk=row.pk).in_state(DueState.EXEMPT).exists()
     return (
         type(row) in UNIQUE_KEY_GETTERS
         and not getattr(row, "scan", "")

@@ -119,32 +119,17 @@ declare_table(
 )
 declare_table(
     "membership.Due",
-    "Motifs d’exonération d’une cotisation",
+    "Motifs de réduction d’une cotisation",
     **ACCOUNTING_POLICY,
-    texts=("exempt_reason",),
-    export_columns={"Sujet": str, "Motif de l’exonération": "exempt_reason"},
+    texts=("reduction_reason",),
+    export_columns={"Sujet": str, "Motif de la réduction": "reduction_reason"},
     related=("membership__organisation",),
-)
-declare_table(
-    "membership.Payment",
-    "Paiements d’une organisation dont la référence cite la personne",
-    **ACCOUNTING_POLICY,
-    texts=("reference", "reason"),
-    export_columns={"Sujet": str, "Référence": "reference", "Motif de l’annulation": "reason"},
-    related=("due__membership__organisation",),
-)
-declare_table(
-    "membership.Receipt",
-    "Reçus au nom d’une organisation",
-    **ACCOUNTING_POLICY,
-    texts=("payer",),
-    export_columns={"Sujet": str, "Payeur": "payer"},
 )
 declare_no_personal_data(
     "membership",
     College="a set of organisations",
     ConfirmationCampaign="a year and its deadline",
-    DuesSettings="the statutes, and how to pay",
+    DuesSettings="the statutes",
     MembershipRules="the statutes",
 )
 declare_retention(

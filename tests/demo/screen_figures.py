@@ -139,7 +139,9 @@ OF_THIS_YEAR = {
     "membres.signatures": lambda s: sum(one.signed_on.year == s.year for one in Signature.objects.all()),
     "membres.cotisations": lambda s: (
         len(s.rows("due", "Année", Statut="Payée")),
-        len(s.rows("due", "Année", Statut="Payée|En retard|À appeler|Appelée|Payée en partie")),
+        len(
+            s.rows("due", "Année", Statut="Payée|En retard|À appeler|Appelée|Payée en partie|Passée en perte")
+        ),
     ),
     "instances.seances": lambda s: len(s.sittings()),
     "instances.quorum": lambda s: (

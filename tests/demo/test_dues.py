@@ -1,16 +1,15 @@
 """Tests that the demo's dues and confirmations show no real establishment unfavourably."""
 
-from django.db.models import Count
 
 from association.membership.dues.rules import DueState
-from association.membership.models import Confirmation, Due, Receipt
+from association.membership.models import Confirmation, Due
 from demo.dues import YEARS
 from demo.organisations import DEMO_SUFFIX
 from tests.demo.loaded import DemoTestCase
 
 
 class TestMembershipYear(DemoTestCase):
-    def test_dues_receipts_and_confirmations(self):
+    def test_dues_and_confirmations(self):
         dues = list(Due.objects.with_account().select_related("membership__organisation"))
         assert {due.year for due in dues} == set(YEARS)
         unfavourable_states = {
@@ -24,9 +23,6 @@ class TestMembershipYear(DemoTestCase):
         assert all(name.endswith(DEMO_SUFFIX) for name in member_names), member_names
         states = {due.state for due in dues}
         assert states >= {DueState.PAID, DueState.LATE, DueState.EXEMPT, DueState.TO_CALL, DueState.NOTHING}
-        for book in Receipt.objects.values("book").annotate(number=Count("pk")).order_by("book"):
-            numbers = Receipt.objects.filter(book=book["book"]).values_list("number", flat=True)
-            assert sorted(numbers) == list(range(1, book["number"] + 1))
         confirmations = Confirmation.objects.with_progress()
         share = confirmations.exclude(progress="silent").count() / confirmations.count()
         assert 0.35 < share < 0.65

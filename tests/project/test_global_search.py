@@ -13,8 +13,6 @@ PRINTED_NUMBERS = [
     ("organisations.Organisation", "reference", "organisation"),
     ("people.Person", "reference", "person"),
     ("membership.OnlineSignature", "reference", "membership"),
-    ("membership.Due", "call_number", "due"),
-    ("membership.Receipt", "full_number", "due"),
     ("governance.RegisterEntry", "__str__", "register"),
     ("catalogue.Course", "reference", "course"),
     ("charter.FundingLine", "reference", "fundingcharter"),

@@ -1,7 +1,6 @@
 """Test objects for every URL, because a 404 would prove nothing about a permission."""
 
 from datetime import date, timedelta
-from decimal import Decimal
 
 from django.apps import apps
 from django.contrib.contenttypes.models import ContentType
@@ -32,7 +31,7 @@ from association.groups.services.decisions import save_summary
 from association.groups.services.meetings import convene
 from association.groups.services.minutes import publish_minutes
 from association.membership import models as members
-from association.membership.dues.services.payments import record_payment
+from association.membership.dues.services.dues import call_due
 from association.merging.models import PossibleDuplicate
 from association.merging.services.merging import merge
 from association.organisations import models as organisations
@@ -50,6 +49,7 @@ from cms.site.pages import models as pages
 from cms.site.pages.models import HomePage, NewsIndexPage, NewsPage, StandardPage
 from cms.site.traffic.models import HistoricalFigure
 from tests import factories
+from tests.association.finance import factories as finance_factories
 from tests.images import png
 from tests.project import (
     billing_world,
@@ -363,13 +363,9 @@ def membership_year():
     college = member.college_periods.get().college
     rate = members.DuesRate(college=college, year=2026, amount=120, decision=f"{CANARY} décision")
     rate.save()
-    due = members.Due.objects.create(
-        membership=member, college=college, year=2026, amount=120, called_on=date(2026, 1, 5),
-        due_on=date(2026, 3, 6),
-    )  # fmt: skip
-    record_payment(
-        due=due, amount=Decimal("20.00"), received_on=date(2026, 2, 2), reference=f"{CANARY} virement"
-    )
+    due = members.Due.objects.create(membership=member, college=college, year=2026, amount=120)
+    due = call_due(due=due, on=date(2026, 1, 5), send=False)
+    finance_factories.pay(due.invoice, amount=20, reference=f"{CANARY} virement")
     campaign = members.ConfirmationCampaign.objects.create(
         year=2026, deadline=factories.today() + timedelta(days=30)
     )

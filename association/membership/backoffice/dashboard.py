@@ -105,14 +105,7 @@ def pending_proposals_panel(user: User) -> dashboard.DashboardPanel:
 @dashboard.register(permission="membership.manage_due")
 def dues_to_call_panel(user: User) -> dashboard.DashboardPanel:
     waiting = Due.objects.to_call().select_related("membership__organisation")
-    return build_list_panel("Cotisations à appeler", waiting, "due:index", waiting="yes")
-
-
-@dashboard.register(permission="membership.manage_due")
-def overdue_dues_panel(user: User) -> dashboard.DashboardPanel:
-    late = Due.objects.in_state(DueState.LATE).select_related("membership__organisation")
-    late = late.order_by("due_on", "pk")
-    return build_list_panel("Cotisations en retard", late, "due:index", state=DueState.LATE, is_urgent=True)
+    return build_list_panel("Cotisations à appeler", waiting, "due:index", state=DueState.TO_CALL)
 
 
 @dashboard.register(permission="membership.settle_confirmation")

@@ -10,12 +10,17 @@ from decimal import Decimal
 from types import SimpleNamespace
 from typing import TYPE_CHECKING
 
+from django.db.models import F, OuterRef, Subquery
 from django.utils import timezone
 from import_export import resources
 
+from association.finance.models import Allocation, FinanceSettings, Invoice, Payment
+from association.finance.services.deletion import delete_invoices, delete_payments
+from association.finance.services.payments import record_payment
 from association.membership.dues.models import FIRST_YEAR, LAST_YEAR
-from association.membership.dues.rules import DueImportResult, ImportedDue, compare_imported_due
-from association.membership.models import Due, DuesRate, DuesSettings, Membership, Payment
+from association.membership.dues.rules import DueAccount, DueImportResult, ImportedDue, compare_imported_due
+from association.membership.dues.services.dues import issue_call
+from association.membership.models import Due, DuesRate, Membership
 from association.organisations.imports.organisation_matching import OrganisationMatcher
 from association.people.imports.shared_columns import organisation_columns
 from cms.core.french import format_count, format_list
@@ -35,6 +40,7 @@ from cms.imports.widgets import (
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
+    from association.people.models import User
     from cms.imports.models import ImportEffect
 
 
@@ -44,7 +50,8 @@ SETTLED = "settled"
 PAYMENT_METHOD_SYNONYMS = {
     **dict.fromkeys(("virt", "vrt", "mandat", "mandat administratif"), Payment.Means.TRANSFER),
     **dict.fromkeys(("chq", "ch", "cq"), Payment.Means.CHEQUE),
-    **dict.fromkeys(("CB", "carte", "espèces", "liquide", "prélèvement"), Payment.Means.OTHER),
+    **dict.fromkeys(("CB", "carte"), Payment.Means.CARD),
+    **dict.fromkeys(("espèces", "liquide", "prélèvement"), Payment.Means.OTHER),
 }
 #: These three patterns are matched against folded text, in which punctuation is a space.
 YEAR_PATTERN = re.compile(r"(?<!\d)20\d\d(?!\d)")
@@ -105,7 +112,8 @@ class DueResource(resources.Resource):
         "Appelée le",
         "called_on",
         widget=DateCellWidget(),
-        help="jj/mm/aaaa. Date d’envoi de l’appel, par courrier ou par e-mail. Il ne sera pas renvoyé.",
+        help="jj/mm/aaaa. Date d’envoi de l’appel, par courrier ou par e-mail. Il ne sera pas renvoyé. "
+        "Par défaut, la date du paiement.",
         example="15/01/2024",
         aliases=("date d’appel", "appel"),
     )
@@ -113,7 +121,7 @@ class DueResource(resources.Resource):
         "À payer avant le",
         "due_on",
         widget=DateCellWidget(),
-        help="jj/mm/aaaa. Par défaut, calculée d’après les paramètres des cotisations.",
+        help="jj/mm/aaaa. Par défaut, calculée d’après le délai de paiement des cotisations.",
         example="31/03/2024",
         aliases=("échéance",),
     )
@@ -137,7 +145,7 @@ class DueResource(resources.Resource):
         "Moyen",
         "means",
         widget=ChoiceCellWidget(Payment.Means, synonyms=PAYMENT_METHOD_SYNONYMS, ask_if_unknown=True),
-        help="Virement, Chèque ou Autre.",
+        help="Virement, Chèque, Carte bancaire ou Autre.",
         aliases=("mode", "mode de paiement", "mode de règlement", "moyen de paiement"),
     )
     payment_reference = Column(
@@ -154,7 +162,7 @@ DUE_FIELDS = ("amount", "called_on", "due_on")
 class DuesFormat(RecordFormat):
     """The import format that takes over a year already under way, with its calls and payments.
 
-    Imported payments get no receipt, because they were acknowledged outside the site.
+    Imported calls and payments are numbered apart, with no e-mail and no receipt.
     """
 
     name = "dues"
@@ -173,8 +181,7 @@ class DuesFormat(RecordFormat):
     locked_relations = ("membership",)
     prefetched_relations = ("membership__organisation",)
     non_field_names = frozenset({"received"})
-    related_fields = frozenset({"paid", "paid_on", "means", "payment_reference"})
-    child_models = (Payment,)
+    related_fields = frozenset({"called_on", "due_on", "paid", "paid_on", "means", "payment_reference"})
 
     def can_import(self, user):
         return user.is_active and user.has_perm("membership.manage_due")
@@ -202,59 +209,72 @@ class DuesFormat(RecordFormat):
 
     def write(self, rows, audit_builder):
         effects, entries = super().write(rows, audit_builder)
-        new_payments = {
-            effect.object_id: Payment(
-                due_id=effect.object_id,
-                amount=Decimal(row.values["received"]),
-                received_on=date.fromisoformat(row.values["paid_on"]),
-                means=row.values["means"],
-                reference=row.values["payment_reference"],
-                recorded_by=audit_builder.user,
-            )
-            for row, effect in zip(rows, effects, strict=True)
-            if row.values["received"]
-        }
-        Payment.objects.bulk_create(new_payments.values())
-        payment_ids = get_payment_ids_by_due(effects)
+        dues = Due.objects.select_related("membership__organisation", "college", "invoice")
+        dues = dues.in_bulk([effect.object_id for effect in effects])
+        for row, effect in zip(rows, effects, strict=True):
+            effect.undo_data = write_to_ledger(dues[effect.object_id], row.values, audit_builder.user)
+        balances = get_balances(effects)
         for effect in effects:
-            payment = new_payments.get(effect.object_id)
-            effect.undo_data = {"payment": payment and payment.pk, "under": payment_ids[effect.object_id]}
+            effect.undo_data["balance"] = balances[effect.object_id]
         return effects, entries
 
     def get_related_changes(self, effects):
-        payment_ids = get_payment_ids_by_due(effects)
-        message = "les paiements de « {} » ont changé depuis."
+        balances = get_balances(effects)
         return {
-            effect.object_id: message
+            effect.object_id: "« {} » a été payée, corrigée ou relancée depuis."
             for effect in effects
-            if effect.undo_data["under"] != payment_ids[effect.object_id]
+            if effect.undo_data["balance"] != balances[effect.object_id]
         }
 
     def restore_related(self, back, effects, user):
-        Payment.objects.filter(pk__in=[effect.undo_data["payment"] for effect in effects]).delete()
+        delete_payments(Payment.objects.filter(pk__in=[effect.undo_data["payment"] for effect in effects]))
+        invoices = Invoice.objects.filter(pk__in=[effect.undo_data["invoice"] for effect in effects])
+        Due.objects.filter(invoice__in=invoices).update(invoice=None)
+        delete_invoices(invoices)
 
     def export_rows(self):
         dues = Due.objects.with_account().select_related("membership__organisation").order_by("year", "pk")
-        data = DueResource().export([build_due_export_row(due) for due in dues.prefetch_related("payments")])
+        dues = dues.prefetch_related("invoice__allocations__payment")
+        data = DueResource().export([build_due_export_row(due) for due in dues])
         return data.headers, list(data)
 
 
-def get_payment_ids_by_due(effects: Iterable[ImportEffect]) -> dict[int, list[int]]:
-    """Return the primary keys of the payments of each imported due, by primary key of the due."""
-    payment_ids = defaultdict(list)
-    payments = Payment.objects.filter(due__in=[effect.object_id for effect in effects]).order_by("pk")
-    for due, payment in payments.values_list("due", "pk"):
-        payment_ids[due].append(payment)
-    return payment_ids
+def write_to_ledger(due: Due, values: dict, user: User | None) -> dict[str, object]:
+    """Record the call and the payment that a staged row adds, and return their primary keys."""
+    created = {"invoice": None, "payment": None}
+    if values["called_on"] and due.invoice is None:
+        on, due_on = date.fromisoformat(values["called_on"]), date.fromisoformat(values["due_on"])
+        created["invoice"] = issue_call(due, on=on, due_on=due_on, imported=True, user=user).pk
+        Due.objects.filter(pk=due.pk).update(invoice=due.invoice)
+    if values["received"]:
+        created["payment"] = record_payment(
+            invoices=[due.invoice],
+            amount=Decimal(values["received"]),
+            received_on=date.fromisoformat(values["paid_on"]),
+            means=values["means"],
+            reference=values["payment_reference"],
+            imported=True,
+            user=user,
+        ).pk
+    return created
+
+
+def get_balances(effects: Iterable[ImportEffect]) -> dict[int, str]:
+    """Return a text that changes whenever the ledger changes for an imported due, by its primary key."""
+    dues = Due.objects.filter(pk__in=[effect.object_id for effect in effects]).with_account()
+    allocations = Allocation.objects.filter(invoice=OuterRef("invoice")).order_by("-pk").values("pk")
+    dues = dues.annotate(last_allocation=Subquery(allocations[:1]), reminded_on=F("invoice__reminded_on"))
+    return {due.pk: f"{due.paid} {due.outstanding} {due.last_allocation} {due.reminded_on}" for due in dues}
 
 
 def build_due_export_row(due: Due) -> SimpleNamespace:
     """Return a due and its last payment, with one attribute per spreadsheet column."""
-    last = next(reversed(due.payments.all()), None) if due.paid else None
+    payments = [allocation.payment for allocation in due.invoice.allocations.all()] if due.paid else []
+    last = next((payment for payment in reversed(payments) if not payment.cancelled_on), None)
     return SimpleNamespace(
         organisation=due.membership.organisation,
         year=due.year,
-        amount=due.amount,
+        amount=due.net_amount,
         called_on=due.called_on,
         due_on=due.due_on,
         paid=due.paid or None,
@@ -264,13 +284,18 @@ def build_due_export_row(due: Due) -> SimpleNamespace:
     )
 
 
+def get_account(due: Due) -> DueAccount:
+    written_off = due.net_amount - due.paid - due.outstanding
+    return DueAccount(due.net_amount, due.paid, due.called_on, due.due_on, written_off, bool(due.reduction))
+
+
 class DueReader(LineReader):
     """The reader that matches each row to a membership and compares it with the recorded due."""
 
     def __init__(self, resource, headings):
         super().__init__(resource, headings)
         self.today = timezone.localdate()
-        self.payment_days = DuesSettings.current().payment_days
+        self.payment_days = FinanceSettings.current().dues_payment_days
         self.rates = {(rate.college_id, rate.year): rate.amount for rate in DuesRate.objects.all()}
 
     def compare(self, line_results, cells_list):
@@ -318,7 +343,7 @@ class DueReader(LineReader):
             return
         due, college = dues.get((membership.pk, year)), periods[-1].college_id
         outcome = compare_imported_due(
-            due and due.account,
+            due and get_account(due),
             parse_imported_due(cells),
             college_rate=self.rates.get((college, year)),
             payment_days=self.payment_days,
@@ -350,7 +375,7 @@ class DueReader(LineReader):
             return
         line_result.object_id = due.pk
         pairs = {
-            name: [to_json_value(getattr(due, name)), to_json_value(getattr(outcome, name))]
+            name: [to_json_value(getattr(get_account(due), name)), to_json_value(getattr(outcome, name))]
             for name in DUE_FIELDS
         }
         if outcome.received:

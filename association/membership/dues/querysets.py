@@ -1,86 +1,45 @@
-"""Querysets for dues and receipts. In every method, `on` is the reference date and defaults to today."""
-
-from __future__ import annotations
+"""The queryset of dues. In every method, `on` is the reference date and defaults to today."""
 
 from datetime import date
-from typing import TYPE_CHECKING, Self
+from typing import Self
 
 from django.db import models
-from django.db.models import Case, Exists, OuterRef, Q, Subquery, Sum, Value, When
-from django.db.models.functions import Coalesce, Round
+from django.db.models import Case, F, OuterRef, Subquery, Value, When
+from django.db.models.functions import Coalesce
 
-from association.membership.dues.rules import DueState, get_last_missed_deadline
-from cms.core.dated import today
-
-if TYPE_CHECKING:
-    from association.people.models import User
-
-
-MONEY_OUTPUT_FIELD: models.DecimalField = models.DecimalField(max_digits=11, decimal_places=2)
+from association.finance.models import Invoice
+from association.finance.querysets import ZERO, round_sum
+from association.membership.dues.rules import DueState
 
 
 class DueQuerySet(models.QuerySet):
     def with_account(self, on: date | None = None) -> Self:
-        """Annotate `paid_sum` (payments received up to that date) and `state` (a DueState value).
-
-        This is the SQL equivalent of DueAccount.state(). The sum is rounded to the cent because SQLite adds
-        decimals as floating-point numbers.
-        """
-        on = on or today()
-        payments = self.model._meta.get_field("payments").related_model.objects
-        paid = (
-            payments.filter(due=OuterRef("pk"), received_on__lte=on)
-            .order_by()
-            .values("due")
-            .annotate(total=Sum("amount"))
-            .values("total")
-        )
-        paid = Round(
-            Coalesce(
-                Subquery(paid, output_field=MONEY_OUTPUT_FIELD), Value(0, output_field=MONEY_OUTPUT_FIELD)
+        """Annotate the sums, the dates and the `state` (a DueState value) that each due has from its invoice."""
+        invoice = Invoice.objects.filter(pk=OuterRef("invoice")).with_balance(on).order_by()
+        return self.annotate(
+            called_on=F("invoice__issued_on"),
+            due_on=F("invoice__due_on"),
+            paid_sum=Coalesce(Subquery(invoice.values("paid_sum")), ZERO),
+            credited_sum=Coalesce(Subquery(invoice.values("credited_sum")), ZERO),
+            outstanding_sum=Coalesce(
+                Subquery(invoice.values("outstanding_sum")), round_sum(F("amount") - F("reduction"))
             ),
-            2,
-        )
-        annotated = self.annotate(paid_sum=models.ExpressionWrapper(paid, output_field=MONEY_OUTPUT_FIELD))
-        cases = [
-            When(exempt_on__isnull=False, then=Value(DueState.EXEMPT.value)),
-            When(amount=0, then=Value(DueState.NOTHING.value)),
-            When(paid_sum__gte=models.F("amount"), then=Value(DueState.PAID.value)),
-            When(due_on__lte=get_last_missed_deadline(on), then=Value(DueState.LATE.value)),
-            When(paid_sum__gt=0, then=Value(DueState.PARTLY.value)),
-            When(called_on__isnull=False, then=Value(DueState.CALLED.value)),
-        ]
-        return annotated.annotate(
-            state=Case(*cases, default=Value(DueState.TO_CALL.value), output_field=models.CharField())
+            state=Case(
+                When(invoice__isnull=False, then=Subquery(invoice.values("state"))),
+                When(amount=0, then=Value(DueState.NOTHING.value)),
+                When(amount=F("reduction"), then=Value(DueState.EXEMPT.value)),
+                default=Value(DueState.TO_CALL.value),
+            ),
         )
 
     def in_state(self, *states: DueState, on: date | None = None) -> Self:
         return self.with_account(on).filter(state__in=states)
 
-    def to_call(self, on: date | None = None) -> Self:
-        """Return the dues that are still owed and not yet called, including partly paid ones."""
-        return self.in_state(DueState.TO_CALL, DueState.PARTLY, on=on).filter(called_on=None)
+    def to_call(self) -> Self:
+        """Return the dues that wait for their call."""
+        return self.filter(invoice=None, amount__gt=F("reduction"))
 
     def owed(self, on: date | None = None) -> Self:
-        """Return the dues that, on that date, were called and neither exempt nor fully paid, late or not."""
-        on = on or today()
-        not_exempt = Q(exempt_on__isnull=True) | Q(exempt_on__gt=on)
-        called = self.filter(not_exempt, called_on__lte=on)
-        return called.with_account(on).filter(paid_sum__lt=models.F("amount"))
-
-    def visible_to(self, user: User, on: date | None = None) -> Self:
-        """Return the called or (partly) paid dues of the organisations that the user represents."""
-        membership = self.model._meta.get_field("membership").related_model
-        organisation = membership._meta.get_field("organisation").related_model
-        represented = organisation.objects.represented_by(user, on).order_by().values("pk")
-        payments = self.model._meta.get_field("payments").related_model.objects
-        uncancelled_payments = payments.filter(due=OuterRef("pk"), cancels=None, cancelled_by=None)
-        called_or_paid = Q(called_on__isnull=False) | Exists(uncancelled_payments)
-        return self.filter(called_or_paid, membership__organisation__in=represented)
-
-
-class ReceiptQuerySet(models.QuerySet):
-    def visible_to(self, user: User, on: date | None = None) -> Self:
-        """Return the receipts of the organisations that the user represents."""
-        due = self.model._meta.get_field("payment").related_model._meta.get_field("due").related_model
-        return self.filter(payment__due__in=due.objects.visible_to(user, on).order_by().values("pk"))
+        """Return the dues that, on that date, were called and had a balance to pay, late or not."""
+        called = self.filter(invoice__issued_on__lte=on or date.max)
+        return called.with_account(on).filter(outstanding_sum__gt=0)

@@ -9,21 +9,8 @@ from decimal import Decimal
 
 from django.db.models import TextChoices
 
-from cms.core.french import ONE_CENT, ZERO_EUROS, euros, format_list
-
-
-def get_last_missed_deadline(on: date) -> date:
-    """Return the latest payment deadline that has passed on a date.
-
-    An unpaid due is overdue from the day after its deadline. `DueQuerySet.with_account()` uses this too.
-    """
-    return on - timedelta(days=1)
-
-
-def is_past_deadline(due_on: date | None, on: date) -> bool:
-    """Return whether a payment deadline has passed on a date. A due that is not called has none."""
-    return due_on is not None and due_on <= get_last_missed_deadline(on)
-
+from association.finance.rules import InvoiceState
+from cms.core.french import ZERO_EUROS, euros, format_count, format_list, round_to_cents
 
 # Arrears and voting rights. The statutes define the rule and DuesSettings stores it.
 
@@ -72,7 +59,7 @@ def evaluate_voting_right(unpaid: Iterable[UnpaidDue], rule: ArrearsRule, on: da
     If the rule says so, an overdue due suspends the right to vote from the day after the grace period ends.
     """
     late = sorted(
-        (due for due in unpaid if due.outstanding > 0 and is_past_deadline(due.due_on, on)),
+        (due for due in unpaid if due.outstanding > 0 and due.due_on < on),
         key=_oldest_first_key,
     )
     if not late:
@@ -98,74 +85,60 @@ def _oldest_first_key(overdue: UnpaidDue) -> tuple[date, int]:
     return (overdue.due_on, overdue.year)
 
 
-# The balance and state of a due. Both are computed, never stored.
+# The state and the amount of a due.
 
 
 class DueState(TextChoices):
+    """The state of a due. Once it is called, the value is the state of its invoice."""
+
     TO_CALL = "to_call", "À appeler"
-    CALLED = "called", "Appelée"
-    PARTLY = "partly", "Partiellement payée"
-    PAID = "paid", "Payée"
-    EXEMPT = "exempt", "Exonérée"
-    LATE = "late", "En retard"
+    CALLED = InvoiceState.TO_PAY.value, "Appelée"
+    PARTLY = InvoiceState.PARTLY.value, "Payée en partie"
+    PAID = InvoiceState.PAID.value, "Payée"
+    EXEMPT = InvoiceState.CREDITED.value, "Exonérée"
+    LATE = InvoiceState.LATE.value, "En retard"
+    WRITTEN_OFF = InvoiceState.WRITTEN_OFF.value, "Passée en perte"
     NOTHING = "nothing", "Rien à payer"
 
     @classmethod
     def unsettled(cls) -> frozenset[DueState]:
-        """Return the states of a due that is called or partly paid, and still has a balance to pay."""
+        """Return the states of a due that is called and still has a balance to pay."""
         return frozenset({cls.CALLED, cls.PARTLY, cls.LATE})
+
+
+def prorate(amount: Decimal, year: int, start_on: date | None, end_on: date | None) -> tuple[Decimal, str]:
+    """Return the share of a yearly amount for the days of membership in that year, and its French reason.
+
+    Args:
+        start_on: The first day of membership, or None for a member from before that year.
+        end_on: The first day after the membership, or None if it goes on.
+    """
+    first, after = date(year, 1, 1), date(year + 1, 1, 1)
+    days = max((min(end_on or after, after) - max(start_on or first, first)).days, 0)
+    length = (after - first).days
+    reason = f"Au prorata de la durée d’adhésion : {format_count(days, 'jour')} sur {length}"
+    return round_to_cents(amount * days / length), reason
+
+
+# The comparison of a row of the dues spreadsheet with the recorded due.
 
 
 @dataclass(frozen=True)
 class DueAccount:
-    """The amounts and dates from which the balance and state of a due are computed.
+    """What is recorded of a due.
 
     Attributes:
-        amount: Euros, to the cent, like `paid`.
-        called_on: The date of the call for payment. None until the due is called.
-        due_on: The payment deadline, inclusive. None until the due is called.
+        amount: Euros after reductions.
+        written_off: Euros that are no longer expected.
+        is_reduced: Whether staff have reduced the amount.
     """
 
     amount: Decimal
     paid: Decimal = ZERO_EUROS
     called_on: date | None = None
     due_on: date | None = None
-    exempt: bool = False
-
-    @property
-    def outstanding(self) -> Decimal:
-        """The balance left to pay, which is zero for an exempt due."""
-        return ZERO_EUROS if self.exempt else self.amount - self.paid
-
-    def state(self, on: date) -> DueState:
-        """Return the state on a date. An amount of zero gives NOTHING rather than PAID."""
-        if self.exempt:
-            return DueState.EXEMPT
-        if self.amount == 0:
-            return DueState.NOTHING
-        if self.paid >= self.amount:
-            return DueState.PAID
-        if is_past_deadline(self.due_on, on):
-            return DueState.LATE
-        if self.paid:
-            return DueState.PARTLY
-        return DueState.CALLED if self.called_on else DueState.TO_CALL
-
-
-def get_payment_error_code(account: DueAccount, amount: Decimal) -> str:
-    """Return why a payment cannot be recorded: "not_an_amount", "exempt", "too_much", or "" if it can.
-
-    An overpayment is rejected rather than kept as a credit: the excess is refunded, or recorded on next
-    year's due once that exists. So the payments plus the outstanding balance always equal the amount.
-    """
-    if amount <= 0 or amount != amount.quantize(ONE_CENT):
-        return "not_an_amount"
-    if account.exempt:
-        return "exempt"
-    return "too_much" if amount > account.outstanding else ""
-
-
-# The comparison of a row of the dues spreadsheet with the recorded due.
+    written_off: Decimal = ZERO_EUROS
+    is_reduced: bool = False
 
 
 @dataclass(frozen=True)
@@ -212,8 +185,8 @@ def compare_imported_due(
 ) -> DueImportResult:
     """Compute what a spreadsheet row adds to a due, or why the row is rejected.
 
-    Recorded dates and payments are never overwritten. The amount can change only while the due is not called,
-    paid or exempt.
+    Recorded dates and payments are never overwritten. The amount can change only while the due is neither
+    called nor reduced. A payment needs a call, which by default takes the date of the payment.
 
     Args:
         recorded_account: The existing due, or None if it has not been prepared.
@@ -223,8 +196,8 @@ def compare_imported_due(
     result = DueImportResult()
     _set_amount(result, recorded_account, imported, college_rate)
     if not result.errors:
-        _set_call(result, recorded_account, imported, payment_days, today)
         _add_payment(result, recorded_account, imported, today)
+        _set_call(result, recorded_account, imported, payment_days, today)
     return result
 
 
@@ -237,9 +210,9 @@ def _set_amount(
         result.errors.append("Indiquez le montant : aucun n’est fixé pour ce collège cette année-là.")
         return
     result.amount = amount
-    if present and amount != present.amount and (present.called_on or present.paid or present.exempt):
+    if present and amount != present.amount and (present.called_on or present.is_reduced):
         result.errors.append(
-            f"Cette cotisation est enregistrée à {euros(present.amount)}, et déjà appelée, payée ou exonérée."
+            f"Cette cotisation est enregistrée à {euros(present.amount)}, et déjà appelée ou réduite."
         )
 
 
@@ -253,7 +226,10 @@ def _set_call(
     ):
         if imported_date and recorded_date and imported_date != recorded_date:
             result.errors.append(f"{message} {recorded_date:%d/%m/%Y}.")
-    result.called_on = recorded.called_on or imported.called_on
+    if not result.amount and not recorded.called_on:
+        return
+    default_on = result.received_on and min(result.received_on, imported.due_on or today, today)
+    result.called_on = recorded.called_on or imported.called_on or default_on
     if result.called_on is None:
         if imported.due_on:
             result.errors.append("Une échéance est indiquée : précisez aussi la date de l’appel.")
@@ -276,17 +252,11 @@ def _add_payment(
         return
     if total < already_paid:
         result.errors.append(
-            f"{euros(already_paid)} ont déjà été reçus. Pour annuler un paiement, ouvrez la fiche de la "
-            "cotisation."
+            f"{euros(already_paid)} ont déjà été reçus. Pour annuler un paiement, ouvrez sa fiche."
         )
         return
-    account = DueAccount(result.amount, already_paid, exempt=bool(present and present.exempt))
     result.received, result.received_on = total - already_paid, imported.paid_on or today
     if result.received_on > today:
         result.errors.append("La date du paiement ne peut pas être dans le futur.")
-    if error_code := get_payment_error_code(account, result.received):
-        result.errors.append(
-            "Cette cotisation est exonérée : levez d’abord l’exonération."
-            if error_code == "exempt"
-            else f"Le paiement dépasse les {euros(result.amount)} dus."
-        )
+    if total > (limit := result.amount - (present.written_off if present else 0)):
+        result.errors.append(f"Le paiement dépasse les {euros(limit)} dus.")

@@ -3,7 +3,6 @@
 from django.urls import path
 
 from association.membership.confirmations import espace
-from association.membership.dues import espace as dues_espace
 from association.membership.espace import organisation
 
 urlpatterns = [
@@ -15,9 +14,6 @@ urlpatterns = [
         name="espace_organisation_people",
     ),
     path("<int:pk>/proposer/", espace.ProposeChangesView.as_view(), name="espace_propose"),
-    path("cotisations/", dues_espace.DuesView.as_view(), name="espace_dues"),
-    path("cotisations/<int:pk>/appel/", dues_espace.DuesCallDownloadView.as_view(), name="espace_dues_call"),
-    path("cotisations/recus/<int:pk>/", dues_espace.ReceiptDownloadView.as_view(), name="espace_receipt"),
     path(
         "signatures/<int:pk>/preuve/",
         organisation.SignatureProofView.as_view(),

@@ -2,7 +2,7 @@
 
 from association.membership.confirmations.models import ChangeProposal, Confirmation, ConfirmationCampaign
 from association.membership.directory.models import MembersPage
-from association.membership.dues.models import Due, DuesRate, DuesSettings, Payment, Receipt, ReceiptBook
+from association.membership.dues.models import Due, DuesRate, DuesSettings
 from association.membership.joining.models.applications import Application
 from association.membership.joining.models.signing import OnlineSignature, SignatureCampaign, SigningLink
 from association.membership.joining.models.texts import FoundingText, Signature
@@ -29,9 +29,6 @@ __all__ = [
     "MembershipEvent",
     "MembershipRules",
     "OnlineSignature",
-    "Payment",
-    "Receipt",
-    "ReceiptBook",
     "Representative",
     "Resignation",
     "Signature",

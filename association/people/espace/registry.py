@@ -1,7 +1,7 @@
 """The registry through which apps add menu entries and dashboard panels to Mon espace.
 
 Example:
-    register_entry("Cotisations", "espace_dues", Section.ORGANISATION, order=40, shown=is_representative)
+    register_entry("Factures", "espace_invoices", Section.ORGANISATION, order=40, shown=is_representative)
 
     @register_espace_panel(order=20)
     def convocations(request):

@@ -12,9 +12,10 @@ from cms.core.french import french_date
 from cms.mail.models import Message, State, get_reference
 
 
-def with_email_state(records: QuerySet) -> QuerySet:
-    """Annotate records with `email_state`, the state of the latest e-mail about each one."""
-    reference = Concat(Value(f"{records.model._meta.label_lower}:"), Cast(OuterRef("pk"), CharField()))
+def with_email_state(records: QuerySet, relation: str = "") -> QuerySet:
+    """Annotate `email_state`, the state of the latest e-mail about each record, or about a related one."""
+    model = records.model._meta.get_field(relation).related_model if relation else records.model
+    reference = Concat(Value(f"{model._meta.label_lower}:"), Cast(OuterRef(relation or "pk"), CharField()))
     latest = Message.objects.filter(related_record=reference).order_by("-pk").values("state")[:1]
     return records.annotate(email_state=Subquery(latest))
 

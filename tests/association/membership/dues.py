@@ -4,8 +4,9 @@ from datetime import date
 from decimal import Decimal
 
 from association.membership.dues.services import dues
-from association.membership.models import Due, DuesRate, DuesSettings
+from association.membership.models import Due, DuesRate
 from tests import factories
+from tests.association.finance.factories import set_finance_settings
 
 AG = "AG du 12 décembre 2025, résolution n° 3"
 YEAR = 2026
@@ -15,17 +16,9 @@ def rate(college, amount="120.00", year=YEAR):
     return DuesRate.objects.create(college=college, year=year, amount=Decimal(amount), decision=AG)
 
 
-def set_dues_settings(**fields):
-    """Save the dues settings, with default payment instructions because calling a due requires them."""
-    settings = DuesSettings.load()
-    DuesSettings.objects.filter(pk=settings.pk).update(
-        **{"how_to_pay": settings.how_to_pay or "Par virement."} | fields
-    )
-
-
 def owing(amount="120.00", organisation=None, college=None, year=YEAR):
     """Create a member and return its prepared due, annotated by `with_account()`."""
-    set_dues_settings()
+    set_finance_settings()
     member = factories.member(organisation=organisation, college=college)
     period = member.college_periods.get()
     if not DuesRate.objects.filter(college=period.college, year=year).exists():

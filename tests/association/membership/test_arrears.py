@@ -1,16 +1,17 @@
 """Tests of vote suspension for arrears, which never changes the membership status."""
 
 from datetime import date, timedelta
-from decimal import Decimal
 
 import pytest
 from django.core.exceptions import ValidationError
 
 from association.membership.dues.services.arrears import get_voting_right, get_voting_rights
 from association.membership.dues.services.dues import exempt_due
-from association.membership.dues.services.payments import record_payment
 from association.membership.models import DuesSettings
+from tests.association.finance.factories import pay
 from tests.association.membership.dues import called, owing
+from tests.association.membership.test_proposals_services import make_representative
+from tests.cms.backoffice.forms import shown
 
 pytestmark = pytest.mark.django_db
 
@@ -47,13 +48,13 @@ def test_vote_is_kept_until_grace_period_ends(late):
 
 def test_later_payment_does_not_clear_past_arrears(late):
     organisation = late.membership.organisation
-    record_payment(due=late, amount=Decimal("120.00"), received_on=date(2026, 8, 1))
+    pay(late.invoice, received_on=date(2026, 8, 1))
     assert not get_voting_right(organisation=organisation, on=date(2026, 7, 31)).may_vote
     assert get_voting_right(organisation=organisation, on=date(2026, 8, 1)).may_vote
 
 
 def test_explanation_shows_balance_after_partial_payment(late):
-    record_payment(due=late, amount=Decimal("119.99"), received_on=date(2026, 4, 1))
+    pay(late.invoice, amount="119.99", received_on=date(2026, 4, 1))
     voting_right = get_voting_right(organisation=late.membership.organisation, on=LATER)
     assert "0,01 € pour 2026" in voting_right.explanation
 
@@ -61,7 +62,7 @@ def test_explanation_shows_balance_after_partial_payment(late):
 def test_uncalled_or_exempted_due_does_not_suspend_vote(late):
     uncalled_due = owing()
     assert get_voting_right(organisation=uncalled_due.membership.organisation, on=LATER).may_vote
-    exempt_due(due=late, reason="Décision du bureau", on=LAST_DAY)
+    exempt_due(due=late, reason="Décision du bureau")
     assert get_voting_right(organisation=late.membership.organisation, on=LATER).may_vote
 
 
@@ -82,3 +83,8 @@ def test_voting_rights_of_many_members_take_two_queries(django_assert_num_querie
     pks = [late.membership.organisation_id, *range(10_000, 10_020)]
     with django_assert_num_queries(2):
         assert len(get_voting_rights(pks, on=LATER)) == 21
+
+
+def test_representative_reads_why_the_vote_is_suspended(client, late):
+    client.force_login(make_representative(late.membership.organisation))
+    assert "Vote suspendu depuis le 31/05/2026" in shown(client.get("/espace/"))

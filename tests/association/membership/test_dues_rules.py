@@ -1,4 +1,4 @@
-"""Tests of the rules for due status, allowed payments and vote suspension."""
+"""Tests of the rules for pro rata dues and vote suspension."""
 
 from datetime import date, timedelta
 from decimal import Decimal
@@ -9,11 +9,9 @@ from hypothesis import strategies as st
 
 from association.membership.dues.rules import (
     ArrearsRule,
-    DueAccount,
-    DueState,
     UnpaidDue,
     evaluate_voting_right,
-    get_payment_error_code,
+    prorate,
 )
 from cms.core.french import euros, round_to_cents
 
@@ -22,22 +20,17 @@ SUMS = st.integers(0, 2_000_000).map(lambda number: Decimal(number) / 100)
 DAYS = st.integers(-400, 400).map(lambda days: TODAY + timedelta(days=days))
 
 
-@given(SUMS, st.lists(st.tuples(st.booleans(), SUMS, st.integers(0, 5)), max_size=12))
-def test_paid_plus_outstanding_equals_amount(amount, operations):
-    """The invariant holds for any sequence of accepted, rejected and cancelled payments."""
-    paid, active_payments = Decimal(0), []
-    for is_payment, payment_amount, index in operations:
-        if is_payment:
-            if not get_payment_error_code(DueAccount(amount, paid), payment_amount):
-                active_payments.append(payment_amount)
-                paid += payment_amount
-        elif active_payments:
-            paid -= active_payments.pop(index % len(active_payments))
-        account = DueAccount(amount, paid)
-        assert paid == sum(active_payments)
-        assert account.outstanding + paid == amount
-        assert Decimal(0) <= account.outstanding <= amount
-        assert (account.state(TODAY) in (DueState.PAID, DueState.NOTHING)) == (account.outstanding == 0)
+@given(SUMS, DAYS)
+def test_shares_before_and_after_a_day_add_up_to_the_amount(amount, day):
+    before, after = prorate(amount, 2026, None, day)[0], prorate(amount, 2026, day, None)[0]
+    assert 0 <= before <= amount
+    assert before + after == amount
+
+
+def test_member_admitted_on_21_december_owes_eleven_days():
+    amount, reason = prorate(Decimal(600), 2026, date(2026, 12, 21), None)
+    assert amount == Decimal("18.08")
+    assert "sur 365" in reason
 
 
 RULE = ArrearsRule(suspends=True, grace_days=30, article="article 8 des statuts")

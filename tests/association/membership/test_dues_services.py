@@ -1,21 +1,23 @@
-"""Tests of the services that prepare, call and exempt dues, and send reminders."""
+"""Tests of the services that prepare, call, reduce and exempt dues."""
 
-import re
 from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
 from django.utils import timezone
 
+from association.finance.models import Invoice, Payment
+from association.finance.services.invoices import write_off
 from association.membership.dues.rules import DueState
-from association.membership.dues.services import dues, payments
-from association.membership.models import Due, DuesRate, DuesSettings
+from association.membership.dues.services import dues
+from association.membership.models import Due, DuesRate
 from association.membership.services import memberships
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.dues import AG, called, owing, rate, read, set_dues_settings
+from tests.association.finance.factories import pay, set_finance_settings
+from tests.association.membership.dues import AG, called, owing, rate, read
 from tests.association.membership.test_proposals_services import make_representative
 from tests.cms.documents.reading import read as read_pdf
 
@@ -62,66 +64,38 @@ def test_preparing_again_adds_only_new_members():
     assert Due.objects.count() == 2
 
 
-def test_rate_change_updates_only_uncalled_dues():
+def test_rate_change_updates_only_dues_neither_called_nor_reduced():
     college = factories.CollegeFactory()
     uncalled_due, called_due = owing(college=college), owing(college=college)
     dues.call_due(due=called_due)
+    reduced_due = dues.reduce_due(due=owing(college=college), amount=Decimal(100), reason="Bureau")
     DuesRate.objects.filter(college=college).update(amount=Decimal("80.00"))
     dues.prepare_dues(year=2026)
     assert read(uncalled_due).amount == Decimal("80.00")
-    assert read(called_due).amount == Decimal("120.00")
-
-
-def test_rate_change_updates_due_only_after_payment_is_cancelled():
-    college = factories.CollegeFactory()
-    unpaid, paid = owing(college=college), owing(college=college)
-    for due in (unpaid, paid):
-        payments.record_payment(due=due, amount=Decimal("0.30"), received_on=date(2026, 1, 3))
-    payments.cancel_payment(payment=unpaid.payments.get(), reason="Virement d’un autre")
-    DuesRate.objects.filter(college=college).update(amount=Decimal("80.00"))
-    dues.prepare_dues(year=2026)
-    assert read(unpaid).amount == Decimal("80.00")
-    assert read(paid).amount == Decimal("120.00")
+    assert (read(called_due).net_amount, read(reduced_due).net_amount) == (120, 100)
 
 
 def test_dues_call_is_emailed_to_holder_with_pdf():
     organisation = factories.OrganisationFactory(display_name="Clinique des Essais", email="c@essai.invalid")
     user = make_representative(organisation, first_name="Anne", last_name="Martin")
-    DuesSettings.objects.create(payment_days=30, how_to_pay="IBAN FR76 0000")
+    set_finance_settings(dues_payment_days=30)
     due = dues.call_due(due=owing(organisation=organisation))
-    assert due.due_on == timezone.localdate() + timedelta(days=30)
-    message = Message.objects.get(kind="membership.dues_call")
+    assert read(due).due_on == timezone.localdate() + timedelta(days=30)
+    message = Message.objects.get(kind="finance.invoice")
     assert message.address == user.person.preferred_email
     assert "120,00" in message.text
     attached = message.attachments.get()
     pdf = read_pdf(bytes(attached.content))
-    assert "Appel de cotisation 2026" in pdf.words
-    assert "Clinique des Essais" in pdf.words
-    assert "120,00" in pdf.words
-    assert "IBAN FR76 0000" in pdf.words
-    assert AG in pdf.words
-    assert pdf.tagged
+    for expected in ("Appel de cotisation", "Cotisation 2026", "Clinique des Essais", "120,00", AG):
+        assert expected in pdf.words, expected
     assert AuditEntry.objects.filter(action="membership.call_due").count() == 1
-
-
-def test_calls_and_reminders_state_deadline_is_inclusive():
-    organisation = factories.OrganisationFactory(email="contact@essai.invalid")
-    due = called(organisation=organisation, due_on=date(2026, 2, 1))
-    dues.send_dues_reminder(due=due)
-    mails = Message.objects.filter(kind__startswith="membership.dues_")
-    assert mails.count() == 2
-    for mail in mails:
-        body = " ".join(mail.text.split())
-        assert re.search(r"à payer au plus tard le 1(er)? février 2026", body), body
-    pdf = read_pdf(bytes(mails.first().attachments.get().content))
-    assert "au plus tard le 1er février 2026" in pdf.words
 
 
 def test_call_falls_back_to_organisation_email_if_any():
     dues.call_due(due=owing(organisation=factories.OrganisationFactory(email="contact@essai.invalid")))
     assert Message.objects.get().address == "contact@essai.invalid"
     unreachable_due = dues.call_due(due=owing())
-    assert unreachable_due.called_on
+    assert unreachable_due.invoice
     assert Message.objects.count() == 1
 
 
@@ -138,73 +112,44 @@ def test_called_exempted_or_zero_due_cannot_be_called():
         dues.call_due(due=exempted_due)
 
 
-def test_partly_paid_due_is_called_for_balance():
-    due = owing(organisation=factories.OrganisationFactory(email="contact@essai.invalid"))
-    payments.record_payment(due=due, amount=Decimal("20.00"), received_on=date(2026, 1, 3))
-    assert list(dues.get_dues_to_call(2026)) == [due]
-    assert dues.call_all(year=2026) == (1, 1, "")
-    assert read(due).called_on
-    assert "100,00" in Message.objects.get().text
+@pytest.mark.parametrize("make_due", [owing, called])
+def test_lifted_exemption_makes_the_due_to_call_again(make_due):
+    due = dues.exempt_due(due=make_due(), reason="Liquidation judiciaire")
+    assert (read(due).state, read(due).outstanding) == (DueState.EXEMPT, 0)
     assert not dues.get_dues_to_call(2026).exists()
-
-
-def test_fully_paid_or_exempted_due_is_not_awaiting_call():
-    paid, exempted = owing(), owing()
-    payments.record_payment(due=paid, amount=Decimal("120.00"), received_on=date(2026, 1, 3))
-    dues.exempt_due(due=exempted, reason="Décision du bureau")
-    assert not dues.get_dues_to_call(2026).exists()
-
-
-def test_second_reminder_is_refused_within_configured_interval():
-    DuesSettings.objects.create(reminder_days=21)
-    organisation = factories.OrganisationFactory(email="contact@essai.invalid")
-    late = called(organisation=organisation, due_on=date(2026, 2, 1))
-    called(due_on=timezone.localdate())  # Today is the deadline, so this due is not overdue.
-    day = timezone.localdate()
-    assert dues.get_dues_to_remind(2026) == [late]
-    dues.send_dues_reminder(due=late, on=day)
-    assert Message.objects.filter(kind="membership.dues_reminder").count() == 1
-    with pytest.raises(BusinessRuleError, match="une relance au plus tous les 21 jours"):
-        dues.send_dues_reminder(due=late, on=day + timedelta(days=20))
-    dues.send_dues_reminder(due=late, on=day + timedelta(days=21))
-    assert Message.objects.filter(kind="membership.dues_reminder").count() == 2
-
-
-def test_unreachable_member_is_not_marked_reminded():
-    late = called(due_on=date(2026, 2, 1))
-    with pytest.raises(BusinessRuleError, match="Aucune adresse e-mail n’est connue"):
-        dues.send_dues_reminder(due=late)
-    assert read(late).reminded_on is None
-    with pytest.raises(BusinessRuleError, match="Aucune adresse e-mail n’est connue"):
-        dues.remind_all(year=2026)
-
-
-def test_exemption_excludes_payments_and_can_be_lifted():
-    due = called()
-    dues.exempt_due(due=due, reason="Liquidation judiciaire")
-    assert (read(due).state, read(due).outstanding) == (DueState.EXEMPT, Decimal(0))
-    with pytest.raises(BusinessRuleError, match="exonérée"):
-        payments.record_payment(due=due, amount=Decimal("10"), received_on=date(2026, 2, 1))
     dues.lift_exemption(due=due)
-    assert read(due).outstanding == Decimal("120.00")
-    payments.record_payment(due=due, amount=Decimal("10.00"), received_on=date(2026, 2, 1))
-    with pytest.raises(BusinessRuleError, match="annulez d’abord"):
-        dues.exempt_due(due=due, reason="Trop tard")
+    dues.call_due(due=due)
+    assert Invoice.objects.unpaid().get().outstanding == read(due).outstanding == 120
 
 
-def test_sql_state_matches_python_rule():
-    today = timezone.localdate()
-    yesterday = today - timedelta(days=1)
-    cases = [owing(), called(), called(due_on=today), called(due_on=yesterday, on=yesterday)]
-    for part in ("0.10", "0.20", "119.70"):  # As floats, these amounts would not add up to 120.
-        payments.record_payment(due=cases[0], amount=Decimal(part), received_on=yesterday)
-    payments.record_payment(due=cases[2], amount=Decimal("0.01"), received_on=yesterday)
-    payments.record_payment(due=cases[3], amount=Decimal("119.99"), received_on=yesterday)
-    cases += [owing(amount="0.00"), owing(), owing()]
-    dues.exempt_due(due=cases[-1], reason="Décision du bureau")
-    states = [read(due).state for due in cases]
-    assert states == ["paid", "called", "partly", "late", "nothing", "to_call", "exempt"]
-    assert states == [read(due).account.state(today) for due in cases]
+def test_due_reduced_before_its_call_is_invoiced_for_less():
+    due = owing()
+    for amount in (50, 80):
+        dues.reduce_due(due=due, amount=Decimal(amount), reason="Décision du bureau")
+    line = dues.call_due(due=due).invoice.lines.get()
+    assert (line.total, read(due).net_amount) == (80, 80)
+    assert "Décision du bureau" in line.description
+
+
+def test_reduction_of_paid_due_is_credited_once():
+    due = called()
+    pay(due.invoice)
+    dues.reduce_due(due=due, amount=Decimal(80), reason="Décision du bureau")
+    for amount, message in ((80, "déjà de 80,00"), (100, "entre 0 et 80,00"), (-1, "entre 0 et 80,00")):
+        with pytest.raises(BusinessRuleError, match=message):
+            dues.reduce_due(due=due, amount=Decimal(amount), reason="Encore")
+    assert (read(due).state, read(due).net_amount, read(due).paid) == (DueState.PAID, 80, 80)
+    assert Payment.objects.with_credit().get().credit == 40
+
+
+def test_called_due_takes_the_state_of_its_invoice():
+    partly_paid, lost = called(), called()
+    pay(partly_paid.invoice, amount=20)
+    write_off(invoice=lost.invoice, reason="Liquidation")
+    cases = {DueState.PARTLY: partly_paid, DueState.WRITTEN_OFF: lost, DueState.CALLED: called()}
+    cases[DueState.LATE] = called(due_on=date(2026, 1, 31))
+    assert {read(due).state: due for due in cases.values()} == cases
+    assert set(Due.objects.owed()) == set(cases.values()) - {lost}
 
 
 def test_resignation_does_not_cancel_called_due():
@@ -228,11 +173,10 @@ def test_membership_ending_on_1_january_owes_nothing_for_that_year():
     assert [due.membership for due in dues.get_dues_to_call(next_year)] == [staying]
 
 
-def test_call_and_reminder_without_payment_instructions_are_refused():
-    late, uncalled = called(due_on=date(2026, 1, 6)), owing()
-    set_dues_settings(how_to_pay=" ")
-    with pytest.raises(BusinessRuleError, match="Comment payer"):
+def test_emailed_call_requires_payment_instructions():
+    due = owing(organisation=factories.OrganisationFactory(email="contact@essai.invalid"))
+    set_finance_settings(iban="")
+    with pytest.raises(BusinessRuleError, match="comment payer"):
         dues.call_all(year=2026)
-    with pytest.raises(BusinessRuleError, match="Comment payer"):
-        dues.send_dues_reminder(due=late)
-    assert (read(uncalled).called_on, read(late).reminded_on) == (None, None)
+    assert dues.call_due(due=due, send=False).invoice
+    assert not Message.objects.exists()

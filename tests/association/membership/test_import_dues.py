@@ -11,11 +11,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 from openpyxl import Workbook
 
+from association.finance.models import Invoice, Payment
+from association.finance.services.payments import cancel_payment
+from association.finance.services.sending import get_invoices_to_remind
 from association.membership.dues.imports import DueResource, suggest_year
 from association.membership.dues.rules import DueAccount, ImportedDue, compare_imported_due
 from association.membership.dues.services import dues
-from association.membership.dues.services.payments import cancel_payment, record_payment
-from association.membership.models import Due, Payment, Receipt
+from association.membership.models import Due
 from cms.imports.cell_forms import ColumnMappingForm
 from cms.imports.columns import FileLabels
 from cms.imports.formats import get_format
@@ -23,7 +25,8 @@ from cms.imports.undo import ImportUndoBlockedError, undo
 from cms.imports.uploads import save_column_mapping
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.dues import owing, rate, read
+from tests.association.finance.factories import pay
+from tests.association.membership.dues import called, owing, rate, read
 from tests.cms.backoffice.forms import shown
 from tests.cms.imports.files import imported, join_row_messages, staged, states, upload
 
@@ -44,7 +47,7 @@ def line(organisation, **cells):
     return {"Référence organisation": organisation.reference, "Année": str(YEAR)} | cells
 
 
-def test_postal_call_and_payment_are_imported_without_email(staffer, clinic):
+def test_postal_call_and_payment_are_imported_without_email(clinic):
     cells = {
         "Appelée le": "15/01/2026",
         "À payer avant le": "31/03/2026",
@@ -54,16 +57,21 @@ def test_postal_call_and_payment_are_imported_without_email(staffer, clinic):
     batch = imported("dues", line(clinic, **cells))
     due = read(Due.objects.get())
     assert (due.state, due.paid, due.called_on) == ("paid", Decimal("120.00"), date(2026, 1, 15))
-    assert due.payments.get().received_on == date(2026, 2, 12)
+    assert Payment.objects.get().received_on == date(2026, 2, 12)
     assert not Message.objects.exists()
-    assert not Receipt.objects.exists()
-    # The detail page works without a receipt, and the payment can be cancelled like any other.
-    detail = shown(staffer.get(due.get_backoffice_url()))
-    assert "12 février 2026" in detail
-    assert "sont annulés" in shown(staffer.get(reverse("due:cancel_payment", args=[due.payments.get().pk])))
+    assert due.invoice.is_imported and not Payment.objects.get().has_receipt
     undo(batch=batch, user=None)
     assert not Due.objects.exists()
     assert not Payment.objects.exists()
+    assert not Invoice.objects.exists()
+
+
+def test_payment_dates_the_call_of_a_prepared_due_until_the_import_is_undone():
+    due = owing()
+    batch = imported("dues", line(due.membership.organisation, Reçu="20", **{"Reçu le": "12/02/2026"}))
+    assert (read(due).called_on, read(due).outstanding) == (date(2026, 2, 12), 100)
+    undo(batch=batch, user=None)
+    assert (read(due).state, read(due).outstanding) == ("to_call", 120)
 
 
 def test_missing_year_column_is_asked_again_for_each_file(staffer, clinic):
@@ -122,13 +130,13 @@ def test_unpaid_dues_without_call_date_are_reported_as_uncalled(staffer, clinic)
 
 def test_due_overdue_since_postal_call_can_be_reminded(clinic):
     imported("dues", line(clinic, **{"Appelée le": "15/01/2026", "À payer avant le": "31/03/2026"}))
-    assert dues.get_dues_to_remind(YEAR) == [Due.objects.get()]
+    assert get_invoices_to_remind() == [Due.objects.get().invoice]
     assert not dues.get_dues_to_call(YEAR).exists()
 
 
 def test_row_adds_data_and_never_overwrites(clinic):
-    due = owing(organisation=factories.OrganisationFactory(), college=factories.CollegeFactory())
-    record_payment(due=due, amount=Decimal("20.00"), received_on=date(2026, 1, 3))
+    due = called(organisation=factories.OrganisationFactory(), college=factories.CollegeFactory())
+    pay(due.invoice, amount=20)
     organisation = due.membership.organisation
     batch = imported("dues", line(organisation, Reçu="50 €"))
     assert read(due).paid == Decimal("50.00")
@@ -136,12 +144,12 @@ def test_row_adds_data_and_never_overwrites(clinic):
     for cells, expected in (
         ({"Reçu": "30"}, "50,00 € ont déjà été reçus"),
         ({"Reçu": "500"}, "Le paiement dépasse les 120,00 € dus"),
-        ({"Montant": "80"}, "enregistrée à 120,00 €, et déjà appelée, payée ou exonérée"),
-        ({"À payer avant le": "31/03/2026"}, "précisez aussi la date de l’appel"),
+        ({"Montant": "80"}, "enregistrée à 120,00 €, et déjà appelée ou réduite"),
+        ({"À payer avant le": "31/03/2026"}, "L’échéance est enregistrée au 01/01/2100"),
         ({"Année": "2019"}, "n’était pas membre en 2019"),
     ):
         assert expected in join_row_messages(staged("dues", line(organisation, **cells)).rows.get())
-    cancel_payment(payment=due.payments.last(), reason="Chèque sans provision")
+    cancel_payment(payment=Payment.objects.latest("pk"), reason="Chèque sans provision")
     with pytest.raises(ImportUndoBlockedError):
         undo(batch=batch, user=None)
 
@@ -180,6 +188,7 @@ def test_imported_payments_never_exceed_amount_due(present, claim):
         return
     already = present.paid if present else 0
     assert 0 <= result.received <= result.amount - already
+    assert result.called_on or not result.received
     assert (result.called_on is None) == (result.due_on is None)
     assert result.called_on is None or result.called_on <= min(result.due_on, today)
 

@@ -1,7 +1,6 @@
 """Tests that only dues called after a membership import block undoing it."""
 
 from contextlib import nullcontext
-from datetime import date
 from functools import partial
 
 import pytest
@@ -21,8 +20,6 @@ def test_only_dues_called_after_import_block_undo(network, called_since):
         membership=Membership.objects.get(),
         college=CollegeFactory(),
         amount=100,
-        called_on=date(2024, 6, 1),
-        due_on=date(2024, 7, 1),
     )
     call(year=2024)
     batch = imported(line(network, **{"Collège": "Usagers", "Collège depuis le": "01/01/2025"}))

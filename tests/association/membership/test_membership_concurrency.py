@@ -10,26 +10,17 @@ from django.test import TransactionTestCase
 
 from association.membership.confirmations.services import confirmations
 from association.membership.dues.services import dues
-from association.membership.dues.services.payments import record_payment
 from association.membership.models import (
     ConfirmationCampaign,
     Due,
     DuesRate,
     MembershipEvent,
-    Payment,
-    Receipt,
-    ReceiptBook,
 )
 from association.membership.services import memberships
-from cms.core.french import euros
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.dues import YEAR, called, owing, read
+from tests.association.membership.dues import YEAR, owing, read
 from tests.racing import run_race, without_locks
-
-
-def paying(due, amount="120.00"):
-    return partial(record_payment, due=due, amount=Decimal(amount), received_on=date(2026, 1, 5))
 
 
 @pytest.mark.postgresql
@@ -60,35 +51,11 @@ class ConcurrentMembershipTests(TransactionTestCase):
         assert opened(2026, 2026) == ["done", "refused"]
         assert Message.objects.count() == 1, "each member is written to once"
 
-    def prepare_again_while(self, action, *, locked):
-        """Prepare the year again at 80 euros instead of 120, while another user acts on one of its dues."""
-        due = owing(organisation=factories.OrganisationFactory(email="contact@essai.invalid"))
-        DuesRate.objects.update(amount=Decimal("80.00"))
-        with nullcontext() if locked else without_locks():
-            about_to_write = [(Due, "save"), (Payment.objects, "create")]
-            run_race(partial(dues.prepare_dues, year=YEAR), action(due), before=about_to_write)
-        return read(due)
-
-    def test_call_email_amount_matches_due_during_rate_change(self):
+    def test_call_matches_due_during_rate_change(self):
         for locked in (False, True):
-            Message.objects.all().delete()
-            due = self.prepare_again_while(lambda due: partial(dues.call_due, due=due), locked=locked)
-            assert (euros(due.amount) in Message.objects.get().text) == locked
-
-    def test_due_is_not_overpaid_during_rate_change(self):
-        for locked in (False, True):
-            assert (self.prepare_again_while(paying, locked=locked).outstanding >= 0) == locked
-
-    def test_duplicate_payment_is_recorded_once(self):
-        due = called()
-        assert run_race(paying(due), paying(due), before=[(Payment.objects, "create")]) == ["done", "refused"]
-        assert read(due).outstanding == 0
-
-    def test_concurrent_payments_get_distinct_receipt_numbers(self):
-        # Create the year's receipt book first: creating it during the race would serialise the two payments.
-        ReceiptBook.objects.create(year=factories.today().year)
-        for locked, outcomes in ((False, ["IntegrityError", "done"]), (True, ["done", "done"])):
-            calls = [paying(called()) for _ in range(2)]
+            due = owing()
+            DuesRate.objects.update(amount=Decimal("80.00"))
+            calls = partial(dues.prepare_dues, year=YEAR), partial(dues.call_due, due=due, send=False)
             with nullcontext() if locked else without_locks():
-                assert run_race(*calls, before=[(Receipt.objects, "create")]) == outcomes
-        assert sorted(Receipt.objects.values_list("number", flat=True)) == [1, 2, 3]
+                run_race(*calls, before=[(Due, "save")])
+            assert (read(due).amount == read(due).invoice.total) == locked

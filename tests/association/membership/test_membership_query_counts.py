@@ -1,6 +1,6 @@
 """Tests that membership screens run no per-row query, as detected by the repeated-query guard."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 from django.urls import reverse
@@ -68,8 +68,9 @@ def test_membership_pages_stay_within_query_budget(staffer, members):
     )
     dues.prepare_dues(year=YEAR)
     opens(reverse("due:call_all", args=[YEAR]))
-    Due.objects.update(called_on=date(2026, 1, 1), due_on=date(2026, 1, 31))
-    opens(*(reverse(f"due:{name}", args=[YEAR]) for name in ("year", "remind_all")))
+    for due in Due.objects.all():
+        dues.call_due(due=due, send=False)
+    opens(reverse("due:year", args=[YEAR]), reverse("due:index"))
 
     confirmation_campaign = confirmations.open_campaign(year=YEAR, deadline=deadline)
     Confirmation.objects.update(asked_on=today() - timedelta(days=20))

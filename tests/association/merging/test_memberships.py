@@ -5,12 +5,13 @@ from decimal import Decimal
 
 import pytest
 
-from association.membership.dues.services.payments import record_payment
+from association.membership.dues.services.dues import call_due, exempt_due
 from association.membership.models import Application, Due, Representative
 from association.membership.services.memberships import resign
 from association.merging.services.undoing import undo
 from cms.core.errors import BusinessRuleError
 from tests import factories
+from tests.association.finance.factories import pay
 from tests.association.membership.joining import accepted, confirmed
 from tests.association.merging.test_services import absorb, organisations
 
@@ -24,11 +25,10 @@ def due(membership, year, paid=False):
         college=membership.college_periods.get().college,
         year=year,
         amount=Decimal(100),
-        called_on=date(year, 1, 5),
-        due_on=date(year, 3, 1),
     )
+    invoice = call_due(due=called_due, send=False).invoice
     if paid:
-        record_payment(due=called_due, amount=Decimal(100), received_on=date(year, 2, 1))
+        pay(invoice)
     return called_due
 
 
@@ -43,6 +43,7 @@ def test_chosen_membership_is_kept_with_payments_and_signatures():
         due(chosen_membership, 2025),
         due(survivor_membership, 2026),
     )
+    exempt_due(due=duplicate_due, reason="Appel en double")
     merge_record = absorb(survivor, absorbed, membership="absorbed")
     (remaining,) = survivor.memberships.all()
     assert remaining == chosen_membership

@@ -2,7 +2,6 @@
 
 import django_filters
 from django.urls import path, reverse
-from django.utils.html import format_html
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import HeaderButton
@@ -10,17 +9,17 @@ from wagtail.admin.widgets.button import HeaderButton
 from association.membership.dues.backoffice import dues_actions, dues_year
 from association.membership.dues.rules import DueState
 from association.membership.dues.services.arrears import get_voting_right
-from association.membership.models import College, Due, DuesRate, Payment
+from association.membership.models import College, Due, DuesRate
 from association.organisations.backoffice.filters import get_used_departments
 from association.organisations.models import Organisation
 from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link_to_record
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
 from cms.backoffice.search import Number
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import Notice, RecordInspectView
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.french import ZERO_EUROS, euros, french_date
+from cms.core.french import ZERO_EUROS, euros
 
 
 class DueInspectView(RecordInspectView):
@@ -29,11 +28,12 @@ class DueInspectView(RecordInspectView):
 
     def get_summary(self):
         due = self.object
-        return f"{format_state(due)} · reste {euros(due.outstanding)} sur {euros(due.amount)}"
+        return f"{format_state(due)} · reste {euros(due.outstanding)} sur {euros(due.net_amount)}"
 
     def get_notices(self):
-        undelivered = get_undelivered_notices(self.object) if self.object.outstanding else []
-        return [*undelivered, *get_arrears_notices(self.object.membership.organisation)]
+        due = self.object
+        undelivered = get_undelivered_notices(due.invoice) if due.state in DueState.unsettled() else []
+        return [*undelivered, *get_arrears_notices(due.membership.organisation)]
 
     def get_sections(self):
         return [
@@ -43,43 +43,23 @@ class DueInspectView(RecordInspectView):
                     ("Adhérent", lambda due: link_to_record(due.membership)),
                     "year",
                     "college",
-                    ("Montant", format_amount),
-                    ("Reçu", format_paid),
-                    ("Reste dû", format_outstanding),
-                    ("Statut", format_state),
+                    ("Tarif", format_amount),
+                    ("Réduction", format_reduction),
+                    "reduction_reason",
+                    ("Reçu", lambda due: euros(due.paid)),
+                    ("Reste dû", lambda due: euros(due.outstanding)),
                 ],
             ),
             self.build_fields_section(
                 "Appel",
                 [
-                    "called_on",
+                    ("Document et paiements", lambda due: due.invoice and link_to_record(due.invoice)),
+                    ("Appelée le", "called_on"),
                     ("Échéance", "due_on"),
-                    "reminded_on",
-                    "exempt_on",
-                    "exempt_reason",
-                    ("Document", format_call_link),
+                    ("Dernière relance", lambda due: due.invoice and due.invoice.reminded_on),
                 ],
             ),
-            self.payments_section(),
         ]
-
-    def payments_section(self) -> TableSection:
-        entries = self.object.payments.select_related("receipt", "cancelled_by", "recorded_by", "cancels")
-        may_cancel = self.user_has_permission("manage")
-        rows = [
-            [
-                french_date(payment.received_on),
-                euros(payment.amount),
-                payment.get_means_display(),
-                payment.reference,
-                format_receipt_link(payment),
-                format_cancellation_cell(payment, may_cancel),
-                payment.recorded_by or "",
-            ]
-            for payment in entries
-        ]
-        headings = ["Reçu le", "Montant", "Mode de paiement", "Référence", "Reçu", "Annulation", "Saisi par"]
-        return TableSection("Paiements", headings, rows, "Aucun paiement.")
 
 
 def get_arrears_notices(organisation: Organisation) -> list[Notice]:
@@ -90,45 +70,16 @@ def get_arrears_notices(organisation: Organisation) -> list[Notice]:
     return [Notice(voting_right.explanation, "info" if voting_right.may_vote else "warning")]
 
 
-def format_receipt_link(payment: Payment) -> str:
-    if not hasattr(payment, "receipt"):  # Reversing entries and imported payments have no receipt.
-        return ""
-    label = f"n° {payment.receipt.full_number}"
-    return format_html('<a href="{}">{} (PDF)</a>', dues_actions.receipt_url(payment.receipt), label)
-
-
-def format_cancellation_cell(payment: Payment, may_cancel: bool) -> str:
-    """Return the cancellation status of a payment, or a link to cancel it if the user may."""
-    if payment.cancels_id:
-        return f"annule celui du {payment.cancels.received_on:%d/%m/%Y} : {payment.reason}"
-    if payment.is_cancelled:
-        return "annulé"
-    if not may_cancel:
-        return ""
-    label = f"Annuler le paiement de {euros(payment.amount)}"
-    url = reverse("due:cancel_payment", args=[payment.pk])
-    return format_html('<a href="{}" aria-label="{}">Annuler</a>', url, label)
-
-
 def format_amount(due: Due | DuesRate) -> str:
     return euros(due.amount)
 
 
-def format_paid(due: Due) -> str:
-    return euros(due.paid) if due.paid else ""
-
-
-def format_outstanding(due: Due) -> str:
-    return euros(due.outstanding) if due.outstanding else ""
+def format_reduction(due: Due) -> str:
+    return euros(due.amount - due.net_amount) if due.net_amount < due.amount else ""
 
 
 def format_state(due: Due) -> str:
     return DueState(due.state).label
-
-
-def format_call_link(due: Due) -> str:
-    url = reverse("due:call_paper", args=[due.pk])
-    return format_html('<a href="{}">Appel {} (PDF)</a>', url, due.call_number)
 
 
 def get_year_choices() -> list[tuple[int, str]]:
@@ -140,7 +91,6 @@ class DueFilterSet(WagtailFilterSet):
     year = django_filters.MultipleChoiceFilter(label="Année", choices=get_year_choices, widget=CHECKBOXES)
     unpaid = checkbox_filter("Impayées", "filter_unpaid")
     state = django_filters.MultipleChoiceFilter(label="Statut", choices=DueState, widget=CHECKBOXES)
-    waiting = checkbox_filter("À appeler, même payée en partie", "filter_waiting")
     college = RelatedRecordsFilter(label="Collège", queryset=lambda request: College.objects.all())
     department = RelatedRecordsFilter(
         label="Département",
@@ -155,9 +105,6 @@ class DueFilterSet(WagtailFilterSet):
     def filter_unpaid(self, queryset, name, value):
         return queryset.filter(pk__in=Due.objects.owed().order_by().values("pk")) if value else queryset
 
-    def filter_waiting(self, queryset, name, value):
-        return queryset.filter(pk__in=Due.objects.to_call().order_by().values("pk")) if value else queryset
-
 
 class DueIndexView(RecordIndexView):
     @property
@@ -171,7 +118,7 @@ class DueIndexView(RecordIndexView):
         for due in queryset:
             sums = [
                 total + value
-                for total, value in zip(sums, (due.amount, due.paid, due.outstanding), strict=True)
+                for total, value in zip(sums, (due.net_amount, due.paid, due.outstanding), strict=True)
             ]
             yield from super().export_rows([due])
         yield ["", "Total", "", "", "", *sums, *[""] * (len(self.viewset.export) - 8)]
@@ -187,11 +134,7 @@ class DueViewSet(RecordViewSet):
     inspect_view_class = DueInspectView
     filterset_class = DueFilterSet
     search_fields = ("membership__organisation__search_text",)
-    search_numbers = (
-        Number(r"C(?P<year>\d{4})(?P<pk>\d{5,9})"),
-        Number(r"(?P<payments__receipt__book>\d{4})(?P<payments__receipt__number>\d{4,5})"),
-        Number.stored_in("payments__reference"),
-    )
+    search_numbers = (Number.stored_in("invoice__number"),)
     search_order = 90
     ordering = ("-year", "membership__organisation__search_text", "pk")
     transitions = dues_actions.DUE_ACTION_VIEWS
@@ -200,7 +143,7 @@ class DueViewSet(RecordViewSet):
         "membership",
         Column("year", label="Année", sort_key="year"),
         Column("college", label="Collège", accessor="college.short_name", classname="bo-wide"),
-        EuroColumn("amount", label="Montant", sort_key="amount"),
+        EuroColumn("net_amount", label="Montant"),
         EuroColumn("paid", label="Reçu", accessor=lambda due: due.paid or None, classname="bo-wide"),
         EuroColumn("outstanding", label="Reste dû", accessor=lambda due: due.outstanding or None),
         AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),
@@ -210,7 +153,7 @@ class DueViewSet(RecordViewSet):
             accessor=format_state,
             sort_key="state",
             primary=lambda due: due.state == DueState.PAID,
-            is_pending=format_outstanding,
+            is_pending=lambda due: due.outstanding,
         ),
     ]
     export = [
@@ -219,20 +162,18 @@ class DueViewSet(RecordViewSet):
         ("Année", "year"),
         ("Collège", "college.name"),
         ("Statut", format_state),
-        ("Montant", "amount"),
+        ("Montant", "net_amount"),
         ("Reçu", "paid"),
         ("Reste dû", "outstanding"),
         ("Appelée le", "called_on"),
         ("Échéance", "due_on"),
-        ("Dernière relance", "reminded_on"),
-        ("Exonérée le", "exempt_on"),
-        ("Motif de l’exonération", "exempt_reason"),
+        ("N° de l’appel", lambda due: due.invoice and due.invoice.number),
+        ("Motif de la réduction", "reduction_reason"),
     ]
 
     def get_queryset(self, request):
-        return with_email_state(
-            Due.objects.with_account().select_related("membership__organisation", "college")
-        )
+        dues = Due.objects.with_account().select_related("membership__organisation", "college", "invoice")
+        return with_email_state(dues, "invoice")
 
     def get_urlpatterns(self):
         view = self.construct_view
@@ -243,10 +184,6 @@ class DueViewSet(RecordViewSet):
             path("annee/<int:year>/montants/", view(dues_year.CopyRatesView), name="copy_rates"),
             path("annee/<int:year>/preparer/", view(dues_year.PrepareDuesView), name="prepare"),
             path("annee/<int:year>/appeler/", view(dues_year.CallAllView), name="call_all"),
-            path("annee/<int:year>/relancer/", view(dues_year.RemindAllView), name="remind_all"),
-            path("appel/<int:pk>/", view(dues_actions.CallPdfView), name="call_paper"),
-            path("recus/<int:pk>/", view(dues_actions.ReceiptPdfView), name="receipt"),
-            path("paiements/<int:pk>/annuler/", view(dues_actions.CancelPaymentView), name="cancel_payment"),
         ]
 
 

@@ -1,4 +1,4 @@
-"""Back-office action views for a single due, and the PDF downloads of calls and receipts."""
+"""Back-office action views for a single due. Payments and reminders are actions on its invoice."""
 
 from datetime import date, timedelta
 
@@ -10,48 +10,49 @@ from django.utils.functional import cached_property
 from django.views.generic import View
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
-from association.membership import documents
-from association.membership.dues.espace import DUE_RELATED_FIELDS, pdf_download_response
 from association.membership.dues.rules import DueState
-from association.membership.dues.services import dues, payments
-from association.membership.dues.services.dues import set_payment_instructions
-from association.membership.models import Due, DuesSettings, Payment, Receipt
+from association.membership.dues.services import dues
+from association.finance.models import FinanceSettings
 from association.membership.representatives.services import get_organisation_recipient
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.french import euros
 
 
-class PaymentForm(forms.Form):
+class DuesReasonForm(forms.Form):
+    reason = forms.CharField(label="Motif", max_length=300, help_text="Imprimé sur l’appel ou sur l’avoir.")
+
+
+class ReductionForm(DuesReasonForm):
     amount = forms.DecimalField(
-        label="Montant reçu",
+        label="Nouveau montant",
         max_digits=9,
         decimal_places=2,
         localize=True,
-        help_text="En euros. En cas de paiement partiel, le solde reste dû.",
+        help_text="En euros, pour toute l’année, paiements déjà reçus compris.",
     )
-    received_on = DatePickerField("Reçu le", initial=timezone.localdate)
-    means = forms.ChoiceField(label="Mode de paiement", choices=Payment.Means)
-    reference = forms.CharField(
-        label="Référence",
-        max_length=100,
-        required=False,
-        help_text="Référence du virement ou numéro du chèque.",
-    )
-    #: The outstanding balance when the form was displayed, used to detect a duplicate submission.
-    owed = forms.DecimalField(widget=forms.HiddenInput, required=False)
+    field_order = ["amount"]
 
 
-class DuesReasonForm(forms.Form):
-    reason = forms.CharField(label="Motif", max_length=300)
+class ProRataForm(forms.Form):
+    pro_rata = forms.BooleanField(label="Réduire au prorata de la durée d’adhésion", required=False)
 
 
 def get_default_payment_deadline() -> date:
-    return timezone.localdate() + timedelta(days=DuesSettings.current().payment_days)
+    return timezone.localdate() + timedelta(days=FinanceSettings.current().dues_payment_days)
 
 
-class CallDueForm(forms.Form):
+class DeadlineForm(forms.Form):
     due_on = DatePickerField("À payer au plus tard le", initial=get_default_payment_deadline)
+
+
+class CallDueForm(DeadlineForm):
+    without_email = forms.BooleanField(
+        label="Ne pas envoyer d’e-mail", required=False, help_text="Par exemple, si l’adhérent a déjà payé."
+    )
+
+    def clean(self):
+        self.cleaned_data["send"] = not self.cleaned_data.pop("without_email")
 
 
 class PaymentInstructionsMixin:
@@ -84,49 +85,23 @@ class DecisionForm(forms.Form):
     )
 
 
-PAYABLE_STATES = (DueState.TO_CALL, *DueState.unsettled())
 
 
 class DueTransitionView(TransitionView):
     permission_required = "manage"
     service_argument = "due"
 
-    @property
-    def recipient(self):
-        return get_organisation_recipient(self.object.membership.organisation)
+    def describe_delivery(self, document: str) -> str:
+        """Return a sentence that says where a document will be e-mailed, or that it must be printed."""
+        if recipient := get_organisation_recipient(self.object.membership.organisation):
+            return f"Un e-mail sera envoyé à {recipient.address}, avec {document} en PDF."
+        return f"Aucune adresse e-mail n’est connue : imprimez {document} pour l’envoyer par courrier."
 
-    def describe_delivery(self) -> str:
-        """Return a sentence that says where the e-mail will go, or that the call must be printed."""
-        if self.recipient:
-            return f"Un e-mail sera envoyé à {self.recipient.address}, avec l’appel de cotisation en PDF."
-        return "Aucune adresse e-mail n’est connue : imprimez l’appel et envoyez-le par courrier."
-
-
-class RecordDuePaymentView(DueTransitionView):
-    slug, label, icon = "payer", "Enregistrer un paiement", "plus"
-    service = staticmethod(payments.record_payment)
-    is_primary = True
-    form_class = PaymentForm
-    success_message = "le paiement est enregistré, son reçu est prêt."
-
-    @classmethod
-    def is_possible(cls, due):
-        return due.state in PAYABLE_STATES
-
-    def get_initial(self):
-        return super().get_initial() | dict.fromkeys(("amount", "owed"), self.object.outstanding)
-
-    def get_consequences(self):
-        return [
-            (
-                f"Il reste {euros(self.object.outstanding)} à recevoir. Le paiement ne peut pas dépasser ce "
-                "montant."
-            ),
-            (
-                "Un reçu numéroté est établi. En cas d’erreur, il faudra annuler le paiement et le saisir de "
-                "nouveau."
-            ),
-        ]
+    def describe_reduction(self) -> str:
+        """Return a sentence that says how the member learns of a reduction."""
+        if self.object.invoice_id:
+            return f"Un avoir est établi. {self.describe_delivery('l’avoir')}"
+        return "La cotisation n’est pas encore appelée : aucun e-mail n’est envoyé."
 
 
 class CallDueView(PaymentInstructionsMixin, DueTransitionView):
@@ -138,24 +113,35 @@ class CallDueView(PaymentInstructionsMixin, DueTransitionView):
 
     @classmethod
     def is_possible(cls, due):
-        return due.called_on is None and due.state in (DueState.TO_CALL, DueState.PARTLY)
+        return due.state == DueState.TO_CALL
 
     def get_consequences(self):
-        return [f"Montant demandé : {euros(self.object.outstanding)}.", self.describe_delivery()]
+        return [f"Montant demandé : {euros(self.object.outstanding)}.", self.describe_delivery("l’appel")]
 
 
-class RemindDueView(PaymentInstructionsMixin, DueTransitionView):
-    slug, label, icon = "relancer", "Relancer", "mail"
-    service = staticmethod(dues.send_dues_reminder)
-    allows_bulk = True
-    success_message = "le rappel est envoyé."
+class ReduceDueView(DueTransitionView):
+    slug, label, icon = "reduire", "Réduire le montant", "edit"
+    service = staticmethod(dues.reduce_due)
+    form_class = ReductionForm
+    success_message = "le nouveau montant est enregistré."
 
     @classmethod
     def is_possible(cls, due):
-        return due.state == DueState.LATE
+        return due.net_amount > 0 and due.state != DueState.WRITTEN_OFF
+
+    def get_initial(self):
+        amount, reason = dues.get_pro_rata(self.object)
+        return {"amount": amount, "reason": reason} if amount < self.object.net_amount else {}
 
     def get_consequences(self):
-        return [f"Il reste {euros(self.object.outstanding)} à payer.", self.describe_delivery()]
+        due = self.object
+        sentences = [f"Montant actuel : {euros(due.net_amount)}.", self.describe_reduction()]
+        if due.paid:
+            sentences.append(
+                f"Déjà reçu : {euros(due.paid)}. Un trop-perçu pourra être remboursé ou affecté à une autre "
+                "facture."
+            )
+        return sentences
 
 
 class ExemptFromDueView(DueTransitionView):
@@ -167,91 +153,23 @@ class ExemptFromDueView(DueTransitionView):
 
     @classmethod
     def is_possible(cls, due):
-        return due.state in PAYABLE_STATES and not due.paid
+        return due.outstanding > 0 and not due.paid
 
     def get_consequences(self):
-        return [
-            f"Les {euros(self.object.amount)} ne sont plus dus. Le motif reste interne.",
-            "Aucun e-mail n’est envoyé : prévenez l’adhérent.",
-        ]
+        return [f"Les {euros(self.object.net_amount)} ne sont plus dus.", self.describe_reduction()]
 
 
 class LiftExemptionView(DueTransitionView):
     slug, label, icon = "lever", "Lever l’exonération", "rotate"
     service = staticmethod(dues.lift_exemption)
-    success_message = "la cotisation est de nouveau due."
+    success_message = "la cotisation est de nouveau à appeler."
 
     @classmethod
     def is_possible(cls, due):
         return due.state == DueState.EXEMPT
 
     def get_consequences(self):
-        return [f"Les {euros(self.object.amount)} sont de nouveau dus, aux mêmes dates."]
+        return [f"Les {euros(self.object.amount)} sont de nouveau dus. Il restera à envoyer l’appel."]
 
 
-class CancelPaymentView(ActionView):
-    """The view that cancels a payment with a reversing entry."""
-
-    model = Due
-    label = "Annuler un paiement"
-    icon = "cross"
-    permission_required = "manage"
-    form_class = DuesReasonForm
-    is_destructive = True
-    success_message = "le paiement est annulé."
-
-    @cached_property
-    def payment(self) -> Payment:
-        queryset = Payment.objects.select_related("due__membership__organisation", "receipt")
-        return get_object_or_404(queryset, pk=self.kwargs["pk"], cancels=None)
-
-    def get_consequences(self):
-        payment = self.payment
-        sentences = [
-            (
-                f"Les {euros(payment.amount)} reçus le {payment.received_on:%d/%m/%Y} sont annulés. "
-                "Le paiement "
-                "et son annulation restent visibles."
-            )
-        ]
-        if hasattr(payment, "receipt"):
-            number = payment.receipt.full_number
-            sentences.append(f"Le reçu n° {number} garde son numéro et porte la mention « annulé ».")
-        return sentences
-
-    def get_page_subtitle(self):
-        return str(self.payment.due)
-
-    def get_back_url(self):
-        return self.get_detail_url(self.payment.due)
-
-    def perform(self, data):
-        payments.cancel_payment(payment=self.payment, user=self.request.user, **data)
-        return self.payment.due
-
-
-class DuesPdfView(PermissionCheckedMixin, View):
-    """The base view for PDF downloads, which require the permission to view dues."""
-
-    model = Due
-    permission_required = "view"
-
-
-class CallPdfView(DuesPdfView):
-    def get(self, request, pk):
-        due = get_object_or_404(Due.objects.with_account().select_related(*DUE_RELATED_FIELDS), pk=pk)
-        return pdf_download_response(documents.render_dues_call(due), f"appel-{due.call_number}")
-
-
-class ReceiptPdfView(DuesPdfView):
-    def get(self, request, pk):
-        receipts = Receipt.objects.select_related("payment__due", "payment__cancelled_by")
-        receipt = get_object_or_404(receipts, pk=pk)
-        return pdf_download_response(documents.render_receipt(receipt), f"recu-{receipt.full_number}")
-
-
-def receipt_url(receipt: Receipt) -> str:
-    return reverse("due:receipt", args=[receipt.pk])
-
-
-DUE_ACTION_VIEWS = (RecordDuePaymentView, CallDueView, RemindDueView, ExemptFromDueView, LiftExemptionView)
+DUE_ACTION_VIEWS = (CallDueView, ReduceDueView, ExemptFromDueView, LiftExemptionView)

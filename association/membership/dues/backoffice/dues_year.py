@@ -17,9 +17,9 @@ from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemp
 
 from association.membership.dues.backoffice import dues_actions as forms
 from association.membership.dues.models import FIRST_YEAR, LAST_YEAR
-from association.membership.dues.rules import DueState
+from association.membership.dues.rules import DueState, prorate
 from association.membership.dues.services import dues
-from association.membership.models import College, Due, DuesRate
+from association.membership.models import College, Due, DuesRate, Membership
 from association.membership.representatives.services import get_organisation_recipients
 from association.organisations.models import Department
 from cms.backoffice.transitions import ActionView
@@ -35,7 +35,7 @@ class DuesTotals:
     """The totals of a set of dues, usually those of one college for one year.
 
     `number` and `late_number` are counts. The other attributes are euros, and `late` is included in
-    `outstanding`.
+    `outstanding`. `waived` sums the reductions, exemptions and write-offs.
     """
 
     number: int = 0
@@ -44,7 +44,7 @@ class DuesTotals:
     outstanding: object = ZERO_EUROS
     late: object = ZERO_EUROS
     late_number: int = 0
-    exempt: object = ZERO_EUROS
+    waived: object = ZERO_EUROS
 
     def add(self, due: Due) -> None:
         self.number += 1
@@ -54,8 +54,7 @@ class DuesTotals:
         if due.state == DueState.LATE:
             self.late += due.outstanding
             self.late_number += 1
-        if due.state == DueState.EXEMPT:
-            self.exempt += due.amount
+        self.waived += due.amount - due.paid - due.outstanding
 
     def __add__(self, other):
         return DuesTotals(*(getattr(self, f.name) + getattr(other, f.name) for f in fields(DuesTotals)))
@@ -63,11 +62,11 @@ class DuesTotals:
     def format_cells(self) -> list[str]:
         return [
             str(self.number),
-            *map(euros, (self.amount, self.paid, self.outstanding, self.late, self.exempt)),
+            *map(euros, (self.amount, self.paid, self.outstanding, self.late, self.waived)),
         ]
 
 
-COLUMN_HEADINGS = ("Collège", "Adhérents", "Dû", "Reçu", "Reste dû", "dont en retard", "Exonéré")
+COLUMN_HEADINGS = ("Collège", "Adhérents", "Dû", "Reçu", "Reste dû", "dont en retard", "Réduit ou perdu")
 
 
 def get_totals_by_college(
@@ -196,7 +195,7 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
 
 
 def get_export_values(line: DuesTotals) -> list[int | Decimal]:
-    return [line.number, line.amount, line.paid, line.outstanding, line.late, line.exempt]
+    return [line.number, line.amount, line.paid, line.outstanding, line.late, line.waived]
 
 
 class DuesYearActionView(DuesYearMixin, ActionView):
@@ -275,13 +274,31 @@ class PrepareDuesView(DuesYearActionView):
     name, label, icon = "prepare", "Préparer l’année", "list-ul"
     headings = ("Adhérent", "Collège", "Montant")
 
+    def get_form_class(self):
+        return forms.ProRataForm if self.prorated_amounts else super().get_form_class()
+
+    @cached_property
+    def prorated_amounts(self) -> dict[Membership, Decimal]:
+        """The pro rata amount of each new due whose member is there for only a part of the year."""
+        return {
+            membership: amount
+            for group in self.plan.colleges_with_rate
+            for membership in group.members
+            if (amount := prorate(group.amount, self.year, membership.active_from, membership.ended_on)[0])
+            < group.amount
+        }
+
+    def describe_amount(self, membership: Membership, amount: Decimal) -> str:
+        prorated = self.prorated_amounts.get(membership)
+        return euros(amount) if prorated is None else f"{euros(amount)}, ou {euros(prorated)} au prorata"
+
     @cached_property
     def plan(self) -> dues.DuesPreparationPlan:
         return dues.plan_dues_preparation(year=self.year)
 
     def rows(self):
         new = [
-            [str(membership), str(group.college), euros(group.amount)]
+            [str(membership), str(group.college), self.describe_amount(membership, group.amount)]
             for group in self.plan.colleges_with_rate
             for membership in group.members
         ]
@@ -299,6 +316,8 @@ class PrepareDuesView(DuesYearActionView):
         ]
         new = format_count(plan.new_count, "cotisation nouvelle")
         sentences.append(f"En tout, {new}, {euros(plan.total)}. Rien ne part encore.")
+        if self.prorated_amounts:
+            sentences.append(f"Arrivées ou départs en cours d’année : {len(self.prorated_amounts)}.")
         if plan.existing_count:
             sentences.append(f"Déjà préparées : {plan.existing_count}.")
         sentences += [
@@ -309,14 +328,14 @@ class PrepareDuesView(DuesYearActionView):
         return sentences
 
     def perform(self, data):
-        done = dues.prepare_dues(year=self.year, user=self.request.user)
+        done = dues.prepare_dues(year=self.year, user=self.request.user, **data)
         return f"{format_count(done.new_count, 'cotisation préparée')} pour {self.year}."
 
 
-class DuesMailingView(forms.PaymentInstructionsMixin, DuesYearActionView):
-    """The base view for a bulk action that e-mails members. Subclasses list the dues in `selected_dues`."""
-
-    no_email_label = "sans adresse"
+class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
+    name, label, icon = "call_all", "Appeler les cotisations", "mail"
+    form_class = forms.DeadlineForm
+    headings = ("Adhérent", "Montant", "Destinataire")
 
     @cached_property
     def recipients_by_id(self):
@@ -337,18 +356,11 @@ class DuesMailingView(forms.PaymentInstructionsMixin, DuesYearActionView):
 
     def get_email_label(self, due: Due) -> str:
         recipient = self.recipients_by_id.get(due.membership.organisation_id)
-        return recipient.address if recipient else self.no_email_label
-
-
-class CallAllView(DuesMailingView):
-    name, label, icon = "call_all", "Appeler les cotisations", "mail"
-    form_class = forms.CallDueForm
-    headings = ("Adhérent", "Montant", "Destinataire")
-    no_email_label = "sans adresse : à imprimer"
+        return recipient.address if recipient else "sans adresse : à imprimer"
 
     @cached_property
     def selected_dues(self) -> list[Due]:
-        uncalled = dues.get_dues_to_call(self.year).select_related("membership__organisation")
+        uncalled = dues.get_dues_to_call(self.year).with_account().select_related("membership__organisation")
         return list(uncalled.order_by("membership__organisation__search_text", "pk"))
 
     def rows(self):
@@ -378,34 +390,3 @@ class CallAllView(DuesMailingView):
         )
 
 
-class RemindAllView(DuesMailingView):
-    name, label, icon = "remind_all", "Relancer les impayés", "mail"
-    headings = ("Adhérent", "Reste dû", "Échéance", "Dernière relance", "Destinataire")
-
-    @cached_property
-    def selected_dues(self) -> list[Due]:
-        return dues.get_dues_to_remind(self.year)
-
-    def rows(self):
-        return [
-            [
-                str(due.membership),
-                euros(due.outstanding),
-                f"{due.due_on:%d/%m/%Y}",
-                f"{due.reminded_on:%d/%m/%Y}" if due.reminded_on else "jamais",
-                self.get_email_label(due),
-            ]
-            for due in self.selected_dues
-        ]
-
-    def get_consequences(self):
-        number = sum(due.membership.organisation_id in self.recipients_by_id for due in self.selected_dues)
-        return [
-            f"{format_count(number, 'rappel')} par e-mail, avec l’appel en PDF.",
-            *self.get_missing_email_warnings(),
-            "Les adhérents relancés récemment sont exclus (délai à régler dans Cotisations › Réglages).",
-        ]
-
-    def perform(self, data):
-        sent, errors = dues.remind_all(year=self.year, user=self.request.user)
-        return f"{format_count(sent, 'rappel parti')}. {errors}"

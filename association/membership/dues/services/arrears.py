@@ -32,8 +32,6 @@ def get_voting_rights(
     unpaid: dict[int, list[rules.UnpaidDue]] = {pk: [] for pk in organisations}
     owed = Due.objects.owed(on).filter(membership__organisation__in=unpaid).select_related("membership")
     for due in owed if is_available(Due) else ():  # Nobody loses a vote over dues that staff cannot see.
-        unpaid[due.membership.organisation_id].append(
-            rules.UnpaidDue(due.year, due.amount - due.paid, due.due_on)
-        )
+        unpaid[due.membership.organisation_id].append(rules.UnpaidDue(due.year, due.outstanding, due.due_on))
     rule = DuesSettings.current().arrears_rule
     return {pk: rules.evaluate_voting_right(unpaid_dues, rule, on) for pk, unpaid_dues in unpaid.items()}

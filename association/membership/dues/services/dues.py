@@ -1,4 +1,4 @@
-"""Services for a year's dues: preparation, calls for payment, reminders and exemptions."""
+"""Services for a year's dues: preparation, calls for payment, reductions and exemptions."""
 
 from __future__ import annotations
 
@@ -7,14 +7,17 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from association.membership.documents import render_dues_call
-from association.membership.dues.rules import DueState
+from association.finance.models import Invoice, InvoiceLine
+from association.finance.rules import Source
+from association.finance.services.invoices import Customer, issue_credit_note, issue_invoice, lock_invoices
+from association.finance.services.sending import check_payment_instructions
+from association.membership.dues.rules import DueState, prorate
 from association.membership.models import College, Due, DuesRate, DuesSettings, Membership
 from association.membership.representatives.services import (
     get_organisation_recipient,
@@ -28,15 +31,10 @@ from cms.reminders import can_remind
 
 if TYPE_CHECKING:
     from association.people.models import User
-    from cms.mail.models import Message
 
 
 #: The number of distinct error messages that a bulk action reports in full.
 MAX_REPORTED_ERRORS = 5
-NO_PAYMENT_INSTRUCTIONS = (
-    "Le réseau n’a pas indiqué comment payer. Remplissez « Comment payer » dans "
-    "Adhérents › Cotisations › Réglages."
-)
 
 
 @dataclass
@@ -63,7 +61,7 @@ class DuesPreparationPlan:
 
     year: int
     colleges: list[CollegeTotal]
-    #: A (due, new college id, new amount) tuple for each uncalled, unpaid due that will be updated.
+    #: A (due, new college id, new amount) tuple for each due whose rate has changed and that will be updated.
     changed: list[tuple[Due, int, Decimal]]
     #: The memberships that have no college on the reference date.
     without_college: list[Membership]
@@ -158,11 +156,14 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
 
 
 @transaction.atomic
-def prepare_dues(*, year: int, on: date | None = None, user: User | None = None) -> DuesPreparationPlan:
+def prepare_dues(*, year: int, on: date | None = None, pro_rata: bool = False, user: User | None = None) -> DuesPreparationPlan:
     """Create each member's due for a year at its college's rate, and return the plan that was applied.
 
     Running it again adds the members that have joined since, and updates the amount and college of the dues
-    that are not called, paid or exempt.
+    that are neither called nor reduced.
+
+    Args:
+        pro_rata: Reduce the new dues of those who are members for only a part of the year.
 
     Raises:
         BusinessRuleError: There is nothing to create or update.
@@ -170,7 +171,7 @@ def prepare_dues(*, year: int, on: date | None = None, user: User | None = None)
     list(
         College.objects.select_for_update(of=("self",)).order_by("pk")
     )  # This lock lets only one preparation run at a time.
-    # Lock the dues, so that a concurrent call, payment or exemption either finishes before the amounts are
+    # Lock the dues, so that a concurrent call or reduction either finishes before the amounts are
     # read or waits until the end.
     list(Due.objects.select_for_update(of=("self",)).filter(year=year).order_by("pk"))
     plan = plan_dues_preparation(year=year, on=on)
@@ -182,6 +183,9 @@ def prepare_dues(*, year: int, on: date | None = None, user: User | None = None)
                 membership=membership, year=year, college=group.college, amount=group.amount
             )
             audit.record(due, "membership.prepare_due", user=user, changes={"amount": [None, due.amount]})
+            amount, reason = get_pro_rata(due)
+            if pro_rata and amount < due.amount:
+                reduce_due(due=due, amount=amount, reason=reason, user=user)
     for due, college, amount in plan.changed:
         changes = {"amount": [due.amount, amount]}
         due.amount, due.college_id = amount, college
@@ -201,66 +205,68 @@ def _explain_empty_plan(plan: DuesPreparationPlan) -> str:
     return format_list(reasons or ["le réseau n’a pas d’adhérent cette année-là"])
 
 
-def get_dues_to_call(year: int, on: date | None = None) -> QuerySet[Due]:
-    """Return a year's dues that are waiting for their call, including partly paid ones.
+def get_dues_to_call(year: int) -> QuerySet[Due]:
+    """Return a year's dues that are waiting for their call.
 
     Memberships that ended on or before 1 January of that year are excluded.
     """
     ended_before_year = Q(membership__ended_on__lte=date(year, 1, 1))
-    return Due.objects.filter(year=year).to_call(on).exclude(ended_before_year)
-
-
-@transaction.atomic
-def set_payment_instructions(*, how_to_pay: str, user: User | None = None) -> None:
-    """Save the payment instructions that are printed on calls and reminders, and log the change."""
-    settings = DuesSettings.objects.select_for_update().get(pk=DuesSettings.load().pk)
-    changes = {"how_to_pay": [settings.how_to_pay, how_to_pay]}
-    settings.how_to_pay = how_to_pay
-    settings.save(update_fields=["how_to_pay"])
-    audit.record(settings, "wagtail.edit", user=user, changes=changes)
-
-
-def _check_payment_instructions() -> None:
-    if not DuesSettings.current().has_payment_instructions:
-        raise BusinessRuleError(NO_PAYMENT_INSTRUCTIONS)
+    return Due.objects.filter(year=year).to_call().exclude(ended_before_year)
 
 
 @transaction.atomic
 def call_due(
-    *, due: Due, due_on: date | None = None, on: date | None = None, user: User | None = None
+    *, due: Due, due_on: date | None = None, send: bool = True, on: date | None = None, user: User | None = None
 ) -> Due:
-    """Call a due: set its payment deadline and e-mail the call for payment to the member as a PDF.
-
-    If the member has no e-mail address, the due is still marked as called and staff must print the call.
+    """Call a due: issue its invoice, and e-mail it. Staff must print it if the member has no address.
 
     Args:
-        due_on: The payment deadline. It defaults to DuesSettings.payment_days after the call.
+        due_on: The payment deadline. It defaults to the payment terms of dues.
+        send: False issues the invoice without an e-mail, as for a member that has already paid.
         on: The date of the call, today by default.
 
     Raises:
-        BusinessRuleError: The due is already called, exempt, zero or fully paid, the deadline is before the
-            call, or the payment instructions are empty.
+        BusinessRuleError: The due is already called, exempt or zero, the deadline is before the call, or the
+            network has not said how to pay.
     """
-    on = on or timezone.localdate()
-    due = lock_due(due, on)
-    if due.state not in (DueState.TO_CALL, DueState.PARTLY) or due.called_on:
+    due = lock_due(due)
+    if due.state != DueState.TO_CALL:
         raise BusinessRuleError(f"« {due} » n’est pas à appeler : {DueState(due.state).label.lower()}.")
-    _check_payment_instructions()
-    due_on = due_on or on + timedelta(days=DuesSettings.current().payment_days)
-    if due_on < on:
-        raise BusinessRuleError("L’échéance ne peut pas être dans le passé.")
-    due.called_on, due.due_on = on, due_on
-    due.save(update_fields=["called_on", "due_on", "updated_at"])
-    changes = {"called_on": [None, on], "due_on": [None, due_on]}
+    if send:
+        check_payment_instructions()
+    invoice = issue_call(due, on=on, due_on=due_on, send=send, user=user)
+    due.save(update_fields=["invoice", "updated_at"])
+    changes = {"called_on": [None, invoice.issued_on], "due_on": [None, invoice.due_on]}
     audit.record(due, "membership.call_due", user=user, changes=changes)
-    _send_due_email(due, "call", f"membership.dues_call:{due.pk}")
     return due
+
+
+def issue_call(due: Due, **options: Any) -> Invoice:
+    """Issue the invoice of a due and set `due.invoice`, unsaved. The options are those of issue_invoice()."""
+    rate = DuesRate.objects.filter(college=due.college_id, year=due.year).first()
+    details = [
+        rate and rate.decision,
+        due.reduction and f"Tarif de {euros(due.amount)}, réduit. {due.reduction_reason}",
+    ]
+    line = InvoiceLine(
+        label=f"Cotisation {due.year} : {due.college}",
+        description="\n".join(map(str, filter(None, details))),
+        total=due.amount - due.reduction,
+    )
+    due.invoice = invoice = issue_invoice(
+        customer=Customer.from_organisation(due.membership.organisation),
+        source=Source.DUES,
+        subject=f"Cotisation {due.year}",
+        lines=[line],
+        **options,
+    )
+    return invoice
 
 
 def call_all(*, year: int, due_on: date | None = None, user: User | None = None) -> tuple[int, int, str]:
     """Call all the dues of a year that are waiting for their call.
 
-    Each due has its own transaction, so one that was paid in the meantime does not block the others.
+    Each due has its own transaction, so one that was called in the meantime does not block the others.
 
     Returns:
         The number of dues called, the number of e-mails sent, and the error messages of the other dues.
@@ -296,130 +302,70 @@ def _apply_to_each(dues: Iterable[Due], action: Callable[[Due], object]) -> tupl
     return done, " ".join(reasons)
 
 
-def get_dues_to_remind(year: int | None = None, on: date | None = None) -> list[Due]:
-    """Return the late dues that have had no recent reminder, for one year or by default for all years."""
-    on = on or timezone.localdate()
-    late = Due.objects.in_state(DueState.LATE, on=on).select_related("membership__organisation", "college")
-    late = late.filter(year=year) if year else late
-    min_days = DuesSettings.current().reminder_days
-    return [due for due in late if can_remind(due.reminded_on, on, min_days=min_days)]
+def get_pro_rata(due: Due) -> tuple[Decimal, str]:
+    """Return the amount of a due in proportion to the days of membership in its year, and the reason."""
+    return prorate(due.amount, due.year, due.membership.active_from, due.membership.ended_on)
 
 
 @transaction.atomic
-def send_dues_reminder(*, due: Due, on: date | None = None, user: User | None = None) -> Due:
-    """E-mail a reminder for a late due, with the call for payment attached as a PDF.
+def reduce_due(*, due: Due, amount: Decimal, reason: str, user: User | None = None) -> Due:
+    """Set what a member owes for a year. Zero exempts it.
+
+    If the due is called, a credit note is e-mailed, and what was paid in excess becomes the member's credit.
+    Until then, an earlier reduction can also be lessened.
+
+    Args:
+        amount: The new amount in euros, payments included.
+        reason: It is printed on the call or on the credit note.
 
     Raises:
-        BusinessRuleError: The due is not late, the last reminder is too recent, the member has no e-mail
-            address, or the payment instructions are empty.
-    """
-    on = on or timezone.localdate()
-    due = lock_due(due, on)
-    min_days = DuesSettings.current().reminder_days
-    if due.state != DueState.LATE:
-        raise BusinessRuleError(f"« {due} » n’est pas en retard.")
-    if not can_remind(due.reminded_on, on, min_days=min_days):
-        raise BusinessRuleError(
-            f"« {due} » a été relancée le {due.reminded_on:%d/%m/%Y} : une relance au plus tous les "
-            f"{min_days} jours."
-        )
-    _check_payment_instructions()
-    before, due.reminded_on = due.reminded_on, on
-    if not _send_due_email(due, "reminder", f"membership.dues_reminder:{due.pk}:{on.isoformat()}"):
-        raise BusinessRuleError(f"Aucune adresse e-mail n’est connue pour « {due.membership} ».")
-    due.save(update_fields=["reminded_on", "updated_at"])
-    audit.record(due, "membership.remind_due", user=user, changes={"reminded_on": [before, on]})
-    return due
-
-
-def remind_all(*, year: int | None = None, user: User | None = None) -> tuple[int, str]:
-    """Send a reminder for every late due that has had no recent one.
-
-    Returns:
-        The number of reminders sent, and the error messages of the other dues.
-
-    Raises:
-        BusinessRuleError: No reminder was sent. The message gives the reasons.
-    """
-    waiting = get_dues_to_remind(year)
-    if not waiting:
-        late = Due.objects.in_state(DueState.LATE)
-        raise BusinessRuleError(
-            "Toutes les cotisations en retard ont été relancées il y a moins de "
-            f"{DuesSettings.current().reminder_days} jours."
-            if (late.filter(year=year) if year else late).exists()
-            else "Aucune cotisation n’est en retard."
-        )
-    reminded, errors = _apply_to_each(waiting, lambda due: send_dues_reminder(due=due, user=user))
-    return len(reminded), errors
-
-
-@transaction.atomic
-def exempt_due(*, due: Due, reason: str, on: date | None = None, user: User | None = None) -> Due:
-    """Exempt a member from paying a due, and record the reason.
-
-    Raises:
-        BusinessRuleError: The due is already exempt, is zero, or has an uncancelled payment.
+        BusinessRuleError: The amount is negative, unchanged or too high.
     """
     due = lock_due(due)
-    if due.state in (DueState.EXEMPT, DueState.NOTHING, DueState.PAID):
-        raise BusinessRuleError(f"« {due} » : {DueState(due.state).label.lower()}, rien à exonérer.")
-    if due.paid:
-        raise BusinessRuleError(
-            f"{euros(due.paid)} ont déjà été reçus : annulez d’abord ce paiement, puis exonérez."
-        )
-    due.exempt_on, due.exempt_reason = on or timezone.localdate(), reason
-    due.save(update_fields=["exempt_on", "exempt_reason", "updated_at"])
-    changes: dict[str, list] = {"exempt_on": [None, due.exempt_on], "exempt_reason": ["", reason]}
-    audit.record(due, "membership.exempt_due", user=user, changes=changes)
+    maximum = due.net_amount if due.invoice else due.amount
+    if amount == due.net_amount:
+        raise BusinessRuleError(f"« {due} » est déjà de {euros(amount)}.")
+    if not 0 <= amount <= maximum:
+        raise BusinessRuleError(f"Saisissez un montant entre 0 et {euros(maximum)}.")
+    changes: dict[str, list] = {"amount": [due.net_amount, amount], "reason": [None, reason]}
+    if due.invoice:
+        issue_credit_note(invoice=due.invoice, amount=maximum - amount, reason=reason, user=user)
+    else:
+        due.reduction = maximum - amount
+        due.reduction_reason = reason if due.reduction else ""
+    due.save(update_fields=["reduction", "reduction_reason", "updated_at"])
+    audit.record(due, "membership.reduce_due" if amount else "membership.exempt_due", user=user, changes=changes)
     return due
+
+
+def exempt_due(*, due: Due, reason: str, user: User | None = None) -> Due:
+    """Exempt a member from a due. See reduce_due()."""
+    return reduce_due(due=due, amount=ZERO_EUROS, reason=reason, user=user)
 
 
 @transaction.atomic
 def lift_exemption(*, due: Due, user: User | None = None) -> Due:
-    """Revoke an exemption, so that the due is owed again with its previous dates.
+    """Revoke an exemption, so that the full amount is to call. A cancelled call stays in the ledger.
 
     Raises:
         BusinessRuleError: The due is not exempt.
     """
     due = lock_due(due)
-    if due.exempt_on is None:
+    if due.state != DueState.EXEMPT:
         raise BusinessRuleError(f"« {due} » n’est pas exonérée.")
-    changes: dict[str, list] = {"exempt_on": [due.exempt_on, None], "exempt_reason": [due.exempt_reason, ""]}
-    due.exempt_on, due.exempt_reason = None, ""
-    due.save(update_fields=["exempt_on", "exempt_reason", "updated_at"])
-    audit.record(due, "membership.lift_exemption", user=user, changes=changes)
+    due.invoice, due.reduction, due.reduction_reason = None, ZERO_EUROS, ""
+    due.save(update_fields=["invoice", "reduction", "reduction_reason", "updated_at"])
+    audit.record(due, "membership.lift_exemption", user=user, changes={"amount": [ZERO_EUROS, due.amount]})
     return due
 
 
-def _send_due_email(due: Due, template: str, key: str) -> Message | None:
-    """Queue an e-mail about a due, with the call attached. Return None if the member has no address."""
-    recipient = get_organisation_recipient(due.membership.organisation)
-    if recipient is None:
-        return None
-    return queue_email(
-        kind=f"membership.dues_{template}",
-        to=recipient.address,
-        template=f"members/dues_{template}",
-        context={"due": due, "name": recipient.name, "outstanding": euros(due.outstanding)},
-        recipient=recipient.record,
-        related_record=due,
-        attachments=[
-            AttachmentFile(f"appel-{due.call_number}.pdf", "application/pdf", render_dues_call(due))
-        ],
-        key=key,
-    )
-
-
 def _get_updatable_dues(year: int) -> QuerySet[Due]:
-    """Return a year's dues whose amount still follows the rate: those not called, paid or exempt.
-
-    A due whose payments have all been cancelled counts as unpaid.
-    """
-    return Due.objects.filter(year=year, called_on=None, exempt_on=None).with_account().filter(paid_sum=0)
+    """Return a year's dues whose amount still follows the rate: those neither called nor reduced."""
+    return Due.objects.filter(year=year, invoice=None, reduction=0)
 
 
-def lock_due(due: Due, on: date | None = None) -> Due:
-    """Lock a due until the end of the transaction and return it reloaded through with_account()."""
-    Due.objects.select_for_update(of=("self",)).get(pk=due.pk)
-    return Due.objects.with_account(on).select_related("membership__organisation", "college").get(pk=due.pk)
+def lock_due(due: Due) -> Due:
+    """Lock a due and its invoice until the end of the transaction, and reload it through with_account()."""
+    if invoice := Due.objects.select_for_update(of=("self",)).get(pk=due.pk).invoice:
+        lock_invoices([invoice])
+    return Due.objects.with_account().select_related("membership__organisation", "college").get(pk=due.pk)
