@@ -84,6 +84,7 @@ urlpatterns = [
     path("espace/lettres/", include("newsletter.audiences.espace")),
     path("lettre/avis/", include("newsletter.sending.relay_webhook")),
     path("lettre/", include("newsletter.audiences.public")),
+    path("espace/factures/", include("association.finance.espace")),
     path("espace/organisation/formations/", include("training.billing.espace")),
     path("espace/organisation/", include("association.membership.espace.urls")),
     path("espace/", include("association.people.espace.urls")),

@@ -63,6 +63,7 @@ ACCOUNTS = [
     ("lettres@demo.invalid", "Chloé", "Daumas", Role.NEWSLETTER_MANAGER),
     ("annuaires@demo.invalid", "Théo", "Quinta", Role.DIRECTORY_MANAGER),
     ("observatoire@demo.invalid", "Rachid", "Pujol", Role.OBSERVATORY_MANAGER),
+    ("comptabilite@demo.invalid", "Nadia", "Cazals", Role.ACCOUNTANT),
 ]
 
 

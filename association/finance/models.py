@@ -264,6 +264,12 @@ class Payment(CustomerRecord):
         return not (self.is_refund or self.is_imported)
 
     @property
+    def status_display(self) -> str:
+        if self.cancelled_on:
+            return "Annulé"
+        return "Remboursé" if self.is_refund else "Reçu"
+
+    @property
     def signed_amount(self) -> Decimal:
         return -self.amount if self.is_refund else self.amount
 

@@ -142,6 +142,14 @@ MEMBERS = Section(
         make_settings_screen("Réglages", "membership.duessettings", "IBAN RIB banque comment payer"),
     ),
     Subject(
+        Screen(
+            "Factures", "invoice:index", "finance.view_invoice", "impayés relance avoir appel comptabilité"
+        ),
+        Screen("Paiements", "payment:index", "finance.view_payment", "reçu remboursement trop-perçu"),
+        make_settings_screen("Réglages", "finance.financesettings", "IBAN RIB banque comment payer TVA"),
+        label="Factures et paiements",
+    ),
+    Subject(
         Screen("Candidatures", "application:index", "membership.view_application", "demande d’adhésion"),
         Screen("Textes fondateurs", "foundingtext:index", "membership.view_foundingtext", "statuts charte"),
         Screen("Campagnes de signature", "signaturecampaign:index", "membership.view_signaturecampaign"),

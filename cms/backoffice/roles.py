@@ -38,6 +38,7 @@ class Role(TextChoices):
     NEWSLETTER_MANAGER = "newsletter_manager", "Gestion des newsletters"
     DIRECTORY_MANAGER = "directory_manager", "Gestion des annuaires"
     OBSERVATORY_MANAGER = "observatory_manager", "Gestion de l’observatoire"
+    ACCOUNTANT = "accountant", "Comptabilité"
     NETWORK_ADMINISTRATOR = "network_administrator", "Administration du réseau"
 
 
@@ -48,6 +49,7 @@ ROLE_MODULES = {
     Role.NEWSLETTER_MANAGER: {Module.NEWSLETTERS},
     Role.DIRECTORY_MANAGER: {Module.DIRECTORIES},
     Role.OBSERVATORY_MANAGER: {Module.OBSERVATORY, Module.DISCLOSURES},
+    Role.ACCOUNTANT: {Module.BILLING},
 }
 
 # Anyone who can edit users or groups can make themselves a superuser, so no role may have these permissions.
@@ -81,6 +83,7 @@ ROLE_DESCRIPTIONS = {
     Role.NEWSLETTER_MANAGER: "rédige et envoie les newsletters, et gère leurs destinataires.",
     Role.DIRECTORY_MANAGER: "tient à jour les RCP et les offres de soins, et les fait valider.",
     Role.OBSERVATORY_MANAGER: "suit l’activité des RCP et les indicateurs, et produit le rapport d’activité.",
+    Role.ACCOUNTANT: "suit les factures et les paiements, et exporte le journal comptable.",
     Role.NETWORK_ADMINISTRATOR: (
         "a les droits de tous les autres rôles, et gère l’équipe, les paramètres et les demandes RGPD."
     ),

@@ -12,6 +12,7 @@ def delete_invoices(invoices: QuerySet[Invoice]) -> int:
     ids = list(invoices.values_list("pk", flat=True))
     others = Allocation.objects.exclude(invoice__in=ids).values("payment")
     delete_payments(Payment.objects.filter(allocations__invoice__in=ids).exclude(pk__in=others))
+    Allocation.objects.filter(invoice__in=ids).delete()
     Invoice.objects.filter(corrected_invoice__in=ids).delete()
     Invoice.objects.filter(pk__in=ids).delete()
     return len(ids)

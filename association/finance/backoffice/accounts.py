@@ -1,0 +1,71 @@
+"""A customer's account: on a page of its own, and on the detail page of an organisation or a person."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from association.finance.models import CustomerRecord, Invoice, Payment, WriteOff
+from association.finance.services.invoices import Customer
+from association.organisations.backoffice import sections as organisation_sections
+from association.people.backoffice import sections as person_sections
+from cms.backoffice.display import link_to_record
+from cms.backoffice.views.inspection import RecordInspectView, TableSection
+from cms.core.french import ZERO_EUROS, euros
+
+if TYPE_CHECKING:
+    from association.organisations.models import Organisation
+    from association.people.models import Person, User
+
+
+def build_account_section(customer: CustomerRecord | Customer) -> TableSection | None:
+    """Build a customer's statement, latest first, with the balance after each row. Return None if empty."""
+    invoices = Invoice.objects.of_same_customer(customer)
+    entries = [(row.issued_on, row, row.subject, row.sign(row.total)) for row in invoices.reverse()]
+    if not entries:
+        return None
+    payments = Payment.objects.of_same_customer(customer).filter(cancelled_on=None).reverse()
+    entries += [(row.received_on, row, row.get_means_display(), -row.signed_amount) for row in payments]
+    write_offs = WriteOff.objects.filter(invoice__in=invoices, reversed_on=None).select_related("invoice")
+    entries += [(row.written_off_on, row.invoice, "Passage en perte", -row.amount) for row in write_offs]
+    rows, balance = [], ZERO_EUROS
+    for day, record, label, amount in sorted(entries, key=lambda entry: entry[0]):
+        balance += amount
+        rows.append([f"{day:%d/%m/%Y}", link_to_record(record), label, euros(amount), euros(balance)])
+    state = f"{euros(balance)} à recevoir" if balance > 0 else f"{euros(-balance)} de trop-perçu"
+    headings = ["Date", "Document", "Objet", "Montant", "Solde"]
+    return TableSection(
+        f"Compte client : {state if balance else 'soldé'}", headings, rows[::-1], tab="Factures"
+    )
+
+
+class AccountView(RecordInspectView):
+    """The account of an invoice's customer, who may have no record of their own."""
+
+    header_more_buttons = ()
+
+    def get_header_title(self):
+        return self.object.customer_name
+
+    def get_action_buttons(self):
+        return []
+
+    def get_sections(self):
+        return [build_account_section(self.object)]
+
+
+@organisation_sections.register_section
+def organisation_account(organisation: Organisation, user: User) -> TableSection | None:
+    customer = Customer("", organisation=organisation)
+    return build_account_section(customer) if user.has_perm("finance.view_invoice") else None
+
+
+@person_sections.register_section
+def person_account(person: Person, user: User) -> TableSection | None:
+    return (
+        build_account_section(Customer("", person=person)) if user.has_perm("finance.view_invoice") else None
+    )
+
+
+def link_to_customer(record: CustomerRecord) -> str:
+    customer = record.organisation or record.person
+    return link_to_record(customer, record.customer_name) if customer else record.customer_name

@@ -1,0 +1,270 @@
+"""Back-office actions on an invoice or a payment."""
+
+from django import forms
+from django.db.models import QuerySet
+
+from association.finance.models import Invoice, Payment
+from association.finance.rules import InvoiceState
+from association.finance.services import invoices, payments, sending
+from association.people.recipients import get_billing_recipient
+from cms.backoffice.fields import DatePickerField
+from cms.backoffice.transitions import TransitionView
+from cms.core.dated import today
+from cms.core.french import euros
+
+
+def amount_field(label: str, **options: object) -> forms.DecimalField:
+    return forms.DecimalField(label=label, max_digits=9, decimal_places=2, localize=True, **options)
+
+
+def seen_balance_field(balance: object) -> forms.DecimalField:
+    """Return the hidden field with which a service detects a second submission of the form."""
+    return forms.DecimalField(widget=forms.HiddenInput, required=False, initial=balance)
+
+
+class InvoicesField(forms.ModelMultipleChoiceField):
+    widget = forms.CheckboxSelectMultiple
+
+    def __init__(self, queryset: QuerySet[Invoice], **options):
+        super().__init__(queryset.order_by("due_on", "pk"), required=False, **options)
+
+    def label_from_instance(self, invoice):
+        return f"{invoice.number}, {invoice.subject} : reste {euros(invoice.outstanding)} à payer"
+
+
+class PaymentForm(forms.Form):
+    amount = amount_field("Montant reçu", help_text="En euros.")
+    received_on = DatePickerField("Reçu le", initial=today)
+    means = forms.ChoiceField(label="Mode de paiement", choices=Payment.Means)
+    reference = forms.CharField(
+        label="Référence",
+        max_length=100,
+        required=False,
+        help_text="Référence du virement ou numéro du chèque.",
+    )
+
+
+class RefundForm(PaymentForm):
+    amount = amount_field("Montant remboursé", help_text="En euros.")
+    received_on = DatePickerField("Remboursé le", initial=today)
+
+
+class ReasonForm(forms.Form):
+    reason = forms.CharField(label="Motif", max_length=300)
+
+
+class ResendForm(forms.Form):
+    email = forms.EmailField(
+        label="Adresse e-mail",
+        required=False,
+        max_length=254,
+        help_text="Elle servira aussi aux relances. Laissez vide pour écrire au contact habituel du client.",
+    )
+
+
+class InvoiceTransition(TransitionView):
+    permission_required = "manage"
+    service_argument = "invoice"
+
+    @classmethod
+    def is_possible(cls, invoice):
+        return invoice.outstanding > 0
+
+    def get_page_subtitle(self):
+        return f"{self.object} · {self.object.customer_name}"
+
+    def describe_delivery(self) -> str:
+        recipient = get_billing_recipient(self.object.organisation, self.object.person, self.object.email)
+        return f"Le document sera envoyé à {recipient.address}." if recipient else sending.NO_ADDRESS
+
+
+class RecordPaymentView(InvoiceTransition):
+    slug, label, icon = "payer", "Enregistrer un paiement", "plus"
+    form_class = PaymentForm
+    is_primary = True
+    success_message = "le paiement est enregistré, son reçu est prêt."
+
+    def get_form(self, form_class=None):
+        form, invoice = super().get_form(form_class), self.object
+        form.fields["amount"].initial = invoice.outstanding
+        form.fields["owed"] = seen_balance_field(invoice.outstanding)
+        if others := Invoice.objects.of_same_customer(invoice).unpaid().exclude(pk=invoice.pk):
+            form.fields["others"] = InvoicesField(
+                others,
+                label="Ce paiement règle aussi",
+                help_text="La plus ancienne échéance est réglée d’abord.",
+            )
+        return form
+
+    def get_consequences(self):
+        return [
+            f"Il reste {euros(self.object.outstanding)} à recevoir. Après un paiement partiel, le solde reste dû.",
+            "Un trop-perçu reste au crédit du client : vous pourrez l’affecter à une facture ou le rembourser.",
+        ]
+
+    def perform(self, data):
+        settled = [self.object, *data.pop("others", ())]
+        payments.record_payment(invoices=settled, user=self.request.user, **data)
+        return self.object
+
+
+class RemindView(InvoiceTransition):
+    slug, label, icon = "relancer", "Relancer", "mail"
+    service = staticmethod(sending.send_reminder)
+    allows_bulk = True
+    success_message = "la relance est enregistrée."
+
+    @classmethod
+    def is_possible(cls, invoice):
+        return invoice.state == InvoiceState.LATE
+
+    def get_consequences(self):
+        invoice = self.object
+        return [f"{invoice.customer_name} doit {euros(invoice.outstanding)}.", self.describe_delivery()]
+
+
+class ResendView(InvoiceTransition):
+    slug, label, icon = "envoyer", "Renvoyer par e-mail", "mail"
+    service = staticmethod(sending.resend_invoice)
+    form_class = ResendForm
+    success_message = "le nouvel envoi est enregistré."
+
+    @classmethod
+    def is_possible(cls, invoice):
+        return True
+
+    def get_initial(self):
+        return {"email": self.object.email}
+
+    def get_consequences(self):
+        return [self.describe_delivery()]
+
+
+class IssueCreditNoteView(InvoiceTransition):
+    slug, label, icon = "avoir", "Créer un avoir", "rotate"
+    form_class = ReasonForm
+    is_destructive = True
+    success_message = "l’avoir est établi."
+
+    @classmethod
+    def is_possible(cls, invoice):
+        return not invoice.is_credit_note and invoice.credited < invoice.total
+
+    def get_form(self, form_class=None):
+        form = super().get_form(form_class)
+        form.fields["reason"].help_text = "Le motif figure sur l’avoir."
+        form.fields["creditable"] = seen_balance_field(self.object.total - self.object.credited)
+        for line in self.object.lines.uncredited():
+            form.fields[f"line_{line.pk}"] = amount_field(
+                f"Montant à annuler : {line}", initial=line.remainder, min_value=0, max_value=line.remainder
+            )
+        return form
+
+    def get_consequences(self):
+        return [
+            "Un avoir numéroté sera établi. Pour un avoir partiel, réduisez les montants ou saisissez 0.",
+            self.describe_delivery(),
+            "Ce qui aura été payé en trop restera au crédit du client, à affecter ou à rembourser.",
+        ]
+
+    def perform(self, data):
+        amounts = {int(name[5:]): data.pop(name) for name in list(data) if name.startswith("line_")}
+        invoices.issue_credit_note(invoice=self.object, line_amounts=amounts, user=self.request.user, **data)
+        return self.object
+
+
+class WriteOffView(InvoiceTransition):
+    slug, label, icon = "perte", "Passer en perte", "cross"
+    service = staticmethod(invoices.write_off)
+    form_class = ReasonForm
+    is_destructive = allows_bulk = True
+    success_message = "le solde est passé en perte."
+
+    def get_consequences(self):
+        return [
+            f"Le solde de {euros(self.object.outstanding)} ne sera plus réclamé. Le client n’est pas prévenu, "
+            "et vous pourrez revenir sur cette décision."
+        ]
+
+
+class ReverseWriteOffView(InvoiceTransition):
+    slug, label, icon = "retablir", "Annuler le passage en perte", "rotate"
+    service = staticmethod(invoices.reverse_write_off)
+    success_message = "le solde est de nouveau dû."
+
+    @classmethod
+    def is_possible(cls, invoice):
+        return invoice.written_off > 0
+
+    def get_consequences(self):
+        return [f"Le client devra de nouveau {euros(self.object.written_off)}."]
+
+
+class PaymentTransition(TransitionView):
+    permission_required = "manage"
+    service_argument = "payment"
+
+    def get_page_subtitle(self):
+        return f"{self.object} · {self.object.customer_name} · {euros(self.object.amount)}"
+
+
+class AllocateView(PaymentTransition):
+    slug, label, icon = "affecter", "Affecter à des factures", "link"
+    service = staticmethod(payments.allocate_payment)
+    success_message = "l’affectation est enregistrée."
+
+    @classmethod
+    def is_possible(cls, payment):
+        return not (payment.is_refund or payment.cancelled_on)
+
+    def get_form(self, form_class=None):
+        form, payment = super().get_form(form_class), self.object
+        settled = list(payment.allocations.values_list("invoice", flat=True))
+        unpaid = list(Invoice.objects.of_same_customer(payment).unpaid().values_list("pk", flat=True))
+        form.fields["invoices"] = InvoicesField(
+            Invoice.objects.filter(pk__in=settled + unpaid).with_balance(),
+            label="Factures réglées par ce paiement",
+            initial=settled + unpaid if payment.credit else settled,
+        )
+        return form
+
+    def get_consequences(self):
+        return [
+            f"Trop-perçu disponible : {euros(self.object.credit)}. Il règle les factures cochées, en "
+            "commençant par la plus ancienne échéance.",
+            "Une facture que vous décochez n’est plus réglée par ce paiement.",
+        ]
+
+
+class RefundView(PaymentTransition):
+    slug, label, icon = "rembourser", "Enregistrer un remboursement", "rotate"
+    service = staticmethod(payments.refund_payment)
+    form_class = RefundForm
+    success_message = "le remboursement est enregistré."
+    consequences = ["Faites le virement depuis votre banque : il est seulement noté ici."]
+
+    @classmethod
+    def is_possible(cls, payment):
+        return payment.credit > 0
+
+    def get_form(self, form_class=None):
+        form = super().get_form(form_class)
+        form.fields["amount"].initial = self.object.credit
+        form.fields["credit"] = seen_balance_field(self.object.credit)
+        return form
+
+
+class CancelPaymentView(PaymentTransition):
+    slug, label, icon = "annuler", "Annuler cette saisie", "cross"
+    service = staticmethod(payments.cancel_payment)
+    form_class = ReasonForm
+    is_destructive = True
+    success_message = "la saisie est annulée."
+    consequences = [
+        "Pour une erreur de saisie ou un rejet de la banque. La ligne reste visible, mais ne compte plus.",
+        "Les factures réglées par un paiement annulé sont de nouveau à payer, et son reçu n’est plus valable.",
+    ]
+
+    @classmethod
+    def is_possible(cls, payment):
+        return payment.cancelled_on is None

@@ -1,0 +1,35 @@
+"""Dashboard tasks of the ledger."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from django.urls import reverse
+
+from association.finance.models import Invoice, Payment
+from association.finance.rules import InvoiceState
+from cms.backoffice import dashboard
+from cms.core.french import euros
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+
+@dashboard.register(permission="finance.manage_invoice")
+def overdue_invoices(user: User) -> dashboard.DashboardPanel:
+    invoices = Invoice.objects.late().order_by("due_on", "pk")
+    lines = [
+        (f"{invoice.customer_name}, {euros(invoice.outstanding)}", invoice.get_backoffice_url())
+        for invoice in invoices[: dashboard.MAX_PANEL_LINES]
+    ]
+    url = reverse("invoice:index", query={"state": InvoiceState.LATE})
+    return dashboard.DashboardPanel("Cotisations et factures en retard", invoices.count(), url, lines)
+
+
+@dashboard.register(permission="finance.manage_payment")
+def overpayments(user: User) -> dashboard.DashboardPanel:
+    url = reverse("payment:index", query={"credit": "yes"})
+    return dashboard.build_panel("Trop-perçus à affecter ou à rembourser", Payment.objects.unallocated(), url)
+
+
+dashboard.register_quick_link("Factures", "invoice:index", icon="tag", permission="finance.manage_invoice")

@@ -1,0 +1,184 @@
+"""The list and the detail page of invoices, calls for dues and credit notes."""
+
+import django_filters
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
+from django.views.generic import View
+from wagtail.admin.filters import WagtailFilterSet
+from wagtail.admin.ui.tables import Column
+from wagtail.admin.views.generic import PermissionCheckedMixin
+from wagtail.admin.widgets.button import HeaderButton
+
+from association.finance.backoffice import actions
+from association.finance.backoffice.accounts import AccountView, link_to_customer
+from association.finance.documents import render_invoice
+from association.finance.models import Invoice, Payment
+from association.finance.rules import InvoiceState, Source
+from association.finance.services.sending import get_invoices_to_remind
+from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link, link_to_record
+from cms.backoffice.filters import CHECKBOXES, checkbox_filter
+from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
+from cms.backoffice.private_files import generated_file_response
+from cms.backoffice.search import Number
+from cms.backoffice.views.bulk import SELECTION_PARAM
+from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.listing import RecordIndexView
+from cms.backoffice.viewsets import RecordViewSet
+from cms.core.french import euros, french_date
+
+#: A number such as F2026-0001, with or without its dash.
+LEDGER_NUMBER = Number(r"(?P<number__startswith>[A-Z]{1,2}\d{4})(?P<number__endswith>\d{4,5})")
+#: The button that reminds all customers lists this many at a time, which keeps its URL short enough.
+MAX_REMINDERS = 200
+
+
+class InvoicePdfView(PermissionCheckedMixin, View):
+    model = Invoice
+    permission_required = "view"
+
+    def get(self, request, pk):
+        invoice = get_object_or_404(Invoice.objects.with_balance(), pk=pk)
+        return generated_file_response(render_invoice(invoice), f"{invoice.number}.pdf")
+
+
+class InvoiceInspectView(RecordInspectView):
+    history_permissions = ["view"]
+
+    def get_summary(self):
+        invoice = self.object
+        return f"{invoice.customer_name} · {euros(invoice.total)} · {invoice.status_display}"
+
+    def get_notices(self):
+        notices = get_undelivered_notices(self.object) if self.object.outstanding else []
+        for payment in Payment.objects.of_same_customer(self.object).unallocated():
+            text = f"Ce client a un trop-perçu de {euros(payment.credit)} : l’affecter ou le rembourser"
+            notices.append(Notice(link_to_record(payment, text), "info"))
+        return notices
+
+    def get_sections(self):
+        invoice = self.object
+        pdf_url, account_url = (reverse(f"invoice:{name}", args=[invoice.pk]) for name in ("pdf", "account"))
+        document = [
+            ("Document", lambda _: link("Télécharger (PDF)", pdf_url)),
+            *("subject", "issued_on", "due_on"),
+            ("Reste à payer", lambda _: euros(invoice.outstanding) if invoice.outstanding else ""),
+            *("reminded_on", "corrected_invoice", "reason", "issued_by"),
+        ]
+        customer = [
+            ("Au nom de", lambda _: link_to_customer(invoice)),
+            *("customer_address", "siret", "service_code", "order_number", "email"),
+            ("Compte", lambda _: link("Voir le compte du client", account_url)),
+        ]
+        lines = [[line.label, euros(line.total)] for line in invoice.lines.all()]
+        return [
+            self.build_fields_section("Informations", document),
+            self.build_fields_section("Client", customer),
+            TableSection("Détail", ["Désignation", "Montant"], lines, tab=SUMMARY_TAB),
+            *([] if invoice.is_credit_note else [self.build_settlements_section()]),
+        ]
+
+    def build_settlements_section(self) -> TableSection:
+        invoice = self.object
+        rows = [
+            (row.payment.received_on, link_to_record(row.payment), row.amount, row.payment.status_display)
+            for row in invoice.allocations.select_related("payment")
+        ]
+        rows += [
+            (row.issued_on, link_to_record(row), row.total, row.reason) for row in invoice.credit_notes.all()
+        ]
+        rows += [
+            (row.written_off_on, "Passage en perte", row.amount, row.reason)
+            for row in invoice.write_offs.filter(reversed_on=None)
+        ]
+        cells = [[french_date(day), label, euros(amount), note] for day, label, amount, note in sorted(rows)]
+        headings = ["Date", "Opération", "Montant", "Précision"]
+        return TableSection("Paiements et avoirs", headings, cells, "Aucun paiement.", tab=SUMMARY_TAB)
+
+
+class InvoiceIndexView(RecordIndexView):
+    @property
+    def header_buttons(self):
+        invoices = get_invoices_to_remind()[:MAX_REMINDERS] if self.user_has_permission("manage") else []
+        if not invoices:
+            return []
+        url = reverse("invoice:relancer_bulk", query={SELECTION_PARAM: [invoice.pk for invoice in invoices]})
+        return [HeaderButton("Relancer les impayés", url=url, icon_name="mail")]
+
+
+class InvoiceFilterSet(WagtailFilterSet):
+    unpaid = checkbox_filter("Impayées", lambda queryset, name, value: queryset.unpaid())
+    state = django_filters.MultipleChoiceFilter(
+        label="Statut", choices=InvoiceState, widget=CHECKBOXES, distinct=False
+    )
+    source = django_filters.MultipleChoiceFilter(label="Origine", choices=Source, widget=CHECKBOXES)
+    issued_on = django_filters.DateFromToRangeFilter(label="Date")
+
+
+class InvoiceViewSet(RecordViewSet):
+    """The viewset of invoices, which are issued from dues or from a training session and never edited."""
+
+    model = Invoice
+    icon = "tag"
+    add_enabled = edit_enabled = False
+    form_fields = []
+    index_view_class = InvoiceIndexView
+    inspect_view_class = InvoiceInspectView
+    filterset_class = InvoiceFilterSet
+    search_fields = ("customer_name", "subject", "number")
+    search_numbers = (
+        LEDGER_NUMBER,
+        Number(r"(?P<siret__startswith>\d{9}|\d{14})"),
+        Number.stored_in("order_number"),
+    )
+    search_order = 55
+    ordering = ("-issued_on", "-pk")
+    transitions = (
+        actions.RecordPaymentView,
+        actions.RemindView,
+        actions.ResendView,
+        actions.ReverseWriteOffView,
+        actions.IssueCreditNoteView,
+        actions.WriteOffView,
+    )
+    extra_views = (("pdf/<int:pk>/", InvoicePdfView, "pdf"), ("compte/<int:pk>/", AccountView, "account"))
+    list_display = [
+        "number",
+        Column("customer_name", label="Au nom de", sort_key="customer_name"),
+        Column("subject", label="Objet", classname="bo-wide"),
+        AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),
+        EuroColumn("total", label="Montant", accessor=lambda row: row.sign(row.total), sort_key="total"),
+        EuroColumn(
+            "outstanding",
+            label="Reste à payer",
+            accessor=lambda row: row.outstanding or None,
+            classname="bo-wide",
+        ),
+        UndeliveredStatusColumn(
+            "status_display",
+            label="Statut",
+            primary=lambda invoice: invoice.state == InvoiceState.PAID,
+            is_pending=lambda invoice: invoice.outstanding,
+        ),
+    ]
+    export = [
+        ("Numéro", "number"),
+        ("Nature", "title"),
+        ("Date", "issued_on"),
+        ("Au nom de", "customer_name"),
+        ("N° SIRET", "siret"),
+        ("Objet", "subject"),
+        ("Hors taxes", lambda invoice: invoice.sign(invoice.net)),
+        ("TVA", lambda invoice: invoice.sign(invoice.vat)),
+        ("Montant", lambda invoice: invoice.sign(invoice.total)),
+        ("Payé", "paid"),
+        ("Reste à payer", "outstanding"),
+        ("Échéance", "due_on"),
+        ("Dernière relance", "reminded_on"),
+        ("Statut", "status_display"),
+    ]
+
+    def get_queryset(self, request):
+        return with_email_state(Invoice.objects.with_balance())
+
+
+invoice_viewset = InvoiceViewSet()

@@ -1,0 +1,97 @@
+"""Personal data declarations and the retention period of the ledger."""
+
+from datetime import date
+
+from django.db.models import Q, QuerySet
+
+from association.finance.models import Allocation, Invoice, Payment
+from association.finance.services.deletion import delete_invoices, delete_payments
+from cms.privacy.retention import declare_retention
+from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
+
+ACCOUNTING_RECORD_POLICY = {
+    "purpose": "Facturer les cotisations et les formations, et suivre les paiements",
+    "retention": "Dix ans",
+    "erasure": Erasure.KEEP,
+    "reason": (
+        "C’est une pièce comptable : la loi impose de la conserver dix ans sans modification "
+        "(Code de commerce, L123-22)."
+    ),
+}
+
+declare_table(
+    "finance.Invoice",
+    "Factures, appels de cotisation et avoirs",
+    person=("person",),
+    address=("email", "reply_to"),
+    texts=("customer_name", "customer_address", "reason", "notes"),
+    export_columns={"Document": str, "Au nom de": "customer_name", "Objet": "subject", "Motif": "reason"},
+    **ACCOUNTING_RECORD_POLICY,
+)
+declare_table(
+    "finance.InvoiceLine",
+    "Lignes de facture qui citent la personne",
+    texts=("label", "description"),
+    export_columns={"Désignation": "label", "Détail": "description"},
+    related=("invoice",),
+    **ACCOUNTING_RECORD_POLICY,
+)
+declare_table(
+    "finance.Payment",
+    "Paiements et remboursements",
+    person=("person",),
+    texts=("customer_name", "reference", "cancellation_reason"),
+    export_columns={
+        "Sujet": str,
+        "Au nom de": "customer_name",
+        "Référence": "reference",
+        "Motif de l’annulation": "cancellation_reason",
+    },
+    **ACCOUNTING_RECORD_POLICY,
+)
+declare_table(
+    "finance.WriteOff",
+    "Motifs de passage en perte",
+    texts=("reason",),
+    export_columns={"Sujet": str, "Motif": "reason"},
+    related=("invoice",),
+    **ACCOUNTING_RECORD_POLICY,
+)
+declare_no_personal_data("finance", FinanceSettings="how the network is paid")
+
+
+def find_expired_invoices(cutoff: date) -> QuerySet[Invoice]:
+    """Return the old invoices, except those that share a payment with a recent entry or have one."""
+    recent = Invoice.objects.filter(
+        Q(issued_on__gte=cutoff)
+        | Q(credit_notes__issued_on__gte=cutoff)
+        | Q(write_offs__written_off_on__gte=cutoff)
+    )
+    kept_payments = Payment.objects.filter(
+        Q(received_on__gte=cutoff) | Q(refunds__received_on__gte=cutoff) | Q(allocations__invoice__in=recent)
+    )
+    settled = Allocation.objects.filter(payment__in=kept_payments).values("invoice")
+    return Invoice.objects.filter(corrected_invoice=None).exclude(pk__in=recent).exclude(pk__in=settled)
+
+
+TEN_YEARS = {
+    "months": 120,
+    "minimum": 120,
+    "basis": "Code de commerce, art. L123-22 : pièces comptables, dix ans",
+}
+declare_retention(
+    "finance.invoices",
+    "Factures, appels de cotisation, avoirs et leurs paiements",
+    find_expired=find_expired_invoices,
+    purge=delete_invoices,
+    **TEN_YEARS,
+)
+declare_retention(
+    "finance.payments",
+    "Paiements sans facture",
+    find_expired=lambda cutoff: Payment.objects.filter(
+        received_on__lt=cutoff, allocations=None, refunded_payment=None
+    ).exclude(refunds__received_on__gte=cutoff),
+    purge=delete_payments,
+    **TEN_YEARS,
+)

@@ -1,0 +1,12 @@
+"""Back-office viewsets of the ledger."""
+
+from wagtail import hooks
+
+from association.finance.backoffice import dashboard as dashboard
+from association.finance.backoffice.invoices import invoice_viewset
+from association.finance.backoffice.payments import payment_viewset
+
+
+@hooks.register("register_admin_viewset")
+def register_viewsets():
+    return [invoice_viewset, payment_viewset]
