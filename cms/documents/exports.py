@@ -69,6 +69,12 @@ def write_csv(headings: Sequence[str], rows: Iterable[Iterable]) -> bytes:
     return b"".join(iter_csv_lines(headings, rows))
 
 
+def write_tab_separated(headings: Sequence[str], rows: Iterable[Iterable]) -> bytes:
+    """Return a UTF-8 text file without quotes or a BOM. The cells must contain no tab and no line break."""
+    lines = _with_headings(headings, count_exported(headings, rows))
+    return "".join("\t".join(map(_format_csv_cell, line)) + "\r\n" for line in lines).encode()
+
+
 def write_xlsx(headings: Sequence[str], rows: Iterable[Iterable], *, title: str = "Feuille 1") -> bytes:
     """Return an Excel workbook with a bold, frozen header row. Text, numbers and dates keep their types."""
     from openpyxl import Workbook

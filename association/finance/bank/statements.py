@@ -23,7 +23,9 @@ DATE_HEADINGS = ("date(de)?compta.*", "date(de?l?)?op.*", "date", "settlementdat
 CREDIT_HEADINGS = ("(montant)?credit.*",)
 DEBIT_HEADINGS = ("(montant)?debit.*",)
 AMOUNT_HEADINGS = ("montant.*", "(total)?amount.*")
-LABEL_HEADINGS = re.compile("libelle|label|detail|reference|information|motif|contrepartie|counterparty|descri")
+LABEL_HEADINGS = re.compile(
+    "libelle|label|detail|reference|information|motif|contrepartie|counterparty|descri"
+)
 AMOUNT_PATTERN = re.compile(r"([+-]?\d{1,8})(?:[.,](\d{1,2})(?:00+)?)?")
 UNKNOWN_FORMAT_MESSAGE = (
     "Ce fichier n’est pas un relevé lisible. Sur le site de votre banque, téléchargez les opérations au "
