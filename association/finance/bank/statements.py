@@ -9,13 +9,13 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
 
+from association.finance.bank.rules import MAX_LABEL_LENGTH, Transaction
 from cms.core.cleaners import fold_text, normalize_line
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import PUBLIC_UPLOAD_LIMITS, read_with_limits
 from cms.imports.csv_files import iter_csv_rows
 from cms.imports.file_validation import MAX_BYTES
 
-MAX_LABEL_LENGTH = 500
 #: Banks describe the account above the table. The Crédit Agricole takes a dozen lines.
 MAX_TITLE_LINES = 30
 #: The headings of each column, without accents or spaces. The first pattern that matches a heading wins.
@@ -26,21 +26,12 @@ AMOUNT_HEADINGS = ("montant.*", "(total)?amount.*")
 LABEL_HEADINGS = re.compile(
     "libelle|label|detail|reference|information|motif|contrepartie|counterparty|descri"
 )
-AMOUNT_PATTERN = re.compile(r"([+-]?\d{1,8})(?:[.,](\d{1,2})(?:00+)?)?")
+AMOUNT_PATTERN = re.compile(r"([+-]?\d{1,9})(?:[.,](\d{1,2})(?:00+)?)?")
 UNKNOWN_FORMAT_MESSAGE = (
     "Ce fichier n’est pas un relevé lisible. Sur le site de votre banque, téléchargez les opérations au "
     "format OFX, CAMT.053 ou CSV (avec la date, le libellé et le montant)."
 )
 DAMAGED_MESSAGE = "Ce relevé est incomplet ou endommagé : téléchargez-le de nouveau."
-
-
-@dataclass(frozen=True)
-class Transaction:
-    """A line of a statement. Its amount is in euros, and negative for a debit."""
-
-    booked_on: date
-    amount: Decimal
-    label: str
 
 
 def read_statement(content: bytes) -> tuple[str, list[Transaction]]:
@@ -74,7 +65,7 @@ def _read_ofx(content: bytes) -> Iterator[Transaction]:
     for entry in statement.transactions:
         _check_currency(entry.currency)
         label = _join(entry.counterparty_name, entry.purpose, entry.reference)
-        yield Transaction(entry.date, _parse_amount(str(entry.amount)), label)
+        yield Transaction(_parse_date(str(entry.date)), _parse_amount(str(entry.amount)), label)
 
 
 def _read_camt(content: bytes) -> Iterator[Transaction]:
@@ -165,7 +156,8 @@ def _parse_date(text: str) -> date:
     day = re.sub("[.-]", "/", re.split("[ T]", text)[0])
     for pattern in ("%d/%m/%Y", "%d/%m/%y", "%Y/%m/%d"):
         with suppress(ValueError):
-            return datetime.strptime(day, pattern).date()  # noqa: DTZ007 (only the day is kept)
+            if (parsed := datetime.strptime(day, pattern).date()).year >= 2000:  # noqa: DTZ007 (only a day)
+                return parsed
     raise BusinessRuleError(f"La date « {text[:30]} » est illisible.")
 
 

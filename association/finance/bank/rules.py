@@ -1,0 +1,175 @@
+"""Pure rules of reconciliation: which transactions are new, and what each one may pay."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from functools import cached_property
+
+from association.finance.rules import Series
+from cms.core.french import ZERO_EUROS
+from cms.core.words import STOP_WORDS, tokenize_text
+
+MAX_LABEL_LENGTH = 500
+MAX_SUGGESTIONS = 6
+#: How many days from the bank's date a payment entered by hand is offered, and is taken to be the same.
+MAX_PAYMENT_GAP_DAYS, MAX_SURE_PAYMENT_GAP_DAYS = 45, 7
+#: Banks drop or replace the hyphen. « REF 20260012 » is the payer's own reference.
+NUMBER_PATTERN = re.compile(rf"(?<!RE){Series.INVOICE.value}\W?(20\d\d)\W?(\d{{4,5}})(?!\d)", re.IGNORECASE)
+ABBREVIATIONS = {
+    "centre hospitalier universitaire": "chu",
+    "centre hospitalier": "ch",
+    "ctre hospitalier": "ch",
+    "sainte": "ste",
+    "saint": "st",
+}
+IGNORED_WORDS = STOP_WORDS | {"dr", "pr", "mme", "sa", "sas", "sarl"}
+#: Words that many names share, and that therefore suggest nobody.
+COMMON_WORDS = {"association", "centre", "ch", "chu", "clinique", "hopital", "polyclinique", "sante", "st", "ste"}
+
+
+@dataclass(frozen=True)
+class Transaction:
+    """A line of a statement. Its amount is in euros, and negative for a debit."""
+
+    booked_on: date
+    amount: Decimal
+    label: str
+
+
+def get_new_transactions(
+    incoming: Iterable[Transaction], same_format: Iterable[Transaction], other_formats: Iterable[Transaction]
+) -> list[Transaction]:
+    """Return the transactions that are not stored yet. Each stored one accounts for one incoming at most.
+
+    Two identical transfers on one day are therefore both kept. The banks' own identifiers are not used: CSV
+    files have none, and some banks change them at each download.
+
+    Args:
+        same_format: What is stored from files of the same format. The date, amount and label must be equal.
+        other_formats: The rest, whose labels are worded differently. Among the transactions of the same date
+            and amount, the closest label is taken.
+    """
+    by_day: dict[tuple[date, Decimal], list[Transaction]] = defaultdict(list)
+    for line in (Counter(incoming) - Counter(same_format)).elements():
+        by_day[line.booked_on, line.amount].append(line)
+    for stored in other_formats:
+        if twins := by_day.get((stored.booked_on, stored.amount)):
+            words = get_words(stored.label)
+            shared = [len(words & get_words(twin.label)) for twin in twins]
+            del twins[shared.index(max(shared))]
+    return [line for lines in by_day.values() for line in lines]
+
+
+def find_invoice_numbers(label: str) -> set[str]:
+    """Return the invoice numbers that a label quotes, written as we print them."""
+    return {f"{Series.INVOICE.value}{year}-{rank}" for year, rank in NUMBER_PATTERN.findall(label)}
+
+
+def get_words(text: str) -> frozenset[str]:
+    """Return the words of a name or a label, without case or accents, and abbreviated as banks do."""
+    text = f" {' '.join(tokenize_text(text))} "
+    for words, abbreviation in ABBREVIATIONS.items():
+        text = text.replace(f" {words} ", f" {abbreviation} ")
+    return frozenset(text.split()) - IGNORED_WORDS
+
+
+@dataclass(frozen=True)
+class Candidate:
+    """An invoice that a transaction may pay, or a payment entered by hand that may be that transaction.
+
+    Attributes:
+        amount: The euros outstanding on the invoice, or the amount of the payment.
+        on: The day the invoice was issued, or the payment received.
+        names: The names of the customer, the usual one first.
+        invoice_numbers: The invoice's number, or those of the invoices that the payment settles.
+    """
+
+    pk: int
+    number: str
+    amount: Decimal
+    on: date
+    names: tuple[str, ...]
+    invoice_numbers: frozenset[str]
+    is_payment: bool = False
+
+    @cached_property
+    def name_words(self) -> list[frozenset[str]]:
+        return [words for name in self.names if (words := get_words(name)) - COMMON_WORDS]
+
+    def is_named_in(self, words: frozenset[str]) -> bool:
+        return any(name <= words for name in self.name_words)
+
+    def count_shared_words(self, words: frozenset[str]) -> int:
+        return max((len((name & words) - COMMON_WORDS) for name in self.name_words), default=0)
+
+
+#: The invoices that one transaction pays together, or the payment that already records it.
+Suggestion = tuple[Candidate, ...]
+
+
+@dataclass
+class Match:
+    """The suggestions for one transaction, best first, and whether the first needs no checking."""
+
+    suggestions: list[Suggestion]
+    is_sure: bool
+
+
+def get_total(suggestion: Iterable[Candidate]) -> Decimal:
+    return sum((candidate.amount for candidate in suggestion), ZERO_EUROS)
+
+
+def match_transactions(transactions: Iterable[Transaction], candidates: Sequence[Candidate]) -> list[Match]:
+    """Return the match of each transaction. If two would settle the same invoice, neither is sure."""
+    matches = [_match(line, candidates) for line in transactions]
+    claims = Counter(candidate for match in matches if match.is_sure for candidate in match.suggestions[0])
+    for match in matches:
+        match.is_sure = match.is_sure and all(claims[candidate] == 1 for candidate in match.suggestions[0])
+    return matches
+
+
+def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
+    """Match by reference, then by amount and name. A payment already entered comes before any invoice."""
+    numbers, words = find_invoice_numbers(line.label), get_words(line.label)
+    gaps = {
+        item: gap
+        for item in candidates
+        if item.is_payment
+        and item.amount == line.amount
+        and (gap := abs((item.on - line.booked_on).days)) <= MAX_PAYMENT_GAP_DAYS
+    }
+    invoices = [item for item in candidates if not item.is_payment]
+    unpaid = [item for item in invoices if item.amount]
+    quoted = tuple(item for item in invoices if item.number in numbers)
+    named = tuple(item for item in unpaid if item.is_named_in(words))
+    entered: list[Suggestion] = [
+        (item,) for item in gaps if item.invoice_numbers & numbers or (not numbers and item.is_named_in(words))
+    ]
+    if entered:
+        best, is_sure = entered, gaps[entered[0][0]] <= MAX_SURE_PAYMENT_GAP_DAYS
+    elif quoted:
+        # A label that names only another customer probably has a mistyped number.
+        best = [quoted]
+        is_sure = len(quoted) == len(numbers) and (not named or any(item in named for item in quoted))
+    else:
+        best = [(item,) for item in named if item.amount == line.amount]
+        best = best or ([named] if get_total(named) == line.amount else [])
+        # Dues are the same every year: an old transfer must not settle a later call.
+        is_sure = not numbers and len({item.names for item in named}) == 1
+        is_sure = is_sure and all(item.on <= line.booked_on for group in best for item in group)
+    is_sure = is_sure and len(best) == 1 and get_total(best[0]) == line.amount
+    others = _rank_similar(line, words, [*gaps, *unpaid])
+    return Match(list(dict.fromkeys([*best, *((item,) for item in others)]))[:MAX_SUGGESTIONS], is_sure)
+
+
+def _rank_similar(line: Transaction, words: frozenset[str], candidates: list[Candidate]) -> list[Candidate]:
+    """Return the candidates whose name resembles the label, then those of the same amount if they are few."""
+    scores = {item: score for item in candidates if (score := item.count_shared_words(words))}
+    similar = sorted(scores, key=lambda item: (-scores[item], item.amount != line.amount))
+    same_amount = [item for item in candidates if item.amount == line.amount]
+    return similar + (same_amount if len(same_amount) <= MAX_SUGGESTIONS else [])
