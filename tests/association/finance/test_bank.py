@@ -1,0 +1,113 @@
+"""Tests of the services that import statements and reconcile their lines."""
+
+from contextlib import nullcontext
+from functools import partial
+
+import pytest
+from django.test import TransactionTestCase
+from django.urls import reverse
+
+from association.finance.bank import services
+from association.finance.bank.models import BankLine
+from association.finance.models import Payment
+from association.finance.services.invoices import Customer
+from association.finance.services.payments import cancel_payment
+from cms.backoffice.roles import Role
+from cms.core.errors import BusinessRuleError
+from tests.association.finance.factories import (
+    make_bank_line,
+    make_invoice,
+    make_statement,
+    pay,
+    reload,
+    set_finance_settings,
+)
+from tests.racing import run_race, without_locks
+
+pytestmark = pytest.mark.django_db
+
+
+def reconcile(line, *records):
+    numbers = [record.number for record in records]
+    chosen = [item for item in services.get_candidates([line]) if item.number in numbers]
+    services.reconcile(line=line, candidates=chosen)
+
+
+def test_statement_stores_new_credits_only():
+    make_bank_line("VIR A", 100)
+    content = make_statement(("VIR A", 100), ("VIR A", 100), ("FRAIS", -5))
+    assert services.import_statement(content=content) == services.ImportCounts(new=1, known=1, debits=1)
+
+
+def test_statement_with_one_bad_line_stores_nothing():
+    with pytest.raises(BusinessRuleError, match="Ligne 3"):
+        services.import_statement(content=make_statement(("VIR A", 100), ("VIR B", "cent")))
+    assert not BankLine.objects.exists()
+
+
+def test_line_is_recorded_once_and_is_pending_again_if_its_payment_is_cancelled():
+    invoice, line = make_invoice(100), make_bank_line("VIR OPCO", 120)
+    reconcile(line, invoice)
+    with pytest.raises(BusinessRuleError, match="déjà rapproché"):
+        reconcile(line, make_invoice(120))
+    payment = Payment.objects.with_credit().get()
+    assert (payment.credit, payment.reference, reload(invoice).outstanding) == (20, "VIR OPCO", 0)
+    cancel_payment(payment=payment, reason="Erreur de client")
+    assert BankLine.objects.pending().get().remainder == 120
+
+
+def test_reopened_line_matches_its_payment_instead_of_recording_another():
+    invoice = make_invoice(200)
+    line = make_bank_line(invoice.number, 100)
+    reconcile(line, invoice)
+    services.reopen_line(line=line)
+    [match] = services.match_lines(BankLine.objects.pending())
+    services.reconcile(line=line, candidates=match.suggestions[0])
+    assert Payment.objects.get().bank_lines.get() == line
+
+
+def test_line_for_several_customers_must_equal_their_invoices():
+    first, second, third = (make_invoice(100, customer=Customer(name)) for name in ("Léa", "Noé", "Zoé"))
+    line = make_bank_line("HELLOASSO", 300)
+    with pytest.raises(BusinessRuleError, match="plusieurs clients"):
+        reconcile(line, first, second)
+    reconcile(line, first, second, pay(third))
+    assert [(payment.amount, payment.reference) for payment in line.payments.all()] == [(100, "")] * 3
+
+
+def test_matching_takes_a_constant_number_of_queries(django_assert_num_queries):
+    for _ in range(3):
+        make_bank_line(pay(make_invoice(), amount=10).number, 10)
+    lines = list(BankLine.objects.pending())
+    with django_assert_num_queries(4):
+        services.match_lines(lines)
+
+
+def test_invoice_paid_since_the_page_was_shown_is_not_paid_again(staff_client):
+    invoice = make_invoice(100)
+    line = make_bank_line(invoice.number, 100)
+    client, url = staff_client(Role.ACCOUNTANT), reverse("bankline:reconciliation")
+    [(choice, _)] = client.get(url).context["sure_rows"][0].choices
+    pay(invoice)
+    response = client.post(url, {"confirm": "", f"line-{line.pk}": choice}, follow=True)
+    assert "vient de changer" in response.text
+    assert Payment.objects.count() == 1
+
+
+@pytest.mark.postgresql
+class BankRaces(TransactionTestCase):
+    def test_concurrent_uploads_store_a_line_once(self):
+        set_finance_settings()
+        for label, locks, count in (("A", without_locks, 2), ("B", nullcontext, 1)):
+            upload = partial(services.import_statement, content=make_statement((label, 100)))
+            with locks():
+                run_race(upload, upload, before=[(BankLine.objects, "bulk_create")])
+            assert BankLine.objects.filter(label=label).count() == count
+
+    def test_concurrent_confirmations_record_a_line_once(self):
+        for label, locks, count in (("A", without_locks, 2), ("B", nullcontext, 1)):
+            line = make_bank_line(label, 100)
+            actions = [partial(reconcile, line, make_invoice(100)) for _ in range(2)]
+            with locks():
+                run_race(*actions, before=[(services, "_pay_invoices")])
+            assert line.payments.count() == count

@@ -1,0 +1,80 @@
+"""Tests of the rules that recognise a transaction already imported, and match one with invoices."""
+
+from collections import Counter
+from dataclasses import replace
+from datetime import date, timedelta
+from decimal import Decimal
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from association.finance.bank.rules import Candidate, Transaction, get_new_transactions, match_transactions
+
+DAY = date(2025, 3, 3)
+
+
+def transfer(label, amount=500, on=DAY):
+    return Transaction(on, Decimal(amount), label)
+
+
+def invoice(rank, name, amount=500):
+    number = f"F2025-{rank:04}"
+    return Candidate(rank, number, Decimal(amount), date(2025, 1, 15), (name,), frozenset([number]))
+
+
+INVOICES = [
+    invoice(1, "Centre hospitalier de Dax"),
+    invoice(2, "Clinique de Dax"),
+    invoice(3, "Clinique Saint-Étienne"),
+    invoice(4, "Clinique Saint-Étienne", 180),
+    invoice(5, "Institut Bergonié", 0),
+]
+TRANSACTIONS = st.lists(st.builds(transfer, st.sampled_from(["VIR A", "VIR B"]), st.integers(1, 2)))
+
+
+@given(stored=TRANSACTIONS, incoming=TRANSACTIONS)
+def test_overlapping_statements_store_each_transaction_once(stored, incoming):
+    new = get_new_transactions(incoming, stored, [])
+    assert Counter(stored + new) == Counter(stored) | Counter(incoming)
+    assert not get_new_transactions(incoming, [], [replace(line, label="Virement") for line in incoming])
+
+
+def test_transaction_stored_from_another_format_hides_only_the_closest_label():
+    incoming = [transfer("VIR CH PAU"), transfer("VIR CH DAX")]
+    assert get_new_transactions(incoming, [], [transfer("Centre hospitalier de Dax")]) == incoming[:1]
+
+
+@pytest.mark.parametrize(
+    ("line", "ranks", "is_sure"),
+    [
+        (transfer("TRESORERIE HOSP FACT F2025-0001"), [1], True),
+        (transfer("f 2025 0003/F20250004", 680), [3, 4], True),
+        (transfer("VIR CH DAX COTISATION"), [1], True),
+        (transfer("CLINIQUE ST ETIENNE", 180), [4], True),
+        (transfer("CLINIQUE ST ETIENNE", 680), [3, 4], True),
+        (transfer("F2025-0001", 200), [1], False),
+        (transfer("F2025-0005"), [5], False),
+        (transfer("CLINIQUE DE DAX F2025-0001"), [1], False),
+        (transfer("CH DAX F2024-0090"), [1], False),
+        (transfer("CH DAX", on=date(2024, 3, 3)), [1], False),
+        (transfer("TRESORERIE DAX"), [1], False),
+        (transfer("REF 20250004", 180), [4], False),
+    ],
+    ids=lambda value: getattr(value, "label", ""),
+)
+def test_match_is_sure_only_if_the_amount_is_exact_and_nothing_contradicts_it(line, ranks, is_sure):
+    [match] = match_transactions([line], INVOICES)
+    assert ([item.pk for item in match.suggestions[0]], match.is_sure) == (ranks, is_sure)
+
+
+def test_two_transfers_for_one_invoice_are_not_sure():
+    matches = match_transactions([transfer("F2025-0001"), transfer("CH DAX")], INVOICES)
+    assert not any(match.is_sure for match in matches)
+
+
+@pytest.mark.parametrize(("days", "is_sure"), [(2, True), (30, False)])
+def test_payment_entered_by_hand_comes_before_the_invoice(days, is_sure):
+    payment = replace(INVOICES[0], number="R2025-0001", on=DAY - timedelta(days), is_payment=True)
+    [match] = match_transactions([transfer("F2025-0001")], [*INVOICES, payment])
+    assert (match.suggestions[0], match.is_sure) == ((payment,), is_sure)
