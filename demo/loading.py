@@ -19,6 +19,7 @@ from cms.site.search.index_updates import refresh_on_commit
 from demo import (
     activity,
     agreements,
+    bank,
     boards,
     care_pages,
     care_services,
@@ -198,6 +199,7 @@ def _make(begin):
     trainings.make(posts, teacher, administrator, clerk)
     registrations.make(posts)
     sales.make()
+    bank.make()
     quality.make(teacher)
     congress.make(posts)
     begin("Lettres")

@@ -14,6 +14,10 @@ audit.register(
         "finance.allocate": "Paiement",
         "finance.deallocate": "Paiement retiré",
         "finance.cancel": "Paiement annulé",
+        "finance.import_statement": "Import du relevé",
+        "finance.reconcile": "Rapprochement",
+        "finance.ignore_line": "Encaissement ignoré",
+        "finance.reopen_line": "Remise à rapprocher",
     },
     fields={"amount": "montant", "reason": "motif"},
 )

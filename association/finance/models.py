@@ -12,6 +12,7 @@ from stdnum import bic, iban
 from wagtail.admin.panels import MultiFieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
+from association.finance.bank.models import BankLine as BankLine
 from association.finance.querysets import InvoiceLineQuerySet, InvoiceQuerySet, PaymentQuerySet
 from association.finance.rules import InvoiceState, Series, Source, VatRegime
 from association.organisations.models import Organisation

@@ -6,5 +6,7 @@ for role in (Role.ACCOUNTANT, Role.MEMBERSHIP_ADMINISTRATOR, Role.TRAINING_MANAG
     grant(
         role,
         *(f"finance.{verb}_{model}" for verb in ("view", "manage") for model in ("invoice", "payment")),
+        "finance.view_bankline",
+        "finance.manage_bankline",
         "finance.change_financesettings",
     )

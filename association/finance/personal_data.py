@@ -4,7 +4,7 @@ from datetime import date
 
 from django.db.models import Q, QuerySet
 
-from association.finance.models import Allocation, Invoice, Payment
+from association.finance.models import Allocation, BankLine, Invoice, Payment
 from association.finance.services.deletion import delete_invoices, delete_payments
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
@@ -56,6 +56,23 @@ declare_table(
     export_columns={"Sujet": str, "Motif": "reason"},
     related=("invoice",),
     **ACCOUNTING_RECORD_POLICY,
+)
+declare_table(
+    "finance.BankLine",
+    "Encaissements dont le libellé bancaire cite la personne",
+    texts=("label",),
+    export_columns={"Sujet": str, "Libellé": "label"},
+    purpose="Rapprocher les relevés bancaires et les factures",
+    retention="Trois ans",
+    erasure=Erasure.KEEP,
+    reason="Le libellé justifie un paiement, et évite de l’enregistrer deux fois.",
+)
+declare_retention(
+    "finance.bank_lines",
+    "Lignes des relevés bancaires importés",
+    months=36,
+    basis="Le temps de clore et de faire contrôler les comptes ; la pièce comptable est le relevé de la banque",
+    find_expired=lambda cutoff: BankLine.objects.filter(booked_on__lt=cutoff),
 )
 declare_no_personal_data("finance", FinanceSettings="how the network is paid")
 

@@ -146,6 +146,14 @@ MEMBERS = Section(
             "Factures", "invoice:index", "finance.view_invoice", "impayés relance avoir appel comptabilité"
         ),
         Screen("Paiements", "payment:index", "finance.view_payment", "reçu remboursement trop-perçu"),
+        Screen(
+            "Rapprochement bancaire",
+            "bankline:reconciliation",
+            "finance.manage_bankline",
+            "banque relevé virements OFX CAMT",
+        ),
+        Screen("Encaissements", "bankline:index", "finance.view_bankline"),
+        Screen("Export comptable", "finance_journal", "finance.view_payment", "journal FEC écritures"),
         make_settings_screen("Réglages", "finance.financesettings", "IBAN RIB banque comment payer TVA"),
         label="Factures et paiements",
     ),

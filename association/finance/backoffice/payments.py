@@ -42,6 +42,7 @@ class PaymentInspectView(RecordInspectView):
         fields = [
             ("Client", link_to_customer),
             *("received_on", "means", "reference", "refunded_payment"),
+            ("Relevé bancaire", lambda _: list(payment.bank_lines.all()) or ""),
             ("Reçu", lambda _: receipt if payment.has_receipt else ""),
             *("cancelled_on", "cancellation_reason", "recorded_by"),
         ]

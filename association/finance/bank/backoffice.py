@@ -171,7 +171,9 @@ class IgnoreLineView(TransitionView):
     service, service_argument = staticmethod(services.ignore_line), "line"
     allows_bulk = True
     success_message = "encaissement ignoré."
-    consequences = ["Cette somme ne règle aucune facture (subvention, intérêts…) : elle ne sera plus proposée."]
+    consequences = [
+        "Cette somme ne règle aucune facture (subvention, intérêts…) : elle ne sera plus proposée."
+    ]
     is_possible = ChooseInvoicesView.is_possible
 
 
@@ -180,7 +182,9 @@ class ReopenLineView(TransitionView):
     permission_required = "manage"
     service, service_argument = staticmethod(services.reopen_line), "line"
     success_message = "encaissement remis à rapprocher."
-    consequences = ["Ses paiements restent enregistrés. Si l’un d’eux est une erreur, annulez-le sur sa fiche."]
+    consequences = [
+        "Ses paiements restent enregistrés. Si l’un d’eux est une erreur, annulez-le sur sa fiche."
+    ]
 
     @classmethod
     def is_possible(cls, record):
@@ -209,7 +213,12 @@ class BankLineViewSet(RecordViewSet):
         Column("status_display", label="Statut", sort_key="state"),
     ]
     sections = [("Encaissement", ["label", ("Statut", "status_display"), "payments"])]
-    export = [("Date", "booked_on"), ("Libellé", "label"), ("Montant", "amount"), ("Statut", "status_display")]
+    export = [
+        ("Date", "booked_on"),
+        ("Libellé", "label"),
+        ("Montant", "amount"),
+        ("Statut", "status_display"),
+    ]
 
     def get_queryset(self, request):
         return BankLine.objects.with_state()

@@ -29,7 +29,18 @@ ABBREVIATIONS = {
 }
 IGNORED_WORDS = STOP_WORDS | {"dr", "pr", "mme", "sa", "sas", "sarl"}
 #: Words that many names share, and that therefore suggest nobody.
-COMMON_WORDS = {"association", "centre", "ch", "chu", "clinique", "hopital", "polyclinique", "sante", "st", "ste"}
+COMMON_WORDS = {
+    "association",
+    "centre",
+    "ch",
+    "chu",
+    "clinique",
+    "hopital",
+    "polyclinique",
+    "sante",
+    "st",
+    "ste",
+}
 
 
 @dataclass(frozen=True)
@@ -148,7 +159,9 @@ def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
     quoted = tuple(item for item in invoices if item.number in numbers)
     named = tuple(item for item in unpaid if item.is_named_in(words))
     entered: list[Suggestion] = [
-        (item,) for item in gaps if item.invoice_numbers & numbers or (not numbers and item.is_named_in(words))
+        (item,)
+        for item in gaps
+        if item.invoice_numbers & numbers or (not numbers and item.is_named_in(words))
     ]
     if entered:
         best, is_sure = entered, gaps[entered[0][0]] <= MAX_SURE_PAYMENT_GAP_DAYS

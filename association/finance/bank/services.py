@@ -73,7 +73,9 @@ def get_candidates(lines: Sequence[BankLine]) -> list[Candidate]:
         bank_lines=None, received_on__gte=first_day - timedelta(days=rules.MAX_PAYMENT_GAP_DAYS)
     )
     candidates = [
-        Candidate(row.pk, row.number, row.outstanding, row.issued_on, _get_names(row), frozenset([row.number]))
+        Candidate(
+            row.pk, row.number, row.outstanding, row.issued_on, _get_names(row), frozenset([row.number])
+        )
         for row in invoices.select_related("organisation").order_by("customer_name", "due_on", "pk")
     ]
     for row in payments.select_related("organisation").prefetch_related("allocations__invoice"):
@@ -86,7 +88,7 @@ def get_candidates(lines: Sequence[BankLine]) -> list[Candidate]:
 
 def _get_names(record: Invoice | Payment) -> tuple[str, ...]:
     organisation = record.organisation
-    return (str(organisation), organisation.name) if organisation else (record.customer_name,)
+    return (record.customer_name, *((str(organisation), organisation.name) if organisation else ()))
 
 
 def match_lines(lines: Sequence[BankLine]) -> list[rules.Match]:
@@ -118,7 +120,9 @@ def reconcile(*, line: BankLine, candidates: Sequence[Candidate], user: User | N
     audit.record(line, "finance.reconcile", user=user)
 
 
-def _pay_invoices(line: BankLine, amount: Decimal, invoices: list[Invoice], user: User | None) -> list[Payment]:
+def _pay_invoices(
+    line: BankLine, amount: Decimal, invoices: list[Invoice], user: User | None
+) -> list[Payment]:
     """Record one payment per customer. A single customer may pay less or more than they owe."""
     by_customer: dict[object, list[Invoice]] = {}
     for invoice in invoices:

@@ -2,7 +2,8 @@
 
 from decimal import Decimal
 
-from association.finance.models import FinanceSettings, Invoice, InvoiceLine
+from association.finance.bank.services import import_statement
+from association.finance.models import BankLine, FinanceSettings, Invoice, InvoiceLine
 from association.finance.rules import Source
 from association.finance.services.invoices import Customer, issue_invoice
 from association.finance.services.payments import record_payment
@@ -32,6 +33,17 @@ def pay(*invoices, amount=None, **options):
     """Record one payment for these invoices, by default of all that they owe, received today."""
     amount = sum(reload(invoice).outstanding for invoice in invoices) if amount is None else Decimal(amount)
     return record_payment(invoices=invoices, amount=amount, **{"received_on": today()} | options)
+
+
+def make_statement(*lines):
+    """Return a bank's CSV file of today's transactions, given as (label, amount)."""
+    rows = [f"{today():%d/%m/%Y};{label};{amount}" for label, amount in lines]
+    return "\r\n".join(["Date;Libellé;Montant", *rows]).encode("cp1252")
+
+
+def make_bank_line(label, amount):
+    import_statement(content=make_statement((label, amount)))
+    return BankLine.objects.with_state().latest("pk")
 
 
 def reload(invoice):

@@ -51,7 +51,9 @@ def test_cancellations_leave_an_earlier_period_unchanged():
 def test_fec_file_has_its_eighteen_columns(staff_client):
     invoice = make_invoice("1250.50", customer=Customer("OPCO\t|Santé"))
     client, url = staff_client(Role.ACCOUNTANT), reverse("finance_journal")
-    headings, debit, credit = (row.split("\t") for row in client.get(url, {"export": "fec"}).text.splitlines())
+    headings, debit, credit = (
+        row.split("\t") for row in client.get(url, {"export": "fec"}).text.splitlines()
+    )
     day, number = f"{today():%Y%m%d}", invoice.number
     assert headings == list(FEC_COLUMNS)
     assert debit[7] == "OPCO Santé"
