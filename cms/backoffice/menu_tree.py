@@ -139,7 +139,7 @@ MEMBERS = Section(
         Screen("Cotisations", "due:index", "membership.view_due", "appel paiement impayés relance reçu"),
         Screen("Tarifs", "duesrate:index", "membership.view_duesrate", "montants des cotisations barème"),
         make_import_screen("dues"),
-        make_settings_screen("Réglages", "membership.duessettings", "IBAN RIB banque comment payer"),
+        make_settings_screen("Droit de vote", "membership.duessettings", "retard de cotisation"),
     ),
     Subject(
         Screen(

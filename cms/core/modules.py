@@ -113,7 +113,7 @@ MAIL_KINDS = {
     Module.GOVERNANCE: ("governance",),
     Module.TRAINING: ("billing", "catalogue", "charter", "registration"),
     Module.QUALIOPI: ("quality",),
-    Module.BILLING: ("billing", "finance", "membership.dues_call", "membership.dues_reminder"),
+    Module.BILLING: ("billing", "finance"),
     Module.GUIDELINES: ("knowledge",),
     Module.DIRECTORIES: ("care",),
     Module.OBSERVATORY: ("observatory",),

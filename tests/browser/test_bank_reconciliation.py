@@ -36,7 +36,10 @@ def test_sixty_transfers_are_recorded_with_one_upload_and_one_click(site, enter,
     page.get_by_role("button", name="Valider les correspondances cochées").click()
     expect(page.get_by_text("60 encaissements traités")).to_be_visible()
     page.screenshot(path="/tmp/bankdl/2.png")  # SHOT
-    page.set_viewport_size({"width": 390, "height": 1100}); page.wait_for_timeout(500); page.screenshot(path="/tmp/bankdl/3.png"); page.set_viewport_size({"width": 1280, "height": 900})  # SHOT
+    page.set_viewport_size({"width": 390, "height": 1100})
+    page.wait_for_timeout(500)
+    page.screenshot(path="/tmp/bankdl/3.png")
+    page.set_viewport_size({"width": 1280, "height": 900})  # SHOT
 
     page.get_by_role("group", name="CH DAX").get_by_label("paiement partiel").check()
     page.get_by_role("group", name="SUBVENTION").get_by_label("Ignorer").check()
@@ -56,4 +59,5 @@ def test_sixty_transfers_are_recorded_with_one_upload_and_one_click(site, enter,
     expect(page.get_by_role("row", name="512000")).to_contain_text("30 390,00")
     sound(page, fits=True)
     page.screenshot(path="/tmp/bankdl/5.png")  # SHOT
-    page.goto("/admin/bankline/"); page.screenshot(path="/tmp/bankdl/6.png")  # SHOT
+    page.goto("/admin/bankline/")
+    page.screenshot(path="/tmp/bankdl/6.png")  # SHOT

@@ -1,6 +1,5 @@
 """Tests that the demo's dues and confirmations show no real establishment unfavourably."""
 
-
 from association.membership.dues.rules import DueState
 from association.membership.models import Confirmation, Due
 from demo.dues import YEARS

@@ -45,7 +45,7 @@ SAMPLES = {
     Module.GOVERNANCE: ("body:index", "governancepage", "governance.seats_digest", "governance.convocation"),
     Module.TRAINING: ("course:index", "cataloguepage", "registration.reminders", "registration.confirmed"),
     Module.QUALIOPI: ("training_quality", None, "quality.partners", "quality.partner_opinion"),
-    Module.BILLING: ("due:index", None, None, "membership.dues_call"),
+    Module.BILLING: ("due:index", None, None, "finance.invoice"),
     Module.GUIDELINES: ("guideline:index", "guidelineindexpage", "guideline_reminders", "knowledge.dispatch"),
     Module.DIRECTORIES: ("tumorboard:index", "boardspage", "care.plan_sessions", "care.confirm"),
     Module.OBSERVATORY: ("indicator:index", "observatorypage", "observatory.activity", "observatory.ask"),

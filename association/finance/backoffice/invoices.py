@@ -98,11 +98,14 @@ class InvoiceInspectView(RecordInspectView):
 class InvoiceIndexView(RecordIndexView):
     @property
     def header_buttons(self):
-        invoices = get_invoices_to_remind()[:MAX_REMINDERS] if self.user_has_permission("manage") else []
-        if not invoices:
-            return []
-        url = reverse("invoice:relancer_bulk", query={SELECTION_PARAM: [invoice.pk for invoice in invoices]})
-        return [HeaderButton("Relancer les impayés", url=url, icon_name="mail")]
+        url = self.user_has_permission("manage") and get_reminder_url(*Source)
+        return [HeaderButton("Relancer les impayés", url=url, icon_name="mail")] if url else []
+
+
+def get_reminder_url(*sources: str) -> str:
+    """Return the URL of the bulk reminder for the invoices of some sources, or "" if none needs one."""
+    keys = [invoice.pk for invoice in get_invoices_to_remind() if invoice.source in sources][:MAX_REMINDERS]
+    return reverse("invoice:relancer_bulk", query={SELECTION_PARAM: keys}) if keys else ""
 
 
 class InvoiceFilterSet(WagtailFilterSet):

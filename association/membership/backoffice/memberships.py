@@ -29,7 +29,6 @@ from association.membership.backoffice.requirements import (
 from association.membership.backoffice.timeline import build_timeline
 from association.membership.confirmations.backoffice.confirmations import build_confirmations_section
 from association.membership.dues.backoffice.dues import get_arrears_notices
-from association.membership.dues.espace import pdf_download_response
 from association.membership.dues.rules import DueState
 from association.membership.joining.backoffice import detail_sections
 from association.membership.leaving.models import Resignation
@@ -43,6 +42,7 @@ from association.membership.services import deletion
 from cms.backoffice import detail_buttons
 from cms.backoffice.display import AbsoluteDateColumn, FormattedColumn, link_to_record
 from cms.backoffice.filters import get_as_of_date
+from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
@@ -90,7 +90,9 @@ class SignatureProofView(PermissionCheckedMixin, View):
     def get(self, request, pk):
         related = ("signature__membership__organisation", "signature__text", "user")
         online = get_object_or_404(OnlineSignature.objects.select_related(*related), pk=pk)
-        return pdf_download_response(documents.render_signature_proof(online), f"preuve-{online.reference}")
+        return generated_file_response(
+            documents.render_signature_proof(online), f"preuve-{online.reference}.pdf"
+        )
 
 
 class DeleteMistakeView(TransitionView):

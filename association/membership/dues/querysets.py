@@ -14,7 +14,7 @@ from association.membership.dues.rules import DueState
 
 class DueQuerySet(models.QuerySet):
     def with_account(self, on: date | None = None) -> Self:
-        """Annotate the sums, the dates and the `state` (a DueState value) that each due has from its invoice."""
+        """Annotate the sums and dates of each due's invoice, and its `state`, a DueState value."""
         invoice = Invoice.objects.filter(pk=OuterRef("invoice")).with_balance(on).order_by()
         return self.annotate(
             called_on=F("invoice__issued_on"),

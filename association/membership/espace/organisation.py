@@ -14,13 +14,13 @@ from association.membership.confirmations.proposal_fields import (
     get_proposal_field_label,
     sort_field_names,
 )
-from association.membership.dues.espace import pdf_download_response
 from association.membership.models import ChangeProposal, Confirmation, Membership, OnlineSignature
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
 from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
 from association.people.models import Affiliation
+from cms.backoffice.private_files import generated_file_response
 from cms.core.dated import has_ended, today
 from cms.site.pages.pagination import paginate
 
@@ -131,7 +131,9 @@ class SignatureProofView(PersonalAreaMixin, View):
         online = get_object_or_404(
             OnlineSignature.objects.visible_to(request.user).select_related(*related), pk=pk
         )
-        return pdf_download_response(documents.render_signature_proof(online), f"preuve-{online.reference}")
+        return generated_file_response(
+            documents.render_signature_proof(online), f"preuve-{online.reference}.pdf"
+        )
 
 
 class OrganisationPeopleView(OrganisationPage, TemplateView):

@@ -164,6 +164,17 @@ def _convert_button(button: BaseButton) -> ActionButton:
     }
 
 
+def build_action_button(view: Any, url: str, is_primary: bool) -> ActionButton:
+    """Return the button that opens an action view."""
+    return {
+        "url": url,
+        "label": view.label,
+        "icon": view.icon,
+        "is_destructive": view.is_destructive,
+        "is_primary": is_primary,
+    }
+
+
 def arrange_actions(
     actions: Sequence[ActionButton], minor_actions: Sequence[ActionButton] = ()
 ) -> dict[str, Any]:
@@ -296,13 +307,11 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc
     def get_action_buttons(self) -> list[ActionButton]:
         """Return the template data of a button for each transition that the user can perform now."""
         return [
-            {
-                "url": reverse(self.viewset.get_url_name(transition.slug), args=[quote(self.object.pk)]),
-                "label": transition.label,
-                "icon": transition.icon,
-                "is_destructive": transition.is_destructive,
-                "is_primary": transition.is_primary,
-            }
+            build_action_button(
+                transition,
+                reverse(self.viewset.get_url_name(transition.slug), args=[quote(self.object.pk)]),
+                transition.is_primary,
+            )
             for transition in self.viewset.transitions
             if transition.is_available(self.request.user, self.object)
         ]

@@ -14,7 +14,7 @@ from cms.mail.message_queue import message_queue
 from cms.mail.models import Message
 from cms.mail.sender import drain
 from tests import factories
-from tests.association.finance.factories import pay, set_finance_settings
+from tests.association.finance.factories import IBAN, pay, set_finance_settings
 from tests.association.membership.dues import AG, called, owing, rate, read
 from tests.cms.backoffice.forms import shown
 
@@ -177,6 +177,23 @@ def test_unpaid_filter_lists_called_dues_with_a_balance(staffer):
     pay(paid.invoice)
     listed = staffer.get(reverse("due:index"), {"unpaid": "yes"}).context["object_list"]
     assert set(listed) == {unpaid, partly_paid}
+
+
+def test_call_screen_asks_for_the_iban_while_no_way_to_pay_is_known(staffer):
+    owing(organisation=factories.OrganisationFactory(email="contact@essai.invalid"))
+    url, data = year("call_all"), {"due_on": "01/01/2099"}
+    assert "iban" not in staffer.get(url).context["form"].fields
+    set_finance_settings(iban="")
+    assert "pas indiqué comment payer" in shown(staffer.post(url, data))
+    assert "IBAN n’est pas valide" in shown(staffer.post(url, data | {"iban": "FR76 0000"}))
+    staffer.post(url, data | {"iban": IBAN})
+    assert IBAN in Message.objects.get(address="contact@essai.invalid").text
+
+
+def test_due_and_its_invoice_link_to_each_other(staffer):
+    due = called()
+    assert reverse("invoice:payer", args=[due.invoice_id]) in staffer.get(on("inspect", due)).text
+    assert on("inspect", due) in staffer.get(due.invoice.get_backoffice_url()).text
 
 
 def test_bounced_call_is_shown_on_the_due_until_it_is_paid(staffer):

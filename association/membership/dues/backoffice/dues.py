@@ -4,19 +4,22 @@ import django_filters
 from django.urls import path, reverse
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.widgets.button import HeaderButton
+from wagtail.admin.widgets.button import Button, HeaderButton
 
+from association.finance.backoffice.actions import RecordPaymentView, RemindView
+from association.finance.models import Invoice
 from association.membership.dues.backoffice import dues_actions, dues_year
 from association.membership.dues.rules import DueState
 from association.membership.dues.services.arrears import get_voting_right
 from association.membership.models import College, Due, DuesRate
 from association.organisations.backoffice.filters import get_used_departments
 from association.organisations.models import Organisation
+from cms.backoffice import detail_buttons
 from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link_to_record
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
 from cms.backoffice.search import Number
-from cms.backoffice.views.inspection import Notice, RecordInspectView
+from cms.backoffice.views.inspection import Notice, RecordInspectView, build_action_button
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import ZERO_EUROS, euros
@@ -34,6 +37,16 @@ class DueInspectView(RecordInspectView):
         due = self.object
         undelivered = get_undelivered_notices(due.invoice) if due.state in DueState.unsettled() else []
         return [*undelivered, *get_arrears_notices(due.membership.organisation)]
+
+    def get_action_buttons(self):
+        """Offer the usual actions of the invoice first: recording a payment and reminding."""
+        invoice = Invoice.objects.with_balance().filter(due=self.object).first()
+        invoice_buttons = [
+            build_action_button(view, reverse(f"invoice:{view.slug}", args=[invoice.pk]), view.is_primary)
+            for view in (RecordPaymentView, RemindView)
+            if invoice and view.is_available(self.request.user, invoice)
+        ]
+        return [*invoice_buttons, *super().get_action_buttons()]
 
     def get_sections(self):
         return [
@@ -60,6 +73,15 @@ class DueInspectView(RecordInspectView):
                 ],
             ),
         ]
+
+
+@detail_buttons.register
+def due_buttons(record, user) -> list[Button]:
+    """Return the link from a call for dues to its due."""
+    due = (
+        isinstance(record, Invoice) and user.has_perm("membership.view_due") and getattr(record, "due", None)
+    )
+    return [Button("Voir la cotisation", url=due.get_backoffice_url(), icon_name="tag")] if due else []
 
 
 def get_arrears_notices(organisation: Organisation) -> list[Notice]:

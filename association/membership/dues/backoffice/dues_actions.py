@@ -3,19 +3,14 @@
 from datetime import date, timedelta
 
 from django import forms
-from django.shortcuts import get_object_or_404
-from django.urls import reverse
 from django.utils import timezone
-from django.utils.functional import cached_property
-from django.views.generic import View
-from wagtail.admin.views.generic import PermissionCheckedMixin
 
+from association.finance.models import FinanceSettings
 from association.membership.dues.rules import DueState
 from association.membership.dues.services import dues
-from association.finance.models import FinanceSettings
 from association.membership.representatives.services import get_organisation_recipient
 from cms.backoffice.fields import DatePickerField
-from cms.backoffice.transitions import ActionView, TransitionView
+from cms.backoffice.transitions import TransitionView
 from cms.core.french import euros
 
 
@@ -56,24 +51,22 @@ class CallDueForm(DeadlineForm):
 
 
 class PaymentInstructionsMixin:
-    """A mixin for views that request payment. It asks for the payment instructions while they are empty."""
+    """A mixin for views that request payment. It asks for the IBAN while no way to pay is known."""
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
-        can_set = self.request.user.has_perm("membership.change_duessettings")
-        if can_set and not DuesSettings.current().has_payment_instructions:
-            form.fields["how_to_pay"] = forms.CharField(
-                label="Comment payer",
-                widget=forms.Textarea(attrs={"rows": 3}),
-                help_text="IBAN, ordre et adresse pour les chèques. Ce texte est imprimé sur tous les "
-                "appels. Vous pourrez le modifier dans Adhérents › Cotisations › Réglages.",
-                error_messages={"required": "Indiquez aux adhérents comment payer leur cotisation."},
+        can_set = self.request.user.has_perm("finance.change_financesettings")
+        if can_set and not FinanceSettings.current().payment_instructions:
+            form.fields["iban"] = FinanceSettings._meta.get_field("iban").formfield(
+                label="IBAN du réseau",
+                help_text="Il est imprimé sur tous les appels. Pour un autre moyen de paiement, ouvrez les "
+                "réglages des factures.",
             )
         return form
 
     def form_valid(self, form):
-        if how_to_pay := form.cleaned_data.pop("how_to_pay", ""):
-            set_payment_instructions(how_to_pay=how_to_pay, user=self.request.user)
+        if iban := form.cleaned_data.pop("iban", ""):
+            dues.set_iban(iban=iban, user=self.request.user)
         return super().form_valid(form)
 
 
@@ -83,8 +76,6 @@ class DecisionForm(forms.Form):
         max_length=200,
         help_text="« Assemblée générale du 12 juin 2026, résolution n° 4 ».",
     )
-
-
 
 
 class DueTransitionView(TransitionView):

@@ -15,6 +15,9 @@ from django.views.generic import TemplateView, View
 from wagtail.admin import messages
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
+from association.finance.backoffice.actions import RemindView
+from association.finance.backoffice.invoices import get_reminder_url
+from association.finance.rules import Source
 from association.membership.dues.backoffice import dues_actions as forms
 from association.membership.dues.models import FIRST_YEAR, LAST_YEAR
 from association.membership.dues.rules import DueState, prorate
@@ -23,7 +26,7 @@ from association.membership.models import College, Due, DuesRate, Membership
 from association.membership.representatives.services import get_organisation_recipients
 from association.organisations.models import Department
 from cms.backoffice.transitions import ActionView
-from cms.backoffice.views.inspection import ActionButton, arrange_actions
+from cms.backoffice.views.inspection import ActionButton, arrange_actions, build_action_button
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS, euros, format_count
@@ -177,21 +180,15 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
         return DuesRate.objects.filter(year=self.year).exists()
 
     def get_action_buttons(self) -> list[ActionButton]:
-        """Return the bulk actions in the order they are used during a year. The next one is primary."""
-        if not self.rows:
-            next_view = PrepareDuesView if self.has_rates else CopyRatesView
-        else:
-            next_view = RemindAllView if self.total.late_number else CallAllView
-        return [
-            {
-                "url": reverse(f"due:{view.name}", args=[self.year]),
-                "label": view.label,
-                "icon": view.icon,
-                "is_destructive": False,
-                "is_primary": view is next_view,
-            }
-            for view in (CopyRatesView, PrepareDuesView, CallAllView, RemindAllView)
+        """Return the bulk actions of a year. The next one is primary."""
+        next_view = CallAllView if self.rows else PrepareDuesView if self.has_rates else CopyRatesView
+        buttons = [
+            build_action_button(view, reverse(f"due:{view.name}", args=[self.year]), view is next_view)
+            for view in (CopyRatesView, PrepareDuesView, CallAllView)
         ]
+        if self.total.late_number and (url := get_reminder_url(Source.DUES)):
+            buttons.insert(0, build_action_button(RemindView, url, True) | {"label": "Relancer les impayés"})
+        return buttons
 
 
 def get_export_values(line: DuesTotals) -> list[int | Decimal]:
@@ -388,5 +385,3 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
             f"{format_count(called, 'cotisation appelée')}, "
             f"{format_count(emailed, 'e-mail envoyé')}. {errors}"
         )
-
-

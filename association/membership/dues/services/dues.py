@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from datetime import date, timedelta
+from datetime import date
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
@@ -13,21 +13,18 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from association.finance.models import Invoice, InvoiceLine
+from association.finance.models import FinanceSettings, Invoice, InvoiceLine
 from association.finance.rules import Source
 from association.finance.services.invoices import Customer, issue_credit_note, issue_invoice, lock_invoices
 from association.finance.services.sending import check_payment_instructions
 from association.membership.dues.rules import DueState, prorate
-from association.membership.models import College, Due, DuesRate, DuesSettings, Membership
+from association.membership.models import College, Due, DuesRate, Membership
 from association.membership.representatives.services import (
-    get_organisation_recipient,
     get_organisation_recipients,
 )
 from cms.core import audit
 from cms.core.errors import BusinessRuleError, apply_to_each
 from cms.core.french import ZERO_EUROS, euros, format_count, format_list
-from cms.mail.services import AttachmentFile, queue_email
-from cms.reminders import can_remind
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -156,7 +153,9 @@ def plan_dues_preparation(*, year: int, on: date | None = None) -> DuesPreparati
 
 
 @transaction.atomic
-def prepare_dues(*, year: int, on: date | None = None, pro_rata: bool = False, user: User | None = None) -> DuesPreparationPlan:
+def prepare_dues(
+    *, year: int, on: date | None = None, pro_rata: bool = False, user: User | None = None
+) -> DuesPreparationPlan:
     """Create each member's due for a year at its college's rate, and return the plan that was applied.
 
     Running it again adds the members that have joined since, and updates the amount and college of the dues
@@ -215,8 +214,23 @@ def get_dues_to_call(year: int) -> QuerySet[Due]:
 
 
 @transaction.atomic
+def set_iban(*, iban: str, user: User | None = None) -> None:
+    """Save the IBAN that is printed on calls and reminders, and log the change."""
+    settings = FinanceSettings.objects.select_for_update().get(pk=FinanceSettings.load().pk)
+    changes = {"iban": [settings.iban, iban]}
+    settings.iban = iban
+    settings.save(update_fields=["iban"])
+    audit.record(settings, "wagtail.edit", user=user, changes=changes)
+
+
+@transaction.atomic
 def call_due(
-    *, due: Due, due_on: date | None = None, send: bool = True, on: date | None = None, user: User | None = None
+    *,
+    due: Due,
+    due_on: date | None = None,
+    send: bool = True,
+    on: date | None = None,
+    user: User | None = None,
 ) -> Due:
     """Call a due: issue its invoice, and e-mail it. Staff must print it if the member has no address.
 
@@ -334,7 +348,9 @@ def reduce_due(*, due: Due, amount: Decimal, reason: str, user: User | None = No
         due.reduction = maximum - amount
         due.reduction_reason = reason if due.reduction else ""
     due.save(update_fields=["reduction", "reduction_reason", "updated_at"])
-    audit.record(due, "membership.reduce_due" if amount else "membership.exempt_due", user=user, changes=changes)
+    audit.record(
+        due, "membership.reduce_due" if amount else "membership.exempt_due", user=user, changes=changes
+    )
     return due
 
 
