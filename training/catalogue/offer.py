@@ -17,6 +17,7 @@ from django.utils import timezone
 from django.utils.dates import MONTHS
 
 from cms.core.cleaners import fold_text, normalize_text
+from cms.site.pages.audiences import Audience
 from knowledge.facets import FacetedFilter
 from training.catalogue.models.courses import Course
 from training.catalogue.models.sessions import CourseSession
@@ -227,7 +228,9 @@ class CourseSearch:
 
     def __init__(self, query: Mapping[str, str], now: datetime) -> None:
         self.text = normalize_text(query.get("q", ""))[:100]
-        self.all = get_offered_courses(Course.objects.training().defer("programme"), now)
+        self.all = get_offered_courses(
+            Course.objects.filter(audience=Audience.PROFESSIONALS).defer("programme"), now
+        )
         add_departments(self.all.values())
         self._themes = {
             slug: name for offered in self.all.values() for slug, name in offered.signed.themes.items()

@@ -5,6 +5,7 @@ from cms.core import audit
 AUDIT_ACTION_LABELS = {
     "charter.open": "Version du dossier de financement créée",
     "charter.abandon": "Version du dossier de financement abandonnée",
+    "charter.announce_funding": "Contribution d’une entreprise annoncée",
     "charter.change_funding": "Budget et engagements modifiés",
     "charter.add_line": "Financement ajouté",
     "charter.change_line": "Financement modifié",

@@ -24,7 +24,12 @@ from training.registration.rules.lifecycle import State
 #: The texts of a course that the site shows as they are now, rather than as they were signed.
 UNSIGNED_TEXT_FIELDS = (
     "summary", "programme", "price_note", "prerequisites", "evaluation", "complements",
-    "accessibility_contact", "provider__name", "sessions__place",
+    "accessibility_contact", "provider__name", "sessions__place", "sessions__address",
+)  # fmt: skip
+#: The same for the other rows of a course. Each relation is read apart, to avoid their cross product.
+RELATED_TEXT_FIELDS = (
+    "sessions__slots__place", "sessions__slots__address", "team__subject",
+    "sign_up_terms__questions__label", "sign_up_terms__questions__options__label",
 )  # fmt: skip
 
 
@@ -34,12 +39,15 @@ def _get_companies() -> dict[str, str | None]:
 
 
 def get_named_companies(course_ids: Collection[int]) -> dict[int, list[str]]:
-    """Return the companies that the public text of each course names, by course id, in two queries."""
+    """Return the companies that the public text of each course names, by course id, in three queries."""
     companies = _get_companies()
     texts: dict[int, set[str]] = defaultdict(set)
     courses = Course.objects.filter(pk__in=course_ids)
     for course_id, *values in courses.values_list("pk", "title", "objectives", *UNSIGNED_TEXT_FIELDS):
         texts[course_id].update(filter(None, values))
+    first, *others = (courses.order_by().values_list("pk", lookup) for lookup in RELATED_TEXT_FIELDS)
+    for course_id, text in first.union(*others):
+        texts[course_id].add(text or "")
     return {
         course_id: find_companies(" ; ".join(map(_to_plain_text, sorted(texts[course_id]))), companies)
         for course_id in course_ids

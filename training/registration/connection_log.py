@@ -110,7 +110,7 @@ def read_log(
         )
     grouped, unknown = _group_by_registration(report.lines, by_line, registrations, trainer_names)
     possible_matches, unmatched = _find_possible_matches(grouped, unknown, registrations, slot)
-    anybodys = [connection for connections in unmatched.values() for connection in connections]
+    unidentified = [connection for connections in unmatched.values() for connection in connections]
     minutes, present, undecided = {}, {}, []
     for registration, own in grouped.items():
         minutes[registration] = count_minutes(own, slot.starts_at, slot.ends_at)[0]
@@ -118,7 +118,7 @@ def read_log(
         if is_complete and present[registration] is None:
             undecided.append(str(registration.person))
         elif not present[registration] and (
-            registration in possible_matches or _get_presence(own + anybodys, slot) is not False
+            registration in possible_matches or _get_presence(own + unidentified, slot) is not False
         ):
             present[registration] = None
     if undecided:
@@ -133,7 +133,7 @@ def read_log(
         {name: count_minutes(own, slot.starts_at, slot.ends_at)[1] for name, own in unmatched.items()},
         period,
         warnings,
-        proves_absence=is_complete and bool(minutes) and _get_presence(anybodys, slot) is False,
+        proves_absence=is_complete and bool(minutes) and _get_presence(unidentified, slot) is False,
     )
 
 

@@ -99,13 +99,19 @@ def certificate_pdf(certificate: Certificate) -> bytes:
 def badges_pdf(session: CourseSession) -> bytes:
     """Render a badge per participant, in alphabetical order, with the QR code that is scanned at check-in."""
     badges = []
-    for registration in attendance.get_expected_registrations(session).select_related("profession"):
+    for registration in (
+        attendance.get_expected_registrations(session)
+        .select_related("profession")
+        .prefetch_related("options")
+    ):
         path = reverse("training_badge", args=[attendance.make_badge_code(registration)])
         badges.append(
             {
                 "person": registration.person.formal_name,
                 "organisation": registration.workplace_name,
-                "detail": str(registration.profession or ""),
+                "detail": " · ".join(
+                    map(str, filter(None, [registration.profession, *registration.options.all()]))
+                ),
                 "qr": qr_code_svg(f"{settings.SITE_URL}{path}"),
                 "code": "",
             }

@@ -22,6 +22,12 @@ def session_ended_before(moment: datetime) -> Q:
     return Q(session__ends_at__lt=moment) | cancelled
 
 
+def purge_public_registrations(rows):
+    """Anonymise registrations for public events, and delete their certificates, which hold the name."""
+    Certificate.objects.filter(registration__in=rows).delete()
+    return rows.update(person=None, organisation=None, **BLANK_PERSONAL_FIELDS)
+
+
 def get_expired_public_registrations(cutoff: datetime) -> QuerySet[Registration]:
     """Return the registrations for events for the general public that still name a person."""
     named = Registration.objects.filter(session_ended_before(cutoff), person__isnull=False)
@@ -151,7 +157,7 @@ declare_retention(
     months=3,
     basis=GENERAL_PUBLIC_BASIS,
     find_expired=get_expired_public_registrations,
-    purge=lambda rows: rows.update(person=None, organisation=None, **BLANK_PERSONAL_FIELDS),
+    purge=purge_public_registrations,
 )
 declare_retention(
     "registration.public_participants",

@@ -6,6 +6,7 @@ from django.utils.html import format_html, format_html_join
 
 from association.organisations.models import Organisation
 from association.organisations.querysets import OrganisationQuerySet
+from association.organisations.rules.duplicates import GENERIC_WORDS, get_significant_words
 from association.records.names import normalize_for_search
 from cms.core.cleaners import normalize_line
 
@@ -23,19 +24,24 @@ def format_workplace(facility: Organisation) -> str:
 def find_facility(text: str) -> Organisation | None:
     """Return the facility that a suggestion, a name or an acronym designates, or None if it is ambiguous.
 
-    Case and accents are ignored. A site that bears the name of its legal entity stands for that entity.
+    Case, accents, small words and abbreviations such as « CH » make no difference. A site that bears the name
+    of its legal entity stands for that entity.
     """
-    wanted, name = normalize_for_search(text), normalize_for_search(text.rsplit("(", 1)[0])
-    if not name:
+    wanted, typed = _get_words(text), set(normalize_for_search(text.rsplit("(", 1)[0]).split())
+    keywords = (typed & wanted) - GENERIC_WORDS or typed
+    if not keywords:
         return None
     matches = {
         facility.pk: facility
-        for facility in get_facilities().matching(name)
-        if wanted
-        in map(normalize_for_search, (format_workplace(facility), str(facility), facility.short_name))
+        for facility in get_facilities().matching(max(sorted(keywords), key=len))
+        if wanted in map(_get_words, (format_workplace(facility), str(facility), facility.short_name))
     }
     facilities = [facility for facility in matches.values() if facility.parent_id not in matches]
     return facilities[0] if len(facilities) == 1 else None
+
+
+def _get_words(name: str) -> frozenset[str]:
+    return get_significant_words(normalize_for_search(name))
 
 
 class WorkplaceInput(forms.TextInput):

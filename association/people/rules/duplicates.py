@@ -109,6 +109,19 @@ def has_same_characters(first_words: list[str], second_words: list[str]) -> bool
     return first_characters == second_characters and set(first_words) & set(second_words) != set()
 
 
+def is_same_name(first_key: str, second_key: str) -> bool:
+    """Return whether two name keys designate one person, among people who share an e-mail address.
+
+    Typos, initials and a missing first name are allowed. One word in common is not enough, because relatives
+    share a last name.
+    """
+    first_words, second_words = set(first_key.split()), set(second_key.split())
+    reason = compare_name_keys(first_key, second_key)
+    if reason == "part_of_name":
+        return first_words <= second_words or second_words <= first_words
+    return reason is not None
+
+
 def compare_word_by_word(shorter: list[str], longer: list[str]) -> str | None:
     """Match each word of the shorter name with an equal, similar or abbreviated word of the longer one.
 

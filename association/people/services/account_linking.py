@@ -16,7 +16,7 @@ from django.utils import timezone
 
 from association.people.accounts.psc.claims import parse_psc_identity
 from association.people.models import Person, PersonEmail, User
-from association.people.rules.duplicates import compare_name_keys
+from association.people.rules.duplicates import compare_name_keys, is_same_name
 from association.people.rules.names import is_lookalike_name, make_person_name_key
 from association.people.rules.rpps import clean_rpps
 from association.people.services import account_names
@@ -148,7 +148,17 @@ def _find_people_by_email(addresses: list[str], user: User) -> QuerySet[Person] 
     trusted_emails = PersonEmail.objects.trusted().filter(address__in=addresses)
     reliable_emails = trusted_emails.reliable()
     if reliable_emails.exists():
-        return _lock_email_owners(reliable_emails)
+        # Colleagues who share a mailbox may each have registered for a course with it.
+        name_key = make_person_name_key(user.last_name, user.first_name)
+        guests = _lock_email_owners(
+            PersonEmail.objects.filter(
+                address__in=addresses, source=PersonEmail.FROM_TRAINING, person__source=Person.SIGNED_UP
+            )
+        )
+        owners = _lock_email_owners(reliable_emails)
+        if any(is_same_name(name_key, owner.name_key) for owner in owners):
+            return owners
+        return [guest for guest in guests if is_same_name(name_key, guest.name_key)] or owners
     # Only third-party addresses are left. They identify nobody if the record was merged since, or if several
     # records have the address.
     candidates = [

@@ -24,9 +24,12 @@ def get_or_create_account(*, email: str) -> User | None:
 
 
 def _create_account(email: str) -> User | None:
-    owners = list(Person.objects.filter(emails__in=PersonEmail.objects.trusted().filter(address=email))[:2])
+    emails = PersonEmail.objects.trusted().filter(address=email)
+    owners = list(Person.objects.filter(emails__in=emails)[:2])
     if len(owners) != 1 or owners[0].user_id or owners[0].has_departed():
         return None
+    if not emails.reliable().exists():
+        return None  # A third party may have mistyped the address, so its reader must give their own name.
     defaults = {
         "first_name": owners[0].first_name,
         "last_name": owners[0].last_name,

@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
 from tests.factories import UserFactory
 from tests.training import making
 from training.catalogue import publishing, rules
@@ -69,6 +70,22 @@ def test_course_with_a_company_is_saved_but_not_published(submit, fields):
     making.funder()
     assert "doit être relu et signé" in submit(**fields)
     assert Course.objects.exists() and not Course.objects.online().exists()
+    with pytest.raises(BusinessRuleError, match="doit être relu et signé"):
+        publish_on_declaration(charter=latest_charter(Course.objects.get()), user=UserFactory())
+
+
+def test_event_that_needs_a_review_is_emailed_to_the_training_manager(submit, client, staff):
+    client.force_login(staff(Role.COMMUNICATION_OFFICER))
+    submit(audience="everyone", funding="review")
+    assert Message.objects.filter(subject__contains="à compléter").count() == 1
+
+
+def test_company_named_in_an_option_requires_a_review(db):
+    course = making.course("Congrès")
+    question = Question.objects.create(terms=SignUpTerms.objects.create(course=course), label="Repas")
+    Option.objects.create(question=question, label="Déjeuner offert par Laboratoires Fictiva")
+    with pytest.raises(BusinessRuleError, match="Fictiva"):
+        publish_on_declaration(charter=update_charter(course=course), user=UserFactory())
 
 
 def test_funding_or_declared_interest_requires_a_review(db):

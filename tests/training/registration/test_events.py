@@ -39,7 +39,9 @@ def move_to_past(session, days=2):
     return update_session_dates(CourseSession.objects.get(pk=session.pk))
 
 
-def test_event_is_in_the_agenda_of_its_audience_but_not_in_the_catalogue(workshop, monkeypatch):
+def test_event_is_in_the_agenda_of_its_audience_and_in_the_catalogue_only_for_professionals(
+    workshop, monkeypatch
+):
     monkeypatch.setattr(agenda_source, "get_catalogue_url", lambda request: "/formations/")
 
     def get_kinds(audience):
@@ -48,6 +50,8 @@ def test_event_is_in_the_agenda_of_its_audience_but_not_in_the_catalogue(worksho
 
     assert (get_kinds(Audience.PATIENTS), get_kinds(Audience.PROFESSIONALS)) == (["Événement"], [])
     assert CourseSearch({}, timezone.now()).courses == []
+    Course.objects.update(audience="professionals")
+    assert len(CourseSearch({}, timezone.now()).courses) == 1
 
 
 @pytest.mark.parametrize(("kind", "count"), [("training", 1), ("event", 0)])

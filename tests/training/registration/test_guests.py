@@ -10,10 +10,11 @@ from django.utils import timezone
 
 from association.people.models import Person, Profession
 from cms.core.errors import BusinessRuleError
+from tests.association.people.accounts.doing import sign_up
 from tests.cms.mail.reading import link_in, mailed
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
-from training.catalogue.models import Course
+from training.catalogue.models import Course, CourseSession
 from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.seats import HOLD_DURATION
 from training.registration.services import cancelling, guests
@@ -32,7 +33,9 @@ def ask(session, email=EMAIL, name="Martin"):
 
 
 def confirm(request, last_name="Martin", first_name="Anne", **fields):
-    return guests.confirm_sign_up(request=request, last_name=last_name, first_name=first_name, **fields)[0]
+    return guests.confirm_sign_up(
+        sign_up_request=request, last_name=last_name, first_name=first_name, **fields
+    )[0]
 
 
 def submit(client, session, **answers):
@@ -95,10 +98,37 @@ def test_known_person_is_matched_and_record_is_unchanged(session):
     assert person.professions.get().code == "10"
 
 
-def test_colleague_on_shared_mailbox_gets_own_record(session):
-    person = professional(last_name="Durand", first_name="Éva")
+@pytest.mark.parametrize("name", [("Durand", "Éva"), ("Martin", "Paul"), ("Durand", "Anne")])
+def test_colleague_on_shared_mailbox_gets_own_record(session, name):
+    person = professional(last_name=name[0], first_name=name[1])
     colleague = confirm(ask(session, "pro1@exemple.invalid")).person
     assert colleague != person and not colleague.emails.reliable().exists()
+
+
+def test_second_guest_of_a_mailbox_is_linked_to_own_record(client, session):
+    confirm(ask(session, name="Durand"), "Durand", "Éva")
+    secretary = confirm(ask(session)).person
+    sign_up(client, EMAIL, last_name="Martin", first_name="Anne")
+    client.post(link_in(mailed(EMAIL)[-1], "/compte/confirm-email/"))
+    assert Person.objects.get(user__email=EMAIL) == secretary
+
+
+def test_guest_is_answered_at_the_confirmed_address(session):
+    professional(last_name="Martin", first_name="Anne").emails.create(address=EMAIL)
+    confirm(ask(session))
+    assert (len(mailed(EMAIL)), len(mailed("pro1@exemple.invalid"))) == (2, 0)
+
+
+def test_lost_email_is_sent_again_after_a_while(session):
+    first = ask(session)
+    with time_machine.travel(timezone.now() + guests.RESEND_DELAY):
+        assert ask(session) != first
+
+
+def test_hold_outlasts_the_closing_date(session):
+    request = ask(session)
+    CourseSession.objects.update(closes_at=timezone.now())
+    assert confirm(request).state == "confirmed"
 
 
 def test_holds_take_at_most_half_of_the_seats_and_are_honoured(session):

@@ -20,3 +20,8 @@ def test_workplace_is_recognised_unless_it_is_ambiguous_or_private():
     for text in ("Hôpital du Lac", "Laboratoire Discret", ""):
         assert field.clean(text) == text
     assert field.widget.render("workplace", entity).count("<option") == 2
+
+
+def test_workplace_is_recognised_by_its_usual_abbreviation():
+    hospital = OrganisationFactory(display_name="Centre hospitalier Albi", city="Albi", finess="810000014")
+    assert WorkplaceField().clean("CH d'Albi") == hospital

@@ -18,7 +18,7 @@ from training.catalogue.backoffice.event_scope import EventScopeFormMixin
 from training.catalogue.backoffice.trainers_and_providers import trainer_chooser
 from training.catalogue.models import Course, CourseSession, Trainer
 from training.charter.services.content import latest_charter
-from training.charter.services.self_declaration import get_review_reason, publish_on_declaration
+from training.charter.services.self_declaration import publish_on_declaration, require_review
 
 DECLARATION = "Je déclare qu’aucune entreprise de produits de santé ne finance ni n’organise cet événement."
 DECLARATION_NOTICE = "Votre nom figure avec cette déclaration dans le registre public des financements."
@@ -81,6 +81,7 @@ class PublishForm(forms.Form):
             formfield_callback=formfield_for_dbfield,
             labels={"place": "Lieu (salle, adresse)"},
         )
+        self.fields["kind"].help_text = "Un webinaire pour des professionnels est une formation."
         self.fields["audience"].choices = Audience.choices
         if not self.fields["speakers"].queryset.exists():
             del self.fields["speakers"]
@@ -91,7 +92,9 @@ class PublishForm(forms.Form):
                 Trainer.objects.all(),
                 label="Nouvel intervenant",
                 required=False,
-                widget=trainer_chooser.widget_class,
+                widget=trainer_chooser.widget_class(
+                    choose_one_text="Ajouter une personne absente de la liste"
+                ),
             )
 
     @property
@@ -148,8 +151,7 @@ class PublishView(EventScopeFormMixin, ActionView):
             user=user,
         )
         charter = latest_charter(course)
-        reason = get_review_reason(charter) if data["funding"] == "none" else "une entreprise y contribue"
-        if reason:
+        if reason := require_review(charter=charter, has_company=data["funding"] != "none", user=user):
             self.shows_success_message = False
             messages.warning(
                 self.request,

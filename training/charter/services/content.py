@@ -68,7 +68,7 @@ def has_valid_declaration(interest: ProgrammeInterest | None) -> bool:
     return interest.declaration.valid_until > needed_on
 
 
-def has_links(interest: ProgrammeInterest) -> bool:
+def has_interests(interest: ProgrammeInterest) -> bool:
     """Return whether the team member has declared at least one interest."""
     return interest.declaration is not None and not interest.declaration.nothing_to_declare
 

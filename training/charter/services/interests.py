@@ -23,7 +23,7 @@ from cms.mail.services import queue_email
 from training.catalogue.models import Course
 from training.charter.models import FundingCharter, ProgrammeInterest
 from training.charter.rules.lifecycle import CharterState
-from training.charter.services.content import get_charter_interests, has_links, has_valid_declaration
+from training.charter.services.content import get_charter_interests, has_interests, has_valid_declaration
 from training.charter.services.transitions import (
     lock_charter,
     lock_unsigned_charter,
@@ -172,7 +172,7 @@ def _needs_declaration(interest: ProgrammeInterest, declaration: InterestDeclara
     if charter.is_signed and (charter.last_session_day or today()) < today():
         return False
     return not (
-        declaration.nothing_to_declare and has_valid_declaration(interest) and not has_links(interest)
+        declaration.nothing_to_declare and has_valid_declaration(interest) and not has_interests(interest)
     )
 
 
@@ -186,16 +186,18 @@ def _receive_declaration(interest: ProgrammeInterest, declaration: InterestDecla
     is_news = (
         not has_valid_declaration(interest)
         or bool(interest.relevance)
-        or has_links(interest) == declaration.nothing_to_declare
+        or has_interests(interest) == declaration.nothing_to_declare
     )
     row = _attach_declaration(charter, interest, declaration, user=None)
     if charter.is_signed:
-        if has_links(row) and not charter.course.charters.filter(state__in=CharterState.unpublished_states()):
+        if has_interests(row) and not charter.course.charters.filter(
+            state__in=CharterState.unpublished_states()
+        ):
             amendment = open_version(course=charter.course, reason="Liens d’intérêts déclarés.")
             notify_preparers(amendment, "charter/declared", interest=row, is_online=True)
         return
     is_last = all(map(has_valid_declaration, get_charter_interests(charter)))
-    if was_submitted or (is_news and (has_links(row) or (is_last and row.asked_at))):
+    if was_submitted or (is_news and (has_interests(row) or (is_last and row.asked_at))):
         notify_preparers(charter, "charter/declared", interest=row)
 
 

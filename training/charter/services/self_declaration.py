@@ -9,9 +9,12 @@ from dateutil.relativedelta import relativedelta
 from django.db import transaction
 from django.utils import timezone
 
+from association.people.services.declarations import get_latest_declaration
+from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_list
+from cms.core.models import AuditEntry
 from training.charter.companies import get_named_companies, get_undeclared_seats
 from training.charter.models import FundingCharter, IndependenceThresholds
 from training.charter.rules.lifecycle import CharterAction
@@ -20,12 +23,15 @@ from training.charter.services.content import (
     build_content_to_sign,
     get_charter_interests,
     get_year_funding,
-    has_links,
+    has_interests,
 )
 from training.charter.services.transitions import lock_unsigned_charter
+from training.charter.services.turns import notify_preparers
 
 if TYPE_CHECKING:
     from association.people.models import User
+
+ANNOUNCE_FUNDING = "charter.announce_funding"
 
 
 def get_review_reason(charter: FundingCharter) -> str:
@@ -35,14 +41,35 @@ def get_review_reason(charter: FundingCharter) -> str:
     """
     if charter.budget is not None or get_year_funding(charter):
         return "un budget ou un financement est déclaré"
+    if AuditEntry.objects.for_instance(charter).filter(action=ANNOUNCE_FUNDING).exists():
+        return "une entreprise y contribue"
     if companies := get_named_companies([charter.course_id])[charter.course_id]:
         return f"la présentation cite {format_list(companies)}"
     if seats := get_undeclared_seats([charter]):
         return f"{seats[0].company} paie une place"
     for interest in get_charter_interests(charter):
-        if has_links(interest):
-            return f"{interest.person} a déclaré des liens d’intérêts"
+        # A declaration that was not made for publication is not attached, but it counts all the same.
+        latest = get_latest_declaration(interest.person)
+        if has_interests(interest) or (
+            latest and latest.valid_until > today() and not latest.nothing_to_declare
+        ):
+            return "un intervenant a déclaré des liens d’intérêts"
     return ""
+
+
+@transaction.atomic
+def require_review(*, charter: FundingCharter, has_company: bool, user: User) -> str:
+    """Return why a new charter needs a review, or an empty string, and tell those who must complete it.
+
+    Args:
+        has_company: The user said that a company contributes. This is recorded, and binds their colleagues.
+    """
+    if has_company:
+        audit.record(charter, ANNOUNCE_FUNDING, user=user)
+    reason = get_review_reason(charter)
+    if reason and not user.has_perm("charter.change_fundingcharter"):
+        notify_preparers(charter, "charter/to_complete", by=user, reason=reason)
+    return reason
 
 
 @transaction.atomic

@@ -92,6 +92,7 @@ class SessionRegistrationsView(CourseSessionActionView):
     @property
     def rows(self):
         rows = self.session.registrations.select_related("person", "organisation", "profession")
+        rows = rows.prefetch_related("options")
         return rows.exclude(person=None).order_by("state", "-priority", "queued_at", "pk")
 
     def get(self, request, *args, **kwargs):

@@ -5,6 +5,7 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFi
 
 from training.catalogue.backoffice.courses import CreateForCourseView, course_chooser
 from training.catalogue.backoffice.event_scope import EventScopeViewSet
+from training.charter.services.versions import update_charter
 from training.registration.models import SignUpTerms
 
 TERMS_FORM_PANELS = [
@@ -45,6 +46,14 @@ class TermsForm(WagtailAdminModelForm):
                 option = form.instance
                 if not (is_deleted or form.cleaned_data.get("DELETE")):
                     kept += bool(form.cleaned_data)
+                    if (
+                        option.pk
+                        and "price" in form.changed_data
+                        and option.registrations.not_withdrawn().exists()
+                    ):
+                        form.add_error(
+                            "price", "Des inscrits ont déjà choisi cette option à son prix actuel."
+                        )
                 elif option.pk and option.registrations.not_withdrawn().exists():
                     self.add_error(
                         None,
@@ -85,6 +94,11 @@ class TermsViewSet(EventScopeViewSet):
             [("Questions posées", lambda terms: [question.label for question in terms.questions.all()])],
         ),
     )
+
+    def after_save(self, terms, user):
+        """Open a charter amendment if a question or an option names a company."""
+        update_charter(course=terms.course, user=user)
+        return terms
 
 
 terms = TermsViewSet()

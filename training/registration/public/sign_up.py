@@ -19,6 +19,7 @@ from cms.security.rate_limits import get_ip_key, is_rate_limited, too_many_reque
 from cms.site.pages.site_sections import require_section_access
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.models import CataloguePage, CourseSession
+from training.catalogue.rules import SessionStatus
 from training.registration.forms import build_sign_up_form
 from training.registration.rules.lifecycle import State
 from training.registration.rules.seats import HOLD_DURATION
@@ -68,13 +69,13 @@ class SignUpPage(TemplateView):
             "closed": CLOSED_SESSION_MESSAGES.get(self.session.status()),
         }
 
-    def show(self, form, error=None):
+    def render_form(self, form, error=None):
         """Render the page with a form, and with the BusinessRuleError that refused it, if any."""
         if error:
             form.add_error(None, str(error))
         return self.render_to_response(self.get_context_data(form=form))
 
-    def announce(self, registration, created):
+    def add_result_message(self, registration, created):
         if created:
             messages.success(self.request, SUCCESS_MESSAGES[registration.state])
         else:
@@ -98,17 +99,17 @@ class SignUpView(SignUpPage):
         return super().dispatch(request)
 
     def get(self, request):
-        return self.show(None)
+        return self.render_form(None)
 
     def post(self, request):
         person = None if "email" in request.POST else get_linked_person(request.user)
         form = build_sign_up_form(self.session, person, request.POST)
         if not form.is_valid():
-            return self.show(form)
+            return self.render_form(form)
         try:
             return self.register_user(request, person, form) if person else self.email_guest(request, form)
         except BusinessRuleError as error:
-            return self.show(form, error)
+            return self.render_form(form, error)
 
     @method_decorator(csrf_protect)
     def register_user(self, request, person, form):
@@ -117,7 +118,7 @@ class SignUpView(SignUpPage):
         registration, created = register(
             session=self.session, person=person, user=request.user, **form.get_registration_values()
         )
-        self.announce(registration, created)
+        self.add_result_message(registration, created)
         return redirect("espace_registration", pk=registration.pk)
 
     def email_guest(self, request, form):
@@ -148,6 +149,11 @@ class ConfirmSignUpView(PersonalLinkMixin, SignUpPage):
     def session(self):
         return self.sign_up.session
 
+    def get_context_data(self, **kwargs):
+        context = super().get_context_data(**kwargs)
+        is_held = self.sign_up.holds_seat(timezone.now()) and self.session.status() == SessionStatus.CLOSED
+        return context | {"closed": None} if is_held else context
+
     def get_form(self):
         """Return the guest form, with the answers corrected on this page or else the stored ones."""
         is_corrected = "last_name" in self.request.POST
@@ -160,22 +166,22 @@ class ConfirmSignUpView(PersonalLinkMixin, SignUpPage):
     def get(self, request, token):
         if registration := self.personal_link.get_registration():
             return redirect(RegistrationLink(registration).path)
-        return self.show(self.get_form())
+        return self.render_form(self.get_form())
 
     def post(self, request, token):
         if self.sign_up.registration_id:
             return self.get(request, token)
         form = self.get_form()
         if not form.is_valid():
-            return self.show(form)
+            return self.render_form(form)
         names = {name: form.cleaned_data[name] for name in ("last_name", "first_name")}
         try:
             registration, created = guests.confirm_sign_up(
-                request=self.sign_up, **names, **form.get_registration_values()
+                sign_up_request=self.sign_up, **names, **form.get_registration_values()
             )
         except BusinessRuleError as error:
-            return self.show(form, error)
-        self.announce(registration, created)
+            return self.render_form(form, error)
+        self.add_result_message(registration, created)
         return redirect(RegistrationLink(registration).path)
 
 

@@ -11,7 +11,7 @@ from django.utils import timezone
 from django_tasks import task
 
 from association.people.models import Person, PersonEmail
-from association.people.rules.duplicates import compare_name_keys
+from association.people.rules.duplicates import is_same_name
 from association.people.rules.names import make_person_name_key
 from association.people.services.new_people import create_person
 from cms.core.errors import BusinessRuleError
@@ -33,6 +33,8 @@ if TYPE_CHECKING:
 
 #: How long a request can be confirmed. Until then it counts against the limits below.
 CONFIRMATION_DELAY = timedelta(days=7)
+#: How long the same form counts as a double submission.
+RESEND_DELAY = timedelta(minutes=10)
 #: The unconfirmed requests, and so the unwanted e-mails, that one mailbox can get: in all, and for a session.
 MAX_UNCONFIRMED, MAX_UNCONFIRMED_PER_SESSION = 5, 2
 #: The same for one IP address. Confirmed requests do not count, so a whole hospital can register at once.
@@ -78,7 +80,7 @@ def request_sign_up(
     """Store a guest's form, hold a seat if possible, and e-mail the link that confirms it.
 
     No person is read or written, so nothing reveals whether the address is known. The same form submitted
-    twice gives one request and one e-mail.
+    twice in a row gives one request and one e-mail. Later, it gives another, in case the first was lost.
 
     Args:
         email: A canonical address.
@@ -100,7 +102,8 @@ def request_sign_up(
             same_mailbox_q("email", email), registration=None, created_at__gt=now - CONFIRMATION_DELAY
         )
         same_session = [other for other in unconfirmed if other.session_id == session.pk]
-        request = next((other for other in same_session if other.form_data == form_data), None)
+        recent = (other for other in same_session if other.created_at > now - RESEND_DELAY)
+        request = next((other for other in recent if other.form_data == form_data), None)
         if request is None:
             if len(unconfirmed) >= MAX_UNCONFIRMED or len(same_session) >= MAX_UNCONFIRMED_PER_SESSION:
                 raise BusinessRuleError(
@@ -135,7 +138,7 @@ def send_link(request_id: int) -> None:
             "title": session.course.public_title(),
             "timetable": session.timetable,
             "held_until": request.held_until,
-            "address": SignUpLink(request).url,
+            "url": SignUpLink(request).url,
         },
         key=f"registration.confirm_address:{request.pk}:{request.created_at.timestamp()}",
         reply_to=session.course.contact_email,
@@ -152,7 +155,7 @@ def send_link_later(key: int) -> None:
 @transaction.atomic
 def confirm_sign_up(
     *,
-    request: SignUpRequest,
+    sign_up_request: SignUpRequest,
     last_name: str,
     first_name: str,
     profession: Profession | None = None,
@@ -169,13 +172,13 @@ def confirm_sign_up(
     Raises:
         BusinessRuleError: register() refuses, or the mailbox has registered too many people for the session.
     """
-    session = request.session
+    session = sign_up_request.session
     seats.lock_session(session.pk)
-    request.refresh_from_db(fields=["registration", "held_until"])
-    if request.registration is not None:
-        return request.registration, False
+    sign_up_request.refresh_from_db(fields=["registration", "held_until"])
+    if sign_up_request.registration is not None:
+        return sign_up_request.registration, False
     confirmed = session.sign_up_requests.filter(
-        same_mailbox_q("email", request.email), registration__state__in=State.upcoming()
+        same_mailbox_q("email", sign_up_request.email), registration__state__in=State.upcoming()
     )
     if confirmed.values("registration").distinct().count() >= MAX_GUESTS_PER_MAILBOX:
         raise BusinessRuleError(
@@ -184,20 +187,20 @@ def confirm_sign_up(
         )
     registration, created = register(
         session=session,
-        person=_get_or_create_guest(request, last_name, first_name, profession, organisation),
-        request=request,
+        person=_get_or_create_guest(sign_up_request, last_name, first_name, profession, organisation),
+        sign_up_request=sign_up_request,
         profession=profession,
         organisation=organisation,
         **fields,
     )
-    SignUpRequest.objects.filter(pk=request.pk).update(
+    SignUpRequest.objects.filter(pk=sign_up_request.pk).update(
         registration=registration, held_until=None, form_data={}, ip_key=""
     )
     return registration, created
 
 
 def _get_or_create_guest(
-    request: SignUpRequest,
+    sign_up_request: SignUpRequest,
     last_name: str,
     first_name: str,
     profession: Profession | None,
@@ -206,13 +209,13 @@ def _get_or_create_guest(
     """Return the person who has the confirmed address and a similar name, or create one.
 
     The name matters because colleagues share mailboxes. An address that is already somebody else's is
-    recorded as given by a third party, so that it still links their account to them.
+    recorded as given by a third party.
     """
-    email, name_key = request.email, make_person_name_key(last_name, first_name)
+    email, name_key = sign_up_request.email, make_person_name_key(last_name, first_name)
     owners = list(Person.objects.not_erased().with_email(email).order_by("pk"))
-    if namesakes := [person for person in owners if compare_name_keys(name_key, person.name_key)]:
+    if namesakes := [person for person in owners if is_same_name(name_key, person.name_key)]:
         return min(namesakes, key=lambda person: (person.name_key != name_key, person.may_be_impostor))
-    is_general_public = request.session.course.is_for_general_public
+    is_general_public = sign_up_request.session.course.is_for_general_public
     person = create_person(
         last_name=last_name,
         first_name=first_name,

@@ -15,6 +15,7 @@ from django.db import transaction
 from django.utils import timezone
 from django_tasks import task
 
+from association.people.models import PersonEmail
 from cms.core.french import format_list
 from cms.mail.calendar import make_calendar_attachment
 from cms.mail.services import queue_email
@@ -23,7 +24,7 @@ from cms.reminders import get_due_reminder
 from training.billing.models import Fee
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.timetable import get_common_place
-from training.registration.models import Registration
+from training.registration.models import Registration, SignUpRequest
 from training.registration.rules.deadlines import compute_cancellation_deadline, has_missed_too_many_offers
 from training.registration.rules.lifecycle import State
 from training.registration.services import seats
@@ -134,6 +135,9 @@ def send_registration_email(
     email = person.preferred_contact if person else None
     if email is None:
         return None
+    # A guest is answered at the address that they confirmed: the preferred one may be a secretary's.
+    confirmed = SignUpRequest.objects.filter(registration=registration).values("email")
+    email = PersonEmail.objects.trusted().filter(person=person, address__in=confirmed).first() or email
     if template in CONVOCATION_TEMPLATES:
         Registration.objects.filter(pk=registration.pk, convened_at=None).update(convened_at=timezone.now())
     return queue_email(

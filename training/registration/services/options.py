@@ -12,6 +12,7 @@ from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.utils import timezone
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
@@ -20,6 +21,7 @@ from training.billing.services.fees import correct_fee, create_fee, get_uncredit
 from training.catalogue.rules import places_left
 from training.registration.models import Option, Registration
 from training.registration.rules.lifecycle import State
+from training.registration.services.notifications import get_cancellation_deadline
 from training.registration.services.transitions import lock_and_reload
 
 if TYPE_CHECKING:
@@ -58,7 +60,7 @@ def change_choices(
 
     Raises:
         BusinessRuleError: The registration has ended, a new option is full, or the price would change
-            although it is already invoiced.
+            although it is already invoiced, or fall after the cancellation deadline.
     """
     session, registration = lock_and_reload(registration)
     if registration.state not in State.upcoming():
@@ -66,6 +68,11 @@ def change_choices(
     previous = set(registration.options.all())
     check_places_left(session, set(options) - previous)
     if difference := sum_prices(options) - sum_prices(previous):
+        deadline = get_cancellation_deadline(registration)
+        if difference < 0 and deadline is not None and deadline <= timezone.now():
+            raise BusinessRuleError(
+                "Le délai d’annulation est passé : écrivez-nous pour retirer un choix payant."
+            )
         price = max(registration.agreed_price + difference, ZERO_EUROS)
         if get_uncredited_invoice_lines().filter(registration=registration).exists():
             raise BusinessRuleError(

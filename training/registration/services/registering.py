@@ -71,7 +71,7 @@ def register(
     fee: dict | None = None,
     organisation: Organisation | None = None,
     options: Collection[Option] = (),
-    request: SignUpRequest | None = None,
+    sign_up_request: SignUpRequest | None = None,
     **fields: object,
 ) -> tuple[Registration, bool]:
     """Register a person for a session and return (registration, created).
@@ -83,7 +83,7 @@ def register(
             the session ends.
         fee: The payer's details, passed to create_fee().
         options: The chosen workshops and other options, whose prices add to the fee.
-        request: The guest form that the person is confirming. It may hold a seat for them.
+        sign_up_request: The guest form that the person is confirming. It may hold a seat for them.
         fields: Other Registration fields: profession, workplace, answers, needs, diet, shares_name.
 
     Raises:
@@ -99,7 +99,7 @@ def register(
         )
     course, terms = session.course, get_sign_up_terms(session.course)
     # A self-declared employer gives no priority until staff verify the person or the employer registers them.
-    is_own_request = request is not None or (user is not None and user.pk == person.user_id)
+    is_own_request = sign_up_request is not None or (user is not None and user.pk == person.user_id)
     is_self_declared = is_own_request and person.needs_staff_confirmation
     priority = waiting_list.compute_priority(terms, session, None if is_self_declared else organisation)
     if priority and is_own_request and not person.affiliations.filter(organisation=organisation).exists():
@@ -113,10 +113,10 @@ def register(
     existing_pk = next((pk for pk, person_id, _, _ in active_rows if person_id == person.pk), None)
     if existing_pk:
         return Registration.objects.get(pk=existing_pk), False
-    check_open(session, by_staff=by_staff)
-    check_places_left(session, options)
     now = timezone.now()
-    has_hold = request is not None and request.holds_seat(now)
+    has_hold = sign_up_request is not None and sign_up_request.holds_seat(now)
+    check_open(session, by_staff=by_staff or has_hold)  # A hold outlasts the closing date.
+    check_places_left(session, options)
     state, seat = _choose_state_and_seat(session, terms, by_staff, active_rows, has_hold)
     registration = Registration.objects.create(
         session=session,
@@ -301,7 +301,8 @@ def claim_seat(*, registration: Registration, user: User | None = None) -> Regis
     check_session_not_started(session)
     check_transition_allowed(registration, RegistrationTransition.PLACE)
     seat = seats.get_next_seat(session) if registration.offered_to_all_at else None
-    if seat is None:
+    taken = session.external_seats_taken + session.registrations.holding().count()
+    if seat is None or places_left(session.capacity, taken + seats.count_holds(session)) == 0:
         raise BusinessRuleError(SEAT_TAKEN_MESSAGE)
     registration = apply_transition(
         registration, RegistrationTransition.PLACE, State.CONFIRMED, user=user, seat=seat

@@ -38,7 +38,8 @@ def assign_seat(
     """Assign a seat of a locked session to a person and return their confirmed registration.
 
     Args:
-        replaces: The registration that held the seat. Its options go with the seat.
+        replaces: The registration that held the seat. Its options and fee go with the seat, unless the person
+            was already waiting with their own.
         fields: The `organisation` and `profession` of the registration, if one is created.
 
     Raises:

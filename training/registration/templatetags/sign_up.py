@@ -5,8 +5,8 @@ from django import template
 from association.organisations.models import Organisation
 from association.people.espace.pages import get_linked_person
 from training.catalogue.models import CourseSession
-from training.catalogue.rules import SessionStatus
 from training.registration.forms import SignUpForm, build_sign_up_form
+from training.registration.services.seats import count_holds
 from training.registration.services.terms import get_sign_up_terms
 
 register = template.Library()
@@ -23,14 +23,15 @@ def sign_up_form(context, session_id: int, form: SignUpForm | None = None) -> di
     session = CourseSession.objects.select_related("course__sign_up_terms").get(pk=session_id)
     person = get_linked_person(request.user)
     is_moderated = get_sign_up_terms(session.course).is_moderated
+    is_full = session.places_left is not None and session.places_left <= count_holds(session)
     return {
         "session": session,
         "form": form or build_sign_up_form(session, person),
         "person": person,
-        "known": person and session.registrations.not_withdrawn().filter(person=person).first(),
+        "registration": person and session.registrations.not_withdrawn().filter(person=person).first(),
         "represents": person and Organisation.objects.represented_by(request.user).exists(),
         "is_sent": request.GET.get("envoye") == str(session_id),
-        "is_full": session.status() == SessionStatus.FULL and not is_moderated,
+        "is_full": is_full and not is_moderated,
         "is_moderated": is_moderated,
         "path": request.path,
     }
