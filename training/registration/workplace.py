@@ -1,20 +1,34 @@
 """The workplace field of the sign-up form, which suggests the known facilities while typing."""
 
+from functools import lru_cache
+
 from django import forms
 from django.db.models import Q
 from django.utils.html import format_html, format_html_join
 
 from association.organisations.models import Organisation
-from association.organisations.querysets import OrganisationQuerySet
-from association.organisations.rules.duplicates import GENERIC_WORDS, get_significant_words
+from association.organisations.rules.duplicates import get_significant_words
 from association.records.names import normalize_for_search
+from cms.core import shared_cache
 from cms.core.cleaners import normalize_line
+from cms.core.dated import today
 
 
-def get_facilities() -> OrganisationQuerySet:
-    """Return the open organisations that may be named to anybody: health facilities and members."""
-    is_public = Q(finess__isnull=False) | Q(pk__in=Organisation.objects.members().values("pk"))
-    return Organisation.objects.open().filter(is_public)
+def get_facilities_by_name() -> dict[frozenset[str], dict[int, Organisation]]:
+    """Return the organisations that may be named to anybody: the open health facilities and the members.
+
+    The result is {significant words of a name: {pk: organisation}}. It is shared and must not be modified.
+    """
+
+    def load():
+        is_public = Q(finess__isnull=False) | Q(pk__in=Organisation.objects.members().values("pk"))
+        index = {}
+        for facility in Organisation.objects.open().filter(is_public):
+            for name in filter(None, (format_workplace(facility), str(facility), facility.short_name)):
+                index.setdefault(_get_words(name), {})[facility.pk] = facility
+        return index
+
+    return shared_cache.cached(f"registration.facilities.{today()}", load)
 
 
 def format_workplace(facility: Organisation) -> str:
@@ -27,19 +41,12 @@ def find_facility(text: str) -> Organisation | None:
     Case, accents, small words and abbreviations such as « CH » make no difference. A site that bears the name
     of its legal entity stands for that entity.
     """
-    wanted, typed = _get_words(text), set(normalize_for_search(text.rsplit("(", 1)[0]).split())
-    keywords = (typed & wanted) - GENERIC_WORDS or typed
-    if not keywords:
-        return None
-    matches = {
-        facility.pk: facility
-        for facility in get_facilities().matching(max(sorted(keywords), key=len))
-        if wanted in map(_get_words, (format_workplace(facility), str(facility), facility.short_name))
-    }
+    matches = get_facilities_by_name().get(_get_words(text), {}) if text else {}
     facilities = [facility for facility in matches.values() if facility.parent_id not in matches]
     return facilities[0] if len(facilities) == 1 else None
 
 
+@lru_cache(maxsize=4096)
 def _get_words(name: str) -> frozenset[str]:
     return get_significant_words(normalize_for_search(name))
 
@@ -52,7 +59,8 @@ class WorkplaceInput(forms.TextInput):
 
     def render(self, name, value, attrs=None, renderer=None):
         list_id = f"{name}-suggestions"
-        labels = dict.fromkeys(map(format_workplace, get_facilities()))
+        namesakes = get_facilities_by_name().values()
+        labels = dict.fromkeys(format_workplace(item) for group in namesakes for item in group.values())
         return format_html(
             '{}<datalist id="{}">{}</datalist>',
             super().render(name, value, {**(attrs or {}), "list": list_id, "autocomplete": "off"}, renderer),
