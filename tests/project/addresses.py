@@ -41,6 +41,7 @@ from steering.models import ProjectsPage
 from tests.project import (
     billing_world,
     care_world,
+    finance_world,
     governance_world,
     newsletter_world,
     observatory_world,
@@ -89,6 +90,7 @@ VALUES = (
     | training_world.URL_PARAMETERS
     | registration_world.URL_PARAMETERS
     | billing_world.URL_PARAMETERS
+    | finance_world.URL_PARAMETERS
     | quality_world.URL_PARAMETERS
     | newsletter_world.URL_PARAMETERS
     | care_world.URL_PARAMETERS

@@ -15,6 +15,8 @@ PRINTED_NUMBERS = [
     ("membership.OnlineSignature", "reference", "membership"),
     ("membership.Due", "call_number", "due"),
     ("membership.Receipt", "full_number", "due"),
+    ("finance.Invoice", "number", "invoice"),
+    ("finance.Payment", "number", "payment"),
     ("governance.RegisterEntry", "__str__", "register"),
     ("catalogue.Course", "reference", "course"),
     ("charter.FundingLine", "reference", "fundingcharter"),

@@ -54,6 +54,7 @@ from tests.images import png
 from tests.project import (
     billing_world,
     care_world,
+    finance_world,
     governance_world,
     knowledge_world,
     newsletter_world,
@@ -67,7 +68,15 @@ from tests.shared_data import built_once
 
 #: This marker goes in all non-public data and must never appear in an unauthorised response.
 CANARY = "CANARI"
-SUBJECTS = (registration_world, billing_world, quality_world, newsletter_world, care_world, observatory_world)
+SUBJECTS = (
+    registration_world,
+    billing_world,
+    finance_world,
+    quality_world,
+    newsletter_world,
+    care_world,
+    observatory_world,
+)
 
 
 @built_once

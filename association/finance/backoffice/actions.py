@@ -98,8 +98,8 @@ class RecordPaymentView(InvoiceTransition):
 
     def get_consequences(self):
         return [
-            f"Il reste {euros(self.object.outstanding)} à recevoir. Après un paiement partiel, le solde reste dû.",
-            "Un trop-perçu reste au crédit du client : vous pourrez l’affecter à une facture ou le rembourser.",
+            f"Il reste {euros(self.object.outstanding)} à recevoir. Un paiement partiel est possible.",
+            "Un trop-perçu reste au crédit du client : vous pourrez l’affecter ou le rembourser.",
         ]
 
     def perform(self, data):
@@ -182,8 +182,8 @@ class WriteOffView(InvoiceTransition):
 
     def get_consequences(self):
         return [
-            f"Le solde de {euros(self.object.outstanding)} ne sera plus réclamé. Le client n’est pas prévenu, "
-            "et vous pourrez revenir sur cette décision."
+            f"Le solde de {euros(self.object.outstanding)} ne sera plus réclamé. Le client n’est pas "
+            "prévenu, et vous pourrez revenir sur cette décision."
         ]
 
 
@@ -262,7 +262,7 @@ class CancelPaymentView(PaymentTransition):
     success_message = "la saisie est annulée."
     consequences = [
         "Pour une erreur de saisie ou un rejet de la banque. La ligne reste visible, mais ne compte plus.",
-        "Les factures réglées par un paiement annulé sont de nouveau à payer, et son reçu n’est plus valable.",
+        "S’il s’agit d’un paiement, ses factures sont de nouveau à payer et son reçu n’est plus valable.",
     ]
 
     @classmethod

@@ -42,8 +42,6 @@ class InvoicePdfView(PermissionCheckedMixin, View):
 
 
 class InvoiceInspectView(RecordInspectView):
-    history_permissions = ["view"]
-
     def get_summary(self):
         invoice = self.object
         return f"{invoice.customer_name} · {euros(invoice.total)} · {invoice.status_display}"

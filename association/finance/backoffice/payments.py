@@ -30,8 +30,6 @@ class ReceiptView(PermissionCheckedMixin, View):
 
 
 class PaymentInspectView(RecordInspectView):
-    history_permissions = ["view"]
-
     def get_summary(self):
         payment = self.object
         return f"{payment.customer_name} · {euros(payment.amount)} · {payment.status_display}"

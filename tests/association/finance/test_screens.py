@@ -1,0 +1,54 @@
+"""Tests of the ledger's screens that the browser test does not cover."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from association.finance.services.invoices import Customer, issue_credit_note, reverse_write_off, write_off
+from association.finance.services.payments import cancel_payment
+from cms.backoffice.roles import Role
+from tests.association.finance.factories import IBAN, make_invoice, pay, set_finance_settings
+from tests.association.membership.test_proposals_services import make_representative
+from tests.cms.backoffice.forms import shown
+from tests.factories import OrganisationFactory
+
+pytestmark = pytest.mark.django_db
+
+
+def test_list_filters_searches_and_exports_credit_notes_as_negative(staff_client):
+    client = staff_client(Role.ACCOUNTANT)
+    late, paid = make_invoice(on=date(2024, 3, 1)), make_invoice(customer=Customer("ANFH"))
+    pay(paid)
+    issue_credit_note(invoice=paid, reason="Annulation", send=False)
+    for query in ({"unpaid": "yes"}, {"state": "late"}, {"q": "f2024 0001"}, {"q": "opco"}):
+        assert list(client.get(reverse("invoice:index"), query).context["object_list"]) == [late], query
+    assert "-100" in client.get(reverse("invoice:index"), {"export": "csv"}).getvalue().decode()
+
+
+def test_organisation_page_shows_its_account_to_those_who_see_invoices(staff_client):
+    clinic = OrganisationFactory()
+    invoice = make_invoice(organisation=clinic)
+    pay(invoice, amount=30)
+    write_off(invoice=invoice, reason="Liquidation")
+    url = reverse("organisation:inspect", args=[clinic.pk])
+    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    assert "Compte client : soldé" in shown(client.get(url))
+    reverse_write_off(invoice=invoice)
+    assert "70,00 € à recevoir" in shown(client.get(url))
+    assert invoice.number not in shown(staff_client(Role.NEWSLETTER_MANAGER).get(url))
+
+
+def test_only_the_representative_sees_invoices_and_receipts(client):
+    set_finance_settings()
+    clinic = OrganisationFactory()
+    invoice = make_invoice(organisation=clinic)
+    payment, rejected = pay(invoice, amount=30), pay(invoice, amount=5)
+    cancel_payment(payment=rejected, reason="Rejet")
+    urls = [reverse("espace_receipt", args=[row.pk]) for row in (payment, rejected)]
+    urls.append(reverse("espace_invoice", args=[invoice.pk]))
+    for organisation, status in ((clinic, 200), (OrganisationFactory(), 404)):
+        client.force_login(make_representative(organisation))
+        text = shown(client.get(reverse("espace_invoices")))
+        assert {part in text for part in ("70,00 €", IBAN, payment.number)} == {status == 200}
+        assert {client.get(url).status_code for url in urls} == {status}

@@ -1,0 +1,34 @@
+"""Test objects for the URLs of the ledger."""
+
+from datetime import timedelta
+
+from association.finance.models import Invoice, Payment
+from association.finance.services.invoices import Customer, write_off
+from association.organisations.models import Organisation
+from cms.core.dated import today
+from tests.association.finance.factories import make_invoice, pay
+
+
+def build(canary):
+    """Create, for a member, an overdue invoice, a written-off one and an overpaid one."""
+    customer = Customer(f"{canary} client", organisation=Organisation.objects.members().first())
+    make_invoice(customer=customer, subject="En retard", on=today() - timedelta(days=90))
+    write_off(invoice=make_invoice(customer=customer, subject="Perdue"), reason="Liquidation")
+    pay(make_invoice(customer=customer), amount=150, reference="Trop-perçu")
+
+
+def get_late_invoice_pk():
+    return Invoice.objects.get(subject="En retard").pk
+
+
+def get_payment_pk():
+    return Payment.objects.get(reference="Trop-perçu").pk
+
+
+URL_PARAMETERS = {
+    ("/admin/invoice/", "pk"): get_late_invoice_pk,
+    ("/admin/invoice/retablir/", "pk"): lambda: Invoice.objects.get(subject="Perdue").pk,
+    ("/admin/payment/", "pk"): get_payment_pk,
+    ("/espace/factures/", "pk"): get_late_invoice_pk,
+    ("/espace/factures/recus/", "pk"): get_payment_pk,
+}
