@@ -165,7 +165,7 @@ class DueViewSet(RecordViewSet):
         "membership",
         Column("year", label="Année", sort_key="year"),
         Column("college", label="Collège", accessor="college.short_name", classname="bo-wide"),
-        EuroColumn("net_amount", label="Montant"),
+        EuroColumn("amount", label="Montant", accessor="net_amount", sort_key="amount"),
         EuroColumn("paid", label="Reçu", accessor=lambda due: due.paid or None, classname="bo-wide"),
         EuroColumn("outstanding", label="Reste dû", accessor=lambda due: due.outstanding or None),
         AbsoluteDateColumn("due_on", label="Échéance", sort_key="due_on", classname="bo-wide"),

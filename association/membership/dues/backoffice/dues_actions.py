@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from django import forms
 from django.utils import timezone
 
-from association.finance.models import FinanceSettings
+from association.finance.models import FinanceSettings, clean_iban
 from association.membership.dues.rules import DueState
 from association.membership.dues.services import dues
 from association.membership.representatives.services import get_organisation_recipient
@@ -57,7 +57,8 @@ class PaymentInstructionsMixin:
         form = super().get_form(form_class)
         can_set = self.request.user.has_perm("finance.change_financesettings")
         if can_set and not FinanceSettings.current().payment_instructions:
-            form.fields["iban"] = FinanceSettings._meta.get_field("iban").formfield(
+            form.fields["iban"] = forms.CharField(
+                required=False,
                 label="IBAN du réseau",
                 help_text="Il est imprimé sur tous les appels. Pour un autre moyen de paiement, ouvrez les "
                 "réglages des factures.",
@@ -66,7 +67,11 @@ class PaymentInstructionsMixin:
 
     def form_valid(self, form):
         if iban := form.cleaned_data.pop("iban", ""):
-            dues.set_iban(iban=iban, user=self.request.user)
+            try:
+                dues.set_iban(iban=clean_iban(iban), user=self.request.user)
+            except ValueError as error:
+                form.add_error("iban", str(error))
+                return self.form_invalid(form)
         return super().form_valid(form)
 
 
