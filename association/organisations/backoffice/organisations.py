@@ -126,6 +126,14 @@ ORGANISATION_FORM_PANELS = [
     ),
     MultiFieldPanel(
         [
+            FieldRowPanel([FieldPanel("service_code"), FieldPanel("order_number")]),
+            FieldRowPanel([FieldPanel("requires_service_code"), FieldPanel("requires_order_number")]),
+        ],
+        heading="Facturation",
+        classname="collapsed",
+    ),
+    MultiFieldPanel(
+        [
             FieldPanel("street"),
             FieldPanel("address_extra"),
             FieldRowPanel([FieldPanel("postcode"), FieldPanel("city")]),
@@ -211,7 +219,7 @@ class OrganisationInspectView(RecordInspectView):
                 "Identité", ["display_name", "name", "short_name", "kind", "type", "parent"]
             ),
             self.build_fields_section(
-                "Identifiants", [("Référence interne", "reference"), "finess", "siret", "rna"]
+                "Identifiants", [("Référence interne", "reference"), "finess", "siret", "rna", "service_code", "order_number"]
             ),
             self.build_fields_section(
                 "Activité",

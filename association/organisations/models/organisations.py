@@ -129,6 +129,18 @@ class Organisation(ClusterableModel):
     )
     is_regional_referral_centre = models.BooleanField("pôle régional de recours", default=False)
 
+    service_code = models.CharField(
+        "code service Chorus Pro", max_length=100, blank=True, help_text="Repris sur chaque nouvelle facture."
+    )
+    order_number = models.CharField(
+        "n° d’engagement",
+        max_length=50,
+        blank=True,
+        help_text="Bon de commande à rappeler sur chaque nouvelle facture. Laissez vide s’il change chaque fois.",
+    )
+    requires_service_code = models.BooleanField("exige un code service", default=False)
+    requires_order_number = models.BooleanField("exige un n° d’engagement", default=False)
+
     street = models.CharField("adresse", max_length=200, blank=True)
     address_extra = models.CharField("complément d’adresse", max_length=200, blank=True)
     postcode = CleanedField("code postal", cleaner=clean_postcode, max_length=5, blank=True)
