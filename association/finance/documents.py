@@ -1,19 +1,68 @@
 """The PDF of an invoice, a call for dues or a credit note."""
 
+from collections.abc import Sequence
+
+from association.finance.factur_x import embed_invoice_data
 from association.finance.models import FinanceSettings, Invoice
-from cms.core.french import euros
+from association.finance.rules import VAT_LEGAL_NOTICES, VAT_RATES, Source, compute_vat
+from cms.core.french import euros, french_date
 from cms.documents import pdf
+
+#: The terms that an invoice to a professional must state, by their subject code in Factur-X (UNTDID 4451).
+PAYMENT_TERMS = {
+    "AAB": "Pas d’escompte pour paiement anticipé.",
+    "PMD": "Pénalités de retard : trois fois le taux d’intérêt légal (Code de commerce, L441-10).",
+    "PMT": "Indemnité pour frais de recouvrement : 40 € (Code de commerce, D441-5).",
+}
 
 
 def render_invoice(invoice: Invoice) -> bytes:
-    """Render an invoice as a PDF, from what was stored on the day of issue."""
-    return pdf.compile(
-        "invoice",
-        {
-            "title": f"{invoice.title} n° {invoice.number}",
-            "subject": invoice.subject,
-            "customer": invoice.customer_lines,
-            "total": euros(invoice.total),
-            "how_to_pay": FinanceSettings.current().payment_instructions,
-        },
+    """Render an invoice as a Factur-X PDF, from what was stored on the day of issue.
+
+    Only the ways to pay are today's, so that a copy never names a closed bank account.
+    """
+    settings, original, lines = (
+        FinanceSettings.current(),
+        invoice.corrected_invoice,
+        list(invoice.lines.all()),
     )
+    terms = PAYMENT_TERMS if invoice.source == Source.TRAINING and not invoice.person_id else {}
+    fields = (
+        "number",
+        "issued_on",
+        "due_on",
+        "seller",
+        "siret",
+        "service_code",
+        "order_number",
+        "subject",
+        "notes",
+    )
+    data = {name: getattr(invoice, name) for name in fields} | {
+        "title": f"{invoice.title} n° {invoice.number}",
+        "customer": invoice.customer_lines,
+        "corrects": original
+        and f"Corrige : {original}, du {french_date(original.issued_on)}. Motif : {invoice.reason}",
+        "how_to_pay": settings.payment_instructions,
+        "terms": list(terms.values()),
+    }
+    document = pdf.compile("invoice", data | get_amounts_data(lines, invoice.vat_regime), standards=["a-3a"])
+    return embed_invoice_data(document, invoice, lines, settings, terms)
+
+
+def get_amounts_data(lines: Sequence, vat_regime: str) -> dict:
+    """Return the data of the table of amounts in sale.typ, for the lines of an invoice or a quote."""
+    amounts = compute_vat([line.total for line in lines], vat_regime)
+    rounding = amounts.total - amounts.net - amounts.vat
+    return {
+        "lines": [
+            {"label": line.label, "description": getattr(line, "description", ""), "net": euros(net)}
+            for line, net in zip(lines, amounts.line_nets, strict=True)
+        ],
+        "taxed": VAT_RATES[vat_regime] > 0,
+        "net": euros(amounts.net),
+        "vat": euros(amounts.vat),
+        "rounding": euros(rounding) if rounding else "",
+        "total": euros(amounts.total),
+        "vat_notice": VAT_LEGAL_NOTICES[vat_regime],
+    }

@@ -14,6 +14,7 @@ from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
 from association.finance.querysets import InvoiceLineQuerySet, InvoiceQuerySet, PaymentQuerySet
 from association.finance.rules import InvoiceState, Series, Source, VatRegime
+from association.organisations.identifiers import clean_siret
 from association.organisations.models import Organisation
 from association.people.models import Person
 from cms.core.account_field import account_field
@@ -92,7 +93,7 @@ class Invoice(CustomerRecord):
     #: The address that the customer gave for this invoice. If it is empty, e-mails go to the one on file.
     email = models.EmailField("adresse e-mail", blank=True)
     reply_to = models.EmailField("adresse de réponse", blank=True)
-    #: The network's `name`, `legal` line, `address` lines, `siren` and `vat_number`.
+    #: The network's `name`, `legal` line, `address` lines, `siren`, `siret` and `vat_number`.
     seller = models.JSONField("émetteur")
     vat_regime = models.CharField("régime de TVA", max_length=8, choices=VatRegime)
     net = euro_field("hors taxes")
@@ -103,6 +104,7 @@ class Invoice(CustomerRecord):
     )
     reason = models.CharField("motif", max_length=300, blank=True)
     reminded_on = models.DateField("dernière relance", null=True)
+    deposited_on = models.DateField("déposée sur Chorus Pro le", null=True)
     issued_by = account_field("établie par")
 
     # Annotations of InvoiceQuerySet.with_balance().
@@ -350,6 +352,7 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
     training_payment_days = models.PositiveSmallIntegerField(
         "délai de paiement des formations (jours)", default=30
     )
+    quote_days = models.PositiveSmallIntegerField("durée de validité d’un devis (jours)", default=60)
     reminder_days = models.PositiveSmallIntegerField("délai minimal entre deux relances (jours)", default=21)
     vat = models.CharField(
         "régime de TVA des formations",
@@ -357,6 +360,23 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
         choices=[choice for choice in VatRegime.choices if choice[0] != VatRegime.OUT_OF_SCOPE],
         default=VatRegime.EXEMPT,
         help_text="L’exonération suppose l’attestation n° 3511 de l’administration.",
+    )
+    event_vat = models.CharField(
+        "régime de TVA des autres événements",
+        max_length=8,
+        choices=[
+            (regime.value, regime.label) for regime in (VatRegime.SMALL, VatRegime.NON_PROFIT, VatRegime.FULL)
+        ],
+        default=VatRegime.SMALL,
+        help_text="L’exonération des formations ne couvre pas un congrès ou une soirée. Sans elle, tout suit "
+        "le régime des formations.",
+    )
+    siret = CleanedField(
+        "n° SIRET du réseau",
+        cleaner=clean_siret,
+        max_length=14,
+        blank=True,
+        help_text="Exigé par Chorus Pro.",
     )
     vat_number = models.CharField("n° de TVA", max_length=20, blank=True)
     customer_account = account_number_field("clients et adhérents", "411000")
@@ -369,8 +389,10 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
     bank_detail_fields = ("iban", "bic", "payment_link", "how_to_pay")
     panels = [
         MultiFieldPanel(bank_detail_fields, "Comment payer"),
-        MultiFieldPanel(["dues_payment_days", "training_payment_days", "reminder_days"], "Délais"),
-        MultiFieldPanel(["vat", "vat_number"], "TVA"),
+        MultiFieldPanel(
+            ["dues_payment_days", "training_payment_days", "quote_days", "reminder_days"], "Délais"
+        ),
+        MultiFieldPanel(["siret", "vat", "event_vat", "vat_number"], "SIRET et TVA"),
         MultiFieldPanel(
             [f"{name}_account" for name in ("customer", "bank", "dues", "training", "vat", "write_off")],
             "Numéros de compte",
@@ -387,7 +409,10 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
 
     def clean(self):
         super().clean()
-        if self.vat == VatRegime.FULL and not self.vat_number.strip():
+        if (
+            VatRegime.FULL in (self.vat, self.get_vat_regime(is_training=False))
+            and not self.vat_number.strip()
+        ):
             raise ValidationError(
                 {"vat_number": "Le numéro de TVA du réseau est obligatoire pour facturer avec TVA."}
             )
@@ -401,6 +426,10 @@ class FinanceSettings(BankDetailsAlertMixin, BaseGenericSetting):
             self.how_to_pay.strip(),
         ]
         return "\n".join(filter(None, lines))
+
+    def get_vat_regime(self, is_training: bool) -> str:
+        """Return the regime of a course, or of an event, which the exemption of training does not cover."""
+        return self.event_vat if self.vat == VatRegime.EXEMPT and not is_training else self.vat
 
     def get_payment_days(self, source: str) -> int:
         return self.dues_payment_days if source == Source.DUES else self.training_payment_days

@@ -46,6 +46,7 @@ class InvoiceState(TextChoices):
 
 class VatRegime(TextChoices):
     EXEMPT = "exempt", "Exonérée : formation professionnelle (CGI, art. 261-4-4° a)"
+    NON_PROFIT = "nonprof", "Exonérée : organisme sans but lucratif (CGI, art. 261-7-1°)"
     SMALL = "small", "Non applicable : franchise en base (CGI, art. 293 B)"
     FULL = "full", "20 %"
     OUT_OF_SCOPE = "outside", "Hors du champ de la TVA"
@@ -54,6 +55,7 @@ class VatRegime(TextChoices):
 VAT_RATES: dict[str, Decimal] = dict.fromkeys(VatRegime, Decimal(0)) | {VatRegime.FULL: Decimal("0.20")}
 VAT_LEGAL_NOTICES: dict[str, str] = {
     VatRegime.EXEMPT: "TVA non applicable : formation professionnelle exonérée, art. 261-4-4° a du CGI.",
+    VatRegime.NON_PROFIT: "TVA non applicable : organisme sans but lucratif, art. 261-7-1° du CGI.",
     VatRegime.SMALL: "TVA non applicable, art. 293 B du CGI.",
     VatRegime.FULL: "",
     VatRegime.OUT_OF_SCOPE: "Cotisation hors du champ d’application de la TVA.",

@@ -41,7 +41,14 @@ class Customer:
     @classmethod
     def from_organisation(cls, organisation: Organisation) -> Customer:
         address = "\n".join(organisation.address_lines)
-        return cls(str(organisation), address, organisation, siret=organisation.siret or "")
+        return cls(
+            str(organisation),
+            address,
+            organisation,
+            siret=organisation.siret or "",
+            service_code=organisation.service_code,
+            order_number=organisation.order_number,
+        )
 
 
 #: What a credit note repeats from its invoice.
@@ -65,6 +72,7 @@ def issue_invoice(
     lines: Sequence[InvoiceLine],
     notes: str = "",
     reply_to: str = "",
+    vat_regime: str = "",
     on: date | None = None,
     due_on: date | None = None,
     send: bool = True,
@@ -77,13 +85,14 @@ def issue_invoice(
         subject: What is invoiced, such as « Cotisation 2026 » or the title of a course.
         lines: Unsaved lines with their `label`, their `total` (VAT included) and maybe a `description`. They
             are saved in place, so the caller can then point at them.
+        vat_regime: It defaults to the regime of the source.
         due_on: The last day to pay. It defaults to the payment terms of the source.
         imported: The invoice was issued before Maillage. It is numbered apart, and not sent.
 
     Raises:
         BusinessRuleError: The due date is before the date of issue.
     """
-    on, settings, network = on or today(), FinanceSettings.current(), NetworkSettings.current()
+    on, settings = on or today(), FinanceSettings.current()
     due_on = due_on or on + timedelta(days=settings.get_payment_days(source))
     if due_on < on:
         raise BusinessRuleError("L’échéance ne peut pas précéder la date d’émission.")
@@ -95,16 +104,23 @@ def issue_invoice(
         reply_to=reply_to,
         issued_on=on,
         due_on=due_on,
-        vat_regime=VatRegime.OUT_OF_SCOPE if source == Source.DUES else settings.vat,
-        seller={
-            "name": network.name,
-            "legal": network.legal_line(),
-            "address": network.address.splitlines(),
-            "siren": network.siren,
-            "vat_number": settings.vat_number,
-        },
+        vat_regime=vat_regime or (VatRegime.OUT_OF_SCOPE if source == Source.DUES else settings.vat),
+        seller=describe_seller(settings),
     )
     return _save_numbered(invoice, lines, Series.IMPORTED if imported else Series.INVOICE, send, user)
+
+
+def describe_seller(settings: FinanceSettings) -> dict:
+    """Return the details of the network that an invoice, a quote or an agreement stores."""
+    network = NetworkSettings.current()
+    return {
+        "name": network.name,
+        "legal": network.legal_line(),
+        "address": network.address.splitlines(),
+        "siren": network.siren,
+        "siret": settings.siret,
+        "vat_number": settings.vat_number,
+    }
 
 
 def _save_numbered(

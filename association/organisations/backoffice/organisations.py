@@ -219,7 +219,15 @@ class OrganisationInspectView(RecordInspectView):
                 "Identité", ["display_name", "name", "short_name", "kind", "type", "parent"]
             ),
             self.build_fields_section(
-                "Identifiants", [("Référence interne", "reference"), "finess", "siret", "rna", "service_code", "order_number"]
+                "Identifiants",
+                [
+                    ("Référence interne", "reference"),
+                    "finess",
+                    "siret",
+                    "rna",
+                    "service_code",
+                    "order_number",
+                ],
             ),
             self.build_fields_section(
                 "Activité",

@@ -136,7 +136,7 @@ class Organisation(ClusterableModel):
         "n° d’engagement",
         max_length=50,
         blank=True,
-        help_text="Bon de commande à rappeler sur chaque nouvelle facture. Laissez vide s’il change chaque fois.",
+        help_text="Repris sur chaque nouvelle facture. Laissez vide s’il change chaque fois.",
     )
     requires_service_code = models.BooleanField("exige un code service", default=False)
     requires_order_number = models.BooleanField("exige un n° d’engagement", default=False)

@@ -1,4 +1,4 @@
-"""A minimal PDF parser, sufficient for the output of Typst."""
+"""A minimal PDF parser, sufficient for the output of Typst, even after pypdf has made it a Factur-X."""
 
 import re
 import zlib
@@ -29,16 +29,16 @@ class ParsedPdf:
 def read(pdf):
     assert pdf.startswith(b"%PDF-")
     objects = {int(number): body for number, body in OBJECT.findall(pdf)}
-    catalog = next(body for body in objects.values() if b"/Type/Catalog" in body)
+    catalog = next(body for body in objects.values() if re.search(rb"/Type ?/Catalog", body))
     metadata = _stream(objects[int(re.search(rb"/Metadata (\d+)", catalog)[1])]).decode()
-    pages = [body for body in objects.values() if re.search(rb"/Type/Page\b(?!s)", body)]
+    pages = [body for body in objects.values() if re.search(rb"/Type ?/Page\b(?!s)", body)]
     title = re.search(r"<dc:title>.*?<rdf:li[^>]*>(.*?)</rdf:li>", metadata, re.DOTALL)
     return ParsedPdf(
         text="\n".join(_page(objects, page) for page in pages),
         title=title[1] if title else "",
-        language=re.search(rb"/Lang\(([\w-]+)\)", catalog)[1].decode(),
+        language=_bytes(re.search(rb"/Lang ?\((.+?)\)", catalog)[1]).decode(),
         pages=len(pages),
-        tagged=b"/Marked true" in catalog and "<pdfuaid:part>1<" in metadata,
+        tagged=b"/Marked true" in catalog and ("<pdfuaid:part>1<" in metadata or "factur-x.xml" in metadata),
     )
 
 

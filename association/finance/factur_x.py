@@ -1,0 +1,128 @@
+"""The data of an invoice as the Factur-X standard embeds them in its PDF, in the EN 16931 profile.
+
+The keys "BT-…" and "BG-…" are the standard's business terms and groups, which the factur-x library takes.
+"""
+
+import re
+from collections.abc import Mapping, Sequence
+
+from association.finance.models import FinanceSettings, Invoice, InvoiceLine
+from association.finance.rules import VAT_LEGAL_NOTICES, VAT_RATES, VatRegime
+from cms.documents.pdf import to_template_value
+
+#: The VAT category (UNTDID 5305) and the exemption code of each regime.
+VAT_CODES: dict[str, tuple[str, str | None]] = {
+    VatRegime.FULL: ("S", None),
+    VatRegime.EXEMPT: ("E", "VATEX-FR-CGI261-4"),
+    VatRegime.NON_PROFIT: ("E", "VATEX-FR-CGI261-7"),
+    VatRegime.SMALL: ("E", "VATEX-FR-FRANCHISE"),
+    VatRegime.OUT_OF_SCOPE: ("O", "VATEX-EU-O"),
+}
+INVOICE_TYPE, CREDIT_NOTE_TYPE, CREDIT_TRANSFER, ONE_UNIT = "380", "381", "30", "C62"
+SIREN_SCHEME, SIRET_SCHEME = "0002", "0009"
+TOWN_PATTERN = re.compile(r"(?P<postcode>\d{5})\s+(?P<city>.+)")
+
+
+def embed_invoice_data(
+    document: bytes,
+    invoice: Invoice,
+    lines: Sequence[InvoiceLine],
+    settings: FinanceSettings,
+    terms: Mapping[str, str],
+) -> bytes:
+    """Return a PDF/A-3 document with the invoice attached as XML.
+
+    Args:
+        terms: The payment terms, by subject code.
+    """
+    import facturx  # The library is slow to import, and most processes never render an invoice.
+
+    data = _describe_invoice(invoice, settings, terms) | _describe_amounts(invoice, lines)
+    # The tests check the schema. Checking the Schematron rules would send the invoice to a server.
+    xml = facturx.generate_cii_xml(
+        to_template_value(data), "en16931", check_xsd=False, check_schematron=False
+    )
+    metadata = {"title": str(invoice), "author": invoice.seller["name"], "subject": invoice.subject}
+    return facturx.generate_from_binary(
+        document, xml, "factur-x", "en16931", check_xsd=False, pdf_metadata=to_template_value(metadata)
+    )
+
+
+def _describe_invoice(invoice: Invoice, settings: FinanceSettings, terms: Mapping[str, str]) -> dict:
+    seller, original = invoice.seller, invoice.corrected_invoice
+    seller_party = _describe_party([seller["name"], *seller["address"]], seller["siret"], seller["siren"])
+    if invoice.vat_regime != VatRegime.OUT_OF_SCOPE:  # Rule BR-O-02 forbids a VAT number outside the scope.
+        seller_party["vat_identifier"] = seller["vat_number"].replace(" ", "")
+        seller_party["tax_identifier"] = "" if seller["vat_number"] else seller["siren"]
+    notes = [("AAI", invoice.subject), ("AAI", invoice.notes), ("AAI", invoice.reason), *terms.items()]
+    data = {
+        "BT-1": invoice.number,
+        "BT-2": invoice.issued_on,
+        "BT-3": CREDIT_NOTE_TYPE if original else INVOICE_TYPE,
+        "BT-5": "EUR",
+        "BT-9": invoice.due_on or invoice.issued_on,
+        "BT-10": invoice.service_code,
+        "BT-13": invoice.order_number,
+        "BT-83": invoice.number,
+        "BG-1": [{"BT-21": code, "BT-22": text} for code, text in notes if text],
+        "BG-3": [{"BT-25": original.number, "BT-26": original.issued_on}] if original else [],
+        "BG-4": seller_party,
+        "BG-7": _describe_party(invoice.customer_lines, invoice.siret, invoice.siret[:9]),
+        "BG-13": {"name": invoice.customer_name, "country_code": "FR"},  # The schema requires a delivery.
+    }
+    if settings.iban:
+        data |= {"BT-81": CREDIT_TRANSFER, "BT-84": settings.iban.replace(" ", ""), "BT-86": settings.bic}
+    return data
+
+
+def _describe_party(lines: Sequence[str], siret: str, siren: str) -> dict:
+    """Describe the seller or the buyer, given its name followed by its postal address."""
+    name, *address = [line.strip() for line in lines if line.strip()]
+    town = TOWN_PATTERN.fullmatch(address[-1]) if address else None
+    street = address[:-1] if town else address
+    return (town.groupdict() if town else {}) | {
+        "name": name,
+        "identifiers": {SIRET_SCHEME: siret} if siret else {},
+        "legal_identifier": siren,
+        "legal_identifier_schemeid": SIREN_SCHEME,
+        "addr_l1": ", ".join(street[:1]),
+        "addr_l2": ", ".join(street[1:]),
+        "country_code": "FR",
+    }
+
+
+def _describe_amounts(invoice: Invoice, lines: Sequence[InvoiceLine]) -> dict:
+    category, exemption = VAT_CODES[invoice.vat_regime]
+    rate = None if invoice.vat_regime == VatRegime.OUT_OF_SCOPE else VAT_RATES[invoice.vat_regime] * 100
+    return {
+        "BT-106": invoice.net,
+        "BT-109": invoice.net,
+        "BT-110": invoice.vat,
+        "BT-112": invoice.net + invoice.vat,
+        "BT-114": invoice.rounding or None,
+        "BT-115": invoice.total,
+        "BG-23": [
+            {
+                "BT-116": invoice.net,
+                "BT-117": invoice.vat,
+                "BT-118": category,
+                "BT-119": rate,
+                "BT-120": VAT_LEGAL_NOTICES[invoice.vat_regime],
+                "BT-121": exemption,
+            }
+        ],
+        "BG-25": [
+            {
+                "BT-126": str(rank),
+                "BT-129": "1",
+                "BT-130": ONE_UNIT,
+                "BT-131": line.net,
+                "BT-146": line.net,
+                "BT-151": category,
+                "BT-152": rate,
+                "BT-153": line.label,
+                "BT-154": line.description,
+            }
+            for rank, line in enumerate(lines, 1)
+        ],
+    }
