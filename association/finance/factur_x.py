@@ -5,6 +5,8 @@ The keys "BT-…" and "BG-…" are the standard's business terms and groups, whi
 
 import re
 from collections.abc import Mapping, Sequence
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from association.finance.models import FinanceSettings, Invoice, InvoiceLine
 from association.finance.rules import VAT_LEGAL_NOTICES, VAT_RATES, VatRegime
@@ -43,9 +45,14 @@ def embed_invoice_data(
         to_template_value(data), "en16931", check_xsd=False, check_schematron=False
     )
     metadata = {"title": str(invoice), "author": invoice.seller["name"], "subject": invoice.subject}
-    return facturx.generate_from_binary(
-        document, xml, "factur-x", "en16931", check_xsd=False, pdf_metadata=to_template_value(metadata)
-    )
+    # The library's generate_from_binary() returns the original PDF followed by the new one.
+    with TemporaryDirectory() as folder:
+        path = Path(folder, "invoice.pdf")
+        path.write_bytes(document)
+        facturx.generate_from_file(
+            str(path), xml, "factur-x", "en16931", check_xsd=False, pdf_metadata=to_template_value(metadata)
+        )
+        return path.read_bytes()
 
 
 def _describe_invoice(invoice: Invoice, settings: FinanceSettings, terms: Mapping[str, str]) -> dict:

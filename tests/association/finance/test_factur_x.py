@@ -20,6 +20,7 @@ pytestmark = pytest.mark.django_db
 
 def read_xml(document):
     """Validate the embedded XML against the EN 16931 schema, and return a function that reads an XPath."""
+    assert document.count(b"%PDF-") == 1
     _, xml = facturx.get_xml_from_pdf(document, check_xsd=False, check_schematron=False)
     assert facturx.xml_check_xsd(xml, "factur-x", "en16931")
     root = etree.fromstring(xml)
