@@ -1,1 +1,1 @@
-"""Bank reconciliation: the credits of a statement are stored once, matched with invoices, and become payments."""
+"""Bank reconciliation: the credits of a statement are stored once, matched, and recorded as payments."""

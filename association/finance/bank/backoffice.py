@@ -1,4 +1,4 @@
-"""The screens of reconciliation: the upload, the page that confirms the matches, and the list of all lines."""
+"""The screens of reconciliation: the upload, the confirmation of matches, and the list of all lines."""
 
 from dataclasses import dataclass
 

@@ -131,7 +131,7 @@ def _pay_invoices(
     if is_shared and amount != _get_outstanding(invoices):
         raise BusinessRuleError(
             f"Ces factures de plusieurs clients totalisent {euros(_get_outstanding(invoices))}, et non "
-            f"{euros(amount)}. Enregistrez le paiement de chacun sur sa facture, puis cochez ces paiements ici."
+            f"{euros(amount)}. Enregistrez le paiement de chacun sur sa facture, puis cochez-les ici."
         )
     if amount > MAX_PAYMENT and invoices:
         raise BusinessRuleError(f"Un paiement ne peut pas dépasser {euros(MAX_PAYMENT)}.")

@@ -26,7 +26,8 @@ AMOUNT_HEADINGS = ("montant.*", "(total)?amount.*")
 LABEL_HEADINGS = re.compile(
     "libelle|label|detail|reference|information|motif|contrepartie|counterparty|descri"
 )
-AMOUNT_PATTERN = re.compile(r"([+-]?\d{1,9})(?:[.,](\d{1,2})(?:00+)?)?")
+#: Three digits after the separator are refused: « 1.000 » may be one euro or a thousand.
+AMOUNT_PATTERN = re.compile(r"([+-]?\d{1,9})(?:[.,](\d{1,2})(?:(?<=\d\d)00+)?)?")
 UNKNOWN_FORMAT_MESSAGE = (
     "Ce fichier n’est pas un relevé lisible. Sur le site de votre banque, téléchargez les opérations au "
     "format OFX, CAMT.053 ou CSV (avec la date, le libellé et le montant)."
@@ -65,7 +66,7 @@ def _read_ofx(content: bytes) -> Iterator[Transaction]:
     for entry in statement.transactions:
         _check_currency(entry.currency)
         label = _join(entry.counterparty_name, entry.purpose, entry.reference)
-        yield Transaction(_parse_date(str(entry.date)), _parse_amount(str(entry.amount)), label)
+        yield Transaction(_parse_date(str(entry.date)), _parse_amount(f"{entry.amount.normalize():f}"), label)
 
 
 def _read_camt(content: bytes) -> Iterator[Transaction]:
