@@ -9,7 +9,7 @@ from demo.registrations import build_registration, pick_people
 from demo.training_texts import CONGRESS
 from demo.trainings import AFTERNOON, MORNING
 from demo.writing import apply_typography
-from training.billing.models import Fee
+from training.billing.services.fees import create_fee
 from training.catalogue.models import Course, CourseSession, SessionSlot
 from training.catalogue.services import update_session_dates
 from training.registration.models import Option, Question, SignUpTerms
@@ -71,5 +71,5 @@ def _register(session, posts, workshops, lunch):
         )
         registration.save()
         registration.options.add(*options)
-        Fee.objects.create(registration=registration, price=price, payer=Fee.Payer.EMPLOYER)
+        create_fee(registration=registration, price=price, payer_details={"payer": "employer"})
     seats.update_count(session)

@@ -7,13 +7,13 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from demo.existing import update
+from association.finance.services.invoices import issue_credit_note
+from association.finance.services.payments import record_payment
 from demo.organisations import DEMO_SUFFIX
-from training.billing.models import BillingSettings, Fee
+from training.billing.models import Fee
 from training.billing.rules import BillingDocumentKind
-from training.billing.services.issuing import accept_document, issue, issue_credit_note
+from training.billing.services.issuing import accept_document, issue
 from training.billing.services.payers import get_session_payers
-from training.billing.services.payments import record_payment
 from training.catalogue.models import CourseSession
 
 HOME = "3 rue de l’Exemple\n31000 Toulouse"
@@ -23,7 +23,6 @@ PAYERS = ("employer", "employer", "person", "employer", "fund", "person")
 
 
 def make():
-    update(BillingSettings.load(), signatory=f"Dr Claire Exemple, présidente{DEMO_SUFFIX}")
     ours = CourseSession.objects.not_cancelled().filter(
         course__provider__is_network=True, course__price__gt=0
     )
@@ -75,17 +74,18 @@ def _bill_past_session(session):
             else:
                 _pay_invoice(document, day)
     late, wrong, *others = individual_invoices
-    issue_credit_note(document=wrong, lines=list(wrong.lines.all()), reason="Pris en charge par l’employeur")
+    issue_credit_note(invoice=wrong, reason="Pris en charge par l’employeur")
     for document in others:
         _pay_invoice(document, day)
 
 
 def _pay_invoice(invoice, day):
     record_payment(
-        document=invoice,
+        invoices=[invoice],
         amount=invoice.total,
         received_on=day + timedelta(days=12),
-        reference=invoice.full_number,
+        reference=invoice.number,
+        on=day + timedelta(days=12),
     )
 
 

@@ -10,6 +10,7 @@ audit.register(
         "finance.remind": "Relance",
         "finance.write_off": "Passage en perte",
         "finance.reverse_write_off": "Passage en perte annulé",
+        "finance.chorus_pro": "Références ou dépôt Chorus Pro",
         "finance.record": "Saisie",
         "finance.allocate": "Paiement",
         "finance.deallocate": "Paiement retiré",

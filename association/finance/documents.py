@@ -1,6 +1,6 @@
 """The PDF of an invoice, a call for dues or a credit note."""
 
-from collections.abc import Sequence
+from collections.abc import Collection
 
 from association.finance.factur_x import embed_invoice_data
 from association.finance.models import FinanceSettings, Invoice
@@ -50,7 +50,7 @@ def render_invoice(invoice: Invoice) -> bytes:
     return embed_invoice_data(document, invoice, lines, settings, terms)
 
 
-def get_amounts_data(lines: Sequence, vat_regime: str) -> dict:
+def get_amounts_data(lines: Collection, vat_regime: str) -> dict:
     """Return the data of the table of amounts in sale.typ, for the lines of an invoice or a quote."""
     amounts = compute_vat([line.total for line in lines], vat_regime)
     rounding = amounts.total - amounts.net - amounts.vat

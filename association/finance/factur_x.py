@@ -57,7 +57,9 @@ def embed_invoice_data(
 
 def _describe_invoice(invoice: Invoice, settings: FinanceSettings, terms: Mapping[str, str]) -> dict:
     seller, original = invoice.seller, invoice.corrected_invoice
-    seller_party = _describe_party([seller["name"], *seller["address"]], seller["siret"], seller["siren"])
+    seller_party = _describe_party(
+        [seller["name"], *seller["address"]], seller["siret"] or settings.siret, seller["siren"]
+    )
     if invoice.vat_regime != VatRegime.OUT_OF_SCOPE:  # Rule BR-O-02 forbids a VAT number outside the scope.
         seller_party["vat_identifier"] = seller["vat_number"].replace(" ", "")
         seller_party["tax_identifier"] = "" if seller["vat_number"] else seller["siren"]

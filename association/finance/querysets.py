@@ -9,7 +9,7 @@ from django.db import models
 from django.db.models import Case, F, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
 from django.db.models.functions import Coalesce, Round
 
-from association.finance.rules import InvoiceState
+from association.finance.rules import InvoiceState, Series
 from association.organisations.models import Organisation
 from cms.core.dated import today
 
@@ -100,6 +100,17 @@ class InvoiceQuerySet(CustomerRecordQuerySet):
 
     def late(self, on: date | None = None) -> Self:
         return self.with_balance(on).filter(state=InvoiceState.LATE)
+
+    def to_deposit(self) -> Self:
+        """Return what public bodies, which accept invoices only there, await on Chorus Pro.
+
+        These are their unpaid invoices, and the credit notes of an invoice that is or will be there.
+        """
+        rows = self.filter(organisation__sector=Organisation.Sector.PUBLIC, deposited_on=None)
+        rows = rows.exclude(number__startswith=Series.IMPORTED).with_balance()
+        unpaid = rows.filter(outstanding_sum__gt=0).order_by().values("pk")
+        is_credited = Q(corrected_invoice__deposited_on__isnull=False) | Q(corrected_invoice__in=unpaid)
+        return rows.filter(Q(outstanding_sum__gt=0) | is_credited)
 
 
 class InvoiceLineQuerySet(QuerySet):

@@ -146,6 +146,7 @@ MEMBERS = Section(
             "Factures", "invoice:index", "finance.view_invoice", "impayés relance avoir appel comptabilité"
         ),
         Screen("Paiements", "payment:index", "finance.view_payment", "reçu remboursement trop-perçu"),
+        Screen("Chorus Pro", "invoice:chorus", "finance.manage_invoice", "déposer hôpital public Factur-X"),
         make_settings_screen("Réglages", "finance.financesettings", "IBAN RIB banque comment payer TVA"),
         label="Factures et paiements",
     ),
@@ -236,11 +237,7 @@ TRAINING = Section(
         Screen("CV et diplômes", "trainerdocument:index", "quality.view_trainerdocument", "justificatifs"),
     ),
     Subject(
-        Screen(
-            "Devis et factures", "billingdocument:index", "billing.view_billingdocument", "avoir convention"
-        ),
-        Screen("Ventes", "training_sales", "billing.view_billingdocument", "comptabilité"),
-        make_settings_screen("Réglages", "billing.billingsettings", "facturation IBAN RIB TVA"),
+        Screen("Devis et conventions", "billingdocument:index", "billing.view_billingdocument"),
     ),
     Subject(
         Screen("Dossiers de financement", "fundingcharter:index", "charter.view_fundingcharter"),

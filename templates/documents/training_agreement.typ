@@ -1,7 +1,7 @@
 // An agreement with an employer, or a contract with somebody who pays for themselves, and the programme.
 // See training/billing/documents.py for what `data` holds.
 #import "letterhead.typ": data, day, letter, lines, soft
-#import "training_sale.typ": amounts, employer, payer, seller, vat
+#import "sale.typ": amounts, customer, seller
 
 #show: letter.with(title: data.title, reference: day(data.issued_on))
 
@@ -15,11 +15,7 @@ Entre l’organisme de formation
 
 et #client
 
-#block(inset: (left: 8mm))[#if data.payer_kind == "fund" [
-  *#data.employer.first()* \
-  #for part in data.employer.slice(1) [#part \ ]
-  #if data.siret != "" [SIRET~#data.siret]
-] else [#payer]]
+#block(inset: (left: 8mm), customer(if data.payer_kind == "fund" { data.employer } else { data.payer }, data.siret))
 
 il est convenu ce qui suit.
 
@@ -27,8 +23,7 @@ il est convenu ce qui suit.
 L’organisme dispense l’action de formation «~*#data.course.title*~», dont le programme est joint, #data.session.when (#lower(data.session.modality)). Elle dure #data.course.hours.replace(".", ",")~heures.
 
 == 2. Participants et prix
-#amounts
-#vat
+#amounts[Participant]
 
 #if data.payer_kind == "fund" [Ce prix est payé par #data.payer.join(", ")#if data.order_number != "" [, dossier~#data.order_number]. Toute somme non prise en charge par ce financeur reste due par le client.]
 

@@ -1,20 +1,17 @@
 """Test objects for every billing URL, with data that only sellers and payers may read."""
 
-from decimal import Decimal
-
 from django.core.files.base import ContentFile
 
 from association.organisations.models import Organisation
-from tests import factories
 from tests.project import registration_world
 from tests.training.billing.selling import configure_invoicing, mark_attended
-from training.billing.models import BillingDocument, Fee, InvoicePayment
-from training.billing.services import issuing, payers, payments
+from training.billing.models import BillingDocument, Fee
+from training.billing.services import issuing, payers
 from training.registration.models import Certificate
 
 
 def build(canary):
-    """Create an employer-paid sale with an accepted quote, a pending agreement and a part-paid invoice."""
+    """Create an employer-paid sale with an accepted quote, a pending agreement and an invoice."""
     configure_invoicing()
     registration, session = registration_world.first(), registration_world.session()
     organisation = Organisation.objects.members().first()
@@ -23,17 +20,12 @@ def build(canary):
     type(registration).objects.filter(pk=registration.pk).update(organisation=organisation)
     [payer] = payers.get_session_payers(session)
     issuing.issue(session=session, payer=payer.key, kind="agreement")
+    agreement().signed.save("signe.pdf", ContentFile(b"%PDF-1.4 " + canary.encode()))
     issuing.accept_document(
         document=issuing.issue(session=session, payer=payer.key, kind="quote"), by=f"{canary} accord"
     )
     mark_attended(registration)
-    invoice = issuing.issue(session=session, payer=payer.key, kind="invoice")
-    payments.record_payment(document=invoice, amount=Decimal(20), received_on=factories.today())
-    invoice.signed.save("signe.pdf", ContentFile(b"%PDF-1.4 " + canary.encode()))
-
-
-def invoice():
-    return BillingDocument.objects.get(kind="invoice")
+    issuing.issue(session=session, payer=payer.key, kind="invoice")
 
 
 def agreement():
@@ -41,10 +33,9 @@ def agreement():
 
 
 URL_PARAMETERS = {
-    ("/admin/billingdocument/", "pk"): lambda: invoice().pk,
+    ("/admin/billingdocument/", "pk"): lambda: agreement().pk,
     ("/admin/billingdocument/accord/", "pk"): lambda: agreement().pk,
     ("/admin/billingdocument/joindre/", "pk"): lambda: BillingDocument.objects.get(kind="quote").pk,
-    ("/admin/billingdocument/paiements/", "pk"): lambda: InvoicePayment.objects.get().pk,
     ("/admin/billingdocument/session/", "pk"): lambda: registration_world.session().pk,
     ("/admin/billingdocument/place/", "pk"): lambda: registration_world.first().pk,
     ("/espace/organisation/formations/", "pk"): lambda: agreement().pk,

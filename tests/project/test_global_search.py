@@ -19,7 +19,7 @@ PRINTED_NUMBERS = [
     ("catalogue.Course", "reference", "course"),
     ("charter.FundingLine", "reference", "fundingcharter"),
     ("registration.Certificate", "__str__", "registration"),
-    ("billing.BillingDocument", "full_number", "billingdocument"),
+    ("billing.BillingDocument", "number", "billingdocument"),
     ("care.TumorBoard", "reference", "tumorboard"),
     ("care.CareService", "reference", "careservice"),
 ]

@@ -1,14 +1,14 @@
-"""The JSON snapshot stored in `BillingDocument.content` when a billing document is issued."""
+"""What quotes, agreements and invoices say about a session, as it stands on their day of issue."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from association.finance.models import FinanceSettings
+from association.finance.services.invoices import describe_seller
 from cms.core.french import euros, format_list, french_date, french_time
-from cms.site.pages.models import NetworkSettings
 from cms.site.pages.templatetags.figures import figure, plural
-from training.billing.models import BillingSettings, Fee
-from training.billing.rules import VAT_LEGAL_NOTICES, VAT_RATES, VatRegime
+from training.billing.models import Fee
 from training.catalogue.rules import as_text
 from training.catalogue.timetable import get_attended_timetable
 
@@ -17,27 +17,23 @@ if TYPE_CHECKING:
     from training.catalogue.models import Course, CourseSession
 
 
-def build_document_content(session: CourseSession, payer: Payer, settings: BillingSettings) -> dict:
-    """Return the seller, payer, VAT, course and session details to print on a billing document."""
-    network, provider = NetworkSettings.current(), session.course.provider
+def build_document_content(session: CourseSession, payer: Payer, settings: FinanceSettings) -> dict:
+    """Return the seller, payer, VAT, course and session details to print on a quote or an agreement."""
+    course = session.course
     return {
-        "seller": {
-            "name": network.name,
-            "legal": network.legal_line(),
-            "address": network.address.split("\n"),
-            "activity_number": provider.nda_number,
-            "vat_number": settings.vat_number,
-            "signatory": settings.signatory,
+        "seller": describe_seller(settings)
+        | {
+            "activity_number": course.provider.nda_number if course.is_training else "",
+            "signatory": course.provider.signatory,
         },
         "payer_kind": payer.kind,
         "employer": payer.employer,
         "order_number": payer.order_number,
-        "vat_mention": VAT_LEGAL_NOTICES[VatRegime(settings.vat)],
-        "taxed": VAT_RATES[VatRegime(settings.vat)] > 0,
-        "how_to_pay": settings.get_payment_instructions(),
+        "vat_regime": settings.get_vat_regime(course.is_training),
+        "description": describe_sale(session, payer),
         "course": _get_course_details(session.course) | {"hours": figure(session.hours)},
         "session": {
-            "when": _format_dates_and_place(session.timetable) if session.starts_at else "à une date à fixer",
+            "when": _format_session(session),
             "modality": session.get_modality_display(),
             "slots": [
                 f"{french_date(slot.day, 'l j F Y')}, de {french_time(slot.starts_at)} à "
@@ -48,16 +44,22 @@ def build_document_content(session: CourseSession, payer: Payer, settings: Billi
     }
 
 
-def describe_attendance(fees: list[Fee]) -> dict[str, str]:
-    """Describe the hours and days that each person on an invoice attended.
+def describe_sale(session: CourseSession, payer: Payer, is_prorated: bool = False) -> list[str]:
+    """Return the sentences that a quote or an invoice prints above its lines.
 
-    Returns:
-        French text by registration id. It is empty when everybody attended the whole session, because the
-        invoice then states the hours and days once for all.
+    Args:
+        is_prorated: Each line states the hours and days of its person, so they are not stated once for all.
     """
-    if not any(fee.is_partly_attended for fee in fees):
-        return {}
-    return {str(fee.registration_id): _describe_attended_days(fee) for fee in fees if fee.attended_hours}
+    nature = "Action de formation" if session.course.is_training else "Participation à l’événement"
+    sentences = [
+        f"{nature}. Seules les heures suivies sont facturées."
+        if is_prorated
+        else f"{nature}, {figure(session.hours)} heure{plural(session.hours)} par personne, {_format_session(session)}."
+    ]
+    if payer.kind == Fee.Payer.FUND:
+        siret = f", SIRET {payer.siret}" if payer.siret else ""
+        sentences.append(f"Pour les salariés de {', '.join(payer.employer)}{siret}.")
+    return sentences
 
 
 def format_attended_hours(fee: Fee) -> str:
@@ -67,11 +69,18 @@ def format_attended_hours(fee: Fee) -> str:
     return f"{figure(hours)} heure{ending} suivie{ending} sur {figure(fee.registration.session.hours)}"
 
 
-def _describe_attended_days(fee: Fee) -> str:
+def describe_attended_days(fee: Fee) -> str:
+    """Describe the hours and days that a person attended, for their line of an invoice."""
     registration = fee.registration
     timetable = get_attended_timetable(registration.session.slots.all(), registration.get_attended_slots())
-    prorated = f", au prorata du prix convenu de {euros(fee.price)}" if fee.is_partly_attended else ""
+    price = fee.price - min(fee.options_price, fee.price)
+    options = f" (options : {euros(fee.price - price)} en sus)" if price < fee.price else ""
+    prorated = f", au prorata du prix convenu de {euros(price)}{options}" if fee.is_partly_attended else ""
     return f"{format_attended_hours(fee)}{prorated} : {_format_dates_and_place(timetable)}."
+
+
+def _format_session(session: CourseSession) -> str:
+    return _format_dates_and_place(session.timetable) if session.starts_at else "à une date à fixer"
 
 
 def _format_dates_and_place(timetable):

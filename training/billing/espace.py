@@ -1,4 +1,4 @@
-"""Mon espace views in which payers see their billing documents and their trainees' certificates."""
+"""Mon espace views in which payers see their quotes, their agreements and their trainees' certificates."""
 
 from __future__ import annotations
 
@@ -11,15 +11,16 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import path
 from django.views.generic import TemplateView, View
 
-from association.membership.dues.espace import pdf_download_response as pdf_response
+from association.finance.models import InvoiceLine
+from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
 from association.people.models.user import UNVERIFIED_NAME_SUFFIX
+from cms.backoffice.private_files import generated_file_response
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from training.billing.documents import render_billing_pdf
 from training.billing.models import BillingDocument
 from training.billing.rules import BillingDocumentKind
-from training.billing.services.fees import get_uncredited_invoice_lines
 from training.billing.services.issuing import accept_document
 from training.registration.models import Certificate
 from training.registration.public.certificates import certificate_pdf_response
@@ -32,15 +33,13 @@ MAX_LISTED_ROWS = 100
 
 
 class BillingDocumentListView(PersonalAreaMixin, TemplateView):
-    title = "Devis et factures"
+    title = "Devis et conventions"
     template_name = "billing/espace/documents.html"
     needs_person = True
 
     def get_context_data(self, **kwargs):
         visible = BillingDocument.objects.visible_to(self.request.user)
-        documents = list(
-            visible.with_balance().select_related("session__course", "corrected_invoice")[:MAX_LISTED_ROWS]
-        )
+        documents = list(visible.select_related("session__course")[:MAX_LISTED_ROWS])
         to_accept = filter_awaiting_acceptance(documents)
         return super().get_context_data(**kwargs) | {
             "documents": [(document, document in to_accept) for document in documents],
@@ -68,10 +67,9 @@ def filter_awaiting_acceptance(documents: Sequence[BillingDocument]) -> list[Bil
 
 def certificates_for(user: User) -> QuerySet[Certificate]:
     """Return the unrevoked certificates of trainees invoiced to an organisation that the user represents."""
-    invoiced = get_uncredited_invoice_lines().filter(
-        document__in=BillingDocument.objects.visible_to(user), document__person=None
-    )
-    rows = Certificate.objects.filter(revoked_at=None, registration__in=invoiced.values("registration"))
+    employers = Organisation.objects.visible_to(user).order_by().values("pk")
+    invoiced = InvoiceLine.objects.uncredited().filter(seat__employer__in=employers)
+    rows = Certificate.objects.filter(revoked_at=None, registration__in=invoiced.values("seat__registration"))
     rows = rows.exclude(
         registration__person=None
     )  # A registration has no person once their data has been erased.
@@ -84,9 +82,8 @@ class OwnBillingDocumentView(PersonalAreaMixin, View):
     needs_person = True
 
     def find(self) -> BillingDocument:
-        related = ("session__course", "corrected_invoice")
         return get_object_or_404(
-            BillingDocument.objects.visible_to(self.request.user).select_related(*related),
+            BillingDocument.objects.visible_to(self.request.user),
             pk=self.kwargs["pk"],
         )
 
@@ -94,7 +91,7 @@ class OwnBillingDocumentView(PersonalAreaMixin, View):
 class BillingDocumentPdfView(OwnBillingDocumentView):
     def get(self, request, pk):
         document = self.find()
-        return pdf_response(render_billing_pdf(document), document.full_number)
+        return generated_file_response(render_billing_pdf(document), f"{document.number}.pdf")
 
 
 class AcceptDocumentView(OwnBillingDocumentView):

@@ -4,7 +4,7 @@ from cms.mail import kinds
 
 kinds.register(
     "billing.paper",
-    "Devis, convention ou facture d’une formation",
+    "Devis ou convention d’une formation",
     permission="billing.view_billingdocument",
     resend_advice="Renvoyez-le depuis sa fiche.",
 )

@@ -6,10 +6,15 @@ The text of the documents stays as it was issued.
 from association.merging import registry
 from association.merging.registry import MergeRelation
 
-RELATION_LABELS = {"singular": "devis ou facture de formation", "plural": "devis et factures de formation"}
+RELATION_LABELS = {
+    "singular": "devis ou convention de formation",
+    "plural": "devis et conventions de formation",
+}
 registry.register_relations(
     "people.Person", MergeRelation("billing.BillingDocument", "person", **RELATION_LABELS)
 )
 registry.register_relations(
-    "organisations.Organisation", MergeRelation("billing.BillingDocument", "organisation", **RELATION_LABELS)
+    "organisations.Organisation",
+    MergeRelation("billing.BillingDocument", "organisation", **RELATION_LABELS),
+    MergeRelation("billing.InvoicedSeat", "employer", singular="place facturée", plural="places facturées"),
 )

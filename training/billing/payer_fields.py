@@ -9,6 +9,7 @@ from django import forms
 from association.organisations.identifiers import clean_siret
 from association.organisations.models import Organisation
 from cms.core.french import euros
+from cms.core.modules import is_available
 from training.billing.models import Fee
 from training.billing.services.fees import PAYER_DETAIL_FIELDS
 
@@ -32,7 +33,7 @@ def make_fee_formfield(name: str, required: bool = False, **options) -> forms.Fi
 
 
 class PayerFields(forms.Form):
-    """A base form that asks who pays. It takes `price` in euros and asks nothing if the price is 0.
+    """A base form that asks who pays `price` euros, unless that is 0 or the billing module is off.
 
     With `is_variable`, the amount depends on other fields, and a subclass overrides get_total_price().
     If a subclass has an `organisation` field, that is the employer, whose postal address may already be on
@@ -57,7 +58,7 @@ class PayerFields(forms.Form):
         super().__init__(*args, **kwargs)
         self.current_price = price
         self.fields["displayed_price"].initial = f"{price:.2f}"
-        if price or is_variable:
+        if (price or is_variable) and is_available(Fee):
             self.fields["payer"].label = "Qui paie ?" if is_variable else f"Qui paie les {euros(price)} ?"
             self.fields["payer"].choices = self.payers
             self.fields["payer"].required = self.complete and not is_variable

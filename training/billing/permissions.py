@@ -6,5 +6,4 @@ grant(
     Role.TRAINING_MANAGER,
     "billing.view_billingdocument",
     "billing.manage_billingdocument",
-    "billing.change_billingsettings",
 )

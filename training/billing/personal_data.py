@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from django.db.models import QuerySet
 
+from association.finance.personal_data import ACCOUNTING_RECORD_POLICY
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
-from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
+from cms.privacy.table_policies import Erasure, declare_table
 from training.billing.models import BillingDocument, Fee
 from training.billing.services.retention import purge_billing_documents
 from training.registration.personal_data import LABOUR_CODE
@@ -14,15 +15,6 @@ from training.registration.personal_data import LABOUR_CODE
 #: The blank values that replace the payer details when a fee is anonymised.
 BLANK_PAYER_DETAILS = {"billed_to": "", "billing_email": "", "fund": "", "order_number": ""}
 FREE_TEXT_FIELDS = ("billed_to", "fund", "order_number")
-ACCOUNTING_RECORD_POLICY = {
-    "purpose": "Facturer les formations et suivre les paiements",
-    "retention": "Dix ans",
-    "erasure": Erasure.KEEP,
-    "reason": (
-        "Une facture est une pièce comptable : la loi impose de la conserver dix ans sans modification "
-        "(Code de commerce, L123-22)."
-    ),
-}
 
 
 def erase_from_fees(rows: QuerySet[Fee], subject) -> None:
@@ -50,35 +42,32 @@ declare_table(
 )
 declare_table(
     "billing.BillingDocument",
-    "Devis, conventions et factures de formation",
+    "Devis et conventions de formation",
     person=("person", "lines__registration__person"),
     address=("email",),
-    texts=("payer", "agreed_by", "reason"),
+    texts=("payer", "agreed_by"),
     export_columns={
         "Document": str,
         "Au nom de": "payer",
         "Accord donné par": "agreed_by",
-        "Motif": "reason",
     },
     reviewed_columns=("Accord donné par",),
     **ACCOUNTING_RECORD_POLICY,
 )
 declare_table(
     "billing.BillingDocumentLine",
-    "Personnes inscrites sur un devis, une convention ou une facture de formation",
+    "Personnes inscrites sur un devis ou une convention de formation",
     person=("registration__person",),
     texts=("label",),
     **ACCOUNTING_RECORD_POLICY,
 )
 declare_table(
-    "billing.InvoicePayment",
-    "Paiements d’une formation dont la référence cite la personne",
-    texts=("reference", "cancellation_reason"),
-    export_columns={"Sujet": str, "Référence": "reference", "Motif de l’annulation": "cancellation_reason"},
-    related=("invoice",),
+    "billing.InvoicedSeat",
+    "Places en formation facturées",
+    person=("registration__person",),
+    related=("line",),
     **ACCOUNTING_RECORD_POLICY,
 )
-declare_no_personal_data("billing", BillingSettings="how the network is paid")
 declare_retention(
     "billing.fees",
     "Payeur d’une place en formation",
@@ -92,12 +81,10 @@ declare_retention(
 )
 declare_retention(
     "billing.papers",
-    "Devis, conventions et factures de formation",
+    "Devis et conventions de formation",
     months=120,
     minimum=120,
     basis="Code de commerce, art. L123-22 : pièces comptables, dix ans",
-    find_expired=lambda cutoff: BillingDocument.objects.filter(issued_on__lt=cutoff).exclude(
-        credit_notes__issued_on__gte=cutoff
-    ),
+    find_expired=lambda cutoff: BillingDocument.objects.filter(issued_on__lt=cutoff),
     purge=purge_billing_documents,
 )

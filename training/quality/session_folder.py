@@ -17,12 +17,14 @@ from django.utils import timezone
 from django.utils.formats import localize
 from django.utils.text import capfirst
 
+from association.finance.documents import render_invoice
 from cms.core.dated import today
 from cms.core.french import euros, french_date
 from cms.documents import pdf
 from cms.mail import identity
 from cms.site.pages.templatetags.figures import figure, plural
 from training.billing.documents import render_billing_pdf
+from training.billing.services.fees import get_session_invoices
 from training.catalogue.models import CourseSession, Trainer
 from training.catalogue.rules import as_text
 from training.charter.models import FundingCharter
@@ -87,13 +89,14 @@ def _iter_files(session: CourseSession) -> Iterator[tuple[str, bytes]]:
             f"{certificate.content['person']}, {format_certificate_code(certificate.code)}"
         )
         yield f"Certificats/{name}.pdf", certificate_pdf(certificate)
-    for attachment in (
-        session.billing_documents.select_related("corrected_invoice").prefetch_related("lines").order_by("pk")
-    ):
+    for attachment in session.billing_documents.prefetch_related("lines").order_by("pk"):
         name = _sanitize_file_name(f"{attachment}, {attachment.payer_name}")
         yield f"Conventions et factures/{name}.pdf", render_billing_pdf(attachment)
         if attachment.signed:
             yield _read_stored_file(f"Conventions et factures/{name}, signée", attachment.signed)
+    for invoice in get_session_invoices(session):
+        name = _sanitize_file_name(f"{invoice}, {invoice.customer_name}")
+        yield f"Conventions et factures/{name}.pdf", render_invoice(invoice)
     for attachment in session.signed_documents.all():
         yield _read_stored_file(
             f"Documents signés/{_sanitize_file_name(attachment.get_kind_display())}", attachment.file

@@ -10,8 +10,7 @@ from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Subquery
 from django.utils import timezone
 
 from association.people.models import Affiliation
-from training.billing.models import BillingDocument, BillingDocumentLine
-from training.billing.rules import BillingDocumentKind
+from training.billing.models import InvoicedSeat
 from training.catalogue.models import Course, CourseSession
 from training.charter import register
 from training.charter.models import Funder
@@ -132,15 +131,12 @@ def get_incomplete_sessions(year: int) -> QuerySet[CourseSession]:
 def get_invoiced_fees(year: int) -> dict[rules.RevenueSource, Decimal]:
     """Return the fees invoiced in a year, less credit notes, in euros excluding tax by revenue line."""
     totals = defaultdict(Decimal)
-    lines = BillingDocumentLine.objects.filter(
-        document__issued_on__year=year, document__in=BillingDocument.objects.sales()
-    ).exclude(registration__session__course__kind=Course.Kind.EVENT)
-    for kind, net, payer, sector in lines.values_list(
-        "document__kind", "net", "document__content__payer_kind", "registration__organisation__sector"
-    ):
-        totals[rules.get_fee_revenue_source(payer, sector)] += (
-            -net if kind == BillingDocumentKind.CREDIT else net
-        )
+    seats = InvoicedSeat.objects.exclude(registration__session__course__kind=Course.Kind.EVENT)
+    for line, sign in (("line", 1), ("line__credit_lines", -1)):
+        for net, payer, sector in seats.filter(**{f"{line}__invoice__issued_on__year": year}).values_list(
+            f"{line}__net", "payer_kind", "registration__organisation__sector"
+        ):
+            totals[rules.get_fee_revenue_source(payer, sector)] += sign * net
     return totals
 
 

@@ -3,7 +3,6 @@
 from wagtail import hooks
 
 from training.billing.backoffice import dashboard as billing_cards  # noqa: F401
-from training.billing.backoffice import sales as sales
 from training.billing.backoffice.billing_documents import billing_document_viewset
 from training.catalogue.backoffice import events as events
 from training.catalogue.backoffice import needs_and_offer as needs_and_offer

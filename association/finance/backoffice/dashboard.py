@@ -26,6 +26,12 @@ def overdue_invoices(user: User) -> dashboard.DashboardPanel:
     return dashboard.DashboardPanel("Cotisations et factures en retard", invoices.count(), url, lines)
 
 
+@dashboard.register(permission="finance.manage_invoice")
+def invoices_to_deposit(user: User) -> dashboard.DashboardPanel:
+    invoices = Invoice.objects.to_deposit()
+    return dashboard.build_panel("Factures à déposer sur Chorus Pro", invoices, reverse("invoice:chorus"))
+
+
 @dashboard.register(permission="finance.manage_payment")
 def overpayments(user: User) -> dashboard.DashboardPanel:
     url = reverse("payment:index", query={"credit": "yes"})

@@ -11,6 +11,7 @@ from wagtail.admin.widgets.button import HeaderButton
 
 from association.finance.backoffice import actions
 from association.finance.backoffice.accounts import AccountView, link_to_customer
+from association.finance.backoffice.chorus_pro import CorrectReferencesView, DepositListView
 from association.finance.documents import render_invoice
 from association.finance.models import Invoice, Payment
 from association.finance.rules import InvoiceState, Source
@@ -62,7 +63,7 @@ class InvoiceInspectView(RecordInspectView):
             ("Document", lambda _: link("Télécharger (PDF)", pdf_url)),
             *("subject", "issued_on", "due_on"),
             ("Reste à payer", lambda _: euros(invoice.outstanding) if invoice.outstanding else ""),
-            *("reminded_on", "corrected_invoice", "reason", "issued_by"),
+            *("reminded_on", "deposited_on", "corrected_invoice", "reason", "issued_by"),
         ]
         customer = [
             ("Au nom de", lambda _: link_to_customer(invoice)),
@@ -136,11 +137,16 @@ class InvoiceViewSet(RecordViewSet):
         actions.RecordPaymentView,
         actions.RemindView,
         actions.ResendView,
+        CorrectReferencesView,
         actions.ReverseWriteOffView,
         actions.IssueCreditNoteView,
         actions.WriteOffView,
     )
-    extra_views = (("pdf/<int:pk>/", InvoicePdfView, "pdf"), ("compte/<int:pk>/", AccountView, "account"))
+    extra_views = (
+        ("pdf/<int:pk>/", InvoicePdfView, "pdf"),
+        ("compte/<int:pk>/", AccountView, "account"),
+        ("chorus-pro/", DepositListView, "chorus"),
+    )
     list_display = [
         "number",
         Column("customer_name", label="Au nom de", sort_key="customer_name"),

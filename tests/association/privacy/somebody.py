@@ -74,8 +74,6 @@ WANTED = {
     "imports.ImportBatch.format": "organisations",
     "imports.ImportBatch.file": ContentFile(b"Nom;Ville", name="essai.csv"),
     "imports.ImportBatch.status": ImportBatch.Status.CONFIRMED,
-    "billing.BillingDocument.reason": "",
-    "billing.InvoicePayment.cancellation_reason": "",
     "charter.FundingCharter.received_confirmed_by": None,
     "charter.FundingCharter.reviewed_by": None,
     "django_tasks_database.DBTaskResult.status": TaskResultStatus.FAILED,

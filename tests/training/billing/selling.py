@@ -2,7 +2,7 @@
 
 from cms.site.pages.models import NetworkSettings
 from tests import factories
-from tests.association.membership.dues import set_dues_settings
+from tests.association.finance.factories import set_finance_settings
 from tests.training.registration.writing import professional
 from training.registration.models import Registration
 from training.registration.services.registering import register
@@ -15,7 +15,7 @@ def configure_invoicing():
     network = NetworkSettings.load()
     network.siren, network.address = "732829320", "1 place de l’Exemple\n31000 Toulouse"
     network.save()
-    set_dues_settings()
+    set_finance_settings()
 
 
 def employer(**fields):

@@ -108,3 +108,12 @@ def test_staff_see_no_price_while_billing_is_off(session, switch_off):
     assert get_fee_section(registration).rows and get_billing_statuses(session)
     switch_off(Module.BILLING)
     assert (get_fee_section(registration).rows, get_billing_statuses(session)) == ([], {})
+
+
+def test_sign_up_does_not_ask_who_pays_while_billing_is_off(session, client, switch_off):
+    switch_off(Module.BILLING)
+    person, url = professional(), reverse("session_sign_up", args=[session.pk])
+    client.force_login(person.user)
+    assert "Qui paie" not in client.get(url).text
+    client.post(url, {"profession": person.professions.get().pk})
+    assert Fee.objects.values_list("price", "payer").get() == (180, "")

@@ -7,6 +7,9 @@ import pytest
 import time_machine
 from django.urls import reverse
 
+from association.finance.documents import render_invoice
+from association.finance.models import Invoice
+from association.finance.services.invoices import issue_credit_note
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
@@ -14,8 +17,8 @@ from tests import factories
 from tests.cms.documents.reading import read
 from tests.training.billing.selling import employer, register_employees
 from training.billing.documents import render_billing_pdf
-from training.billing.services.fees import correct_fee, fees_to_invoice
-from training.billing.services.issuing import issue, issue_credit_note
+from training.billing.services.fees import correct_fee, fees_to_invoice, get_outdated_invoice_lines
+from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Course, CourseSession, SessionSlot
 from training.catalogue.services import update_session_dates
@@ -66,7 +69,11 @@ def squeeze(text):
 
 
 def get_text(document):
-    return squeeze(read(render_billing_pdf(document)).words)
+    return squeeze(
+        read(
+            render_invoice(document) if isinstance(document, Invoice) else render_billing_pdf(document)
+        ).words
+    )
 
 
 def test_certificate_omits_the_day_of_absence(two_days):
@@ -134,10 +141,10 @@ def test_attendance_corrected_after_invoicing_needs_credit_note_and_new_invoice(
     assert "créer un avoir" not in client.get(session.get_backoffice_url()).text
     note(registration, session.slots.last(), False)
     assert "90,00 € dus d’après les présences" in client.get(session.get_backoffice_url()).text
-    issue_credit_note(document=invoice, lines=list(invoice.lines.all()), reason="Présence corrigée")
+    issue_credit_note(invoice=invoice, reason="Présence corrigée")
     assert fees_to_invoice().count() == 1
     invoice = make(session, "invoice")
-    issue_credit_note(document=invoice, lines=list(invoice.lines.all()), reason="Offert")
+    issue_credit_note(invoice=invoice, reason="Offert")
     assert (invoice.total, fees_to_invoice().count()) == (90, 0)
 
 
@@ -155,7 +162,25 @@ def test_yearly_report_keeps_invoice_under_its_original_payer(session):
     [payer] = get_session_payers(session)
     last_year = factories.today() - timedelta(days=366)
     invoice = issue(session=session, payer=payer.key, kind="invoice", on=last_year, sent=False)
-    issue_credit_note(document=invoice, lines=list(invoice.lines.all()), reason="Autre payeur")
+    issue_credit_note(invoice=invoice, reason="Autre payeur")
     correct_fee(fee=registration.fee, payer="person")
     revenue = get_invoiced_fees(last_year.year)
     assert sum(revenue.values()) == Decimal(180) and RevenueSource.INDIVIDUALS not in revenue
+    assert sum(get_invoiced_fees(factories.today().year).values()) == -180
+
+
+def test_partial_credit_note_is_enough_to_correct_attendance(session):
+    [registration] = hold(session, "11")
+    invoice = make(session, "invoice")
+    note(registration, session.slots.last(), False)
+    assert get_outdated_invoice_lines(session)
+    issue_credit_note(invoice=invoice, amount=Decimal(100), reason="Présence corrigée et remise")
+    assert not get_outdated_invoice_lines(session) and not fees_to_invoice().exists()
+
+
+def test_paid_options_are_not_prorated(session):
+    [registration] = hold(session, "10")
+    correct_fee(fee=registration.fee, price=Decimal(205), options_price=Decimal(25))
+    invoice = make(session, "invoice")
+    assert invoice.total == 90 + 25
+    assert squeeze("prix convenu de 180,00 € (options : 25,00 € en sus)") in get_text(invoice)

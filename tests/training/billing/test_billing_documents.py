@@ -1,14 +1,15 @@
 """Tests of billing, from quote to paid invoice, and of corrections by credit note."""
 
-import csv
-import io
 from datetime import timedelta
 from decimal import Decimal
 
 import pytest
-from django.db.models import Sum
 from django.urls import reverse
 
+from association.finance.documents import render_invoice
+from association.finance.models import Invoice
+from association.finance.rules import VatRegime
+from association.finance.services.invoices import issue_credit_note
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.mail.bounce_reports import BounceKind
@@ -16,19 +17,19 @@ from cms.mail.message_queue import message_queue
 from cms.mail.sender import drain
 from cms.site.pages.models import NetworkSettings
 from tests import factories
-from tests.association.membership.dues import set_dues_settings
+from tests.association.finance.factories import pay, set_finance_settings
+from tests.cms.documents.reading import read
 from tests.cms.mail.reading import mailed
 from tests.queries import count_page_queries
 from tests.training.billing.selling import employer, mark_attended, register_employees
 from tests.training.registration.writing import professional
 from training.billing.documents import render_billing_pdf
-from training.billing.models import BillingDocument, Fee, InvoicePayment
+from training.billing.models import BillingDocument, Fee
 from training.billing.services.fees import correct_fee, fees_to_invoice
-from training.billing.services.issuing import accept_document, issue, issue_all, issue_credit_note
+from training.billing.services.issuing import accept_document, issue, issue_all
 from training.billing.services.payers import get_session_payers
-from training.billing.services.payments import cancel_payment, record_payment
 from training.billing.services.sending import send_again
-from training.catalogue.models import CourseSession
+from training.catalogue.models import Course, CourseSession
 from training.registration.services.registering import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
@@ -65,21 +66,15 @@ def test_quote_to_payment_workflow_through_views(staff_client, session):
     CourseSession.objects.update(starts_at=ended_at - timedelta(hours=8), ends_at=ended_at)
     assert "Facturer les places suivies" in client.get(session.get_backoffice_url()).text
     assert "1 facture" in establish("invoice")
-    quote, agreement, invoice = BillingDocument.objects.order_by("pk")
-    assert [document.full_number[0] for document in (quote, agreement, invoice)] == ["D", "C", "F"]
+    (quote, agreement), invoice = BillingDocument.objects.order_by("pk"), Invoice.objects.get()
+    assert [document.number[0] for document in (quote, agreement, invoice)] == ["D", "C", "F"]
     assert [document.attachments.get().name for document in mailed("direction@exemple.invalid")] == [
-        f"{document.full_number}.pdf" for document in (quote, agreement, invoice)
+        f"{document.number}.pdf" for document in (quote, agreement, invoice)
     ]
-    payment_url = reverse("billingdocument:payer", args=[invoice.pk])
-    half_payment = {"amount": "180", "received_on": factories.today().isoformat(), "means": "transfer"}
-    for _ in range(2):  # Each half is submitted twice, as by a double click.
-        form = half_payment | {"owed": client.get(payment_url).context["form"]["owed"].value()}
-        assert client.post(payment_url, form).status_code == 302
-        page_text = client.post(payment_url, form, follow=True).text
-        assert "peut-être déjà enregistré" in page_text or "n’est pas possible" in page_text
+    pay(invoice)
     session_html = client.get(reverse("registration:session", args=[session.pk])).text
     assert "180,00 €, facture payée" in session_html
-    assert client.get(reverse("billingdocument:pdf", args=[invoice.pk])).content.startswith(b"%PDF")
+    assert client.get(reverse("billingdocument:pdf", args=[quote.pk])).content.startswith(b"%PDF")
 
 
 def test_person_is_quoted_only_once_unless_fee_changes(session):
@@ -114,27 +109,27 @@ def test_numbering_has_no_gap_after_refused_operations(session):
     keys = [session_payer.key for session_payer in get_session_payers(session)]
     result = issue_all(session=session, payers=[keys[0], "nobody", *keys[1:]], kind="quote")
     assert result.startswith("3 devis. Le payeur a été modifié")
-    assert sorted(BillingDocument.objects.values_list("number", flat=True)) == [1, 2, 3]
+    assert sorted(document.number[-4:] for document in BillingDocument.objects.all()) == [
+        "0001",
+        "0002",
+        "0003",
+    ]
 
 
-def test_line_is_credited_once_and_can_be_invoiced_again(invoice):
+def test_credited_line_can_be_invoiced_again(invoice):
     line = invoice.lines.first()
-    credit_note = issue_credit_note(document=invoice, lines=[line], reason="Prix des adhérents")
-    with pytest.raises(BusinessRuleError):
-        issue_credit_note(document=invoice, lines=[line], reason="Encore")
-    assert (credit_note.total, read(invoice).balance.outstanding) == (180, 180)
-    correct_fee(fee=line.registration.fee, price=Decimal(100))
+    issue_credit_note(invoice=invoice, line_amounts={line.pk: line.total}, reason="Prix des adhérents")
+    correct_fee(fee=line.seat.registration.fee, price=Decimal(100))
     assert make(invoice.session, "invoice").total == 100
-    assert read(invoice).total == 360
 
 
 def test_credited_person_is_not_auto_invoiced_and_documents_are_shown(invoice, staff_client):
     client, session = staff_client(Role.TRAINING_MANAGER), invoice.session
     url = reverse("billingdocument:session", args=[session.pk])
-    credit_note = issue_credit_note(document=invoice, lines=list(invoice.lines.all()), reason="Offert")
+    credit_note = issue_credit_note(invoice=invoice, reason="Offert")
     page = client.get(url)
     assert page.context["form"]["kind"].value() == "agreement", "the forgotten agreement comes next"
-    assert invoice.full_number in page.text and credit_note.full_number in page.text
+    assert invoice.number in page.text and credit_note.number in page.text
     assert not fees_to_invoice().exists()
     make(session, "agreement")
     assert not client.get(url).context["form"]["payers"].value()
@@ -142,31 +137,27 @@ def test_credited_person_is_not_auto_invoiced_and_documents_are_shown(invoice, s
     assert fees_to_invoice().count() == 1
 
 
-def test_payment_cannot_exceed_balance_and_cancelling_it_reopens_invoice(invoice):
-    def pay(amount):
-        return record_payment(document=invoice, amount=Decimal(amount), received_on=factories.today())
-
-    first = pay(300)
-    with pytest.raises(BusinessRuleError, match="60,00"):
-        pay(61)
-    pay(60)
-    assert read(invoice).status_display == "Payée"
-    cancel_payment(payment=first, reason="Chèque sans provision")
-    assert read(invoice).status_display == "Payée en partie"
-    assert InvoicePayment.objects.count() == 2
+def test_event_has_no_agreement_and_does_not_claim_the_exemption_of_training(session):
+    mark_attended(*register_employees(employer()[0], session))
+    session.course.kind = Course.Kind.EVENT
+    assert not get_session_payers(session)[0].can_be_issued("agreement")
+    with pytest.raises(BusinessRuleError, match="pas de convention"):
+        make(session, "agreement")
+    invoice = make(session, "invoice")
+    assert invoice.vat_regime == VatRegime.SMALL
+    assert "formation" not in read(render_invoice(invoice)).words.replace(invoice.subject, "")
 
 
-def test_documents_sum_their_lines_and_are_all_in_accounting_export(invoice, staff_client):
-    issue_credit_note(document=invoice, lines=[invoice.lines.first()], reason="Erreur")
-    for document in BillingDocument.objects.all():
-        assert document.lines.aggregate(sum=Sum("total"))["sum"] == document.total
-        assert render_billing_pdf(document).startswith(b"%PDF")
-    url = reverse("training_sales") + f"?annee={factories.today().year}"
-    client = staff_client(Role.TRAINING_MANAGER)
-    assert "180,00" in client.get(url).text
-    csv_text = client.get(f"{url}&export=csv").content.decode("utf-8-sig")
-    rows = list(csv.DictReader(io.StringIO(csv_text), delimiter=";"))
-    assert [row["Total"] for row in rows] == ["360,00", "-180,00"]
+def test_invoice_takes_the_references_of_the_employer_but_not_for_its_fund(session):
+    hospital, _ = employer(service_code="FORM", order_number="EJ-1")
+    first, second = register_employees(hospital, session, 2)
+    correct_fee(fee=second.fee, payer="fund", fund="OPCO Exemple\n75000 Paris")
+    mark_attended(first, second)
+    issue_all(session=session, payers=[payer.key for payer in get_session_payers(session)], kind="invoice")
+    assert set(Invoice.objects.values_list("organisation", "siret", "service_code", "order_number")) == {
+        (hospital.pk, hospital.siret, "FORM", "EJ-1"),
+        (None, "", "", ""),
+    }
 
 
 def test_agreement_pdf_renders_for_self_payer_and_for_fund(session):
@@ -175,7 +166,7 @@ def test_agreement_pdf_renders_for_self_payer_and_for_fund(session):
     register(session=session, person=professional(2), fee=fund)
     for payer in get_session_payers(session):
         document = issue(session=session, payer=payer.key, kind="agreement")
-        assert render_billing_pdf(document).startswith(b"%PDF")
+        assert session.course.provider.signatory in read(render_billing_pdf(document)).words
 
 
 def test_quote_is_refused_when_network_has_no_siren(session):
@@ -190,9 +181,9 @@ def test_invoice_without_payment_instructions_is_issued_after_a_warning(staff_cl
     client, url = staff_client(Role.TRAINING_MANAGER), reverse("billingdocument:session", args=[session.pk])
     warning = "Les factures n’indiqueront pas les modalités de paiement"
     assert warning not in client.get(url).text
-    set_dues_settings(how_to_pay="")
+    set_finance_settings(iban="")
     assert warning in client.get(url).text
-    assert render_billing_pdf(make(session, "invoice")).startswith(b"%PDF")
+    assert render_invoice(make(session, "invoice")).startswith(b"%PDF")
     assert warning not in client.get(url).text
 
 
@@ -206,9 +197,9 @@ def test_only_employer_can_view_and_accept_its_documents(client, session):
     client.force_login(professional(7).user)
     assert client.get(url).status_code == 404
     client.force_login(representative.user)
-    assert "Devis et factures" in client.get(reverse("espace_dues")).text
+    assert "Devis et conventions" in client.get(reverse("espace_dues")).text
     page = client.get(reverse("espace_billing_documents")).text
-    assert agreement.full_number in page
+    assert agreement.number in page
     assert client.get(url).content.startswith(b"%PDF")
     accepted_html = client.post(
         reverse("espace_billing_document_accept", args=[agreement.pk]), follow=True
@@ -225,10 +216,6 @@ def test_query_count_is_independent_of_number_of_payers(staff_client, session):
     for number in range(2, 11):
         register(session=session, person=professional(number), fee=self_paid)
     assert count_page_queries(client, reverse("billingdocument:session", args=[session.pk])) == baseline <= 30
-
-
-def read(document):
-    return BillingDocument.objects.with_balance().get(pk=document.pk)
 
 
 def test_stranger_using_hospital_siret_is_billed_separately_from_its_staff(session):
@@ -274,7 +261,7 @@ def test_typed_hospital_name_and_number_are_not_grouped_with_its_staff(session):
         None: 1,
     }
     result = issue_all(session=session, payers=[payers_by_organisation[None].key], kind="quote")
-    assert f"faute d’adresse e-mail : {BillingDocument.objects.get().full_number}." in result
+    assert f"faute d’adresse e-mail : {BillingDocument.objects.get().number}." in result
 
 
 def test_acceptance_recorded_by_staff_is_labelled_and_payer_notified(staff_client, session):
@@ -292,11 +279,13 @@ def test_acceptance_recorded_by_staff_is_labelled_and_payer_notified(staff_clien
     assert mailed(representative.preferred_email)[-1].subject.startswith("Votre accord est enregistré")
 
 
-def test_bounced_invoice_is_flagged_until_it_is_sent_again(staff_client, invoice):
+def test_bounced_quote_is_flagged_until_it_is_sent_again(staff_client, session):
+    register_employees(employer()[0], session)
+    quote = make(session, "quote")
     client = staff_client(Role.TRAINING_MANAGER)
-    pages = (reverse("billingdocument:index"), reverse("billingdocument:inspect", args=[invoice.pk]))
+    pages = (reverse("billingdocument:index"), reverse("billingdocument:inspect", args=[quote.pk]))
     drain(message_queue)
     message_queue.record_bounce(mailed("direction@exemple.invalid")[-1].pk, BounceKind.FULL)
     assert all("Non distribué" in client.get(url).text for url in pages)
-    send_again(document=invoice)
+    send_again(document=quote)
     assert not any("Non distribué" in client.get(url).text for url in pages)

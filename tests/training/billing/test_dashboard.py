@@ -1,22 +1,16 @@
 """Tests of the dashboard panels about invoices."""
 
-from datetime import timedelta
-
 from cms.backoffice.roles import Role
 from tests.training.billing.selling import employer, mark_attended, register_employees
-from training.billing.models import BillingDocument
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 
 
-def test_dashboard_shows_sessions_to_invoice_then_late_invoices(staff_client, session):
+def test_dashboard_shows_sessions_to_invoice_until_they_are(staff_client, session):
     manager = staff_client(Role.TRAINING_MANAGER)
     organisation, _ = employer()
     mark_attended(*register_employees(organisation, session))
     assert "Formations à facturer" in manager.get("/admin/").text
 
-    invoice = issue(session=session, payer=get_session_payers(session)[0].key, kind="invoice")
-    BillingDocument.objects.update(due_on=invoice.due_on - timedelta(days=365))
-    dashboard = manager.get("/admin/").text
-    assert "Factures de formation en retard" in dashboard
-    assert "Formations à facturer" not in dashboard
+    issue(session=session, payer=get_session_payers(session)[0].key, kind="invoice")
+    assert "Formations à facturer" not in manager.get("/admin/").text

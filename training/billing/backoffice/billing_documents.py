@@ -1,65 +1,40 @@
-"""Back-office list, detail page and actions for billing documents (« Devis et factures »)."""
-
-from decimal import Decimal
+"""Back-office list, detail page and actions for quotes and agreements."""
 
 import django_filters
 from django import forms
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
-from django.utils.functional import cached_property
 from django.utils.html import format_html
 from django.views.generic import View
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
-from association.membership.dues.backoffice.dues_actions import DuesReasonForm, PaymentForm
-from association.membership.dues.espace import pdf_download_response as pdf_response
+from association.finance.backoffice.invoices import LEDGER_NUMBER
 from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link_to_record
 from cms.backoffice.fields import DatePickerField
-from cms.backoffice.filters import CHECKBOXES, checkbox_filter
+from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
+from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.search import Number
-from cms.backoffice.transitions import ActionView, TransitionView
+from cms.backoffice.transitions import TransitionView
 from cms.backoffice.uploaded_documents import DocumentField, FileView
 from cms.backoffice.views.inspection import SUMMARY_TAB, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
-from cms.core.french import euros, french_date
+from cms.core.french import euros
 from training.billing.backoffice.fee_form import EditFeeView
 from training.billing.backoffice.session_sales import SessionSalesView
 from training.billing.documents import render_billing_pdf
-from training.billing.models import BillingDocument, BillingDocumentLine, InvoicePayment
-from training.billing.rules import NUMBER_PREFIXES, BillingDocumentKind, InvoiceState
-from training.billing.services import issuing, payments, sending
+from training.billing.models import BillingDocument
+from training.billing.services import issuing, sending
 
-# Actions on one billing document: record a payment or an acceptance, resend it, issue a credit note.
+# Actions on one billing document: record its acceptance, attach the signed copy, resend it.
 
 
 class BillingDocumentTransition(TransitionView):
     permission_required = "manage"
     service_argument = "document"
-
-
-class RecordPaymentView(BillingDocumentTransition):
-    slug, label, icon = "payer", "Enregistrer un paiement", "plus"
-    service = staticmethod(payments.record_payment)
-    form_class = PaymentForm
-    is_primary = True
-    success_message = "le paiement est enregistré."
-
-    @classmethod
-    def is_possible(cls, document):
-        return document.kind == BillingDocumentKind.INVOICE and document.balance.outstanding > 0
-
-    def get_initial(self):
-        return super().get_initial() | dict.fromkeys(("amount", "owed"), self.object.balance.outstanding)
-
-    def get_consequences(self):
-        return [
-            f"Reste à payer : {euros(self.object.balance.outstanding)}. Le paiement ne peut pas dépasser ce "
-            "montant."
-        ]
 
 
 class RecordAcceptanceForm(forms.Form):
@@ -89,10 +64,7 @@ class RecordAcceptanceView(BillingDocumentTransition):
 
     @classmethod
     def is_possible(cls, document):
-        return (
-            document.kind in (BillingDocumentKind.QUOTE, BillingDocumentKind.AGREEMENT)
-            and document.agreed_on is None
-        )
+        return document.agreed_on is None
 
 
 class AttachSignedCopyForm(forms.Form):
@@ -131,108 +103,13 @@ class ResendDocumentView(BillingDocumentTransition):
         return [f"Le document sera envoyé par e-mail à {recipient.address}."]
 
 
-class CreditNoteForm(forms.Form):
-    lines = forms.ModelMultipleChoiceField(
-        label="Participants concernés par l’avoir", queryset=None, widget=forms.CheckboxSelectMultiple
-    )
-    reason = forms.CharField(label="Motif", max_length=300, help_text="Le motif figure sur l’avoir.")
-
-    def __init__(self, *args, lines, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["lines"].queryset = lines
-        self.fields["lines"].initial = lines
-        self.fields["lines"].label_from_instance = lambda line: f"{line.label}, {euros(line.total)}"
-
-
-class IssueCreditNoteView(BillingDocumentTransition):
-    slug, label, icon = "avoir", "Créer un avoir", "rotate"
-    service = staticmethod(issuing.issue_credit_note)
-    form_class = CreditNoteForm
-    is_destructive = True
-    success_message = "l’avoir est établi."
-    consequences = [
-        "Un avoir numéroté sera établi et envoyé. La facture n’est pas modifiée.",
-        "Ces personnes peuvent ensuite être facturées de nouveau, à un autre prix ou à un autre payeur.",
-    ]
-
-    @classmethod
-    def is_possible(cls, document):
-        return document.kind == BillingDocumentKind.INVOICE and document.credited_sum < document.total
-
-    def get_form_kwargs(self):
-        return super().get_form_kwargs() | {
-            "lines": BillingDocumentLine.objects.filter(document=self.object, credited_by=None)
-        }
-
-
-BILLING_DOCUMENT_ACTION_VIEWS = (
-    RecordPaymentView,
-    RecordAcceptanceView,
-    AttachSignedCopyView,
-    ResendDocumentView,
-    IssueCreditNoteView,
-)
-
-
-class CancelPaymentView(ActionView):
-    label, icon = "Annuler un paiement", "cross"
-    permission_required = "manage"
-    form_class = DuesReasonForm
-    is_destructive = True
-    success_message = "le paiement est annulé."
-
-    @cached_property
-    def payment(self) -> InvoicePayment:
-        return get_object_or_404(InvoicePayment.objects.select_related("invoice"), pk=self.kwargs["pk"])
-
-    def get_consequences(self):
-        description = f"{euros(self.payment.amount)} reçus le {french_date(self.payment.received_on)}"
-        return [
-            f"Le paiement ({description}) sera annulé et la facture sera de nouveau à payer. Il restera "
-            "visible dans la liste."
-        ]
-
-    def get_page_subtitle(self):
-        return str(self.payment.invoice)
-
-    def get_back_url(self):
-        return self.get_detail_url(self.payment.invoice)
-
-    def perform(self, data):
-        payments.cancel_payment(payment=self.payment, user=self.request.user, **data)
-        return self.payment.invoice
-
-
 class BillingDocumentPdfView(PermissionCheckedMixin, View):
     model = BillingDocument
     permission_required = "view"
 
     def get(self, request, pk):
-        document = get_object_or_404(BillingDocument.objects.select_related("corrected_invoice"), pk=pk)
-        return pdf_response(render_billing_pdf(document), document.full_number)
-
-
-def format_total(document: BillingDocument) -> str:
-    return euros(document.total)
-
-
-def get_outstanding(document: BillingDocument) -> Decimal | None:
-    """Return an invoice's outstanding amount, or None if it is zero or for other documents."""
-    return (document.balance.outstanding or None) if document.kind == BillingDocumentKind.INVOICE else None
-
-
-def format_outstanding(document: BillingDocument) -> str:
-    owed = get_outstanding(document)
-    return euros(owed) if owed else ""
-
-
-def is_pending(document: BillingDocument) -> bool:
-    """Return whether the payer still needs the document, unlike a paid invoice or an accepted quote."""
-    return (
-        bool(format_outstanding(document))
-        if document.kind == BillingDocumentKind.INVOICE
-        else not document.agreed_on
-    )
+        document = get_object_or_404(BillingDocument, pk=pk)
+        return generated_file_response(render_billing_pdf(document), f"{document.number}.pdf")
 
 
 def pdf_link(document: BillingDocument) -> str:
@@ -249,14 +126,13 @@ def signed_copy_link(document: BillingDocument) -> str:
 class BillingDocumentInspectView(RecordInspectView):
     def get_summary(self):
         document = self.object
-        return " · ".join(
-            filter(None, [document.payer_name, format_total(document), document.status_display])
-        )
+        return f"{document.payer_name} · {euros(document.total)} · {document.status_display}"
 
     def get_notices(self):
-        return get_undelivered_notices(self.object) if is_pending(self.object) else []
+        return [] if self.object.agreed_on else get_undelivered_notices(self.object)
 
     def get_sections(self):
+        lines = [[line.label, euros(line.total)] for line in self.object.lines.all()]
         return [
             self.build_fields_section(
                 "Informations",
@@ -266,90 +142,22 @@ class BillingDocumentInspectView(RecordInspectView):
                     ("Au nom de", "payer"),
                     "siret",
                     ("Session", lambda document: link_to_record(document.session)),
-                    (
-                        "Facture d’origine",
-                        lambda document: (
-                            link_to_record(document.corrected_invoice) if document.corrected_invoice else ""
-                        ),
-                    ),
-                    "reason",
-                    (
-                        "Avoirs",
-                        lambda document: [
-                            link_to_record(credit_note) for credit_note in document.credit_notes.all()
-                        ],
-                    ),
                     "due_on",
-                    ("Reste à payer", format_outstanding),
                     "agreed_on",
                     "agreed_by",
                     ("Exemplaire signé", signed_copy_link),
                     "issued_by",
                 ],
             ),
-            self.lines(),
-            *([self.payments()] if self.object.kind == BillingDocumentKind.INVOICE else []),
+            TableSection("Participants", ["Personne", "Montant"], lines, tab=SUMMARY_TAB),
         ]
-
-    def lines(self) -> TableSection:
-        rows = [
-            [line.label, euros(line.total), "annulée par un avoir" if hasattr(line, "credited_by") else ""]
-            for line in self.object.lines.select_related("credited_by")
-        ]
-        return TableSection("Participants", ["Personne", "Montant", "Statut"], rows, tab=SUMMARY_TAB)
-
-    def payments(self) -> TableSection:
-        can_cancel = self.user_has_permission("manage")
-        rows = [
-            [
-                french_date(payment.received_on),
-                euros(payment.amount),
-                payment.get_means_display(),
-                payment.reference,
-                render_payment_cancellation(payment, can_cancel),
-                payment.recorded_by or "",
-            ]
-            for payment in self.object.payments.select_related("recorded_by")
-        ]
-        headings = ["Reçu le", "Montant", "Moyen", "Référence", "Statut", "Saisi par"]
-        return TableSection("Paiements", headings, rows, "Aucun paiement.")
-
-
-def render_payment_cancellation(payment: InvoicePayment, can_cancel: bool) -> str:
-    """Return the date and reason of a payment's cancellation, or else a link to cancel it if allowed."""
-    if payment.cancelled_on:
-        return f"annulé le {french_date(payment.cancelled_on)} : {payment.cancellation_reason}"
-    if not can_cancel:
-        return ""
-    url = reverse("billingdocument:cancel_payment", args=[payment.pk])
-    return format_html(
-        '<a href="{}">Annuler<span class="w-sr-only"> {}</span></a>', url, euros(payment.amount)
-    )
 
 
 class BillingDocumentFilterSet(WagtailFilterSet):
-    kind = django_filters.MultipleChoiceFilter(label="Nature", choices=BillingDocumentKind, widget=CHECKBOXES)
+    kind = django_filters.MultipleChoiceFilter(
+        label="Nature", choices=BillingDocument._meta.get_field("kind").choices, widget=CHECKBOXES
+    )
     issued_on = django_filters.DateFromToRangeFilter(label="Date")
-    unpaid = checkbox_filter("Factures à payer", "filter_unpaid")
-    late = checkbox_filter("Factures en retard", "filter_late")
-
-    class Meta:
-        model = BillingDocument
-        fields = []
-
-    def filter_unpaid(self, queryset, name, value):
-        return (
-            queryset.filter(pk__in=BillingDocument.objects.unpaid().order_by().values("pk"))
-            if value
-            else queryset
-        )
-
-    def filter_late(self, queryset, name, value):
-        return (
-            queryset.filter(pk__in=BillingDocument.objects.late().order_by().values("pk"))
-            if value
-            else queryset
-        )
 
 
 class BillingDocumentViewSet(RecordViewSet):
@@ -361,21 +169,13 @@ class BillingDocumentViewSet(RecordViewSet):
     inspect_view_class = BillingDocumentInspectView
     filterset_class = BillingDocumentFilterSet
     search_fields = ("payer", "session__course__search_text")
-    search_numbers = (
-        *(
-            Number(rf"{prefix}(?P<issued_on__year>20\d\d)(?P<number>\d{{4,5}})", kind=kind)
-            for kind, prefix in NUMBER_PREFIXES.items()
-        ),
-        Number(r"(?P<siret__startswith>\d{9}|\d{14})"),
-        Number.stored_in("payments__reference"),
-    )
+    search_numbers = (LEDGER_NUMBER, Number(r"(?P<siret__startswith>\d{9}|\d{14})"))
     search_order = 60
     ordering = ("-issued_on", "-pk")
-    transitions = BILLING_DOCUMENT_ACTION_VIEWS
+    transitions = (RecordAcceptanceView, AttachSignedCopyView, ResendDocumentView)
     extra_views = (
         ("pdf/<int:pk>/", BillingDocumentPdfView, "pdf"),
         ("signe/<int:pk>/", SignedCopyDownloadView, "signed"),
-        ("paiements/<int:pk>/annuler/", CancelPaymentView, "cancel_payment"),
         ("session/<int:pk>/", SessionSalesView, "session"),
         ("place/<int:pk>/", EditFeeView, "fee"),
     )
@@ -386,36 +186,29 @@ class BillingDocumentViewSet(RecordViewSet):
         Column("payer_name", label="Au nom de", accessor="payer_name"),
         Column("session", label="Session", accessor="session", classname="bo-wide"),
         EuroColumn("total", label="Montant", sort_key="total"),
-        EuroColumn("outstanding", label="Reste à payer", accessor=get_outstanding, classname="bo-wide"),
         UndeliveredStatusColumn(
             "status_display",
             label="Statut",
             accessor="status_display",
-            primary=lambda document: document.status_display == InvoiceState.PAID.label,
-            is_pending=is_pending,
+            primary=lambda document: bool(document.agreed_on),
+            is_pending=lambda document: not document.agreed_on,
         ),
     ]
     export = [
-        ("Numéro", "full_number"),
+        ("Numéro", "number"),
         ("Nature", "get_kind_display"),
         ("Date", "issued_on"),
         ("Au nom de", "payer_name"),
         ("N° SIRET", "siret"),
         ("Formation", "session.course"),
         ("Session", "session.starts_at"),
-        ("Hors taxes", "net"),
-        ("TVA", "vat"),
         ("Montant", "total"),
-        ("Échéance", "due_on"),
+        ("Valable jusqu’au", "due_on"),
         ("Statut", "status_display"),
     ]
 
     def get_queryset(self, request):
-        return with_email_state(
-            BillingDocument.objects.with_balance().select_related(
-                "session__course", "corrected_invoice", "issued_by"
-            )
-        )
+        return with_email_state(BillingDocument.objects.select_related("session__course", "issued_by"))
 
 
 billing_document_viewset = BillingDocumentViewSet()

@@ -1,4 +1,4 @@
-"""Dashboard panels for sessions to invoice and overdue invoices."""
+"""The dashboard panel of the sessions to invoice."""
 
 from __future__ import annotations
 
@@ -7,8 +7,6 @@ from typing import TYPE_CHECKING
 from django.urls import reverse
 
 from cms.backoffice import dashboard
-from cms.core.french import euros
-from training.billing.models import BillingDocument
 from training.billing.services.fees import fees_to_invoice
 from training.catalogue.models import CourseSession
 
@@ -29,18 +27,4 @@ def sessions_to_invoice(user: User) -> dashboard.DashboardPanel:
         sessions.count(),
         reverse("coursesession:index", query={"when": "past"}),
         [(str(session), reverse("billingdocument:session", args=[session.pk])) for session in rows],
-    )
-
-
-@dashboard.register(permission="billing.manage_billingdocument")
-def overdue_invoices(user: User) -> dashboard.DashboardPanel:
-    invoices = BillingDocument.objects.late().order_by("due_on")
-    return dashboard.DashboardPanel(
-        "Factures de formation en retard",
-        invoices.count(),
-        reverse("billingdocument:index", query={"late": "yes"}),
-        [
-            (f"{invoice.payer_name}, {euros(invoice.balance.outstanding)}", invoice.get_backoffice_url())
-            for invoice in invoices[:MAX_PANEL_ROWS]
-        ],
     )

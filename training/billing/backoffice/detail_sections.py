@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 from django.urls import reverse
 from django.utils.html import format_html
 
+from association.finance.models import InvoiceLine
 from cms.backoffice.views.inspection import FieldsSection, Notice
 from cms.core.french import ZERO_EUROS, euros, format_count
 from cms.core.modules import is_available
-from training.billing.models import BillingDocument, BillingDocumentLine, Fee
-from training.billing.rules import BillingDocumentKind
-from training.billing.services.fees import get_outdated_invoice_lines
+from training.billing.models import Fee
+from training.billing.services.fees import get_outdated_invoice_lines, get_session_invoices
 from training.billing.services.payers import UNKNOWN_PAYER_LABEL, get_session_payers
 from training.catalogue.backoffice.detail_parts import DetailPart
 
@@ -42,15 +42,15 @@ class SalesPart(DetailPart):
         ]
 
     def to_do(self):
-        late = BillingDocument.objects.filter(session=self.record).late() if self.payers else []
+        late = get_session_invoices(self.record).late() if self.payers else []
         return [
-            (f"{document} : {document.payer_name} n’a pas payé à temps", document.get_backoffice_url())
+            (f"{document} : {document.customer_name} n’a pas payé à temps", document.get_backoffice_url())
             for document in late
         ] + [
             (
-                f"{line.document} : créer un avoir pour {line.label} ({euros(line.total)} facturés, "
-                f"{euros(line.registration.fee.amount_due)} dus d’après les présences)",
-                line.document.get_backoffice_url(),
+                f"{line.invoice} : créer un avoir pour {line.label} ({euros(line.remainder)} facturés, "
+                f"{euros(line.seat.registration.fee.amount_due)} dus d’après les présences)",
+                line.invoice.get_backoffice_url(),
             )
             for line in self.outdated_lines
         ]
@@ -64,14 +64,11 @@ class SalesPart(DetailPart):
     def sections(self):
         if not self.payers:
             return []
-        invoices = BillingDocument.objects.filter(
-            session=self.record, kind=BillingDocumentKind.INVOICE
-        ).with_balance()
-        balances = [document.balance for document in invoices]
+        invoices = get_session_invoices(self.record)
         sums = {
             "Places vendues": sum((payer.total for payer in self.payers), ZERO_EUROS),
-            "Facturé": sum((balance.total - balance.credited for balance in balances), ZERO_EUROS),
-            "Reste à payer": sum((balance.outstanding for balance in balances), ZERO_EUROS),
+            "Facturé": sum((invoice.sign(invoice.total) for invoice in invoices), ZERO_EUROS),
+            "Reste à payer": sum((invoice.outstanding for invoice in invoices), ZERO_EUROS),
         }
         return [FieldsSection("Facturation", [(label, euros(amount)) for label, amount in sums.items()])]
 
@@ -84,15 +81,10 @@ def get_billing_statuses(session: CourseSession) -> dict[int, str]:
         fee.registration_id: f"{euros(fee.price)}, {(fee.get_payer_display() or UNKNOWN_PAYER_LABEL).lower()}"
         for fee in Fee.objects.filter(registration__session=session)
     }
-    invoices = (
-        BillingDocument.objects.filter(session=session, kind=BillingDocumentKind.INVOICE)
-        .with_balance()
-        .in_bulk()
-    )
-    for line in BillingDocumentLine.objects.filter(document__in=invoices, credited_by=None):
-        statuses[line.registration_id] = (
-            f"{euros(line.total)}, facture {invoices[line.document_id].status_display.lower()}"
-        )
+    invoices = get_session_invoices(session).in_bulk()
+    for line in InvoiceLine.objects.uncredited().filter(invoice__in=invoices).select_related("seat"):
+        status = invoices[line.invoice_id].status_display.lower()
+        statuses[line.seat.registration_id] = f"{euros(line.remainder)}, facture {status}"
     return statuses
 
 

@@ -8,12 +8,13 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 
+from association.finance.models import FinanceSettings, Invoice
 from cms.backoffice.transitions import ActionView
 from cms.core.french import euros, format_count, format_list
 from training.billing.content import format_attended_hours
-from training.billing.models import BillingDocument, BillingDocumentLine, BillingSettings, Fee
+from training.billing.models import BillingDocument, BillingDocumentLine, Fee, InvoicedSeat
 from training.billing.rules import ELIGIBLE_STATES_BY_KIND, BillingDocumentKind
-from training.billing.services.fees import fees_to_invoice
+from training.billing.services.fees import fees_to_invoice, get_session_invoices
 from training.billing.services.issuing import issue_all
 from training.billing.services.payers import Payer, get_payer_warnings, get_session_payers
 from training.catalogue.models import CourseSession
@@ -108,19 +109,19 @@ class SessionSalesView(ActionView):
                 }
         return {}
 
-    def documents(self) -> dict[int, set[BillingDocument]]:
+    def documents(self) -> dict[int, set[BillingDocument | Invoice]]:
         """Return the documents that list each registration, credited ones included, by registration ID."""
-        documents = (
-            BillingDocument.objects.filter(session=self.session)
-            .select_related("corrected_invoice")
-            .with_balance()
-            .in_bulk()
-        )
         by_registration = defaultdict(set)
-        for registration_id, document_id in BillingDocumentLine.objects.filter(
-            document__in=documents
-        ).values_list("registration", "document"):
-            by_registration[registration_id].add(documents[document_id])
+        for line in BillingDocumentLine.objects.filter(document__session=self.session).select_related(
+            "document"
+        ):
+            by_registration[line.registration_id].add(line.document)
+        invoices = get_session_invoices(self.session).in_bulk()
+        seats = InvoicedSeat.objects.filter(line__invoice__in=invoices)
+        for registration_id, *ids in seats.values_list(
+            "registration", "line__invoice", "line__credit_lines__invoice"
+        ):
+            by_registration[registration_id].update(invoices[pk] for pk in ids if pk in invoices)
         return by_registration
 
     def get_context_data(self, **kwargs):
@@ -145,7 +146,7 @@ class SessionSalesView(ActionView):
                     ],
                     "documents": sorted(
                         set().union(*(documents[fee.registration_id] for fee in payer.fees)),
-                        key=lambda document: document.pk,
+                        key=lambda document: (isinstance(document, Invoice), document.pk),
                     ),
                 }
                 for payer in self.payers
@@ -156,7 +157,7 @@ class SessionSalesView(ActionView):
                 for payer in self.payers
                 for fee in payer.get_fees_to_list(BillingDocumentKind.INVOICE)
             ),
-            "lacks_payment_instructions": not BillingSettings.current().get_payment_instructions()
+            "lacks_payment_instructions": not FinanceSettings.current().payment_instructions
             and any(payer.can_be_issued(BillingDocumentKind.INVOICE) for payer in self.payers),
             "incomplete": any(payer.missing_details_message for payer in self.payers),
             "makes": bool(get_issuable_kind_choices(self.payers)),

@@ -7,13 +7,13 @@ from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
+from association.finance.models import Invoice, InvoiceLine
 from association.organisations.models import Organisation
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
-from training.billing.models import ATTENDANCE_LOOKUPS, BillingDocumentLine, Fee
-from training.billing.rules import BillingDocumentKind
+from training.billing.models import ATTENDANCE_LOOKUPS, Fee, InvoicedSeat
 from training.billing.services.payers import is_paid_by_another
 from training.catalogue.models import CourseSession
 from training.registration.rules.lifecycle import State
@@ -32,13 +32,16 @@ PAYER_DETAIL_FIELDS = ("payer", "siret", "billed_to", "fund", "order_number", "b
 def create_fee(
     *, registration: Registration, price: Decimal | None, payer_details: Mapping[str, str] | None = None
 ) -> None:
-    """Create the fee of a new registration, unless the course is free.
+    """Create the fee of a new registration, once its options are saved, unless the seat is free.
 
     Args:
         payer_details: Values for the fields in PAYER_DETAIL_FIELDS.
     """
     if price:
-        Fee.objects.create(registration=registration, price=price, **(payer_details or {}))
+        options_price = sum(option.price for option in registration.options.all())
+        Fee.objects.create(
+            registration=registration, price=price, options_price=options_price, **(payer_details or {})
+        )
 
 
 def get_replacement_fee(registration: Registration) -> tuple[Decimal | None, dict[str, str] | None]:
@@ -76,7 +79,7 @@ def correct_fee(*, fee: Fee, user: User | None = None, **values: object) -> Fee:
     """
     lock_session(fee.registration.session_id)  # Invoicing takes the same lock.
     fee = Fee.objects.select_related("registration").get(pk=fee.pk)
-    if get_uncredited_invoice_lines().filter(registration=fee.registration_id).exists():
+    if InvoiceLine.objects.uncredited().filter(seat__registration=fee.registration_id).exists():
         raise BusinessRuleError("Cette place est déjà facturée : créez d’abord un avoir.")
     changes = {name: [getattr(fee, name), value] for name, value in values.items()}
     changes = {name: change for name, change in changes.items() if change[0] != change[1]}
@@ -94,30 +97,38 @@ def fees_to_invoice() -> QuerySet[Fee]:
     A credited fee counts as settled unless the amount due or the type of payer has changed since the invoice.
     Sessions whose invoices were issued outside the site and attached are excluded.
     """
-    invoiced = get_uncredited_invoice_lines().filter(registration=OuterRef("registration"))
+    invoiced = InvoiceLine.objects.uncredited().filter(seat__registration=OuterRef("registration"))
     owed = Fee.objects.filter(~Exists(invoiced), price__gt=0, registration__state=State.ATTENDED)
     owed = owed.exclude(registration__session__signed_documents__kind=SignedDocumentKind.INVOICES)
-    credited = BillingDocumentLine.objects.filter(
-        registration__fee__in=owed, document__kind=BillingDocumentKind.INVOICE
+    credited = InvoicedSeat.objects.filter(registration__fee__in=owed).select_related(
+        "line", "registration__fee"
     )
     settled = [
-        line.registration_id
-        for line in credited.select_related("document", "registration__fee").prefetch_related(
-            *ATTENDANCE_LOOKUPS
-        )
-        if line.total == line.registration.fee.amount_due
-        and line.document.content["payer_kind"] == line.registration.fee.payer
+        seat.registration_id
+        for seat in credited.prefetch_related(*ATTENDANCE_LOOKUPS)
+        if (seat.line.total, seat.payer_kind)
+        == (seat.registration.fee.amount_due, seat.registration.fee.payer)
     ]
     return owed.exclude(registration__in=settled)
 
 
-def get_outdated_invoice_lines(session: CourseSession) -> list[BillingDocumentLine]:
-    """Return the invoice lines of a session whose amount no longer matches the recorded attendance."""
-    lines = get_uncredited_invoice_lines().filter(document__session=session, registration__fee__isnull=False)
-    lines = lines.select_related("document", "registration__fee").prefetch_related(*ATTENDANCE_LOOKUPS)
-    return [line for line in lines if line.total != line.registration.fee.amount_due]
+def get_outdated_invoice_lines(session: CourseSession) -> list[InvoiceLine]:
+    """Return the invoice lines of a session that charge more or less than the recorded attendance.
+
+    A partial credit note may bring a line below the amount due: that is a discount, not an error.
+    """
+    lines = InvoiceLine.objects.uncredited().filter(
+        seat__registration__session=session, seat__registration__fee__isnull=False
+    )
+    lines = lines.select_related("invoice", "seat__registration__fee")
+    return [
+        line
+        for line in lines.prefetch_related(*(f"seat__{lookup}" for lookup in ATTENDANCE_LOOKUPS))
+        if not line.remainder <= line.seat.registration.fee.amount_due <= line.total
+    ]
 
 
-def get_uncredited_invoice_lines() -> QuerySet[BillingDocumentLine]:
-    """Return the invoice lines that no credit note has cancelled."""
-    return BillingDocumentLine.objects.filter(document__kind=BillingDocumentKind.INVOICE, credited_by=None)
+def get_session_invoices(session: CourseSession) -> QuerySet[Invoice]:
+    """Return the invoices and the credit notes of a session, with their balance, oldest first."""
+    ids = InvoicedSeat.objects.filter(registration__session=session).values("line__invoice")
+    return Invoice.objects.filter(Q(pk__in=ids) | Q(corrected_invoice__in=ids)).with_balance().order_by("pk")

@@ -2,24 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
-from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django.db import transaction
 
+from association.finance.models import FinanceSettings, Invoice, InvoiceLine
+from association.finance.rules import Series, Source
+from association.finance.services.invoices import Customer, issue_invoice
+from association.finance.services.numbering import take_number
+from association.people.recipients import get_billing_recipient
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, apply_to_each
 from cms.core.french import format_count
-from cms.documents.numbering import lock_number_series
 from cms.site.pages.models import NetworkSettings
-from training.billing.content import build_document_content, describe_attendance
-from training.billing.models import BillingDocument, BillingDocumentLine, BillingSettings, NumberSequence
-from training.billing.rules import BillingDocumentKind, TaxedAmount, VatRegime, split_vat, sum_amounts
-from training.billing.services.payers import get_session_payers
-from training.billing.services.sending import notify_agreement_recorded, recipient_for, send_document
+from training.billing.content import build_document_content, describe_attended_days, describe_sale
+from training.billing.models import BillingDocument, BillingDocumentLine, Fee, InvoicedSeat
+from training.billing.rules import BillingDocumentKind
+from training.billing.services.payers import Payer, get_session_payers
+from training.billing.services.sending import notify_agreement_recorded, send_document
 from training.registration.services.seats import lock_session
 
 if TYPE_CHECKING:
@@ -44,7 +47,7 @@ def issue(
     on: date | None = None,
     sent: bool = True,
     user: User | None = None,
-) -> BillingDocument:
+) -> BillingDocument | Invoice:
     """Issue a quote, agreement or invoice to one payer of a session.
 
     The document lists the payer's trainees that no document of this kind covers yet. An invoice charges each
@@ -57,8 +60,12 @@ def issue(
 
     Raises:
         BusinessRuleError: No payer has this key any more, the payer's details are incomplete, there is no
-            trainee to list, or the network's SIREN or address is missing.
+            trainee to list, an event would get an agreement, or the network's SIREN or address is missing.
     """
+    if kind == BillingDocumentKind.AGREEMENT and not session.course.is_training:
+        raise BusinessRuleError(
+            "Un événement qui n’est pas une formation n’a pas de convention de formation."
+        )
     lock_session(session.pk)
     billed_party = next(
         (candidate for candidate in get_session_payers(session) if candidate.key == payer), None
@@ -72,39 +79,99 @@ def issue(
         raise BusinessRuleError(
             f"{billed_party} : tous les participants concernés figurent déjà sur {KIND_WITH_ARTICLE[kind]}."
         )
-    settings, on = BillingSettings.current(), on or today()
-    days = {
-        BillingDocumentKind.QUOTE: settings.quote_days,
-        BillingDocumentKind.INVOICE: settings.payment_days,
-    }.get(BillingDocumentKind(kind))
-    is_invoice = kind == BillingDocumentKind.INVOICE
-    lines = [
-        BillingDocumentLine(
-            registration=fee.registration,
-            label=fee.registration.participant.formal_name,
-            **get_amount_fields(amount),
-        )
-        for fee in fees
-        for amount in [split_vat(fee.amount_due if is_invoice else fee.price, VatRegime(settings.vat))]
-    ]
-    document = _create_numbered_document(
-        kind,
-        lines,
-        on,
-        session=session,
-        due_on=days and on + timedelta(days=days),
-        payer="\n".join(billed_party.lines),
-        siret=billed_party.siret,
-        organisation=billed_party.organisation,
-        person=billed_party.person,
-        email=billed_party.email,
-        content=build_document_content(session, billed_party, settings)
-        | {"attendance": describe_attendance(fees) if is_invoice else {}},
-        issued_by=user,
-    )
+    network = NetworkSettings.current()
+    if not (network.siren and network.address.strip()):
+        raise BusinessRuleError(NO_SIREN)
+    if kind == BillingDocumentKind.INVOICE:
+        return _issue_invoice(session, billed_party, fees, on, sent, user)
+    document = _create_document(session, billed_party, fees, kind, on or today(), user)
     if sent:
         send_document(document=document)
     return document
+
+
+def _create_document(
+    session: CourseSession, payer: Payer, fees: Sequence[Fee], kind: str, on: date, user: User | None
+) -> BillingDocument:
+    settings, is_quote = FinanceSettings.current(), kind == BillingDocumentKind.QUOTE
+    document = BillingDocument.objects.create(
+        kind=kind,
+        number=take_number(Series.QUOTE if is_quote else Series.AGREEMENT, on),
+        session=session,
+        issued_on=on,
+        due_on=on + timedelta(days=settings.quote_days) if is_quote else None,
+        payer="\n".join(payer.lines),
+        siret=payer.siret,
+        organisation=payer.organisation,
+        person=payer.person,
+        email=payer.email,
+        total=sum(fee.price for fee in fees),
+        content=build_document_content(session, payer, settings),
+        issued_by=user,
+    )
+    BillingDocumentLine.objects.bulk_create(
+        BillingDocumentLine(
+            document=document,
+            registration=fee.registration,
+            label=fee.registration.participant.formal_name,
+            total=fee.price,
+        )
+        for fee in fees
+    )
+    audit.record(document, "billing.issue", user=user, changes={"total": [None, document.total]})
+    return document
+
+
+def _issue_invoice(
+    session: CourseSession, payer: Payer, fees: Sequence[Fee], on: date | None, send: bool, user: User | None
+) -> Invoice:
+    course, is_prorated = session.course, any(fee.is_partly_attended for fee in fees)
+    lines = [
+        InvoiceLine(
+            label=fee.registration.participant.formal_name,
+            description=describe_attended_days(fee) if is_prorated and fee.attended_hours else "",
+            total=fee.amount_due,
+        )
+        for fee in fees
+    ]
+    notes = describe_sale(session, payer, is_prorated)
+    if course.is_training and course.provider.nda_number:
+        notes.append(f"Déclaration d’activité n° {course.provider.nda_number}.")
+    invoice = issue_invoice(
+        customer=_build_customer(payer),
+        source=Source.TRAINING,
+        subject=course.public_title(),
+        lines=lines,
+        notes="\n".join(notes),
+        reply_to=course.contact_email,
+        vat_regime=FinanceSettings.current().get_vat_regime(course.is_training),
+        on=on,
+        send=send,
+        user=user,
+    )
+    InvoicedSeat.objects.bulk_create(
+        InvoicedSeat(
+            line=line, registration=fee.registration, payer_kind=payer.kind, employer=payer.organisation
+        )
+        for line, fee in zip(lines, fees, strict=True)
+    )
+    return invoice
+
+
+def _build_customer(payer: Payer) -> Customer:
+    """Return who owes the invoice. A fund is a customer of its own, apart from the employer's account."""
+    is_fund = payer.kind == Fee.Payer.FUND
+    employer = None if is_fund else payer.organisation
+    return Customer(
+        customer_name=payer.lines[0],
+        customer_address="\n".join(payer.lines[1:]),
+        organisation=employer,
+        person=payer.person,
+        siret="" if is_fund else payer.siret,
+        service_code=employer.service_code if employer else "",
+        order_number=payer.order_number or (employer.order_number if employer else ""),
+        email=payer.email,
+    )
 
 
 #: The name of each kind with its indefinite article, for use in messages.
@@ -131,88 +198,17 @@ def issue_all(*, session: CourseSession, payers: Iterable[str], kind: str, user:
     reasons = " ".join(dict.fromkeys(reason for _, reason in refused))
     if not issued:
         raise BusinessRuleError(reasons)
-    unsent = ", ".join(document.full_number for document in issued if recipient_for(document) is None)
+    unsent = ", ".join(
+        document.number
+        for document in issued
+        if not get_billing_recipient(document.organisation, document.person, document.email)
+    )
     to_post = f"À envoyer par courrier, faute d’adresse e-mail : {unsent}." if unsent else ""
     return " ".join(
         filter(
             None, [f"{format_count(len(issued), BillingDocumentKind(kind).label.lower())}.", to_post, reasons]
         )
     )
-
-
-@transaction.atomic
-def issue_credit_note(
-    *,
-    document: BillingDocument,
-    lines: Collection[BillingDocumentLine],
-    reason: str,
-    user: User | None = None,
-) -> BillingDocument:
-    """Issue, send and return a credit note for some lines of an invoice.
-
-    The trainees on those lines can then be invoiced again.
-
-    Raises:
-        BusinessRuleError: The document is not an invoice, `lines` is empty, or a line is already credited or
-            belongs to another document.
-    """
-    invoice = BillingDocument.objects.select_for_update(of=("self",)).get(pk=document.pk)
-    uncredited = invoice.lines.filter(pk__in=[line.pk for line in lines], credited_by=None)
-    if invoice.kind != BillingDocumentKind.INVOICE or not lines or len(uncredited) != len(lines):
-        raise BusinessRuleError(
-            "Un avoir doit porter sur des lignes de facture qui ne sont pas déjà annulées."
-        )
-    copied = ("session", "payer", "siret", "organisation", "person", "email", "content")
-    credit_note = _create_numbered_document(
-        BillingDocumentKind.CREDIT,
-        [
-            BillingDocumentLine(
-                credited_line=line,
-                registration=line.registration,
-                label=line.label,
-                **get_amount_fields(line),
-            )
-            for line in uncredited.select_related("registration")
-        ],
-        today(),
-        corrected_invoice=invoice,
-        reason=reason.strip(),
-        issued_by=user,
-        **{name: getattr(invoice, name) for name in copied},
-    )
-    send_document(document=credit_note)
-    return credit_note
-
-
-def get_amount_fields(amount: TaxedAmount | BillingDocumentLine) -> dict[str, Decimal]:
-    """Return the `net`, `vat` and `total` field values for a document or a line."""
-    return {"net": amount.net, "vat": amount.vat, "total": amount.total}
-
-
-def _create_numbered_document(
-    kind: str, lines: Sequence[BillingDocumentLine], day: date, *, issued_by: User | None, **values: object
-) -> BillingDocument:
-    """Save a document and its lines with the next number for its kind and year."""
-    network = NetworkSettings.current()
-    if not (network.siren and network.address.strip()):
-        raise BusinessRuleError(NO_SIREN)
-    sequence = lock_number_series(NumberSequence, kind=kind, year=day.year)
-    total = sum_amounts(TaxedAmount(line.net, line.vat) for line in lines)
-    number = sequence.documents.count() + 1
-    document = BillingDocument.objects.create(
-        kind=kind,
-        sequence=sequence,
-        number=number,
-        issued_on=day,
-        issued_by=issued_by,
-        **get_amount_fields(total),
-        **values,
-    )
-    for line in lines:
-        line.document = document
-    BillingDocumentLine.objects.bulk_create(lines)
-    audit.record(document, "billing.issue", user=issued_by, changes={"total": [None, document.total]})
-    return document
 
 
 @transaction.atomic
@@ -231,8 +227,7 @@ def accept_document(
         signed: The signed copy. It can also be attached later with `attach_signed_copy`.
 
     Raises:
-        BusinessRuleError: The document is already accepted, is neither a quote nor an agreement, or is a
-            quote that had expired on that day.
+        BusinessRuleError: The document is already accepted, or is a quote that had expired on that day.
     """
     on = on or today()
     document = BillingDocument.objects.select_for_update(of=("self",)).get(pk=document.pk)
@@ -255,9 +250,7 @@ def record_acceptance_by_staff(
     """Record an acceptance on the payer's behalf, say so on the document and notify the payer.
 
     Raises:
-        BusinessRuleError: `on` is before the issue date or in the future, or `clean_uploaded_document`
-            rejects the
-            acceptance.
+        BusinessRuleError: `on` is before the issue date or in the future, or `accept_document` refuses.
     """
     if not document.issued_on <= on <= today():
         raise BusinessRuleError(

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import TYPE_CHECKING
 
+from association.finance.models import InvoiceLine
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person
 from association.people.rules.names import TITLE_PATTERN, make_person_name_key
@@ -45,7 +46,10 @@ class Payer:
     order_number: str = ""
     email: str = ""
     fees: list[Fee] = field(default_factory=list)
-    #: The uncredited quote, agreement and invoice lines already issued for these trainees.
+    #: Whether the session is a training course. An event has no training agreement.
+    is_training: bool = True
+    #: The uncredited invoice lines, then the lines of quotes and agreements, issued for these trainees.
+    invoice_lines: list[InvoiceLine] = field(default_factory=list)
     issued_lines: list[BillingDocumentLine] = field(default_factory=list)
     #: One of the seats, if the payer is a health company.
     company_seat: CompanySeat | None = None
@@ -78,37 +82,47 @@ class Payer:
         no_employer = self.kind == Fee.Payer.FUND and not self.employer
         return f"Indiquez l’employeur pour lequel {self} paie." if no_employer else ""
 
+    @property
+    def lacks_order_number(self) -> bool:
+        """Whether the payer is an employer that requires an order number, and none is known."""
+        employer = self.organisation if self.kind == Fee.Payer.EMPLOYER else None
+        return bool(
+            employer and employer.requires_order_number and not (self.order_number or employer.order_number)
+        )
+
     def get_fees_to_list(self, kind: str) -> list[Fee]:
         """Return the fees that a new document of this kind would list: those that no document covers yet.
 
         A quote or agreement stops covering a fee when its price or payer changes. An invoice covers it until
         it is credited, whatever has changed.
         """
-        return [
-            fee
-            for fee in self.fees
-            if fee.registration.state in ELIGIBLE_STATES_BY_KIND[kind]
-            and not any(
-                self._covers_fee(line, fee) for line in self.issued_lines if line.document.kind == kind
-            )
-        ]
+        if kind == BillingDocumentKind.AGREEMENT and not self.is_training:
+            return []
+        fees = [fee for fee in self.fees if fee.registration.state in ELIGIBLE_STATES_BY_KIND[kind]]
+        if kind == BillingDocumentKind.INVOICE:
+            invoiced = {line.seat.registration_id for line in self.invoice_lines}
+            return [fee for fee in fees if fee.registration_id not in invoiced]
+        covered = {
+            (line.registration_id, line.total)
+            for line in self.issued_lines
+            if line.document.kind == kind and line.document.payer.splitlines() == self.lines
+        }
+        return [fee for fee in fees if (fee.registration_id, fee.price) not in covered]
 
     def has_document_for(self, fee: Fee) -> bool:
         """Return whether a document was already issued for a fee with the same payer and trainee names."""
-        fee_lines = (line for line in self.issued_lines if line.registration_id == fee.registration_id)
-        names = (self.lines, fee.registration.participant.formal_name)
-        return any((line.document.payer.splitlines(), line.label) == names for line in fee_lines)
+        printed = [
+            (line.registration_id, line.document.payer.splitlines(), line.label) for line in self.issued_lines
+        ]
+        printed += [
+            (line.seat.registration_id, line.invoice.customer_lines, line.label)
+            for line in self.invoice_lines
+        ]
+        return (fee.registration_id, self.lines, fee.registration.participant.formal_name) in printed
 
     def can_be_issued(self, kind: str) -> bool:
         """Return whether a document of this kind can be issued to the payer now."""
         return not self.missing_details_message and bool(self.get_fees_to_list(kind))
-
-    def _covers_fee(self, line: BillingDocumentLine, fee: Fee) -> bool:
-        """Return whether a line is for this fee and, unless invoiced, still has its price and payer."""
-        if line.registration_id != fee.registration_id:
-            return False
-        same = line.total == fee.price and line.document.payer.splitlines() == self.lines
-        return line.document.kind == BillingDocumentKind.INVOICE or same
 
 
 def get_session_payers(session: CourseSession) -> list[Payer]:
@@ -126,11 +140,10 @@ def get_session_payers(session: CourseSession) -> list[Payer]:
         {fee.siret for fee in fees if fee.siret}, field_name="siret"
     )
     lines_by_registration: dict[int, list[BillingDocumentLine]] = {}
-    lines = BillingDocumentLine.objects.filter(
-        document__session=session, credited_by=None, credited_line=None
-    )
-    for line in lines.select_related("document"):
+    for line in BillingDocumentLine.objects.filter(document__session=session).select_related("document"):
         lines_by_registration.setdefault(line.registration_id, []).append(line)
+    invoiced = InvoiceLine.objects.uncredited().filter(seat__registration__session=session)
+    invoice_lines = {line.seat.registration_id: [line] for line in invoiced.select_related("seat", "invoice")}
     company_seats = {
         seat.fee_id: seat for seat in get_company_seats(Fee.objects.filter(registration__session=session))
     }
@@ -140,6 +153,8 @@ def get_session_payers(session: CourseSession) -> list[Payer]:
         payer = payers_by_key.setdefault(payer.key, payer)
         payer.fees.append(fee)
         payer.company_seat = payer.company_seat or company_seats.get(fee.pk)
+        payer.is_training = session.course.is_training
+        payer.invoice_lines += invoice_lines.get(fee.registration_id, [])
         payer.issued_lines += lines_by_registration.get(fee.registration_id, [])
     for payer in payers_by_key.values():
         # The key covers the names, trainees and amounts, so a selection is rejected if they have changed

@@ -1,10 +1,10 @@
-"""Sending billing documents by e-mail, as PDF attachments."""
+"""Sending quotes and agreements by e-mail, as PDF attachments."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from association.membership.representatives.services import Recipient, get_organisation_recipient
+from association.people.recipients import Recipient, get_billing_recipient
 from cms.core.errors import BusinessRuleError
 from cms.core.french import euros
 from cms.mail.services import AttachmentFile, queue_email
@@ -18,16 +18,7 @@ if TYPE_CHECKING:
 
 def recipient_for(document: BillingDocument) -> Recipient | None:
     """Return a document's recipient: the address entered for the payer, else the one on file, or None."""
-    if document.email:
-        return Recipient(document.email, "", document.organisation or document.person)
-    return _get_recipient_on_file(document)
-
-
-def _get_recipient_on_file(document: BillingDocument) -> Recipient | None:
-    if document.person:
-        address = document.person.preferred_email
-        return Recipient(address, document.person.formal_name, document.person) if address else None
-    return get_organisation_recipient(document.organisation) if document.organisation else None
+    return get_billing_recipient(document.organisation, document.person, document.email)
 
 
 def send_document(*, document: BillingDocument) -> Message | None:
@@ -48,7 +39,7 @@ def send_document(*, document: BillingDocument) -> Message | None:
         recipient=recipient.record,
         related_record=document,
         attachments=[
-            AttachmentFile(f"{document.full_number}.pdf", "application/pdf", render_billing_pdf(document))
+            AttachmentFile(f"{document.number}.pdf", "application/pdf", render_billing_pdf(document))
         ],
         reply_to=document.session.course.contact_email,
     )
@@ -74,7 +65,9 @@ def notify_agreement_recorded(*, document: BillingDocument, by: str) -> None:
     Args:
         by: The name of the person who accepted.
     """
-    recipients = filter(None, (recipient_for(document), _get_recipient_on_file(document)))
+    recipients = filter(
+        None, (recipient_for(document), get_billing_recipient(document.organisation, document.person))
+    )
     for recipient in {candidate.address: candidate for candidate in recipients}.values():
         queue_email(
             kind="billing.agreement_noted",

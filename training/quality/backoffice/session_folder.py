@@ -12,6 +12,7 @@ from cms.backoffice.display import display_value, link
 from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.views.inspection import TableSection
 from cms.core.modules import is_available
+from training.billing.services.fees import get_session_invoices
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.backoffice.sessions import SESSION_PARTS
 from training.quality.rules import ProofKind
@@ -71,6 +72,7 @@ class ProofsPart(DetailPart):
         url_args = [self.record.pk]
         has_sales = (
             self.record.billing_documents.exists()
+            or get_session_invoices(self.record).exists()
             or self.record.registrations.filter(fee__price__gt=0).exists()
         )
         sales = link_if_allowed(reverse("billingdocument:session", args=url_args), "Conventions et factures")

@@ -13,10 +13,11 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 
+from association.finance.models import InvoiceLine
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.french import ZERO_EUROS
-from training.billing.services.fees import correct_fee, create_fee, get_uncredited_invoice_lines
+from training.billing.services.fees import correct_fee, create_fee
 from training.catalogue.rules import places_left
 from training.registration.models import Option, Registration
 from training.registration.rules.lifecycle import State
@@ -65,19 +66,19 @@ def change_choices(
         raise BusinessRuleError("Cette inscription ne peut plus être modifiée.")
     previous = set(registration.options.all())
     check_places_left(session, set(options) - previous)
+    registration.options.set(options)
     if difference := sum_prices(options) - sum_prices(previous):
         price = max(registration.agreed_price + difference, ZERO_EUROS)
-        if get_uncredited_invoice_lines().filter(registration=registration).exists():
+        if InvoiceLine.objects.uncredited().filter(seat__registration=registration).exists():
             raise BusinessRuleError(
                 "Votre place est déjà facturée : écrivez-nous pour modifier un choix payant."
             )
         if hasattr(registration, "fee"):
-            correct_fee(fee=registration.fee, price=price, user=user)
+            correct_fee(fee=registration.fee, price=price, options_price=sum_prices(options), user=user)
         else:
             create_fee(registration=registration, price=price)
         if registration.notified_snapshot:  # The person chose this price, so no e-mail announces it.
             registration.notified_snapshot["price"] = f"{price:.2f}"
-    registration.options.set(options)
     registration.answers = answers
     registration.save(update_fields=["answers", "notified_snapshot", "changed_at"])
     audit.record(registration, "registration.change_choices", user=user)
