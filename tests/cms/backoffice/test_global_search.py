@@ -81,7 +81,7 @@ def test_screen_and_help_page_are_found(search):
 
 def test_setting_is_found_by_its_help_text(search):
     [settings] = [group for group in search("iban")["open_groups"] if group.source.name == "parametres"]
-    assert settings.results[0].url.endswith("/duessettings/#id_how_to_pay")
+    assert settings.results[0].url.endswith("/financesettings/#id_iban")
 
 
 def test_page_is_found_only_by_those_who_can_edit_it(search, site):
