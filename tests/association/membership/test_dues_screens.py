@@ -160,10 +160,6 @@ def test_balance_on_membership_page_requires_dues_permission(staff_client, role,
         assert (fragment in page) is reads, fragment
 
 
-@pytest.mark.parametrize(
-    ("role", "reads"),
-    [(Role.TRAINING_MANAGER, False), (Role.GOVERNANCE_SECRETARY, True), (Role.NETWORK_ADMINISTRATOR, True)],
-)
 def test_dashboard_shows_uncalled_dues(staffer):
     owing()
     page = shown(staffer.get(reverse("wagtailadmin_home")))
