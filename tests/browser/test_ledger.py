@@ -38,7 +38,7 @@ def test_accountant_reminds_collects_credits_and_refunds(enter, clinic, anne, so
     submit("Créer un avoir", [("Motif", "Un jour d’absence"), ("Place 1", "0"), ("Place 2", "195,50")])
     expect(main).to_contain_text("l’avoir est établi")
     sound(page)
-    page.get_by_role("link", name="trop-perçu de 195,50").click()
+    page.get_by_role("link", name="Voir le trop-perçu").click()
     submit("Affecter à des factures")
     sound(page)
     submit("Enregistrer un remboursement")

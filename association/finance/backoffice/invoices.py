@@ -3,6 +3,7 @@
 import django_filters
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
+from django.utils.functional import cached_property
 from django.views.generic import View
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
@@ -46,11 +47,22 @@ class InvoiceInspectView(RecordInspectView):
         invoice = self.object
         return f"{invoice.customer_name} · {euros(invoice.total)} · {invoice.status_display}"
 
+    @cached_property
+    def overpayments(self) -> list[Payment]:
+        return list(Payment.objects.of_same_customer(self.object).unallocated())
+
+    @property
+    def header_buttons(self):
+        if not self.overpayments:
+            return []
+        return [HeaderButton("Voir le trop-perçu", url=self.overpayments[-1].get_backoffice_url())]
+
     def get_notices(self):
         notices = get_undelivered_notices(self.object) if self.object.outstanding else []
-        for payment in Payment.objects.of_same_customer(self.object).unallocated():
-            text = f"Ce client a un trop-perçu de {euros(payment.credit)} : l’affecter ou le rembourser"
-            notices.append(Notice(link_to_record(payment, text), "info"))
+        if credit := sum(payment.credit for payment in self.overpayments):
+            notices.append(
+                Notice(f"Ce client a un trop-perçu de {euros(credit)}, à affecter ou à rembourser.")
+            )
         return notices
 
     def get_sections(self):
