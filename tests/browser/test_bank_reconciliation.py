@@ -32,11 +32,8 @@ def test_sixty_transfers_are_recorded_with_one_upload_and_one_click(site, enter,
     upload(statement)
     expect(page.get_by_role("heading", name="60 correspondances sûres")).to_be_visible()
     sound(page, fits=True)
-    page.screenshot(path="/tmp/bankdl/1.png")  # SHOT
     page.get_by_role("button", name="Valider les correspondances cochées").click()
     expect(page.get_by_text("60 encaissements traités")).to_be_visible()
-    page.screenshot(path="/tmp/bankdl/2.png")  # SHOT
-    page.set_viewport_size({"width": 390, "height": 1100}); page.wait_for_timeout(500); page.screenshot(path="/tmp/bankdl/3.png"); page.set_viewport_size({"width": 1280, "height": 900})  # SHOT
 
     page.get_by_role("group", name="CH DAX").get_by_label("paiement partiel").check()
     page.get_by_role("group", name="SUBVENTION").get_by_label("Ignorer").check()
@@ -45,7 +42,6 @@ def test_sixty_transfers_are_recorded_with_one_upload_and_one_click(site, enter,
     page.get_by_role("link", name="Choisir les factures").click()
     page.get_by_label("Léa Durand").check()
     sound(page, fits=True)
-    page.screenshot(path="/tmp/bankdl/4.png")  # SHOT
     page.get_by_role("button", name="Rapprocher", exact=True).click()
     expect(page.get_by_text("Aucun encaissement à rapprocher")).to_be_visible()
     upload(statement)
@@ -55,5 +51,3 @@ def test_sixty_transfers_are_recorded_with_one_upload_and_one_click(site, enter,
     page.get_by_role("link", name="Export comptable").click()
     expect(page.get_by_role("row", name="512000")).to_contain_text("30 390,00")
     sound(page, fits=True)
-    page.screenshot(path="/tmp/bankdl/5.png")  # SHOT
-    page.goto("/admin/bankline/"); page.screenshot(path="/tmp/bankdl/6.png")  # SHOT

@@ -39,7 +39,7 @@ class BankLine(models.Model):
 
     booked_on = models.DateField("date", db_index=True)
     amount = models.DecimalField("montant", max_digits=11, decimal_places=2)
-    label = models.CharField("libellé", max_length=MAX_LABEL_LENGTH, blank=True)
+    label = models.CharField("libellé", max_length=MAX_LABEL_LENGTH)
     file_format = models.CharField("format du relevé", max_length=4)
     is_ignored = models.BooleanField("ignoré", default=False)
     payments = models.ManyToManyField("finance.Payment", related_name="bank_lines", verbose_name="paiements")

@@ -32,6 +32,7 @@ UNKNOWN_FORMAT_MESSAGE = (
     "Ce fichier n’est pas un relevé lisible. Sur le site de votre banque, téléchargez les opérations au "
     "format OFX, CAMT.053 ou CSV (avec la date, le libellé et le montant)."
 )
+NO_LABEL = "Sans libellé"
 DAMAGED_MESSAGE = "Ce relevé est incomplet ou endommagé : téléchargez-le de nouveau."
 
 
@@ -111,7 +112,7 @@ class CsvLayout:
         if not self.has_headings and len(row) < 5:  # The LCL writes its balances in four cells.
             return None
         if not day[:1].isdigit():
-            if amount and label and not re.search("solde|total|libell|label", fold_text(" ".join(row))):
+            if amount and label != NO_LABEL and not re.search("solde|total|libell|label", fold_text(" ".join(row))):
                 raise BusinessRuleError("La date de l’opération manque.")
             return None
         _check_currency(cells.get(self.currency))
@@ -179,4 +180,4 @@ def _join(*texts: str | None) -> str:
     """Join the texts that describe a transaction, except those that another one repeats."""
     parts = list(dict.fromkeys(normalize_line(text or "") for text in texts))
     kept = [part for part in parts if not any(part in other for other in parts if other != part)]
-    return " ".join(kept)[:MAX_LABEL_LENGTH]
+    return " ".join(kept)[:MAX_LABEL_LENGTH] or NO_LABEL

@@ -10,6 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
+from association.finance.journal import get_customer_code, get_journal_lines
 from association.finance.models import Invoice, NumberSeries, Payment, WriteOff
 from association.finance.rules import VatRegime
 from association.finance.services import invoices, payments
@@ -55,6 +56,8 @@ class TestAnySequence(TestCase):
             entries = list(Payment.objects.of_same_customer(customer))
             with suppress(BusinessRuleError):
                 ACTIONS[name](rows[choice % 2 :], entries[choice % len(entries)], amount)
+        journal = get_journal_lines()
+        assert sum(line.debit for line in journal) == sum(line.credit for line in journal)
         for customer in CUSTOMERS:
             documents = Invoice.objects.of_same_customer(customer).with_balance()
             entries = Payment.objects.of_same_customer(customer).filter(cancelled_on=None).with_credit()
@@ -66,6 +69,8 @@ class TestAnySequence(TestCase):
                 - sum(row.amount for row in losses)
                 - sum(row.signed_amount for row in entries)
             )
+            account = [line for line in journal if line.customer == get_customer_code(documents[0])]
+            assert sum(line.debit - line.credit for line in account) == sum(owed) - sum(credits)
 
 
 @pytest.mark.postgresql
