@@ -226,6 +226,7 @@ TRAINING = Section(
     ),
     Subject(
         Screen("Sessions", "coursesession:index", "catalogue.view_coursesession", "dates émargement"),
+        Screen("Devis et conventions", "billingdocument:index", "billing.view_billingdocument"),
         make_import_screen("course-sessions"),
         listed_for="catalogue.change_coursesession",
     ),
@@ -243,9 +244,6 @@ TRAINING = Section(
     Subject(
         Screen("Intervenants", "trainer:index", "catalogue.view_trainer", "formateurs"),
         Screen("CV et diplômes", "trainerdocument:index", "quality.view_trainerdocument", "justificatifs"),
-    ),
-    Subject(
-        Screen("Devis et conventions", "billingdocument:index", "billing.view_billingdocument"),
     ),
     Subject(
         Screen("Dossiers de financement", "fundingcharter:index", "charter.view_fundingcharter"),

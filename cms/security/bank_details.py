@@ -13,7 +13,7 @@ logger = logging.getLogger("maillage.security")
 class BankDetailsAlertMixin:
     """A mixin for settings models that logs and e-mails a change of bank details made in a request."""
 
-    bank_detail_fields: tuple[str, ...] = ("how_to_pay",)
+    bank_detail_fields: tuple[str, ...]
 
     def save(self, *args, **kwargs):
         before = type(self).objects.filter(pk=self.pk).values_list(*self.bank_detail_fields).first() or ()

@@ -17,12 +17,12 @@ from django_tasks import task
 
 from association.governance.models import Body, Resolution
 from association.membership.representatives.services import (
-    Recipient,
     get_link_recipients,
     get_organisation_recipient,
     get_organisation_recipients,
 )
 from association.organisations.models import Organisation
+from association.people.recipients import Recipient
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError

@@ -11,11 +11,11 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from association.membership.representatives.services import (
-    Recipient,
     get_link_recipients,
     get_organisation_recipients,
 )
 from association.organisations.models import Organisation
+from association.people.recipients import Recipient
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.models import DirectoryContact
 from cms.core import audit

@@ -8,7 +8,8 @@ from typing import cast
 from django.db.models import Model
 from django.urls import reverse
 
-from association.membership.representatives.services import Recipient, get_organisation_recipients
+from association.membership.representatives.services import get_organisation_recipients
+from association.people.recipients import Recipient
 from care.care_services.services import links
 from care.care_services.services.links import DirectoryContactLink
 from care.entries.models.entries import EntryT

@@ -8,10 +8,11 @@ from django.db.models import QuerySet
 
 from association.groups.models import GroupRole
 from association.membership.representatives.models import Representative
-from association.membership.representatives.services import Recipient, get_organisation_recipients
+from association.membership.representatives.services import get_organisation_recipients
 from association.organisations.models import Organisation, Partnership
 from association.people.models import Person
 from association.people.models.reference import GENERAL_PRACTICE_CODES
+from association.people.recipients import Recipient
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from cms.core.dated import active_on_q
 from cms.mail import opt_outs
