@@ -51,10 +51,11 @@ def describe_sale(session: CourseSession, payer: Payer, is_prorated: bool = Fals
         is_prorated: Each line states the hours and days of its person, so they are not stated once for all.
     """
     nature = "Action de formation" if session.course.is_training else "Participation à l’événement"
+    duration = f"{figure(session.hours)} heure{plural(session.hours)}"
     sentences = [
         f"{nature}. Seules les heures suivies sont facturées."
         if is_prorated
-        else f"{nature}, {figure(session.hours)} heure{plural(session.hours)} par personne, {_format_session(session)}."
+        else f"{nature}, {duration} par personne, {_format_session(session)}."
     ]
     if payer.kind == Fee.Payer.FUND:
         siret = f", SIRET {payer.siret}" if payer.siret else ""

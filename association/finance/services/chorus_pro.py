@@ -53,7 +53,7 @@ def correct_references(
 ) -> None:
     """Correct the references that route an invoice, which a buyer often gives only once it has seen it.
 
-    The parties' names and the amounts never change. The credit notes that await deposit take the same references.
+    Names and amounts never change. Its credit notes that await deposit take the same references.
 
     Args:
         deposited_on: None puts the invoice back among those to deposit, after Chorus Pro has rejected it.
