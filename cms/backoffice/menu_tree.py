@@ -139,13 +139,21 @@ MEMBERS = Section(
         Screen("Cotisations", "due:index", "membership.view_due", "appel paiement impayés relance reçu"),
         Screen("Tarifs", "duesrate:index", "membership.view_duesrate", "montants des cotisations barème"),
         make_import_screen("dues"),
-        make_settings_screen("Réglages", "membership.duessettings", "IBAN RIB banque comment payer"),
+        make_settings_screen("Droit de vote", "membership.duessettings", "retard de cotisation"),
     ),
     Subject(
         Screen(
             "Factures", "invoice:index", "finance.view_invoice", "impayés relance avoir appel comptabilité"
         ),
         Screen("Paiements", "payment:index", "finance.view_payment", "reçu remboursement trop-perçu"),
+        Screen(
+            "Rapprochement bancaire",
+            "bankline:reconciliation",
+            "finance.manage_bankline",
+            "banque relevé virements OFX CAMT",
+        ),
+        Screen("Encaissements", "bankline:index", "finance.view_bankline"),
+        Screen("Export comptable", "finance_journal", "finance.view_payment", "journal FEC écritures"),
         Screen("Chorus Pro", "invoice:chorus", "finance.manage_invoice", "déposer hôpital public Factur-X"),
         make_settings_screen("Réglages", "finance.financesettings", "IBAN RIB banque comment payer TVA"),
         label="Factures et paiements",
@@ -218,6 +226,7 @@ TRAINING = Section(
     ),
     Subject(
         Screen("Sessions", "coursesession:index", "catalogue.view_coursesession", "dates émargement"),
+        Screen("Devis et conventions", "billingdocument:index", "billing.view_billingdocument"),
         make_import_screen("course-sessions"),
         listed_for="catalogue.change_coursesession",
     ),
@@ -235,9 +244,6 @@ TRAINING = Section(
     Subject(
         Screen("Intervenants", "trainer:index", "catalogue.view_trainer", "formateurs"),
         Screen("CV et diplômes", "trainerdocument:index", "quality.view_trainerdocument", "justificatifs"),
-    ),
-    Subject(
-        Screen("Devis et conventions", "billingdocument:index", "billing.view_billingdocument"),
     ),
     Subject(
         Screen("Dossiers de financement", "fundingcharter:index", "charter.view_fundingcharter"),

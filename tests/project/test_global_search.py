@@ -13,8 +13,6 @@ PRINTED_NUMBERS = [
     ("organisations.Organisation", "reference", "organisation"),
     ("people.Person", "reference", "person"),
     ("membership.OnlineSignature", "reference", "membership"),
-    ("membership.Due", "call_number", "due"),
-    ("membership.Receipt", "full_number", "due"),
     ("finance.Invoice", "number", "invoice"),
     ("finance.Payment", "number", "payment"),
     ("governance.RegisterEntry", "__str__", "register"),
