@@ -1,7 +1,7 @@
 """The accountant's journal: the ledger as balanced entries, in the columns of the FEC.
 
-The entries are computed on request, and never stored. The columns are those of the « fichier des écritures
-comptables » (Livre des procédures fiscales, art. A47 A-1), which French accounting programs import.
+The entries are computed on request, and never stored. The columns are those of the « fichier des écritures
+comptables » (Livre des procédures fiscales, art. A47 A-1), which French accounting programs import.
 """
 
 from __future__ import annotations

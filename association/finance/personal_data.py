@@ -71,7 +71,7 @@ declare_retention(
     "finance.bank_lines",
     "Lignes des relevés bancaires importés",
     months=36,
-    basis="Le temps de faire contrôler les comptes ; la pièce comptable est le relevé de la banque",
+    basis="Le temps de faire contrôler les comptes ; la pièce comptable est le relevé de la banque",
     find_expired=lambda cutoff: BankLine.objects.filter(booked_on__lt=cutoff),
 )
 declare_no_personal_data("finance", FinanceSettings="how the network is paid")

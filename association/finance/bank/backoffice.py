@@ -116,7 +116,7 @@ class ReconciliationView(ActionView):
         elif value in suggestions:
             services.reconcile(line=row.line, candidates=suggestions[value], user=self.request.user)
         else:
-            raise BusinessRuleError("La facture choisie vient de changer : vérifiez votre choix.")
+            raise BusinessRuleError("La facture choisie vient de changer : vérifiez votre choix.")
 
     def get_context_data(self, **kwargs):
         shown = sorted(self.rows, key=lambda row: not row.match.is_sure)[:MAX_ROWS]
@@ -153,7 +153,7 @@ class ChooseInvoicesView(TransitionView):
             widget=SearchableCheckboxSelect,
             error_messages={
                 "required": "Cochez au moins une facture ou un paiement.",
-                "invalid_choice": "Une facture cochée vient de changer : vérifiez votre choix.",
+                "invalid_choice": "Une facture cochée vient de changer : vérifiez votre choix.",
             },
         )
         return form

@@ -18,7 +18,7 @@ MAX_LABEL_LENGTH = 500
 MAX_SUGGESTIONS = 6
 #: How many days from the bank's date a payment entered by hand is offered, and is taken to be the same.
 MAX_PAYMENT_GAP_DAYS, MAX_SURE_PAYMENT_GAP_DAYS = 45, 7
-#: Banks drop or replace the hyphen. « REF 20260012 » is the payer's own reference.
+#: Banks drop or replace the hyphen. « REF 20260012 » is the payer's own reference.
 NUMBER_PATTERN = re.compile(rf"(?<!RE){Series.INVOICE.value}\W?(20\d\d)\W?(\d{{4,5}})(?!\d)", re.IGNORECASE)
 ABBREVIATIONS = {
     "centre hospitalier universitaire": "chu",

@@ -112,7 +112,7 @@ def reconcile(*, line: BankLine, candidates: Sequence[Candidate], user: User | N
     invoices = lock_invoices(Invoice(pk=item.pk) for item in candidates if not item.is_payment)
     entered = sum((payment.amount for payment in payments), ZERO_EUROS)
     if entered + _get_outstanding(invoices) != rules.get_total(candidates):
-        raise BusinessRuleError("Une facture ou un paiement choisi vient de changer : vérifiez votre choix.")
+        raise BusinessRuleError("Une facture ou un paiement choisi vient de changer : vérifiez votre choix.")
     rest = line.remainder - entered
     if rest < 0 or (invoices and not rest):
         raise BusinessRuleError(f"Votre choix dépasse le montant à rapprocher, {euros(line.remainder)}.")

@@ -26,14 +26,14 @@ AMOUNT_HEADINGS = ("montant.*", "(total)?amount.*")
 LABEL_HEADINGS = re.compile(
     "libelle|label|detail|reference|information|motif|contrepartie|counterparty|descri"
 )
-#: Three digits after the separator are refused: « 1.000 » may be one euro or a thousand.
+#: Three digits after the separator are refused: « 1.000 » may be one euro or a thousand.
 AMOUNT_PATTERN = re.compile(r"([+-]?\d{1,9})(?:[.,](\d{1,2})(?:(?<=\d\d)00+)?)?")
 UNKNOWN_FORMAT_MESSAGE = (
     "Ce fichier n’est pas un relevé lisible. Sur le site de votre banque, téléchargez les opérations au "
     "format OFX, CAMT.053 ou CSV (avec la date, le libellé et le montant)."
 )
 NO_LABEL = "Sans libellé"
-DAMAGED_MESSAGE = "Ce relevé est incomplet ou endommagé : téléchargez-le de nouveau."
+DAMAGED_MESSAGE = "Ce relevé est incomplet ou endommagé : téléchargez-le de nouveau."
 
 
 def read_statement(content: bytes) -> tuple[str, list[Transaction]]:
@@ -43,7 +43,7 @@ def read_statement(content: bytes) -> tuple[str, list[Transaction]]:
         BusinessRuleError: The file, or any one of its transactions, cannot be read.
     """
     if len(content) > MAX_BYTES:
-        raise BusinessRuleError("Ce relevé dépasse 5 Mo : téléchargez une période plus courte.")
+        raise BusinessRuleError("Ce relevé dépasse 5 Mo : téléchargez une période plus courte.")
     start = content[:4096].upper()
     if start.startswith((b"%PDF", b"PK", b"\xd0\xcf")):
         raise BusinessRuleError(UNKNOWN_FORMAT_MESSAGE)
@@ -61,7 +61,7 @@ def _read_ofx(content: bytes) -> Iterator[Transaction]:
     statement = bankfile.parse_bytes(content)
     problems = {warning.field for warning in statement.warnings}
     if "STMTRS" in problems:
-        raise BusinessRuleError("Ce fichier contient plusieurs comptes : téléchargez un relevé par compte.")
+        raise BusinessRuleError("Ce fichier contient plusieurs comptes : téléchargez un relevé par compte.")
     if "STMTTRN" in problems or b"</OFX>" not in content.upper():
         raise BusinessRuleError(DAMAGED_MESSAGE)
     for entry in statement.transactions:
@@ -112,7 +112,11 @@ class CsvLayout:
         if not self.has_headings and len(row) < 5:  # The LCL writes its balances in four cells.
             return None
         if not day[:1].isdigit():
-            if amount and label != NO_LABEL and not re.search("solde|total|libell|label", fold_text(" ".join(row))):
+            if (
+                amount
+                and label != NO_LABEL
+                and not re.search("solde|total|libell|label", fold_text(" ".join(row)))
+            ):
                 raise BusinessRuleError("La date de l’opération manque.")
             return None
         _check_currency(cells.get(self.currency))
@@ -160,14 +164,14 @@ def _parse_date(text: str) -> date:
         with suppress(ValueError):
             if (parsed := datetime.strptime(day, pattern).date()).year >= 2000:  # noqa: DTZ007 (only a day)
                 return parsed
-    raise BusinessRuleError(f"La date « {text[:30]} » est illisible.")
+    raise BusinessRuleError(f"La date « {text[:30]} » est illisible.")
 
 
 def _parse_amount(text: str) -> Decimal:
     """Read "1 250,00 €", "+1.250,00" or "1250.00"."""
     match = AMOUNT_PATTERN.fullmatch(re.sub(r"\s|€|EUR|\.(?=\d{3}.*,)|,(?=\d{3}.*\.)", "", text))
     if not match:
-        raise BusinessRuleError(f"Le montant « {text[:30]} » est illisible.")
+        raise BusinessRuleError(f"Le montant « {text[:30]} » est illisible.")
     return Decimal(f"{match[1]}.{match[2] or '':0<2}")
 
 
