@@ -43,7 +43,6 @@ def test_year_of_dues_from_the_call_to_the_journal(open_page, staff, clinic, ann
     page.get_by_role("link", name="Appeler les cotisations").click()
     expect(main).to_contain_text("anne@clinique.invalid")
     sound(page)
-    page.screenshot(path="/tmp/dues_1.png")  # SHOT
     page.get_by_label("IBAN du réseau").fill(IBAN)
     page.get_by_role("button", name="Appeler les cotisations").click()
     expect(main).to_contain_text("2 cotisations appelées, 2 e-mails envoyés")
@@ -58,22 +57,18 @@ def test_year_of_dues_from_the_call_to_the_journal(open_page, staff, clinic, ann
     expect(main).to_contain_text("reste 599,50")
     page.reload()  # The fading message has the wrong contrast.
     sound(page)
-    page.screenshot(path="/tmp/dues_2.png")  # SHOT
 
     # The hospital is reminded, and in the end its dues are written off.
     late = hospital.dues.get().invoice
     Invoice.objects.filter(pk=late.pk).update(issued_on=today - timedelta(2), due_on=today - timedelta(1))
     page.goto("/admin/due/annee/")
     sound(page)
-    page.screenshot(path="/tmp/dues_3.png")  # SHOT
     act(page, "Relancer")
     expect(page.locator("main form").get_by_role("button", name="Relancer")).to_have_count(0)
     assert Message.objects.get(kind="finance.reminder").address == "h@pres.invalid"
     page.goto(late.get_backoffice_url())
     act(page, "Passer en perte", {"Motif": "Liquidation"})
     expect(main).to_contain_text("Passée en perte")
-    page.goto("/admin/due/")  # SHOT
-    page.screenshot(path="/tmp/dues_4.png")  # SHOT
 
     # The accountant finds the clinic's balance on the bank statement, and reads the journal.
     page = sign_in(open_page(), staff(Role.ACCOUNTANT), "/admin/$")
