@@ -245,7 +245,7 @@ def dues_section(membership: Membership) -> TableSection:
     rows = [
         [
             link_to_record(due, str(due.year)),
-            euros(due.amount),
+            euros(due.net_amount),
             euros(due.paid),
             euros(due.outstanding),
             DueState(due.state).label,

@@ -63,7 +63,6 @@ WANTED = {
     "observatory.IndicatorValue.numerator": 1,
     "end": time(12),
     "ends_at": datetime(2024, 1, 6, tzinfo=UTC),
-    "exempt_on": date(2024, 1, 5),
     "ip": "192.0.2.1",
     "review_due": date(2035, 1, 1),
     "valid_until": date(2035, 1, 1),
