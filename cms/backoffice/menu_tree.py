@@ -91,7 +91,13 @@ NEWSLETTERS = Section(
         Screen("Résultats", "newsletter_results", "sending.view_campaign", "statistiques clics rebonds"),
     ),
     Subject(
-        Screen("Contacts", "contact:index", "audiences.view_contact", "abonnés inscrits"),
+        Screen("Contacts", "contact:index", "audiences.view_contact", "presse partenaires"),
+        Screen(
+            "Abonnés et désinscrits",
+            "subscriptionpreference:index",
+            "audiences.view_subscriptionpreference",
+            "inscrits abonnements désabonnés",
+        ),
         Screen("Adresses bloquées", "suppression:index", "audiences.view_suppression", "désinscrits rebonds"),
         make_import_screen("contacts"),
     ),

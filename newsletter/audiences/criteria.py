@@ -29,7 +29,7 @@ from association.people.models import (
 from cms.core.dated import active_on_q
 from cms.core.primary_keys import parse_pk
 from cms.site.pages.audiences import Audience
-from newsletter.audiences.models import SubscriptionPreference
+from newsletter.audiences.models import SubscriptionPreference, select_owner
 from newsletter.audiences.rules import evaluate_tree
 from newsletter.issues.models import Newsletter
 from training.catalogue.models import Course
@@ -93,6 +93,15 @@ def _get_current_subscriptions() -> QuerySet[SubscriptionPreference]:
     return _get_latest_answers(SubscriptionPreference, "newsletter").filter(
         Exists(granted), is_subscribed=True
     )
+
+
+def _get_subscription_rows() -> list[tuple[QuerySet, str, str]]:
+    """Return the rows of people's subscriptions, including those that they hold as contacts."""
+    of_contacts = SubscriptionPreference.objects.granted().active_subscriptions().filter(person=None)
+    return [
+        (_get_current_subscriptions(), "person", "newsletter"),
+        (of_contacts.annotate(owner_id=select_owner("contact__address")), "owner_id", "newsletter"),
+    ]
 
 
 def _model_choices(get_queryset: Callable[[], QuerySet]) -> Callable[..., list[tuple[str, str]]]:
@@ -189,7 +198,7 @@ CRITERIA_BY_CODE = {
         Criterion(
             "letter",
             "Abonnement à une newsletter",
-            lambda: [(_get_current_subscriptions(), "person", "newsletter")],
+            _get_subscription_rows,
             _model_choices(lambda: Newsletter.objects.filter(in_use=True)),
         ),
         Criterion(

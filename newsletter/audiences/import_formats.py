@@ -7,6 +7,7 @@ from contextlib import suppress
 
 from django.db.models import QuerySet
 
+from association.people.models import PersonEmail
 from cms.core.cleaners import normalize_line
 from cms.core.french import format_count
 from cms.imports.columns import normalise_label
@@ -165,6 +166,14 @@ class ContactsFormat(KeyedFormat):
             count_label = f"{format_count(suppressed, 'contact désinscrit')} ou sans adresse valable"
             sentences.append(
                 f"{count_label} : aucune newsletter ne leur sera envoyée, même si l’import est annulé."
+            )
+        addresses = rows.exclude(values__address=None).values_list("values__address", flat=True)
+        if known := set(addresses).intersection(
+            PersonEmail.objects.reliable().values_list("address", flat=True)
+        ):
+            sentences.append(
+                f"{format_count(len(known), 'adresse')} déjà dans « Personnes » : les abonnements "
+                "figureront sur la fiche de la personne, sauf si l’adresse est partagée."
             )
         if refused := get_refused_opt_outs(rows.values("batch")):
             sentences.append(

@@ -6,10 +6,11 @@ from typing import Self
 from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, OuterRef, Q, Subquery
+from django.db.models.functions import Coalesce, Lower
 from django.urls import reverse
 
-from association.people.models import Person
+from association.people.models import Consent, ConsentPurpose, Person, PersonEmail
 from association.records.names import normalize_for_search
 from cms.core.cleaners import canonical_email
 from cms.core.dated import today
@@ -24,8 +25,40 @@ EMAIL_LOCKED_MESSAGE = (
 )
 
 
+def select_owner(address_field: str) -> Subquery:
+    """Return the subquery of the ID of the only person who has the e-mail address in a field, or else NULL.
+
+    A shared mailbox is nobody's. Neither is an address that an unknown person typed and never verified.
+    """
+    emails = PersonEmail.objects.alias(key=Lower("address"))  # The index is on this expression.
+    shared = emails.excluding_pending().filter(key=OuterRef("address")).exclude(person=OuterRef("person"))
+    owned = emails.reliable().filter(~Exists(shared), key=OuterRef(address_field))
+    owned = owned.exclude(verified_at=None, person__to_confirm=Person.ToConfirm.IDENTITY)
+    return Subquery(owned.exclude(person__source=Person.GENERAL_PUBLIC).order_by().values("person")[:1])
+
+
+class ContactQuerySet(models.QuerySet):
+    def with_owner(self) -> Self:
+        """Annotate `owner_id`: the person of the address book who is this contact, or None."""
+        return self.annotate(owner_id=select_owner("address"))
+
+    def owned_by(self, person: Person) -> Self:
+        return (
+            self.filter(address__in=person.emails.values("address")).with_owner().filter(owner_id=person.pk)
+        )
+
+    def get_owner_ids(self) -> dict[int, int]:
+        """Return the person ID of each contact who is in the address book, by contact ID."""
+        contacts = self.filter(address__in=PersonEmail.objects.values("address")).with_owner().order_by()
+        return {contact: person for contact, person in contacts.values_list("pk", "owner_id") if person}
+
+
 class Contact(models.Model):
-    """A recipient who is not part of the network, such as a journalist, a partner or a website subscriber."""
+    """An e-mail address that receives newsletters: a journalist's, a partner's or a website subscriber's.
+
+    If a person of the address book has that address, the contact is that person. The link is computed and not
+    stored, so it holds whichever record came first, and it follows merges and undone imports.
+    """
 
     class Kind(models.TextChoices):
         READER = "reader", "Abonné du site"
@@ -46,6 +79,8 @@ class Contact(models.Model):
     known_since = models.DateField("date de collecte", default=today)
     search_text = models.CharField(max_length=400, editable=False, default="")
     updated_at = models.DateTimeField("modifié le", auto_now=True)
+
+    objects = ContactQuerySet.as_manager()
 
     class Meta:
         verbose_name = "contact"
@@ -73,6 +108,11 @@ class Contact(models.Model):
         self.search_text = (
             normalize_for_search(f"{self.name} {self.organisation}")[:200] + f" {self.address}"[:200]
         )
+
+    def get_owner(self) -> Person | None:
+        """Return the person of the address book who is this contact, if there is one."""
+        owner_ids = Contact.objects.filter(pk=self.pk).with_owner().values("owner_id")
+        return Person.objects.filter(pk__in=owner_ids).first()
 
     def get_backoffice_url(self) -> str:
         return reverse("contact:inspect", args=[self.pk])
@@ -163,6 +203,32 @@ ONLY_ACCEPTS = "only_accepts"
 
 
 class SubscriptionPreferenceQuerySet(models.QuerySet):
+    def for_person(self, person: Person) -> Self:
+        """Return a person's preferences, including those recorded for the contacts who are that person."""
+        return self.filter(Q(person=person) | Q(contact__in=Contact.objects.owned_by(person).values("pk")))
+
+    def latest_choices(self) -> Self:
+        """Return each recipient's latest choice for each newsletter, and their opt-outs from all of them.
+
+        `owner_id` is the ID of the person, even if the row is a contact's. `is_active` is true for a
+        subscription, unless the person has since refused newsletters in general.
+        """
+        later = SubscriptionPreference.objects.filter(
+            Q(newsletter=OuterRef("newsletter")) | Q(newsletter=None), at__gt=OuterRef("at")
+        )
+        consents = Consent.objects.filter(
+            person=OuterRef("owner_id"), purpose=ConsentPurpose.NEWSLETTERS, at__gte=OuterRef("at")
+        )
+        rows = self.annotate(
+            owner_id=Coalesce("person", select_owner("contact__address"), output_field=models.IntegerField())
+        )
+        rows = rows.filter(
+            ~Exists(later.filter(person=OuterRef("owner_id"))),
+            ~Exists(later.filter(contact=OuterRef("contact"))),
+        )
+        rows = rows.alias(consents=Coalesce(Subquery(consents.order_by("-at").values("given")[:1]), True))
+        return rows.annotate(is_active=Q(is_subscribed=True, consents=True))
+
     def active_subscriptions(self) -> Self:
         """Return the contacts' subscriptions not followed by an opt-out from that newsletter or from all."""
         later = SubscriptionPreference.objects.filter(
@@ -250,6 +316,10 @@ class SubscriptionPreference(models.Model):
             models.Index(fields=["person", "newsletter", "-at"]),
             models.Index(fields=["contact", "newsletter", "-at"]),
         ]
+
+    @property
+    def subscriber(self) -> Person | Contact | None:
+        return self.person or self.contact
 
     def __str__(self):
         return f"{self.newsletter or 'Toutes les newsletters'} : {'oui' if self.is_subscribed else 'non'}"

@@ -15,6 +15,7 @@ from django.utils.html import format_html
 from wagtail import hooks
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
 from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.widgets.button import HeaderButton
 from wagtail.models import Page
 
 from cms.backoffice.fields import NamePanel, SlugPanel, parse_plausible_date
@@ -129,6 +130,9 @@ class NewsletterInspectView(RecordInspectView):
         if url and self.object.in_use:
             url = f"{url}?lettre={self.object.pk}"
             buttons.append(PrimaryButton("Écrire un numéro", url=url, icon_name="plus"))
+        if self.request.user.has_perm("audiences.view_subscriptionpreference"):
+            url = reverse("subscriptionpreference:index", query={"newsletter": self.object.pk})
+            buttons.append(HeaderButton("Abonnés et désinscrits", url=url, icon_name="group"))
         return buttons
 
     def get_sections(self):

@@ -48,6 +48,7 @@ URL_PARAMETERS = {
     ("/admin/campaign/", "pk"): lambda: Campaign.objects.get().pk,
     ("/admin/segment/", "pk"): lambda: Segment.objects.get().pk,
     ("/admin/contact/", "pk"): lambda: Contact.objects.get().pk,
+    ("/admin/subscriptionpreference/", "pk"): lambda: SubscriptionPreference.objects.first().pk,
     ("/admin/suppression/", "pk"): lambda: Suppression.objects.get().pk,
     ("/admin/ratelimit/", "pk"): lambda: RateLimit.objects.get().pk,
     ("/lettre/abonnement/", "slug"): lambda: Newsletter.objects.get().slug,

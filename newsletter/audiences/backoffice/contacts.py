@@ -4,14 +4,19 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+import django_filters
 from django import forms
-from django.db.models import Manager
-from django.urls import path
+from django.db.models import QuerySet
+from django.shortcuts import redirect
+from django.urls import path, reverse
+from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel
 from wagtail.admin.ui.tables import Column
 
 from association.people.backoffice import sections
 from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.filters import CHECKBOXES
+from cms.backoffice.link_permissions import link_if_allowed
 from cms.backoffice.transitions import ActionView
 from cms.backoffice.views.inspection import CollapsedTableSection, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -28,10 +33,18 @@ CONTACT_FIELDS = ["address", "name", "organisation", "kind", "source", "known_si
 
 
 class ContactInspectView(RecordInspectView):
-    """Detail page of a contact, with their subscription history as proof of consent."""
+    """Detail page of a contact, with their subscription history as proof of consent.
+
+    A contact who is a known person has no page other than that person's.
+    """
+
+    def get(self, request, *args, **kwargs):
+        if request.user.has_perm("people.view_person") and (owner := self.object.get_owner()):
+            return redirect(owner.get_backoffice_url())
+        return super().get(request, *args, **kwargs)
 
     def get_sections(self):
-        rows = get_preference_rows(self.object.subscription_preferences)
+        rows = get_preference_rows(self.object.subscription_preferences.all())
         suppression_reason = get_suppression_reason(self.object.address)
         message = (
             f"Adresse bloquée : {Suppression.Reason(suppression_reason).label.lower()}."
@@ -44,8 +57,22 @@ class ContactInspectView(RecordInspectView):
         return [self.build_fields_section("Contact", CONTACT_FIELDS), history]
 
 
+class ContactFilterSet(WagtailFilterSet):
+    kind = django_filters.MultipleChoiceFilter(label="Nature", choices=Contact.Kind, widget=CHECKBOXES)
+    known = django_filters.ChoiceFilter(
+        label="Personne du réseau",
+        method="filter_known",
+        choices=[("oui", "Oui"), ("non", "Non")],
+        empty_label="Tous",
+    )
+
+    def filter_known(self, queryset, name, value):
+        return queryset.filter(owner_id__isnull=value == "non")
+
+
 class ContactViewSet(RecordViewSet):
     model = Contact
+    filterset_class = ContactFilterSet
     icon = "user"
     add_label = "Ajouter un contact"
     panels = [FieldPanel(name) for name in CONTACT_FIELDS]
@@ -55,6 +82,9 @@ class ContactViewSet(RecordViewSet):
         "__str__",
         Column("organisation", label="Organisation", classname="bo-wide"),
         Column("get_kind_display", label="Nature", sort_key="kind"),
+        Column(
+            "known", label="Personne du réseau", accessor=lambda contact: "Oui" if contact.owner_id else ""
+        ),
         AbsoluteDateColumn(
             "known_since", label="Date de collecte", sort_key="known_since", classname="bo-wide"
         ),
@@ -67,6 +97,9 @@ class ContactViewSet(RecordViewSet):
         ("Nature", "get_kind_display"),
         ("Source", "source"),
     ]
+
+    def get_queryset(self, request):
+        return Contact.objects.with_owner()
 
 
 class SuppressionIndexView(IndexViewWithButton):
@@ -130,7 +163,7 @@ contacts, suppressions = ContactViewSet(), SuppressionViewSet()
 PREFERENCE_HEADINGS = ["Newsletter", "Abonnement", "Date", "Origine", "Preuve"]
 
 
-def get_preference_rows(preferences: Manager[SubscriptionPreference]) -> list[list[str]]:
+def get_preference_rows(preferences: QuerySet[SubscriptionPreference]) -> list[list[str]]:
     return [
         [
             str(preference.newsletter or "Toutes les newsletters"),
@@ -155,9 +188,27 @@ def subscription_history_section(person: Person, user: User) -> CollapsedTableSe
     """Return a person's subscription history, or None if it is empty or the user may not view it."""
     if not user.has_perm("audiences.view_subscriptionpreference"):
         return None
-    rows = get_preference_rows(person.subscription_preferences)
+    rows = get_preference_rows(SubscriptionPreference.objects.for_person(person))
     return (
         CollapsedTableSection("Abonnements aux newsletters", PREFERENCE_HEADINGS, rows, tab="E-mails")
         if rows
         else None
     )
+
+
+@sections.register_section
+def build_contacts_section(person: Person, user: User) -> TableSection | None:
+    """Build the section that shows how the person's addresses entered the newsletters' contacts."""
+    if not user.has_perm("audiences.view_contact"):
+        return None
+    rows = [
+        [
+            link_if_allowed(reverse("contact:edit", args=[contact.pk]), contact.address),
+            contact.get_kind_display(),
+            contact.source,
+            french_date(contact.known_since),
+        ]
+        for contact in Contact.objects.owned_by(person)
+    ]
+    headings = ["Adresse e-mail", "Nature", "Source", "Date de collecte"]
+    return TableSection("Contact des newsletters", headings, rows, tab="E-mails") if rows else None

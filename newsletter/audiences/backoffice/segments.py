@@ -93,6 +93,7 @@ def search_recipients(*, lettre: Newsletter, segment: Segment | None, qui: str) 
         for person in people
     ]
     contacts = Contact.objects.exclude(pk__in={recipient.contact for recipient in matching} - {None})
+    contacts = contacts.with_owner().filter(owner_id=None)
     for word in words:
         contacts = contacts.filter(search_text__contains=word)
     others += [

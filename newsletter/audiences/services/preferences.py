@@ -30,6 +30,11 @@ def get_subscriber_lookup(subscriber: Person | Contact) -> dict[str, Person | Co
     return {"person" if isinstance(subscriber, Person) else "contact": subscriber}
 
 
+def resolve_subscriber(subscriber: Person | Contact) -> Person | Contact:
+    """Return the person who is this contact, or else the subscriber unchanged."""
+    return (subscriber.get_owner() if isinstance(subscriber, Contact) else None) or subscriber
+
+
 @transaction.atomic
 def record_preference(
     *,
@@ -45,6 +50,9 @@ def record_preference(
     A repeated opt-out is stored only once. A subscription is stored each time, because it is the latest proof
     of consent. Of the preferences of one day, only the first one and the last few are kept.
 
+    The choice of a contact who is a known person is recorded for that person, who takes over the contact's
+    history. An opt-out therefore still holds if the address later leaves the person's record.
+
     Args:
         newsletter: None means all newsletters, which is allowed only for an opt-out.
 
@@ -53,7 +61,11 @@ def record_preference(
     """
     if newsletter is None and is_subscribed:
         raise ValueError("one subscribes to a newsletter, not to all")
+    subscriber = resolve_subscriber(subscriber)
     type(subscriber).objects.select_for_update(of=("self",)).get(pk=subscriber.pk)
+    if isinstance(subscriber, Person):
+        contacts = Contact.objects.owned_by(subscriber).values("pk")
+        SubscriptionPreference.objects.filter(contact__in=contacts).update(person=subscriber, contact=None)
     previous = SubscriptionPreference.objects.filter(
         newsletter=newsletter, **get_subscriber_lookup(subscriber)
     ).first()
@@ -102,9 +114,10 @@ def get_subscriber_preferences(subscriber: Person | Contact) -> dict[int | None,
     not opt out of the crisis newsletter: only an opt-out from it or from everything does.
     """
     latest, for_all = {}, None
-    for row in SubscriptionPreference.objects.filter(**get_subscriber_lookup(subscriber)).order_by(
-        "at", "pk"
-    ):
+    subscriber = resolve_subscriber(subscriber)
+    rows = SubscriptionPreference.objects.all()
+    rows = rows.for_person(subscriber) if isinstance(subscriber, Person) else rows.filter(contact=subscriber)
+    for row in rows.order_by("at", "pk"):
         if row.newsletter_id is None:
             for_all = (row.at, False)
         else:
@@ -139,6 +152,7 @@ class NewsletterPreferences:
         consenting: The IDs of the people who consent to newsletters in general.
         subscribed_at_by_key: The time of the latest subscription, by (person ID, contact ID).
         opted_out_at_by_email: By e-mail address, the time of the latest opt-out of anybody who uses it.
+        owner_ids: The person ID of each contact who is a known person. Both have the same preferences.
     """
 
     people: dict[int, bool | None]
@@ -146,6 +160,7 @@ class NewsletterPreferences:
     consenting: frozenset[int] = frozenset()
     subscribed_at_by_key: dict[SubscriberKey, datetime] = field(default_factory=dict)
     opted_out_at_by_email: dict[str, datetime] = field(default_factory=dict)
+    owner_ids: dict[int, int] = field(default_factory=dict)
 
     def has_email_opted_out(self, key: SubscriberKey, address: str) -> bool:
         """Return whether anybody with this address opted out after this (person ID, contact ID) subscribed.
@@ -169,12 +184,20 @@ def get_newsletter_preferences(newsletter: Newsletter) -> NewsletterPreferences:
     rows = SubscriptionPreference.objects.filter(Q(newsletter=newsletter.pk) | Q(newsletter=None)).order_by(
         "at", "pk"
     )
+    owner_ids = Contact.objects.get_owner_ids()
     for person, contact, newsletter_id, is_subscribed, at in rows.values_list(
         "person", "contact", "newsletter", "is_subscribed", "at"
     ):
-        (general if newsletter_id is None else latest)[person, contact] = (at, is_subscribed)
+        key = (owner_ids[contact], None) if contact in owner_ids else (person, contact)
+        (general if newsletter_id is None else latest)[key] = (at, is_subscribed)
     for person, given, at in () if newsletter.is_for_crises else _get_consents():
         general[person, None] = max(filter(None, (general.get((person, None)), (at, given))))
+    for choices in (latest, general):
+        choices |= {
+            (None, contact): choices[person, None]
+            for contact, person in owner_ids.items()
+            if (person, None) in choices
+        }
     resolved = {
         key: resolve_preference(latest.get(key), general.get(key)) for key in latest.keys() | general.keys()
     }
@@ -190,6 +213,7 @@ def get_newsletter_preferences(newsletter: Newsletter) -> NewsletterPreferences:
         opted_out_at_by_email=_get_opted_out_emails(
             newsletter, {key: at for key, at in opted_out_at.items() if resolved[key] is False}
         ),
+        owner_ids=owner_ids,
     )
 
 

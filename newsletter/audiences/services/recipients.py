@@ -101,13 +101,21 @@ def get_recipients(newsletter: Newsletter | None, *segments: Segment) -> list[Re
 
 def get_candidates(newsletter: Newsletter | None, *segments: Segment) -> list[Recipient]:
     """Return the same list as get_recipients(), for counting: people lack their name and segment reason."""
-    preferences = get_newsletter_preferences(newsletter) if newsletter else NewsletterPreferences({}, {})
+    preferences = (
+        get_newsletter_preferences(newsletter)
+        if newsletter
+        else NewsletterPreferences({}, {}, owner_ids=Contact.objects.get_owner_ids())
+    )
+    contacts = list(_get_contact_candidates(newsletter, segments, preferences))
+    owner_ids = {
+        preferences.owner_ids[row.contact] for row in contacts if row.contact in preferences.owner_ids
+    }
     suppressed = dict(Suppression.objects.values_list("address_hash", "reason"))
     is_key_missing = bool(suppressed) and Suppression.objects.with_obsolete_key().exists()
     candidates, seen = [], set()
     for recipient in (
-        *_get_person_candidates(newsletter, segments, preferences),
-        *_get_contact_candidates(newsletter, segments, preferences),
+        *_get_person_candidates(newsletter, segments, preferences, owner_ids),
+        *(row for row in contacts if row.contact not in preferences.owner_ids),
     ):
         exclusion = recipient.exclusion_reason
         if not exclusion and not recipient.address:
@@ -163,8 +171,12 @@ def _get_people_to_load(person_ids: Collection[int]) -> QuerySet[Person]:
 
 
 def _get_person_candidates(
-    newsletter: Newsletter | None, segments: Sequence[Segment], preferences: NewsletterPreferences
+    newsletter: Newsletter | None,
+    segments: Sequence[Segment],
+    preferences: NewsletterPreferences,
+    owner_ids: set[int],
 ) -> Iterator[Recipient]:
+    """Yield the people whom the newsletter or the segments select, then those selected as contacts."""
     chosen: Q | Combinable = build_segment_filter({"any": [segment.tree for segment in segments]})
     if newsletter:
         chosen |= Exists(_get_subscriptions(newsletter).filter(person=OuterRef("pk")))
@@ -175,8 +187,9 @@ def _get_person_candidates(
             Consent.objects.filter(person=OuterRef("pk"), purpose=NEWSLETTER_CONSENT_PURPOSE, given=True)
         )
     person_ids = list(Person.objects.filter(chosen).values_list("pk", flat=True))
+    person_ids += sorted(owner_ids.difference(person_ids))
     addresses = get_emails_by_person(_get_people_to_load(person_ids).values("pk"))
-    unconfirmed = _get_unconfirmed_ids(newsletter, segments, _get_people_to_load(person_ids))
+    unconfirmed = _get_unconfirmed_ids(newsletter, segments, _get_people_to_load(person_ids)) - owner_ids
     for person_id in person_ids:
         is_subscribed, address = preferences.people.get(person_id), addresses.get(person_id, "")
         email_opted_out, has_consented = (
