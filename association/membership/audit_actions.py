@@ -8,6 +8,7 @@ audit.register(
         **{f"membership.{kind}": kind.label for kind in EventKind},
         "membership.sign": "Signature",
         "membership.change_college": "Changement de collège",
+        "membership.change_director": "Changement de direction",
         "membership.change_rules": "Règles d’adhésion",
         "membership.follow_rules": "Statut mis à jour selon les nouvelles règles d’adhésion",
         "membership.designate": "Désignation d’un représentant",

@@ -5,7 +5,8 @@ Building these statements with the ORM each time took longer than sending the e-
 
 from functools import cache
 
-#: Matches a recipient who is suppressed, or who opted out after the campaign was prepared.
+#: Matches a recipient who is suppressed, or who opted out after the campaign was prepared. The choices of a
+#: contact are recorded for the person who has its address, even if that person was added since.
 HAS_OPTED_OUT = """(
     EXISTS (
         SELECT 1 FROM audiences_suppression
@@ -17,6 +18,18 @@ HAS_OPTED_OUT = """(
         JOIN issues_issuepage ON issues_issuepage.page_ptr_id = sending_campaign.issue_id
         WHERE (preference.person_id = sending_delivery.person_id
                OR preference.contact_id = sending_delivery.contact_id)
+            AND NOT preference.is_subscribed
+            AND (preference.newsletter_id IS NULL
+                 OR preference.newsletter_id = issues_issuepage.newsletter_id)
+            AND preference.at > sending_campaign.prepared_at
+    )
+    OR sending_delivery.contact_id IS NOT NULL AND EXISTS (
+        SELECT 1 FROM people_personemail AS email
+        JOIN audiences_subscriptionpreference AS preference ON preference.person_id = email.person_id
+        JOIN sending_campaign ON sending_campaign.id = sending_delivery.campaign_id
+        JOIN issues_issuepage ON issues_issuepage.page_ptr_id = sending_campaign.issue_id
+        WHERE LOWER(email.address) = LOWER(sending_delivery.address)
+            AND (email.source <> 'Mon espace' OR email.verified_at IS NOT NULL)
             AND NOT preference.is_subscribed
             AND (preference.newsletter_id IS NULL
                  OR preference.newsletter_id = issues_issuepage.newsletter_id)

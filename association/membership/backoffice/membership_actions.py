@@ -7,9 +7,10 @@ from association.membership.leaving import services
 from association.membership.models import Membership, MembershipRules
 from association.membership.rules import founding_texts
 from association.membership.rules.lifecycle import ALLOWED_STATUSES_BY_EVENT, EventKind, Status
-from association.membership.services import memberships
+from association.membership.services import life_events, memberships
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.core.french import format_list
+from cms.core.dated import ends_after_q, today
+from cms.core.french import format_count, format_list
 
 REPRESENTATION_ENDS_NOTICE = "Les mandats de ses représentants prennent fin, ainsi que les accès associés."
 
@@ -207,6 +208,26 @@ class ChangeCollegeView(MembershipTransition):
         ]
 
 
+class ChangeDirectorView(MembershipTransition):
+    slug, label, icon = "direction", "Changer de direction", "user"
+    permission_required = "change"
+    form_class = forms.DirectorForm
+    service = staticmethod(life_events.change_director)
+    success_message = "le changement de direction est enregistré."
+    consequences = [
+        "La personne choisie prend son poste à la date indiquée. Si elle devient titulaire, elle reçoit les "
+        "convocations et les appels de cotisation, et voit l’organisation dans son espace.",
+        "Les postes et le mandat de représentant de son prédécesseur prennent fin la veille. S’il siège dans "
+        "une instance pour cette organisation, son siège est signalé « À revoir ».",
+        "Si les représentants changent, le titulaire actuel est prévenu par e-mail.",
+    ]
+
+    statuses = Status.open()
+
+    def get_form_kwargs(self):
+        return super().get_form_kwargs() | {"organisation": self.object.organisation}
+
+
 class BaseEndMembershipView(MembershipTransition):
     """The base of the actions that end a membership permanently."""
 
@@ -268,13 +289,23 @@ class RecordMergerView(BaseEndMembershipView):
     kind = EventKind.MERGER
     permission_required = "change"
     form_class = forms.MergerForm
-    service = staticmethod(memberships.merge)
+    service = staticmethod(life_events.record_merger)
+
+    def get_initial(self):
+        # The activity of a legal entity goes on in its sites. Without sites, closing it would hide its care.
+        return super().get_initial() | {"close": self.object.organisation.sites.exists()}
 
     def get_consequences(self):
-        return [
-            *super().get_consequences(),
-            "L’adhésion de l’organisation absorbante ne change pas.",
-        ]
+        organisation, sentences = self.object.organisation, super().get_consequences()
+        if count := organisation.affiliations.filter(ends_after_q(today())).count():
+            sentences.append(
+                f"{format_count(count, 'poste transféré')} à l’organisation absorbante, à cette date."
+            )
+        if sites := [str(site) for site in organisation.sites.all()]:
+            sentences.append(
+                f"Ses sites sont rattachés immédiatement à l’organisation absorbante : {format_list(sites)}."
+            )
+        return [*sentences, "L’adhésion et les représentants de l’organisation absorbante ne changent pas."]
 
 
 class EntryNetworkView(TransitionView):
@@ -298,6 +329,7 @@ MEMBERSHIP_ACTION_VIEWS = (
     RecordSignatureView,
     SendLinkView,
     ReinstateMembershipView,
+    ChangeDirectorView,
     ChangeCollegeView,
     EntryNetworkView,
     RefuseMembershipView,

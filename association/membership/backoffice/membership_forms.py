@@ -1,13 +1,18 @@
 """The forms of the membership actions."""
 
 from django import forms
+from django.db.models import Q
 from django.utils import timezone
 
 from association.membership.models import College, FoundingText
+from association.membership.services import life_events
 from association.membership.uploads import ScanField
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.organisations.models import Organisation
+from association.people.backoffice.fields import PersonField, validate_not_impostor
+from association.people.models import Person, PersonEmail
 from cms.backoffice.fields import DatePickerField
+from cms.core.french import format_list
 
 
 class EffectiveDateForm(forms.Form):
@@ -49,9 +54,18 @@ class ReinstatementForm(OptionalDecisionForm, OptionalReasonForm):
 class ResignationForm(OptionalReasonForm):
     """The details of a resignation letter, and the date on which the membership ends."""
 
-    field_order = ["letter_on", "received_on", "on", "signatory", "capacity", "reason", "letter"]
+    field_order = [
+        "on",
+        "unpaid_dues",
+        "received_on",
+        "letter_on",
+        "signatory",
+        "capacity",
+        "reason",
+        "letter",
+    ]
 
-    letter_on = DatePickerField("Lettre du")
+    letter_on = DatePickerField("Lettre du", required=False)
     received_on = DatePickerField("Reçue le", initial=timezone.localdate)
     on = DatePickerField(
         "Date d’effet",
@@ -59,19 +73,76 @@ class ResignationForm(OptionalReasonForm):
         help_text="L’organisation reste membre jusqu’à la veille. La date peut être future (fin d’année, "
         "préavis).",
     )
-    signatory = forms.CharField(label="Signée par", max_length=120, help_text="Prénom et nom.")
+    signatory = forms.CharField(
+        label="Signée par", max_length=120, required=False, help_text="Prénom et nom."
+    )
     capacity = forms.CharField(label="Qualité", max_length=120, required=False)
     letter = ScanField("Lettre numérisée")
 
 
 class MergerForm(OptionalReasonForm):
-    field_order = ["into", "on", "reason"]
+    field_order = ["into", "on", "unpaid_dues", "close", "reason"]
 
     into = forms.ModelChoiceField(label="Organisation absorbante", queryset=Organisation.objects.all())
+    close = forms.BooleanField(
+        label="Fermer l’organisation absorbée à cette date",
+        required=False,
+        help_text="Ses RCP et ses offres de soins quittent alors les annuaires. Ses sites y restent.",
+    )
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["into"].widget = organisation_chooser.widget_class()
+
+
+class DirectorForm(forms.Form):
+    """The new director of a member. The predecessor is guessed from the functions of its people."""
+
+    person = PersonField(
+        "Nouveau directeur ou nouvelle directrice",
+        validators=[validate_not_impostor],
+        help_text="Si la personne n’a pas de fiche, créez-la dans l’onglet « Nouvelle personne ».",
+    )
+    function = forms.CharField(label="Fonction", max_length=120, initial="Direction")
+    on = DatePickerField("À partir du", initial=timezone.localdate)
+    predecessor = forms.ModelChoiceField(
+        label="Succède à",
+        queryset=Person.objects.none(),
+        required=False,
+        empty_label="Personne dans cette liste",
+    )
+    becomes_holder = forms.BooleanField(label="Devient représentant titulaire", required=False)
+    replace_email = forms.BooleanField(
+        label="Remplacer l’adresse e-mail du prédécesseur dans les coordonnées de l’organisation",
+        required=False,
+        initial=True,
+    )
+
+    def __init__(self, *args, organisation: Organisation, **kwargs):
+        super().__init__(*args, **kwargs)
+        posts = life_events.get_posts(organisation, timezone.localdate())
+        terms = organisation.representatives.active()
+        people = Person.objects.filter(Q(pk__in=posts.values("person")) | Q(pk__in=terms.values("person")))
+        functions = dict(posts.exclude(function="").values_list("person", "function"))
+        holder, director = life_events.get_holder(organisation), life_events.guess_director(organisation)
+        predecessor = self.fields["predecessor"]
+        predecessor.queryset, predecessor.initial = people, director
+        predecessor.label_from_instance = lambda person: ", ".join(
+            filter(None, (str(person), functions.get(person.pk)))
+        )
+        self.fields["becomes_holder"].initial = holder in (None, director)
+        self.fields["becomes_holder"].help_text = f"Titulaire actuel : {holder or 'aucun'}."
+        addresses = [organisation.email, *organisation.contacts.values_list("email", flat=True)]
+        emails = PersonEmail.objects.filter(
+            person__in=people, address__in=[text.lower() for text in addresses]
+        )
+        if owned := [f"{email} ({email.person})" for email in emails.select_related("person")]:
+            self.fields["replace_email"].help_text = (
+                f"Ces coordonnées, qui peuvent être publiques, contiennent {format_list(owned)}. Le "
+                "remplacement est immédiat."
+            )
+        else:
+            del self.fields["replace_email"]
 
 
 class CollegeForm(OptionalDecisionForm, EffectiveDateForm):

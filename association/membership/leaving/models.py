@@ -16,10 +16,10 @@ class Resignation(models.Model):
     membership = models.OneToOneField(
         Membership, models.CASCADE, related_name="resignation", verbose_name="adhésion"
     )
-    letter_on = models.DateField("lettre du")
+    letter_on = models.DateField("lettre du", null=True, blank=True)
     received_on = models.DateField("reçue le")
     effective_on = models.DateField("date d’effet")
-    signatory = models.CharField("signataire", max_length=120)
+    signatory = models.CharField("signataire", max_length=120, blank=True)
     capacity = models.CharField("qualité", max_length=120, blank=True)
     letter = models.FileField("lettre", upload_to="resignations/", storage=private_storage, blank=True)
     created_at = models.DateTimeField("saisie le", auto_now_add=True)

@@ -44,10 +44,10 @@ HEARING_DURATION = timedelta(hours=1)
 def record_resignation(
     *,
     membership: Membership,
-    letter_on: date,
     received_on: date,
     on: date,
-    signatory: str,
+    letter_on: date | None = None,
+    signatory: str = "",
     capacity: str = "",
     reason: str = "",
     letter: File | None = None,
@@ -62,9 +62,9 @@ def record_resignation(
     today = timezone.localdate()
     if received_on > today:
         raise BusinessRuleError("La date de réception ne peut pas être dans le futur.")
-    if letter_on > received_on:
+    if letter_on and letter_on > received_on:
         raise BusinessRuleError("La date de réception ne peut pas précéder la date de la lettre.")
-    if on < letter_on:
+    if letter_on and on < letter_on:
         raise BusinessRuleError("La date d’effet ne peut pas précéder la date de la lettre.")
     membership = memberships.resign(membership=membership, on=on, reason=reason, user=user)
     Resignation.objects.create(

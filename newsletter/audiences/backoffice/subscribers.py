@@ -9,10 +9,11 @@ from wagtail.admin.ui.tables import Column
 
 from association.people.models import Person
 from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.search import EMAIL_SEARCH_FIELD, search_words
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from newsletter.audiences.backoffice.contacts import describe_proof
-from newsletter.audiences.models import SubscriptionPreference, Suppression, address_hash
+from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression, address_hash
 from newsletter.issues.models import Newsletter
 
 
@@ -82,7 +83,7 @@ class SubscriberViewSet(RecordViewSet):
     form_fields = []
     index_view_class = SubscriberIndexView
     filterset_class = SubscriberFilterSet
-    search_fields = ("person__search_text", "person__emails__address", "contact__search_text")
+    search_fields = ("person__search_text", "contact__search_text")
     search_order = None
     ordering = ("-at", "-pk")
     list_display = [
@@ -118,6 +119,11 @@ class SubscriberViewSet(RecordViewSet):
 
     def get_queryset(self, request):
         return SubscriptionPreference.objects.latest_choices().select_related("newsletter", "contact")
+
+    def search(self, queryset, text):
+        people = search_words(Person.objects.all(), (EMAIL_SEARCH_FIELD,), text)
+        contacts = search_words(Contact.objects.all(), ("search_text",), text)
+        return queryset.filter(Q(owner_id__in=people.values("pk")) | Q(contact__in=contacts.values("pk")))
 
 
 subscribers = SubscriberViewSet()

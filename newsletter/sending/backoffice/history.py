@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from django.db.models import Q
+
 from association.people.backoffice import sections
 from cms.backoffice.views.inspection import CollapsedTableSection
 from cms.core.french import french_date
+from newsletter.audiences.models import Contact
 from newsletter.sending.models import Delivery
 
 if TYPE_CHECKING:
@@ -21,7 +24,10 @@ def delivery_history_section(person: Person, user: User) -> CollapsedTableSectio
     """Return a person's latest deliveries, or None if there are none or the user may not view them."""
     if not user.has_perm("sending.view_delivery"):
         return None
-    rows = Delivery.objects.filter(person=person).select_related("campaign__issue__newsletter")
+    contact_ids = list(Contact.objects.owned_by(person).values_list("pk", flat=True))
+    rows = Delivery.objects.filter(Q(person=person) | Q(contact__in=contact_ids)).select_related(
+        "campaign__issue__newsletter"
+    )
     deliveries = (
         rows.defer("campaign__html", "campaign__text")
         .prefetch_related("bounces")

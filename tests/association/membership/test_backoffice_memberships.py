@@ -104,7 +104,7 @@ def test_only_applicable_actions_are_offered(staffer, status, expected):
     if status == "refused":
         memberships.refuse(membership=membership, on=date(2024, 5, 1), reason="Hors territoire")
     endings = {"Enregistrer une démission", "Enregistrer une dissolution", "Enregistrer une fusion"}
-    common_actions = endings | {"Indiquer le réseau d’entrée"}
+    common_actions = endings | {"Indiquer le réseau d’entrée", "Changer de direction"}
     assert set(action_labels(staffer, membership)) == (expected | common_actions if expected else set())
 
 

@@ -96,6 +96,7 @@ def _resignation_section(membership: Membership) -> list[FieldsSection]:
         ("Date d’effet", french_date(resignation.effective_on)),
         ("Signée par", ", ".join(part for part in (resignation.signatory, resignation.capacity) if part)),
     ]
+    rows = [(label, value) for label, value in rows if value]
     if resignation.letter:
         url = reverse("membership:letter", args=[resignation.pk])
         rows.append(("Lettre", format_html('<a href="{}">Télécharger la lettre</a>', url)))

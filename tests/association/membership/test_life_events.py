@@ -1,0 +1,92 @@
+"""Tests of the events that change several records of a member in one form."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from association.membership.services import life_events
+from association.organisations.models import OrganisationContact
+from association.people.models import Person
+from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
+from tests import factories
+from tests.cms.backoffice.forms import shown
+
+pytestmark = pytest.mark.django_db
+
+DAY = date(2025, 7, 1)
+
+
+@pytest.fixture
+def member():
+    return factories.member(factories.OrganisationFactory(email="Anne@ch.invalid"))
+
+
+@pytest.fixture
+def director(member):
+    person = factories.person(email="anne@ch.invalid")
+    factories.affiliation(person, member.organisation, function="Directrice générale", main=True)
+    factories.representative(person, member.organisation)
+    return person
+
+
+def test_new_director_takes_over_post_term_and_email_in_one_form(staffer, member, director):
+    hospital, successor = member.organisation, factories.person(email="luc@ch.invalid")
+    factories.affiliation(successor, hospital)
+    factories.affiliation(organisation=hospital, function="Directeur des soins")
+    OrganisationContact.objects.create(organisation=hospital, label="Direction", email="anne@ch.invalid")
+    url = reverse("membership:direction", args=[member.pk])
+    defaults = {field.name: field.value() for field in staffer.get(url).context["form"]}
+    data = defaults | {"person": successor.pk, "on": "01/07/2025"}
+    assert staffer.post(url, data).status_code == 302
+    assert staffer.post(url, data).status_code == 200, "a second click is rejected"
+    hospital.refresh_from_db()
+    assert director.affiliations.get().end_on == director.representations.get().end_on == DAY
+    assert successor.affiliations.open().get().function == "Direction"
+    assert life_events.get_holder(hospital) == successor
+    assert hospital.email == hospital.contacts.get().email == "luc@ch.invalid"
+    assert Message.objects.filter(kind="membership.representatives_changed").count() == 1
+
+
+def test_new_director_leaves_another_holder_in_place(member):
+    holder = factories.representative(organisation=member.organisation).person
+    life_events.change_director(membership=member, person=factories.person(), function="Directeur", on=DAY)
+    assert life_events.get_holder(member.organisation) == holder
+
+
+def test_change_of_director_before_the_predecessor_arrived_changes_nothing(member, director):
+    successor = factories.person()
+    with pytest.raises(BusinessRuleError):
+        life_events.change_director(
+            membership=member,
+            person=successor,
+            function="Directeur",
+            on=date(2020, 1, 1),
+            predecessor=director,
+        )
+    assert not successor.affiliations.exists()
+
+
+def test_merger_moves_people_and_sites(staffer, member, director):
+    absorbed, into = member.organisation, factories.OrganisationFactory()
+    site = factories.OrganisationFactory(kind="site", parent=absorbed)
+    at_both = factories.affiliation(organisation=absorbed, main=True).person
+    factories.affiliation(at_both, into)
+    newcomer = factories.affiliation(organisation=absorbed, start_on=date(2025, 9, 1)).person
+    url = reverse("membership:merge", args=[member.pk])
+    assert "3 postes transférés" in shown(staffer.get(url))
+    assert staffer.post(url, {"into": into.pk, "on": "01/07/2025", "close": "on"}).status_code == 302
+    absorbed.refresh_from_db()
+    assert set(Person.objects.working_at(into)) == {director, at_both, newcomer}
+    assert not Person.objects.working_at(absorbed).exists()
+    assert at_both.affiliations.open().get().main
+    assert (into.sites.get(), absorbed.closed_on) == (site, DAY)
+
+
+def test_merger_into_its_own_site_changes_nothing(member):
+    site = factories.OrganisationFactory(kind="site", parent=member.organisation)
+    with pytest.raises(BusinessRuleError, match="entité juridique"):
+        life_events.record_merger(membership=member, into=site, on=DAY)
+    member.refresh_from_db()
+    assert member.ended_on is None
