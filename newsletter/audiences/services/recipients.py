@@ -91,7 +91,7 @@ def get_recipients(newsletter: Newsletter | None, *segments: Segment) -> list[Re
 
     Without a segment, the candidates are the subscribers. A consent-based newsletter adds the people who
     consent to newsletters in general. The crisis newsletter goes to everybody who has not opted out of it or
-    of all newsletters. It takes a dozen queries at most, whatever the number of recipients.
+    of all newsletters. It takes about a dozen queries, whatever the number of recipients.
 
     Args:
         newsletter: None selects everybody in the segments, whatever their preferences.

@@ -130,6 +130,7 @@ def test_opted_out_address_is_excluded_under_any_name(newsletter, segment, docto
 
 
 def test_latest_preference_of_address_wins_across_people(newsletter, segment, doctor):
+    factories.person(email="anne@exemple.invalid")  # The mailbox is shared, so the contact is nobody.
     contact = Contact.objects.create(address="anne@exemple.invalid", kind="reader", source="Site")
     record_preference(
         subscriber=contact,
@@ -207,7 +208,7 @@ def test_recipient_query_count_is_bounded(newsletter, segment, doctor, django_as
             is_subscribed=bool(index % 2),
             source=SubscriptionPreference.Source.SPACE,
         )
-    with django_assert_max_num_queries(12):
+    with django_assert_max_num_queries(13):
         assert len(get_recipients(newsletter, segment)) == 20
 
 

@@ -30,7 +30,7 @@ from newsletter.sending.services import preparing
 from newsletter.sending.services.campaign_actions import apply_campaign_action
 from newsletter.sending.services.preparing import prepare_campaign
 from tests import factories
-from tests.newsletter.conftest import approved
+from tests.newsletter.conftest import approved, journalists
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
 
@@ -106,6 +106,15 @@ def test_opt_out_between_preparation_and_sending_prevents_delivery(campaign, sin
         "accepted",
     )
     assert len(sink.taken) == 3
+
+
+def test_opt_out_of_contact_who_became_a_person_since_preparation_prevents_delivery(issue, press, sink):
+    journalists("lea@presse.invalid")
+    campaign = prepare_campaign(issue=issue, segments=[press])
+    person = factories.person(email="lea@presse.invalid")
+    record_preference(subscriber=person, newsletter=None, is_subscribed=False, source="link")
+    send(campaign)
+    assert states(campaign) == {"lea": "excluded"}
 
 
 def test_opt_out_during_preparation_prevents_delivery(issue, segment, sink, readers, newsletter, monkeypatch):
