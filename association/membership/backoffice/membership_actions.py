@@ -1,7 +1,10 @@
 """Membership actions, each a confirmation page that lists the consequences and calls one service."""
 
+from django.db import transaction
+
 from association.membership.backoffice import membership_forms as forms
 from association.membership.backoffice.requirements import get_missing_requirements
+from association.membership.dues.services.leaving import get_unpaid_dues, settle_unpaid_dues
 from association.membership.joining.services import admissions, signing
 from association.membership.leaving import services
 from association.membership.models import Membership, MembershipRules
@@ -233,6 +236,26 @@ class BaseEndMembershipView(MembershipTransition):
 
     is_destructive = True
     success_message = "la fin de l’adhésion est enregistrée."
+
+    def get_form(self, form_class=None):
+        form = super().get_form(form_class)
+        if self.request.user.has_perm("membership.manage_due") and (dues := get_unpaid_dues(self.object)):
+            form.fields["unpaid_dues"] = forms.UnpaidDuesField(dues, can_transfer="into" in form.fields)
+            form.order_fields(form.field_order)
+        return form
+
+    @transaction.atomic
+    def perform(self, data):
+        # The dues come first, so that a credit note reaches the representative whose term is about to end.
+        if outcome := data.pop("unpaid_dues", None):
+            settle_unpaid_dues(
+                membership=self.object,
+                outcome=outcome,
+                on=data["on"],
+                into=data.get("into"),
+                user=self.request.user,
+            )
+        return super().perform(data)
 
     def get_consequences(self):
         return [

@@ -1,10 +1,13 @@
 """The forms of the membership actions."""
 
+from collections.abc import Iterable
+
 from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from association.membership.models import College, FoundingText
+from association.membership.dues.services.leaving import UnpaidDuesOutcome
+from association.membership.models import College, Due, FoundingText
 from association.membership.services import life_events
 from association.membership.uploads import ScanField
 from association.organisations.backoffice.organisations import organisation_chooser
@@ -12,7 +15,25 @@ from association.organisations.models import Organisation
 from association.people.backoffice.fields import PersonField, validate_not_impostor
 from association.people.models import Person, PersonEmail
 from cms.backoffice.fields import DatePickerField
-from cms.core.french import format_list
+from cms.core.french import euros, format_list
+
+
+class UnpaidDuesField(forms.ChoiceField):
+    """The choice of what becomes of a leaving member's unpaid dues, which its help text lists."""
+
+    def __init__(self, dues: Iterable[Due], *, can_transfer: bool) -> None:
+        balances = format_list(f"{euros(due.outstanding)} pour {due.year}" for due in dues)
+        super().__init__(
+            label="Cotisations impayées",
+            help_text=f"Il reste à payer {balances}. Les avoirs et les factures sont envoyés par e-mail.",
+            choices=[
+                (outcome.value, outcome.label)
+                for outcome in UnpaidDuesOutcome
+                if can_transfer or outcome != UnpaidDuesOutcome.TRANSFER
+            ],
+            initial=UnpaidDuesOutcome.KEEP,
+            widget=forms.RadioSelect,
+        )
 
 
 class EffectiveDateForm(forms.Form):

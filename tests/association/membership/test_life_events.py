@@ -5,12 +5,15 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from association.finance.models import Invoice
 from association.membership.services import life_events
 from association.organisations.models import OrganisationContact
 from association.people.models import Person
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
+from tests.association.finance.factories import pay
+from tests.association.membership import dues
 from tests.cms.backoffice.forms import shown
 
 pytestmark = pytest.mark.django_db
@@ -90,3 +93,37 @@ def test_merger_into_its_own_site_changes_nothing(member):
         life_events.record_merger(membership=member, into=site, on=DAY)
     member.refresh_from_db()
     assert member.ended_on is None
+
+
+def leave(client, slug, due, **data):
+    """Submit the form that ends the due's membership on 1 July, and return the response."""
+    data = {"on": "01/07/2025", "received_on": "02/06/2025"} | data
+    return client.post(reverse(f"membership:{slug}", args=[due.membership_id]), data)
+
+
+@pytest.mark.parametrize("is_called", [True, False])
+@pytest.mark.parametrize(("outcome", "outstanding"), [("keep", 365), ("pro_rata", 181), ("write_off", 0)])
+def test_resignation_settles_unpaid_dues(staffer, is_called, outcome, outstanding):
+    due = (
+        dues.called(amount="365", year=2025, on=date(2025, 1, 6))
+        if is_called
+        else dues.owing("365", year=2025)
+    )
+    assert "pour 2025" in shown(leave(staffer, "resign", due)), "the question must be answered"
+    assert leave(staffer, "resign", due, unpaid_dues=outcome).status_code == 302
+    due = dues.read(due)
+    assert (due.outstanding, due.membership.ended_on) == (outstanding, DAY)
+
+
+def test_rejected_resignation_leaves_dues_unchanged(staffer):
+    due = dues.called(year=2025)
+    assert leave(staffer, "resign", due, unpaid_dues="write_off", on="01/01/2020").status_code == 200
+    assert dues.read(due).outstanding == 120
+
+
+def test_merger_invoices_the_balance_to_the_absorbing_organisation(staffer):
+    due, into = dues.called(year=2025, on=date(2025, 1, 6)), factories.OrganisationFactory()
+    pay(due.invoice, amount=20)
+    assert leave(staffer, "merge", due, unpaid_dues="transfer", into=into.pk).status_code == 302
+    assert dues.read(due).outstanding == 0
+    assert Invoice.objects.with_balance().get(organisation=into).outstanding == 100
