@@ -145,13 +145,21 @@ MEMBERS = Section(
         Screen("Cotisations", "due:index", "membership.view_due", "appel paiement impayés relance reçu"),
         Screen("Tarifs", "duesrate:index", "membership.view_duesrate", "montants des cotisations barème"),
         make_import_screen("dues"),
-        make_settings_screen("Réglages", "membership.duessettings", "IBAN RIB banque comment payer"),
+        make_settings_screen("Droit de vote", "membership.duessettings", "retard de cotisation"),
     ),
     Subject(
         Screen(
             "Factures", "invoice:index", "finance.view_invoice", "impayés relance avoir appel comptabilité"
         ),
         Screen("Paiements", "payment:index", "finance.view_payment", "reçu remboursement trop-perçu"),
+        Screen(
+            "Rapprochement bancaire",
+            "bankline:reconciliation",
+            "finance.manage_bankline",
+            "banque relevé virements OFX CAMT",
+        ),
+        Screen("Encaissements", "bankline:index", "finance.view_bankline"),
+        Screen("Export comptable", "finance_journal", "finance.view_payment", "journal FEC écritures"),
         make_settings_screen("Réglages", "finance.financesettings", "IBAN RIB banque comment payer TVA"),
         label="Factures et paiements",
     ),

@@ -13,6 +13,8 @@ PRINTED_NUMBERS = [
     ("organisations.Organisation", "reference", "organisation"),
     ("people.Person", "reference", "person"),
     ("membership.OnlineSignature", "reference", "membership"),
+    ("finance.Invoice", "number", "invoice"),
+    ("finance.Payment", "number", "payment"),
     ("governance.RegisterEntry", "__str__", "register"),
     ("catalogue.Course", "reference", "course"),
     ("charter.FundingLine", "reference", "fundingcharter"),

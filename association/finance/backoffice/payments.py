@@ -30,8 +30,6 @@ class ReceiptView(PermissionCheckedMixin, View):
 
 
 class PaymentInspectView(RecordInspectView):
-    history_permissions = ["view"]
-
     def get_summary(self):
         payment = self.object
         return f"{payment.customer_name} · {euros(payment.amount)} · {payment.status_display}"
@@ -42,6 +40,7 @@ class PaymentInspectView(RecordInspectView):
         fields = [
             ("Client", link_to_customer),
             *("received_on", "means", "reference", "refunded_payment"),
+            ("Relevé bancaire", lambda _: list(payment.bank_lines.all()) or ""),
             ("Reçu", lambda _: receipt if payment.has_receipt else ""),
             *("cancelled_on", "cancellation_reason", "recorded_by"),
         ]
