@@ -1,8 +1,9 @@
 """Tests of the notification sent when the network's bank details change."""
 
 import pytest
+from django.forms import model_to_dict
 
-from association.membership.models import DuesSettings
+from association.finance.models import FinanceSettings
 from cms.backoffice.roles import Role
 from tests.cms.mail.reading import mailed
 
@@ -10,11 +11,10 @@ from tests.cms.mail.reading import mailed
 @pytest.mark.django_db
 def test_bank_details_change_notifies_administrators(staff, staff_client, caplog):
     administrator, client = staff(Role.NETWORK_ADMINISTRATOR), staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    url = f"/admin/settings/membership/duessettings/{DuesSettings.load().pk}/"
+    settings = FinanceSettings.load()
+    url = f"/admin/settings/finance/financesettings/{settings.pk}/"
     for days in (30, 45):
-        client.post(
-            url, {"payment_days": days, "reminder_days": 9, "grace_days": 0, "how_to_pay": "FR76 1234"}
-        )
+        client.post(url, model_to_dict(settings) | {"dues_payment_days": days, "how_to_pay": "FR76 1234"})
     (notification,) = mailed(administrator.email)
     assert "FR76 1234" in notification.text
     assert caplog.messages.count("bank details changed") == 1
