@@ -90,3 +90,5 @@ def test_list_gives_the_latest_choice_of_each_recipient(manager, newsletter):
     assert "parti@" in unsubscribed
     assert "revenu@" not in unsubscribed
     assert "Léa Roux" in shown(manager.get(reverse("subscriptionpreference:index"), {"q": "lea@"}))
+    choice = returned.subscription_preferences.first()
+    assert "revenu@" in shown(manager.get(reverse("subscriptionpreference:inspect", args=[choice.pk])))
