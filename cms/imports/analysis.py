@@ -24,7 +24,7 @@ from cms.imports.formats import ERROR, LineReader, LineResult, get_format
 from cms.imports.line_conflicts import LineConflictDetector
 from cms.imports.models import ImportBatch, ImportRow
 from cms.imports.printed_tables import is_title_or_total
-from cms.imports.reading import FileLine, detect_file_kind, read_table
+from cms.imports.reading import FileLine, ParsedTable, detect_file_kind, read_sheet_names, read_table
 from cms.imports.streams import StreamedFormat
 
 ANALYSIS_CHUNK_SIZE = 500
@@ -116,12 +116,11 @@ def _open(batch: ImportBatch, file: File) -> tuple[Iterable[FileLine], LineReade
     if isinstance(import_format, StreamedFormat):
         return _open_stream(batch, import_format, file)
     content = file.read()
-    names = index_columns_by_heading(import_format.columns())
-    table = read_table(detect_file_kind(content), content, names)
-    if not batch.options:
+    table = _read_chosen_sheet(batch, content, index_columns_by_heading(import_format.columns()))
+    if "headings" not in batch.options:
         headings = [heading for heading in table.headings if not import_format.is_always_read(heading)]
         mapping = get_stored_mapping(import_format, headings)
-        batch.options = {"headings": headings, "columns": mapping, "filled": {}, "sheet": table.sheet_name}
+        batch.options |= {"headings": headings, "columns": mapping, "filled": {}, "sheet": table.sheet_name}
     table = apply_column_mapping(table, batch.options["columns"], batch.options["filled"])
     try:
         reader = import_format.get_reader(table.headings)
@@ -133,6 +132,21 @@ def _open(batch: ImportBatch, file: File) -> tuple[Iterable[FileLine], LineReade
     notes = [*table.notes, *import_format.get_file_notes(reader.headings, reader.unused)]
     _save_file_summary(batch, table.headings, len(table.lines), notes)
     return table.lines, reader
+
+
+def _read_chosen_sheet(batch: ImportBatch, content: bytes, names: Collection[str]) -> ParsedTable:
+    """Parse the file. If its worksheet is unreadable and it has others, let the user choose another."""
+    if not batch.options:
+        batch.options = {"sheets": read_sheet_names(content)}
+    try:
+        return read_table(
+            detect_file_kind(content), content, names, sheet_name=batch.options.get("sheet", "")
+        )
+    except BusinessRuleError as error:
+        if not batch.sheet_choices:
+            raise
+        _save_file_summary(batch, [], 0, [])
+        raise ColumnMappingError(str(error)) from None
 
 
 def _open_stream(
@@ -183,7 +197,6 @@ def build_staged_rows(
     reader: LineReader,
     lines: list[FileLine],
     conflict_detector: LineConflictDetector,
-    excluded_lines: Collection[int] = (),
 ) -> list[ImportRow]:
     """Analyse lines, check them for conflicts with earlier lines, and return unsaved rows.
 
@@ -193,7 +206,7 @@ def build_staged_rows(
     for line, result in zip(lines, reader.read(lines), strict=True):
         if is_title_or_total([line.cells.get(heading, "") for heading in batch.headings]):
             result = _reject_title_or_total(line)
-        if result.is_included and not result.is_rejected and line.number not in excluded_lines:
+        if result.is_included and not result.is_rejected and line.number not in reader.excluded_lines:
             conflict_detector.compare(line.number, result)
         rows.append(
             ImportRow(
@@ -247,6 +260,7 @@ def reanalyse(batch: ImportBatch, corrected: Mapping[int, dict[str, str]]) -> No
     """
     import_format = get_format(batch.format)
     reader = import_format.get_reader(batch.headings)
+    reader.excluded_lines = set(batch.rows.filter(is_included=False).values_list("line", flat=True))
     lines = {number: _build_line(number, cells, batch.headings) for number, cells in corrected.items()}
     keys_by_line = dict(batch.rows.values_list("line", "keys"))
     affected_keys = {key for number in lines for key in keys_by_line[number]}
@@ -257,11 +271,8 @@ def reanalyse(batch: ImportBatch, corrected: Mapping[int, dict[str, str]]) -> No
     for number, cells in batch.rows.filter(line__in=others).values_list("line", "raw"):
         lines[number] = _build_line(number, cells, batch.headings)
     rows = list(batch.rows.filter(line__in=list(lines)))
-    excluded_lines = {row.line for row in rows if not row.is_included}
     conflict_detector = LineConflictDetector(import_format, batch.rows.exclude(line__in=list(lines)))
-    staged = build_staged_rows(
-        batch, reader, [lines[number] for number in sorted(lines)], conflict_detector, excluded_lines
-    )
+    staged = build_staged_rows(batch, reader, [lines[number] for number in sorted(lines)], conflict_detector)
     fresh = {row.line: row for row in staged}
     for row in rows:
         for name in REANALYSED_FIELDS:

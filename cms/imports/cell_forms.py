@@ -47,7 +47,7 @@ class ColumnMappingForm(forms.Form):
 
     def __init__(self, import_format: ImportFormat, batch: ImportBatch, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        headings, mapping = batch.options["headings"], batch.options["columns"]
+        headings, mapping = batch.options.get("headings", []), batch.options.get("columns", {})
         columns = {column.column_name: column for column in import_format.columns()}
         suggested = suggest_column_mapping(import_format, headings) | mapping
         samples = [row.raw for row in batch.rows.order_by("line")[:SAMPLE_ROW_COUNT]]
@@ -71,7 +71,7 @@ class ColumnMappingForm(forms.Form):
         for name, column in columns.items():
             if name not in suggested.values():
                 suggestion = column.suggest_value(labels)
-                initial = batch.options["filled"].get(name) or suggestion
+                initial = batch.options.get("filled", {}).get(name) or suggestion
                 cell_field = CellField(
                     label=name, help_text=column.help, initial=initial, widget=_get_form_widget(column)
                 )

@@ -10,8 +10,11 @@ from io import BytesIO
 from math import inf
 from pathlib import PurePath
 
+from python_calamine import CalamineError
+
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import IMPORT_LIMITS, ResourceLimits, read_with_limits
+from cms.imports.opendocument import is_opendocument, measure_opendocument
 from cms.imports.workbook_size import WorkbookExtent, measure_workbook
 
 MAX_BYTES = 5 * 1024 * 1024
@@ -43,6 +46,8 @@ MAX_TABLE_TEXT_LENGTH = 50_000_000
 #: however little is read, so a few hundred bytes could fill the memory.
 STREAMABLE_COMPRESSION_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
 
+ARCHIVE_ERRORS = (zipfile.BadZipFile, NotImplementedError, EOFError, OSError, ValueError, zlib.error)
+
 ZIP_SIGNATURE = b"PK\x03\x04"
 EMPTY_ZIP_SIGNATURE = b"PK\x05\x06"
 OLE_SIGNATURE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
@@ -52,20 +57,23 @@ FORMAT_BY_EXTENSION = {".csv": "csv", ".txt": "csv", ".tsv": "csv", ".xlsx": "xl
 
 @dataclass(frozen=True)
 class ValidatedFile:
-    """The type of a valid file ("csv" or "xlsx"), and whether it can be analysed during the request."""
+    """The type of a valid file ("csv", "xlsx" or "ods"), and whether it can be analysed during the request."""
 
     kind: str
     is_small: bool
 
 
-def check_file(file_name: str, content: bytes, limits: ResourceLimits = IMPORT_LIMITS) -> ValidatedFile:
+def check_file(
+    file_name: str, content: bytes, limits: ResourceLimits = IMPORT_LIMITS, *, accepts_ods: bool = False
+) -> ValidatedFile:
     """Check that a file is safe to parse, and determine its type.
 
     Raises:
-        BusinessRuleError: The file is empty, too large, neither CSV nor XLSX, password-protected or damaged,
+        BusinessRuleError: The file is empty, too large, of another type, password-protected or damaged,
             contains macros, or exceeds the resource limits.
     """
-    kind = FORMAT_BY_EXTENSION.get(PurePath(file_name).suffix.lower())
+    kinds = FORMAT_BY_EXTENSION | ({".ods": "ods"} if accepts_ods else {})
+    kind = kinds.get(PurePath(file_name).suffix.lower())
     if len(content) > MAX_BYTES:
         raise BusinessRuleError(
             f"Ce fichier pèse {_format_megabytes(len(content))} Mo : le "
@@ -89,7 +97,9 @@ def check_file(file_name: str, content: bytes, limits: ResourceLimits = IMPORT_L
             "enregistrez-le au format .xlsx."
         )
     if kind is None:
-        raise BusinessRuleError("Seuls les fichiers .csv et .xlsx sont acceptés.")
+        raise BusinessRuleError(
+            f"Seuls les fichiers .csv{', .ods' if accepts_ods else ''} et .xlsx sont acceptés."
+        )
     if kind == "csv":
         if content.startswith((ZIP_SIGNATURE, EMPTY_ZIP_SIGNATURE)):
             raise BusinessRuleError(
@@ -98,7 +108,25 @@ def check_file(file_name: str, content: bytes, limits: ResourceLimits = IMPORT_L
             )
         lines = len(content.splitlines()) if len(content) <= MAX_SMALL_FILE_BYTES["csv"] else inf
         return ValidatedFile("csv", lines * MAX_COLUMNS <= MAX_SMALL_FILE_CELLS)
-    return ValidatedFile("xlsx", read_with_limits(limits, lambda: _check_workbook(content, limits)))
+    check = _check_opendocument if kind == "ods" else _check_workbook
+    return ValidatedFile(kind, read_with_limits(limits, lambda: check(content, limits)))
+
+
+def _check_opendocument(content: bytes, limits: ResourceLimits) -> bool:
+    """Reject an invalid or oversized OpenDocument workbook. Return whether it is small."""
+    try:
+        if not is_opendocument(content):
+            raise zipfile.BadZipFile("another kind of archive")
+        with zipfile.ZipFile(BytesIO(content)) as archive:
+            unzipped_size = _check_unzipped_size(archive.infolist(), limits)
+        extent = measure_opendocument(content)
+    except (*ARCHIVE_ERRORS, CalamineError, RuntimeError):  # zipfile raises the last one for a password.
+        raise BusinessRuleError(
+            "Ce classeur .ods est endommagé ou protégé par un mot de passe : enregistrez-le à nouveau, sans "
+            "mot de passe."
+        ) from None
+    _check_extent(extent)
+    return _is_small(extent, unzipped_size)
 
 
 def _check_workbook(content: bytes, limits: ResourceLimits) -> bool:
@@ -109,7 +137,7 @@ def _check_workbook(content: bytes, limits: ResourceLimits) -> bool:
     try:
         with zipfile.ZipFile(BytesIO(content)) as archive:
             return _check_archive(archive, limits)
-    except (zipfile.BadZipFile, NotImplementedError, EOFError, OSError, ValueError, zlib.error):
+    except ARCHIVE_ERRORS:
         raise damaged from None
 
 
@@ -124,8 +152,7 @@ def _check_archive(archive: zipfile.ZipFile, limits: ResourceLimits) -> bool:
         raise BusinessRuleError(
             "Ce classeur est protégé par un mot de passe : enregistrez-le sans mot de passe."
         )
-    if any(entry.compress_type not in STREAMABLE_COMPRESSION_METHODS for entry in entries):
-        raise zipfile.BadZipFile("compressed in a way that no spreadsheet is")
+    unzipped_size = _check_unzipped_size(entries, limits)
     names = [entry.filename for entry in entries]
     if len(set(names)) != len(names) or "[Content_Types].xml" not in names or "xl/workbook.xml" not in names:
         raise BusinessRuleError("Ce fichier a l’extension .xlsx, mais n’est pas un classeur Excel.")
@@ -133,6 +160,15 @@ def _check_archive(archive: zipfile.ZipFile, limits: ResourceLimits) -> bool:
         raise BusinessRuleError(
             "Ce classeur contient des macros : enregistrez-le au format .xlsx, sans macro."
         )
+    extent = measure_workbook(archive)
+    _check_extent(extent)
+    return _is_small(extent, unzipped_size)
+
+
+def _check_unzipped_size(entries: list[zipfile.ZipInfo], limits: ResourceLimits) -> int:
+    """Reject an archive that would be too costly to decompress. Return its uncompressed size, in bytes."""
+    if any(entry.compress_type not in STREAMABLE_COMPRESSION_METHODS for entry in entries):
+        raise zipfile.BadZipFile("compressed in a way that no spreadsheet is")
     unzipped_size = sum(entry.file_size for entry in entries)
     if unzipped_size > limits.unzipped:
         raise BusinessRuleError(
@@ -140,8 +176,10 @@ def _check_archive(archive: zipfile.ZipFile, limits: ResourceLimits) -> bool:
             f"{_format_megabytes(unzipped_size)} Mo : le maximum est de "
             f"{_format_megabytes(limits.unzipped)} Mo."
         )
-    extent = measure_workbook(archive)
-    _check_extent(extent)
+    return unzipped_size
+
+
+def _is_small(extent: WorkbookExtent, unzipped_size: int) -> bool:
     return (
         unzipped_size <= MAX_SMALL_FILE_BYTES["xlsx"]
         and extent.rows <= MAX_SMALL_FILE_ROWS

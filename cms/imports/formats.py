@@ -261,6 +261,8 @@ class LineReader:
             name: column for name, column in self.columns.items() if column.column_name in self.headings
         }
         self.example = {column.column_name: column.example for column in self.present_columns.values()}
+        #: The numbers of the lines that the user chose not to import.
+        self.excluded_lines: set[int] = set()
         self._answers: dict[str, dict[str, str]] = {}
         self._overrun_seconds = 0.0
 
@@ -314,14 +316,18 @@ class LineReader:
                         cell,
                     )
         self._check_time_budget(time.thread_time() - started_at)
-        if cells == self.example:
+        self.check_line(line, line_result)
+        return values
+
+    def check_line(self, line: FileLine, line_result: LineResult) -> None:
+        """Reject the example line of the template file, and a line that has more cells than headings."""
+        if {column: line.cells.get(heading, "") for column, heading in self.headings.items()} == self.example:
             line_result.add_error("C’est la ligne d’exemple du modèle : elle n’est pas importée.")
         if line.extra_cell_count:
             line_result.add_error(
                 "La ligne a plus de cellules que la ligne de titres : un séparateur est sans doute resté "
                 "dans une valeur."
             )
-        return values
 
     def is_optional_column(self, column: Column) -> bool:
         return not (column.required or column.ask_if_missing)

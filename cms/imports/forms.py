@@ -6,7 +6,7 @@ from django import forms
 class ImportUploadForm(forms.Form):
     file = forms.FileField(
         label="Fichier",
-        help_text="Fichier .xlsx ou .csv, 5 Mo maximum. Le séparateur et l’encodage sont détectés "
+        help_text="Fichier .xlsx, .ods ou .csv, 5 Mo maximum. Le séparateur et l’encodage sont détectés "
         "automatiquement.",
         error_messages={
             "required": "Choisissez un fichier.",
@@ -16,7 +16,7 @@ class ImportUploadForm(forms.Form):
             "max_length": "Le nom de ce fichier est trop long.",
         },
         max_length=200,
-        widget=forms.ClearableFileInput(attrs={"accept": ".csv,.txt,.tsv,.xlsx"}),
+        widget=forms.ClearableFileInput(attrs={"accept": ".csv,.txt,.tsv,.xlsx,.ods"}),
     )
 
     def options(self) -> dict:

@@ -66,7 +66,14 @@ class ImportBatch(models.Model):
     @property
     def can_map_columns(self) -> bool:
         """Whether the user can map the columns of the file. A streamed national file has fixed columns."""
-        return self.status in (self.Status.MAPPING, self.Status.READY) and bool(self.options.get("headings"))
+        is_open = self.status in (self.Status.MAPPING, self.Status.READY)
+        return is_open and bool(self.options.get("headings") or self.sheet_choices)
+
+    @property
+    def sheet_choices(self) -> list[str]:
+        """The names of the worksheets, if the file has several to choose from."""
+        names = self.options.get("sheets", [])
+        return names if len(names) > 1 else []
 
     @property
     def is_being_analysed(self) -> bool:

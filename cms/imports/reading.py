@@ -1,4 +1,4 @@
-"""Parsing of a validated CSV or XLSX file into a table of texts: its headings and the lines below."""
+"""Parsing of a validated CSV file or workbook into a table of texts: its headings and the lines below."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from cms.imports.file_validation import (
     too_much_text_error,
 )
 from cms.imports.printed_tables import get_first_table_lines, is_heading_row
-from cms.imports.workbooks import iter_all_worksheet_rows, read_first_table
+from cms.imports.workbooks import iter_all_worksheet_rows, list_tables, read_worksheet
 
 #: The heading row is searched for in this many non-empty lines at the top of the file.
 MAX_HEADING_SEARCH_LINES = 6
@@ -52,7 +52,7 @@ class ParsedTable:
 
 
 def detect_file_kind(content: bytes) -> str:
-    """Return "xlsx" or "csv" for a file that was already validated. A workbook is a zip archive."""
+    """Return "xlsx" for a validated workbook of either kind, which is a zip archive, and otherwise "csv"."""
     return "xlsx" if content.startswith(b"PK") else "csv"
 
 
@@ -73,6 +73,7 @@ def read_table(
     limits: ResourceLimits = IMPORT_LIMITS,
     max_lines: float = inf,
     max_text: int = MAX_TABLE_TEXT_LENGTH,
+    sheet_name: str = "",
 ) -> ParsedTable:
     """Parse a validated file in a resource-limited child process.
 
@@ -84,11 +85,21 @@ def read_table(
         names: The expected headings, normalised (see columns.index_columns_by_heading).
         max_lines: The number of non-empty lines beyond which the file is rejected.
         max_text: The number of characters beyond which the file is rejected.
+        sheet_name: The worksheet to read. By default, it is the first that holds a table.
 
     Raises:
         BusinessRuleError: No table can be read. The message gives the line number when there is one.
     """
-    return read_with_limits(limits, lambda: _parse_table(kind, content, names, max_lines, max_text))
+    return read_with_limits(
+        limits, lambda: _parse_table(kind, content, names, max_lines, max_text, sheet_name)
+    )
+
+
+def read_sheet_names(content: bytes) -> list[str]:
+    """Return the names of the worksheets of a validated file that can be imported. A CSV file has none."""
+    if detect_file_kind(content) == "csv":
+        return []
+    return read_with_limits(IMPORT_LIMITS, lambda: list_tables(content))
 
 
 def read_rows(kind: str, content: bytes, *, limits: ResourceLimits, max_text: int) -> tuple[list, list[str]]:
@@ -109,9 +120,7 @@ def read_rows(kind: str, content: bytes, *, limits: ResourceLimits, max_text: in
     def read() -> tuple[list, list[str]]:
         notes: list[str] = []
         rows = (
-            iter_csv_rows(content, MAX_SUMMARY_LINES)
-            if kind == "csv"
-            else read_first_table(content, notes)[1]
+            iter_csv_rows(content, MAX_SUMMARY_LINES) if kind == "csv" else read_worksheet(content, notes)[1]
         )
         return list(_iter_non_empty_lines(rows, inf, max_text)), notes
 
@@ -133,13 +142,13 @@ def has_row(content: bytes, is_wanted: Callable[[list[str]], object]) -> bool:
 
 
 def _parse_table(
-    kind: str, content: bytes, names: Collection[str], max_lines: float, max_text: int
+    kind: str, content: bytes, names: Collection[str], max_lines: float, max_text: int, sheet_name: str
 ) -> ParsedTable:
     notes: list[str] = []
     sheet_name, rows = (
         ("", expand_ditto_marks(iter_csv_rows(content)))
         if kind == "csv"
-        else read_first_table(content, notes)
+        else read_worksheet(content, notes, sheet_name)
     )
     lines = list(_iter_non_empty_lines(rows, max_lines, max_text))
     if not lines:

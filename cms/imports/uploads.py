@@ -51,7 +51,7 @@ def receive_file(
         return _receive_stream(import_format, file, user, options or {})
     # Reading one byte over the limit detects an oversized file without loading all of it.
     content = file.read(MAX_BYTES + 1)
-    checked = check_file(file.name or "", content)
+    checked = check_file(file.name or "", content, accepts_ods=True)
     batch = ImportBatch(
         format=import_format.name,
         file_name=(file.name or "")[:200],
@@ -115,6 +115,26 @@ def save_column_mapping(
         batch.status, batch.rows_done, batch.error = Status.UPLOADED, 0, ""
         batch.save()
     return _start_analysis(batch, batch.rows_total <= ANALYSIS_CHUNK_SIZE)
+
+
+def choose_sheet(*, batch: ImportBatch, name: str, user: User | None = None) -> ImportBatch:
+    """Restart the analysis of a workbook on another worksheet.
+
+    Raises:
+        BusinessRuleError: The workbook has no such worksheet, or the import is no longer in preview.
+    """
+    with transaction.atomic():
+        batch = lock_batch(batch.pk)
+        if not batch.can_map_columns or name not in batch.sheet_choices:
+            raise BusinessRuleError("Cette feuille ne peut pas être choisie.")
+        record_preview_edit(batch=batch, user=user)
+        batch.rows.all().delete()
+        batch.options = {"sheets": batch.sheet_choices, "sheet": name}
+        batch.status, batch.rows_done, batch.error = Status.UPLOADED, 0, ""
+        batch.save()
+    with batch.file.open("rb") as file:
+        checked = check_file(batch.file.name or "", file.read(), accepts_ods=True)
+    return _start_analysis(batch, checked.is_small)
 
 
 @transaction.atomic

@@ -20,6 +20,8 @@ CELL_REFERENCE_PATTERN = re.compile(r"([A-Za-z]{1,4})(\d{1,9})")
 #: The XML elements of a cell and of a shared string.
 TEXT_ELEMENTS = ("c", "si")
 WORKBOOK_RELATIONSHIPS_PATH = "xl/_rels/workbook.xml.rels"
+#: The binary part into which Power Query may load its results. It is never read.
+DATA_MODEL_PART = "model/item.data"
 #: XML is parsed in chunks. After each one, the depth, the number of distinct names and the size of the
 #: unfinished tag are checked.
 XML_CHUNK_BYTES, MAX_XML_DEPTH, MAX_XML_NAMES, MAX_TAG_BYTES = 65_536, 100, 5_000, 1_000_000
@@ -53,7 +55,7 @@ def measure_workbook(archive: ZipFile) -> WorkbookExtent:
     extent = WorkbookExtent()
     for entry in _xml_parts(archive):
         measure = _ExtentReader(must_be_xml=entry.filename.lower() == WORKBOOK_RELATIONSHIPS_PATH)
-        measure.read(_read_part(archive, entry))
+        measure.read(read_part(archive, entry))
         extent = extent.combined_with(measure.extent)
     return extent
 
@@ -67,16 +69,21 @@ def keep_only_xml_parts(content: bytes) -> BytesIO:
     file = BytesIO()
     with ZipFile(BytesIO(content)) as archive, ZipFile(file, "w") as copy:
         for entry in _xml_parts(archive):
-            copy.writestr(entry.filename, _read_part(archive, entry))
+            copy.writestr(entry.filename, read_part(archive, entry))
     file.seek(0)
     return file
 
 
 def _xml_parts(archive: ZipFile) -> list[ZipInfo]:
-    return [entry for entry in archive.infolist() if entry.filename.lower().endswith((".xml", ".rels"))]
+    """Return the XML parts, except customXml/, which has no cell. Power Query writes there, in UTF-16."""
+    return [
+        entry
+        for entry in archive.infolist()
+        if entry.filename.lower().endswith((".xml", ".rels")) and not entry.filename.startswith("customXml/")
+    ]
 
 
-def _read_part(archive: ZipFile, entry: ZipInfo) -> bytes:
+def read_part(archive: ZipFile, entry: ZipInfo) -> bytes:
     """Read one part. Reject it if it exceeds its declared size or has early null bytes, as UTF-16 does.
 
     The workbook reader only reads UTF-8.
@@ -199,7 +206,7 @@ class _ExtentReader:
         self._length += len(text)
 
     def _refuse_other_than_xml(self, target: str) -> None:
-        if not target.lower().endswith(".xml"):
+        if not target.lower().endswith(".xml") and target != DATA_MODEL_PART:
             raise ValueError("a workbook of parts that are not XML")
 
 

@@ -1,4 +1,4 @@
-"""A reader for the first table of a workbook, which skips hidden worksheets, rows and columns."""
+"""A reader for one table of a workbook, which skips hidden worksheets, rows and columns."""
 
 import re
 from collections.abc import Iterator
@@ -18,6 +18,7 @@ from cms.imports.hidden_cells import (
     find_hidden_rows_and_columns,
     read_sheet_xml,
 )
+from cms.imports.opendocument import SheetLayout, is_opendocument, open_opendocument, read_opendocument_layout
 from cms.imports.spreadsheets import HELP_SHEET_NAME
 from cms.imports.workbook_size import keep_only_xml_parts, local_name, parse_xml_part
 
@@ -25,11 +26,11 @@ from cms.imports.workbook_size import keep_only_xml_parts, local_name, parse_xml
 #: total size.
 MAX_WORKSHEETS = 60
 PARSE_ERRORS = (CalamineError, BadZipFile, ValueError, LookupError, OSError, EOFError)
-DAMAGED_WORKBOOK_MESSAGE = "Ce classeur .xlsx est endommagé ou incomplet : enregistrez-le à nouveau."
+DAMAGED_WORKBOOK_MESSAGE = "Ce classeur est endommagé ou incomplet : enregistrez-le à nouveau."
 
 
-def read_first_table(content: bytes, notes: list[str]) -> tuple[str, Iterator[list]]:
-    """Return the name and the rows of the first table of a workbook. A hidden row is empty.
+def read_worksheet(content: bytes, notes: list[str], name: str = "") -> tuple[str, Iterator[list]]:
+    """Return the name and the rows of a worksheet, by default the first table. A hidden row is empty.
 
     Args:
         notes: Receives a sentence for each part of the workbook that is not read.
@@ -38,30 +39,54 @@ def read_first_table(content: bytes, notes: list[str]) -> tuple[str, Iterator[li
         BusinessRuleError: The workbook cannot be read.
     """
     try:
-        workbook = CalamineWorkbook.from_filelike(keep_only_xml_parts(content))
-        index, worksheet = _find_first_table(workbook, notes)
+        workbook = _open_workbook(content)
+        names = _find_tables(workbook)
+        worksheet = workbook.get_sheet_by_name(name or names[0])
+        if others := [f"« {other} »" for other in names if other != worksheet.name]:
+            notes.append(
+                f"Seule la feuille « {worksheet.name} » est lue. À importer séparément : "
+                f"{format_list(others)}."
+            )
         if worksheet.total_width > MAX_COLUMNS:
             raise too_many_columns_error(worksheet.total_width)
-        notes += describe_formatted_cells(content, index)
-        return worksheet.name, _iter_visible_cells(
-            worksheet, *find_hidden_rows_and_columns(content, index), notes
-        )
+        if is_opendocument(content):
+            layout = read_opendocument_layout(content, worksheet.name, worksheet.end or (0, 0))
+        else:
+            index = workbook.sheet_names.index(worksheet.name)
+            notes += describe_formatted_cells(content, index)
+            hidden_rows, hidden_columns = find_hidden_rows_and_columns(content, index)
+            layout = SheetLayout(hidden_rows, hidden_columns, worksheet.merged_cell_ranges or [])
+        return worksheet.name, _iter_visible_cells(worksheet, layout, notes)
     except PARSE_ERRORS:
         raise BusinessRuleError(DAMAGED_WORKBOOK_MESSAGE) from None
+
+
+def list_tables(content: bytes) -> list[str]:
+    """Return the names of the worksheets that can be imported. Raise BusinessRuleError if it is damaged."""
+    try:
+        return _find_tables(_open_workbook(content))
+    except PARSE_ERRORS:
+        raise BusinessRuleError(DAMAGED_WORKBOOK_MESSAGE) from None
+
+
+def _open_workbook(content: bytes) -> CalamineWorkbook:
+    if is_opendocument(content):
+        return open_opendocument(content)
+    return CalamineWorkbook.from_filelike(keep_only_xml_parts(content))
 
 
 def iter_all_worksheet_rows(content: bytes) -> Iterator[list]:
     """Yield the rows of all worksheets, hidden or not. Raise BusinessRuleError if the file is damaged."""
     try:
-        workbook = CalamineWorkbook.from_filelike(keep_only_xml_parts(content))
+        workbook = _open_workbook(content)
         for index in range(len(workbook.sheet_names)):
             yield from workbook.get_sheet_by_index(index).iter_rows()
     except PARSE_ERRORS:
         raise BusinessRuleError(DAMAGED_WORKBOOK_MESSAGE) from None
 
 
-def _find_first_table(workbook: CalamineWorkbook, notes: list[str]) -> tuple[int, CalamineSheet]:
-    """Return the index and the first visible worksheet with several rows and columns, skipping any cover."""
+def _find_tables(workbook: CalamineWorkbook) -> list[str]:
+    """Return the names of the visible worksheets that have several rows and columns, or else of the first."""
     visible = [
         index
         for index, worksheet in enumerate(workbook.sheets_metadata)
@@ -69,7 +94,7 @@ def _find_first_table(workbook: CalamineWorkbook, notes: list[str]) -> tuple[int
     ]
     if not visible:
         raise BusinessRuleError("Ce classeur n’a pas de feuille visible.")
-    first, tables, cell_count = None, {}, 0
+    tables, cell_count = [], 0
     for index in visible:
         worksheet = workbook.get_sheet_by_index(index)  # Load one at a time, as each may be very large.
         cell_count += worksheet.height * worksheet.width
@@ -79,22 +104,15 @@ def _find_first_table(workbook: CalamineWorkbook, notes: list[str]) -> tuple[int
                 "importer dans un nouveau classeur."
             )
         if min(worksheet.height, worksheet.width) > 1 and worksheet.name != HELP_SHEET_NAME:
-            first = first or worksheet
-            tables[index] = f"« {worksheet.name} »"
-    index, *others = tables or visible
-    if tables and others:
-        names = format_list([tables[other] for other in others])
-        notes.append(f"Seule la feuille {tables[index]} est lue. À importer séparément : {names}.")
-    return index, first or workbook.get_sheet_by_index(index)
+            tables.append(worksheet.name)
+    return tables or [workbook.sheet_names[visible[0]]]
 
 
-def _iter_visible_cells(
-    worksheet: CalamineSheet, hidden_rows: set[int], hidden_columns: set[int], notes: list[str]
-) -> Iterator[list]:
-    skipped_rows, width = [], 0
-    for number, row in enumerate(expand_ditto_marks(_expand_merged_cells(worksheet)), start=1):
+def _iter_visible_cells(worksheet: CalamineSheet, layout: SheetLayout, notes: list[str]) -> Iterator[list]:
+    skipped_rows, width, hidden_columns = [], 0, layout.hidden_columns
+    for number, row in enumerate(expand_ditto_marks(_expand_merged_cells(worksheet, layout)), start=1):
         width = len(row)
-        if number in hidden_rows:
+        if number in layout.hidden_rows:
             if any(row):
                 skipped_rows.append(number)
             yield []
@@ -112,10 +130,10 @@ def _iter_rows(worksheet: CalamineSheet) -> Iterator[list]:
         raise BusinessRuleError(DAMAGED_WORKBOOK_MESSAGE) from None
 
 
-def _expand_merged_cells(worksheet: CalamineSheet) -> Iterator[list]:
+def _expand_merged_cells(worksheet: CalamineSheet, layout: SheetLayout) -> Iterator[list]:
     """Yield the rows of a worksheet, repeating the value of a vertically merged cell in each of its rows."""
     merges_by_top_row: dict[int, list[tuple[int, int]]] = {}
-    for (top, column), (bottom, _) in worksheet.merged_cell_ranges or ():
+    for (top, column), (bottom, _) in layout.merged_ranges:
         if bottom > top:
             merges_by_top_row.setdefault(top, []).append((column, bottom))
     open_merges: dict[int, tuple[int, object]] = {}

@@ -42,20 +42,11 @@ if TYPE_CHECKING:
 
 
 class MembershipsFormat(RecordFormat):
-    name = "memberships"
-    label = "Adhésions (notre tableur)"
-    description = (
-        "Importe les adhésions : collège, candidature, admission, signatures et fin. Les organisations "
-        "doivent déjà être enregistrées. L’import ajoute des informations, sans modifier celles qui "
-        "existent."
-    )
+    """The part of the members' workbook (workbook.py) that adds to the history of a membership."""
+
+    name = "membership_history"
     model = Membership
     resource_class = MembershipResource
-    is_exportable = True
-    singular_noun, plural_noun = "adhésion", "adhésions"
-    is_noun_feminine = True
-    icon = "tasks"
-    locked_relations = ("organisation",)
     prefetched_relations = ("organisation",)
     child_models = tuple(CHILD_MODELS.values())
     record_noun = "l’adhésion"

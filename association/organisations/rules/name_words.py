@@ -2,7 +2,7 @@
 
 import re
 
-from association.records.names import normalize_for_search
+from association.records.names import normalize_with_homoglyphs
 
 #: Matches the separator between initials, so that « C.H.U. », « C. H. U. » and « C H U » all become « CHU ».
 #: The « d » of « C.H. d’Albi » is not an initial.
@@ -11,7 +11,7 @@ INITIALS_SEPARATOR_PATTERN = re.compile(r"\b(\w)[. ]+(?=[^\W\d_]\b(?!['’]))")
 
 def normalise_organisation_name(name: str) -> str:
     """Return a name in the form used for comparisons: lower case, without accents, with initials joined."""
-    return normalize_for_search(INITIALS_SEPARATOR_PATTERN.sub(r"\1", name))
+    return normalize_with_homoglyphs(INITIALS_SEPARATOR_PATTERN.sub(r"\1", name))
 
 
 def to_word_set(text: str) -> frozenset[str]:

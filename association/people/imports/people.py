@@ -15,7 +15,12 @@ from association.people.rules.imported_affiliations import (
     compare_affiliation,
     is_overlapping_affiliation,
 )
-from association.people.rules.names import is_lookalike_name, make_person_name_key, split_full_name
+from association.people.rules.names import (
+    is_lookalike_name,
+    is_same_spelling,
+    make_person_name_key,
+    split_full_name,
+)
 from association.people.rules.rpps_comparison import capitalize_name
 from association.people.services.people_import import PersonPlan, snapshot_related_records, write_people
 from association.people.services.people_import_undo import undo_people_import
@@ -31,6 +36,7 @@ if TYPE_CHECKING:
 
 
 TEXT_FIELDS = ("title", "last_name", "first_name", "gender", "phone", "source", "notes")
+NAME_FIELDS = ("last_name", "first_name")
 ORGANISATION_REFERENCE_COLUMN = "Organisation : référence"
 AFFILIATION_FIELDS = ("function", "service", "practice_mode")
 ORGANISATION_FIELDS = (*IDENTIFIER_FIELDS, "organisation")
@@ -102,7 +108,8 @@ class PeopleFormat(RecordFormat):
         if differing := [
             name
             for name in changes
-            if name in earlier_changes and changes[name][1] != earlier_changes[name][1]
+            if name in earlier_changes
+            and not _is_same_value(name, changes[name][1], earlier_changes[name][1])
         ]:
             columns = PersonResource().fields
             names = format_list([f"« {columns[name].column_name} »" for name in differing])
@@ -256,7 +263,9 @@ class PersonReader(LineReader):
             line_result.add_warning("Le prénom est vide : vérifiez qu’il ne s’agit pas d’un oubli.", "Prénom")
         for name in (*TEXT_FIELDS, "palliative_care"):
             current = getattr(person, name, None)
-            if name in cells and not _is_same_value(name, cells[name], current):
+            # A line that gives the reference of a person may correct the case of their name.
+            is_exact = name in NAME_FIELDS and bool(cells.get("person_reference"))
+            if name in cells and not _is_same_value(name, cells[name], current, is_exact):
                 plan.fields[name] = [current, cells[name]]
         if rpps := cells.get("rpps"):
             if person is None or person.rpps is None:
@@ -362,7 +371,9 @@ def _get_name_key(cells: dict) -> str:
     return make_person_name_key(cells.get("last_name") or "", cells.get("first_name") or "")
 
 
-def _is_same_value(name: str, value: object, current: object) -> bool:
+def _is_same_value(name: str, value: object, current: object, is_exact: bool = False) -> bool:
+    if name in NAME_FIELDS and not is_exact:
+        return is_same_spelling(value or "", current or "")
     if name == "phone":
         return _normalize_phone(value) == _normalize_phone(current)
     return (value or "") == (current or "")

@@ -7,7 +7,7 @@ import pytest
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import LIMITS_EXCEEDED_MESSAGE, MEGABYTE, ResourceLimits
 from cms.imports.file_validation import check_file
-from cms.imports.workbooks import read_first_table
+from cms.imports.workbooks import read_worksheet
 from tests import files
 from tests.cms.imports.corpus import rezipped
 from tests.cms.imports.files import xlsx_bytes
@@ -150,4 +150,4 @@ def test_polyglot_workbook_is_not_parsed_as_embedded_format():
         "content.xml": f'<r xmlns:table="t" xmlns:office="o">{table}</r>',
     }
     with pytest.raises(BusinessRuleError, match="endommagé"):
-        read_first_table(workbook_with(hidden), [])
+        read_worksheet(workbook_with(hidden), [])

@@ -8,7 +8,7 @@ from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.styles import Font
 
-from cms.imports.workbooks import read_first_table
+from cms.imports.workbooks import read_worksheet
 
 
 def make_workbook() -> bytes:
@@ -28,7 +28,7 @@ def make_workbook() -> bytes:
 
 def read_notes(content: bytes) -> list[str]:
     notes = []
-    read_first_table(content, notes)
+    read_worksheet(content, notes)
     return notes
 
 

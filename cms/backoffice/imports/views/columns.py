@@ -1,4 +1,4 @@
-"""The view in which the user maps the columns of an uploaded file to those of the format."""
+"""The view in which the user chooses the worksheet of a file, and maps its columns to those of the format."""
 
 from django.urls import reverse
 from django.views.generic import TemplateView
@@ -7,7 +7,7 @@ from wagtail.admin import messages
 from cms.backoffice.imports.views.base import BatchMixin, ImportPageMixin
 from cms.core.errors import BusinessRuleError
 from cms.imports.cell_forms import ColumnMappingForm
-from cms.imports.uploads import save_column_mapping
+from cms.imports.uploads import choose_sheet, save_column_mapping
 
 
 class ColumnMappingView(BatchMixin, ImportPageMixin, TemplateView):
@@ -29,6 +29,12 @@ class ColumnMappingView(BatchMixin, ImportPageMixin, TemplateView):
     def post(self, request, *args, **kwargs):
         if not self.batch.can_map_columns:
             return self.get(request)
+        if "sheet" in request.POST:
+            try:
+                choose_sheet(batch=self.batch, name=request.POST["sheet"], user=request.user)
+            except BusinessRuleError as error:
+                messages.error(request, str(error))
+            return self.redirect_to_batch()
         form = ColumnMappingForm(self.format, self.batch, request.POST)
         if form.is_valid():
             columns, filled = form.get_mapping()

@@ -1,0 +1,363 @@
+"""The import of the members' workbook. A line gives an organisation, its membership, representatives and dues.
+
+Each part of a line is read and written by the format that knows its rules (see cms/imports/chains.py).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from django.db import IntegrityError
+from django.db.models import Count, Q
+from django.utils import timezone
+
+from association.membership.dues.imports import DuesFormat
+from association.membership.imports.memberships import MembershipsFormat
+from association.membership.imports.workbook_columns import (
+    IDENTIFIERS,
+    NAME,
+    REFERENCE,
+    ROLE_LABELS,
+    TOWN,
+    YEAR,
+    WorkbookResource,
+)
+from association.membership.models import Membership
+from association.membership.representatives.imports import RepresentativesFormat
+from association.membership.representatives.models import Representative
+from association.organisations.imports.organisation_matching import OrganisationMatcher
+from association.organisations.imports.organisations import OrganisationsFormat
+from association.organisations.imports.widgets import NEW_ORGANISATION_ANSWER, OrganisationReferenceWidget
+from association.organisations.models import Organisation
+from association.organisations.rules.name_words import normalise_organisation_name
+from association.people.imports.cells import PersonReference
+from association.people.imports.people import PeopleFormat
+from cms.core.dated import ends_after_q
+from cms.core.errors import BusinessRuleError
+from cms.core.french import format_count, format_list
+from cms.core.modules import is_available
+from cms.imports.analysis import get_raw_cells
+from cms.imports.audit_entries import ImportAuditBuilder
+from cms.imports.chains import (
+    ChainedLine,
+    LinePart,
+    get_chained_undo_blockers,
+    restore_chained,
+    rolled_back,
+    run_format,
+)
+from cms.imports.confirmation import StaleRowsError
+from cms.imports.formats import ERROR, INFO, ImportFormat, LineReader, LineResult
+from cms.imports.models import ImportBatch, ImportEffect
+from cms.imports.reading import FileLine
+from cms.imports.records import State, lock_records
+
+ORGANISATIONS, MEMBERSHIPS, PEOPLE, REPRESENTATIVES, DUES = FORMATS = (
+    OrganisationsFormat(),
+    MembershipsFormat(),
+    PeopleFormat(),
+    RepresentativesFormat(),
+    DuesFormat(),
+)
+ORGANISATION_REFERENCE = "Organisation : référence"
+
+
+class WorkbookFormat(ImportFormat):
+    name = "memberships"
+    label = "Adhérents (notre tableur)"
+    description = (
+        "Importe en une fois les adhérents, leurs représentants et leurs cotisations, un adhérent par ligne. "
+        "Les organisations et les personnes qui manquent sont créées."
+    )
+    model = Membership
+    resource_class = WorkbookResource
+    is_exportable = True
+    singular_noun, plural_noun = "adhésion", "adhésions"
+    icon = "tasks"
+
+    def can_import(self, user):
+        return all(part.can_import(user) for part in FORMATS if is_available(type(part)))
+
+    def get_reader(self, headings):
+        return WorkbookReader(WorkbookResource(), headings)
+
+    def describe_conflict(self, values, earlier, line):
+        """Report nothing: the format of each part has already compared the lines."""
+        return ""
+
+    def describe_rows(self, rows):
+        return [[tuple(line) for line in row.values.get("description", ())] for row in rows]
+
+    def describe_scope(self, rows):
+        """Return what is imported besides memberships: « (avec 15 nouvelles organisations) »."""
+        counts = rows.aggregate(
+            organisations=Count("pk", filter=Q(values__creates_organisation=True)),
+            holders=Count("pk", filter=Q(values__term_count__gte=1)),
+            deputies=Count("pk", filter=Q(values__term_count=2)),
+            dues=Count("pk", filter=Q(values__has_key="year")),
+        )
+        clauses = []
+        if counts["organisations"]:
+            clauses.append(
+                format_count(counts["organisations"], "nouvelle organisation", "nouvelles organisations")
+            )
+        if counts["holders"]:
+            clauses.append(format_count(counts["holders"] + counts["deputies"], "représentant"))
+        if counts["dues"]:
+            years = DUES.describe_scope(rows.filter(values__has_key="year"))
+            clauses.append(f"{format_count(counts['dues'], 'cotisation')} {years}")
+        return f"(avec {format_list(clauses)})" if clauses else ""
+
+    def get_preview_warnings(self, rows):
+        return MEMBERSHIPS.get_preview_warnings(rows) + DUES.get_preview_warnings(
+            rows.filter(values__has_key="year")
+        )
+
+    def find_stale_rows(self, batch, rows):
+        """Lock the organisations. Stale rows are found by write(), which reads the lines again."""
+        lock_records(Organisation, {row.values["recorded_organisation"] for row in rows} - {None})
+        return []
+
+    def write(self, rows, audit_builder):
+        batch = audit_builder.batch
+        cells = get_raw_cells(batch, [row.line for row in rows])
+        run = WorkbookRun(
+            self.get_reader(batch.headings), [FileLine(row.line, cells[row.line]) for row in rows]
+        )
+        run.execute(audit_builder, is_preview=False)
+        pairs = list(zip(rows, run.lines, strict=True))
+        if stale := [row for row, line in pairs if _is_stale(row.values, line.result)]:
+            raise StaleRowsError(stale)
+        effects = [
+            ImportEffect(
+                row_id=row.pk,
+                object_id=run.membership_ids.get(line.number) or 0,
+                before=None if row.state == State.NEW else {},
+                undo_data={"steps": line.effects},
+                written_at=audit_builder.now,
+            )
+            for row, line in pairs
+        ]
+        return effects, run.entries
+
+    def get_undo_blockers(self, effects):
+        return get_chained_undo_blockers(FORMATS, effects, _make_preview_audit_builder())
+
+    def restore(self, effects, audit_builder):
+        return restore_chained(FORMATS, effects, audit_builder)
+
+    def export_rows(self):
+        return MEMBERSHIPS.export_rows()
+
+
+def _is_stale(previewed: dict, result: LineResult) -> bool:
+    """Return whether a line is now rejected, has another organisation, or replaces a value not previewed."""
+    return (
+        result.is_rejected
+        or previewed["recorded_organisation"] not in (None, result.values["recorded_organisation"])
+        or any(line[1] and line not in previewed["description"] for line in result.values["description"])
+    )
+
+
+def _make_preview_audit_builder() -> ImportAuditBuilder:
+    """Return a builder for writes that are rolled back, whose entries are never saved."""
+    return ImportAuditBuilder(ImportBatch(pk=0), None)
+
+
+class WorkbookReader(LineReader):
+    def read(self, lines):
+        """Preview the lines. Those that will be imported are read without the others, as they will be written."""
+        included = [line for line in lines if line.number not in self.excluded_lines]
+        results = self._preview(included)
+        rejected_keys = {key for result in results.values() if result.is_rejected for key in result.keys}
+        accepted = [line for line in included if not results[line.number].is_rejected]
+        if any(rejected_keys.intersection(results[line.number].keys) for line in accepted):
+            results |= self._preview(accepted)
+        results |= self._preview([line for line in lines if line.number in self.excluded_lines])
+        return [results[line.number] for line in lines]
+
+    def _preview(self, lines: Sequence[FileLine]) -> dict[int, LineResult]:
+        if not lines:
+            return {}
+        run = WorkbookRun(self, lines)
+        try:
+            with rolled_back():
+                run.execute(_make_preview_audit_builder(), is_preview=True)
+        except IntegrityError:
+            raise BusinessRuleError(
+                "Deux lignes de ce fichier ne peuvent pas être enregistrées ensemble : supprimez les doublons."
+            ) from None
+        return {line.number: line.result for line in run.lines}
+
+
+class WorkbookRun:
+    """One pass over some lines, which reads and writes each of their parts in turn.
+
+    Attributes:
+        organisation_ids, membership_ids: Line number → primary key of its record.
+        entries: The unsaved audit entries.
+    """
+
+    def __init__(self, reader: WorkbookReader, lines: Sequence[FileLine]) -> None:
+        self.headings = reader.resource.headings
+        self.lines = []
+        for line in lines:
+            cells = {name: line.cells.get(heading, "") for name, heading in reader.headings.items()}
+            self.lines.append(ChainedLine(line.number, cells))
+            reader.check_line(line, self.lines[-1].result)
+        self.organisation_ids, self.membership_ids, self.entries = {}, {}, []
+
+    def execute(self, audit_builder: ImportAuditBuilder, *, is_preview: bool) -> None:
+        """Fill in the result of each line. A preview writes only what a later part needs to find."""
+        last_builder = None if is_preview else audit_builder
+        with_dues = [line for line in self.lines if self._has_cells(line, "dues")]
+        self._import_organisations(audit_builder)
+        has_people = any(
+            self._has_cells(line, ("person", kind)) for line in self.lines for kind in ROLE_LABELS
+        )
+        self._import_memberships(audit_builder if with_dues or has_people else last_builder)
+        self._import_terms(self._import_people(audit_builder), last_builder)
+        parts = [self._make_part(line, "dues", ORGANISATION_REFERENCE, "Cotisation") for line in with_dues]
+        self.entries += run_format(DUES, parts, last_builder)
+        for line in self.lines:
+            self._conclude(line)
+
+    def _has_cells(self, line: ChainedLine, part: object) -> bool:
+        """Return whether a line fills a part. The year alone, often given for the whole file, is no dues."""
+        return any(line.cells.get(heading) for heading in self.headings[part].values() if heading != YEAR)
+
+    def _make_part(self, line: ChainedLine, part: object, reference_column: str, label: str = "") -> LinePart:
+        """Return a part of a line, with the reference of its organisation unless the line is rejected."""
+        pk = None if line.result.is_rejected else self.organisation_ids[line.number]
+        return LinePart(
+            line, self.headings[part], {reference_column: OrganisationReferenceWidget().render(pk)}, label
+        )
+
+    def _import_organisations(self, audit_builder: ImportAuditBuilder) -> None:
+        """Match or create the organisations. A line that only names that of an earlier line shares it."""
+        parts, first_parts, part_by_line = [], {}, {}
+        references = self._match_names()
+        for line in self.lines:
+            key = _get_organisation_key(line.cells)
+            part = LinePart(line, self.headings["organisation"], {}, "Organisation")
+            line.result.keys, line.result.title = [key], line.cells.get(NAME, "")[:250]
+            line.result.values = {"recorded_organisation": None}
+            if line.number in references:
+                part.supplied = {REFERENCE: references[line.number], "Raison sociale": "", TOWN: ""}
+            elif line.result.needs_answer:
+                continue
+            first = first_parts.get(key)
+            if first and all(first.cells.get(name) == cell for name, cell in part.cells.items() if cell):
+                part_by_line[line.number] = first
+            else:
+                first_parts.setdefault(key, part)
+                part_by_line[line.number] = part
+                parts.append(part)
+        self.entries += run_format(ORGANISATIONS, parts, audit_builder, _keep_recorded_name)
+        for line in self.lines:
+            if part := part_by_line.get(line.number):
+                self.organisation_ids[line.number] = part.object_id
+                line.result.title = part.result.title
+                line.result.keys += part.result.keys
+                line.result.values["recorded_organisation"] = part.result.object_id
+                if part.line is not line and not part.object_id:
+                    line.result.add_error(
+                        f"Complétez d’abord la ligne {part.line.number} : même organisation."
+                    )
+                elif part.line is line and part.result.state == State.NEW:
+                    line.result.values["creates_organisation"] = True
+                    line.result.add_message(INFO, "Nouvelle organisation.")
+
+    def _match_names(self) -> dict[int, str]:
+        """Return line number → reference, for the lines that give only the name of a recorded organisation.
+
+        If the name is uncertain, the line gets a question, and one answer is to create the organisation.
+        """
+        lines = [
+            line for line in self.lines if line.cells.get(NAME) and not any(map(line.cells.get, IDENTIFIERS))
+        ]
+        names = [{"organisation": line.cells[NAME], "city": line.cells.get(TOWN)} for line in lines]
+        matcher, references = OrganisationMatcher(names, MEMBERSHIPS.resource_class.fields), {}
+        for line, cells in zip(lines, names, strict=True):
+            result = LineResult()
+            if organisation := matcher.find(cells, result):
+                references[line.number] = organisation.reference
+            for message in result.messages:
+                if "choices" in message:
+                    message["choices"] = [*message["choices"], (NEW_ORGANISATION_ANSWER, "Aucune : la créer")]
+                if message["level"] != ERROR:
+                    line.result.messages.append(message)
+        return references
+
+    def _import_memberships(self, audit_builder: ImportAuditBuilder | None) -> None:
+        parts, seen_keys = [], set()
+        for line in self.lines:
+            if self._has_cells(line, "membership") or line.result.keys[0] not in seen_keys:
+                parts.append(self._make_part(line, "membership", REFERENCE))
+            seen_keys.add(line.result.keys[0])
+        self.entries += run_format(MEMBERSHIPS, parts, audit_builder)
+        for part in parts:
+            self.membership_ids[part.line.number] = part.object_id
+            part.line.result.object_id = part.result.object_id
+
+    def _import_people(self, audit_builder: ImportAuditBuilder) -> list[tuple[Representative.Kind, LinePart]]:
+        people = [
+            (kind, self._make_part(line, ("person", kind), ORGANISATION_REFERENCE, label))
+            for line in self.lines
+            for kind, label in ROLE_LABELS.items()
+            if self._has_cells(line, ("person", kind))
+        ]
+        self.entries += run_format(PEOPLE, [part for _, part in people], audit_builder)
+        return [(kind, part) for kind, part in people if not part.line.result.is_rejected]
+
+    def _import_terms(
+        self, people: list[tuple[Representative.Kind, LinePart]], audit_builder: ImportAuditBuilder | None
+    ) -> None:
+        """Designate the representatives. Without a date, a term starts today, unless it is already recorded."""
+        today = timezone.localdate()
+        terms = Representative.objects.filter(
+            ends_after_q(today), person__in=[part.object_id for _, part in people]
+        )
+        recorded = {(term.organisation_id, term.person_id, term.kind): term.start_on for term in terms}
+        parts = []
+        for kind, person in people:
+            part = self._make_part(person.line, ("term", kind), ORGANISATION_REFERENCE, person.label)
+            part.supplied |= {
+                "Personne : référence": PersonReference().render(person.object_id),
+                "Qualité": kind.label,
+            }
+            if not part.cells.get("À partir du"):
+                key = self.organisation_ids[person.line.number], person.object_id, kind
+                part.supplied["À partir du"] = recorded.get(key, today).isoformat()
+            parts.append(part)
+        self.entries += run_format(REPRESENTATIVES, parts, audit_builder)
+
+    def _conclude(self, line: ChainedLine) -> None:
+        """Set the state and the values of a line. The formats' warnings about the file read these values."""
+        result, rows = line.result, line.rows
+        result.values["description"] = [] if result.is_rejected else line.description
+        if result.is_rejected:
+            return
+        for row in (*rows.get(MEMBERSHIPS.name, ()), *rows.get(DUES.name, ())):
+            result.values = row.values | result.values
+        result.values["term_count"] = len(rows.get(REPRESENTATIVES.name, ()))
+        is_new = any(row.state == State.NEW for row in rows.get(MEMBERSHIPS.name, ()))
+        result.state = State.NEW if is_new else State.CHANGED if rows else State.UNCHANGED
+
+
+def _get_organisation_key(cells: dict[str, str]) -> str:
+    """Return a text that lines share if they name an organisation in the same way."""
+    identifiers = [
+        cells[name] for name in IDENTIFIERS if cells.get(name) not in (None, "", NEW_ORGANISATION_ANSWER)
+    ]
+    name_and_town = "/".join(normalise_organisation_name(cells.get(name, "")) for name in (NAME, TOWN))
+    return f"organisation:{identifiers[0] if identifiers else name_and_town}"
+
+
+def _keep_recorded_name(result: LineResult) -> None:
+    """Drop the changes to the name and the town of an organisation, which the line only uses to find it."""
+    if result.state == State.CHANGED:
+        result.changes = {
+            name: change for name, change in result.changes.items() if name not in ("name", "city")
+        }
+        result.state = State.CHANGED if result.changes else State.UNCHANGED

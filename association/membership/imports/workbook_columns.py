@@ -1,0 +1,102 @@
+"""The columns of the members' workbook, which are borrowed from the formats that read each part of a line."""
+
+from collections.abc import Iterable
+from copy import copy
+
+from import_export import resources
+
+from association.membership.dues.imports import DuesFormat
+from association.membership.imports.membership_columns import MembershipResource
+from association.membership.representatives.imports import RepresentativeResource
+from association.membership.representatives.models import Representative
+from association.organisations.imports.organisations import OrganisationsFormat
+from association.people.imports.people_columns import PersonResource
+from cms.core.modules import is_available
+from cms.imports.columns import Column, normalise_label
+
+REFERENCE, NAME, TOWN, YEAR = "Référence", "Organisation", "Commune", "Année de cotisation"
+IDENTIFIERS = (REFERENCE, "N° FINESS", "N° SIRET", "N° RNA")
+#: Column of the organisations' format → column of the workbook, for those that identify an organisation.
+IDENTITY_HEADINGS = {"Raison sociale": NAME} | {heading: heading for heading in (*IDENTIFIERS, TOWN)}
+#: The fields of an organisation that only its own import sets.
+OMITTED_FIELDS = ("display_name", "parent_id", "latitude", "longitude", "closed_on", "source", "source_date")
+ROLE_LABELS = {Representative.Kind.HOLDER: "Représentant", Representative.Kind.DEPUTY: "Suppléant"}
+#: Field of a person → the end of its heading, and the other headings that it has for the holder.
+PERSON_COLUMNS = {
+    "last_name": ("nom", ("représentant", "titulaire", "représentant titulaire")),
+    "first_name": ("prénom", ("prénom",)),
+    "title": ("civilité", ("civilité",)),
+    "function": ("fonction", ("fonction",)),
+    "emails": ("e-mail", ("mail représentant", "courriel représentant", "email représentant")),
+    "phone": ("téléphone", ("portable", "tél représentant")),
+}
+
+
+class WorkbookResource(resources.Resource):
+    """The columns of the workbook, in the order in which a heading of a file is matched with them.
+
+    Attributes:
+        headings: Part of a line → {column of the format that reads it: column of the workbook}. The parts are
+            "organisation", "membership", "dues", and ("person", kind) and ("term", kind) for each kind of
+            representative.
+    """
+
+    def __init__(self):
+        super().__init__()
+        self.headings = {"organisation": dict(IDENTITY_HEADINGS), "dues": {}}
+        self._taken = set()
+        self._add_all("membership", MembershipResource().fields.values())
+        for heading in IDENTITY_HEADINGS.values():
+            del self.headings["membership"][heading]
+        for kind, label in ROLE_LABELS.items():
+            self._add_representative(kind, label)
+        if is_available(DuesFormat):
+            self._add_dues()
+        self._add_organisation()
+
+    def get_import_order(self):
+        return list(self.fields)
+
+    def _add_representative(self, kind: str, label: str) -> None:
+        columns, is_holder = PersonResource().fields, kind == Representative.Kind.HOLDER
+        for name, (ending, aliases) in PERSON_COLUMNS.items():
+            options = {"aliases": aliases} if is_holder else {"aliases": (), "example": ""}
+            self._add(("person", kind), columns[name], f"{label} : {ending}", required=False, **options)
+        self._add(
+            ("term", kind),
+            RepresentativeResource().fields["start_on"],
+            f"{label} : désigné le",
+            required=False,
+            example="",
+            help="jj/mm/aaaa. Par défaut, la date de l’import.",
+        )
+
+    def _add_dues(self) -> None:
+        for column in DuesFormat().columns():
+            if column.attribute == "year":
+                self._add("dues", column, YEAR, aliases=("exercice",))
+            elif not (column.attribute or "").startswith("organisation"):
+                self._add_all("dues", [column])
+
+    def _add_organisation(self) -> None:
+        for column in OrganisationsFormat().columns():
+            if column.attribute in ("email", "phone"):
+                # These are published, and a bare « Téléphone » is often that of the representative.
+                self._add("organisation", column, f"Organisation : {column.column_name.lower()}", aliases=())
+            elif column.attribute == "notes":
+                self._add("organisation", column, column.column_name, aliases=("remarques", "commentaires"))
+            elif column.column_name not in IDENTITY_HEADINGS and column.attribute not in OMITTED_FIELDS:
+                heading = column.column_name
+                if normalise_label(heading) in self._taken:  # A custom field can have any name.
+                    heading = f"Organisation : {heading}"
+                self._add("organisation", column, heading, ask_if_missing=False)
+
+    def _add_all(self, part: str, columns: Iterable[Column]) -> None:
+        for column in columns:
+            self._add(part, column, column.column_name)
+
+    def _add(self, part: object, column: Column, heading: str, **changes: object) -> None:
+        self.headings.setdefault(part, {})[column.column_name] = heading
+        self.fields[heading] = copy(column)
+        vars(self.fields[heading]).update(changes, column_name=heading)
+        self._taken.update(map(normalise_label, (heading, *self.fields[heading].aliases)))
