@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import QuerySet
 
+from association.organisations.models import Organisation
 from cms.privacy.mentions import Mentions
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
 
@@ -17,7 +18,7 @@ PROCESSING_PURPOSE = "Tenir le registre des adhérents et connaître les interlo
 
 
 def erase_from_organisations(rows: QuerySet, subject: Subject) -> None:
-    Mentions(subject).redact_rows(rows, "notes", "source")
+    Mentions(subject).redact_rows(rows, "notes", "source", "custom_values")
     rows.filter(email__in=subject.emails).update(email="")
 
 
@@ -35,8 +36,14 @@ declare_table(
     purpose=PROCESSING_PURPOSE,
     retention="Aussi longtemps que l’organisation est connue du réseau",
     erasure=Erasure.ANONYMISE,
-    texts=("email", "notes", "source"),
-    export_columns={"Organisation": str, "Adresse": "email", "Notes": "notes", "Source": "source"},
+    texts=("email", "notes", "source", "custom_values"),
+    export_columns={
+        "Organisation": str,
+        "Adresse": "email",
+        "Notes": "notes",
+        "Source": "source",
+        "Champs personnalisés": Organisation.format_custom_values,
+    },
     erase=erase_from_organisations,
 )
 declare_no_personal_data(

@@ -54,6 +54,7 @@ def anonymise_person(person: Person) -> None:
     person.last_name, person.first_name = f"{Person.ERASED} n° {person.pk}", ""
     person.title = person.gender = person.phone = person.notes = ""
     person.rpps = person.user = person.profile_confirmed_on = person.departure_undo_data = None
+    person.custom_values = {}
     person.palliative_care, person.source = False, Person.ERASED
     person.save()
     person.professions.clear()
@@ -82,7 +83,8 @@ declare_table(
     erasure=Erasure.ANONYMISE,
     reason="La fiche est supprimée ; si des données à conserver y sont rattachées, elle est anonymisée.",
     person=("pk",),
-    export_columns={Person._meta.get_field(name).verbose_name: name for name in EXPORTED_PERSON_FIELDS},
+    export_columns={Person._meta.get_field(name).verbose_name: name for name in EXPORTED_PERSON_FIELDS}
+    | {"Champs personnalisés": Person.format_custom_values},
     hidden=("departure_undo_data",),
     erase=erase_people,
     erase_last=True,

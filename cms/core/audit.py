@@ -94,7 +94,7 @@ def record(
 
     Args:
         changes: {field: [old, new]}. The names are stored in `data["fields"]`, and the values in a separate
-            column that can be erased.
+            column that can be erased. A model may rewrite them in `get_logged_changes()`.
         data: Identifiers only, never personal data.
         user: Defaults to the user of Wagtail's active LogContext, who is signed in to the back office. An
             entry without a user is an automatic action.
@@ -104,6 +104,8 @@ def record(
     """
     context = get_active_log_context()
     data = _get_context_data(context) | (data or {})
+    if changes and hasattr(instance, "get_logged_changes"):
+        changes = instance.get_logged_changes(changes)
     if changes:
         data["fields"] = list(changes)
     return AuditEntry.objects.log_action(

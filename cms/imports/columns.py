@@ -89,6 +89,10 @@ class Column(Field):
         text = self.widget.render(value)
         return "" if text is None else str(text)
 
+    def display_change(self, old: object, new: object) -> list[str]:
+        """Format the old and the new value of a change."""
+        return [self.display(old), self.display(new)]
+
 
 def index_columns_by_heading(columns: Iterable[Column]) -> dict[str, Column]:
     """Return normalised heading or alias → column."""

@@ -54,7 +54,7 @@ class KeyedFormat(RecordFormat):
 
     def _label(self, name: str, columns: Mapping[str, Column]) -> str:
         if name in self.non_field_names:
-            return self.resource_class().fields[name].column_name
+            return self.resource_class.fields[name].column_name
         if name in self.related_fields:
             return super()._label(name, columns)
         return capfirst(str(self._get_field(name).verbose_name))

@@ -357,6 +357,4 @@ def format_changes_for_display(
     changes: Mapping[str, Sequence], columns: Mapping[str, Column]
 ) -> dict[str, list[str]]:
     """Return field name → [old, new], with both values formatted by the column's widget."""
-    return {
-        name: [columns[name].display(old), columns[name].display(new)] for name, (old, new) in changes.items()
-    }
+    return {name: columns[name].display_change(old, new) for name, (old, new) in changes.items()}

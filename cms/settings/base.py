@@ -46,6 +46,7 @@ INSTALLED_APPS = [
     "cms.site.page_cache.apps.PageCacheConfig",
     "cms.site.editorial.apps.EditorialConfig",
     "cms.ops.full_export.apps.FullExportConfig",
+    "association.custom_fields.apps.CustomFieldsConfig",
     "association.merging.apps.MergingConfig",
     "association.organisations.apps.OrganisationsConfig",
     "association.people.apps.PeopleConfig",

@@ -8,6 +8,8 @@ from dataclasses import dataclass, field
 from django.db.models import Field, Model
 from django.utils import timezone
 
+from association.custom_fields.models import CustomField, CustomFieldSet
+from association.custom_fields.rules import update_values
 from association.merging.registry import MergeableModel, MergeField, MergeRelation, get_relations
 from association.merging.rules import is_empty
 from association.merging.services.columns import get_attname, get_columns
@@ -93,9 +95,10 @@ def plan_merge(
         mergeable.verification_rank(absorbed),
     )
     rank_difference = (absorbed_rank > survivor_rank) - (absorbed_rank < survivor_rank)
+    custom_fields = CustomFieldSet(mergeable.model).all
     compared = [
         compare_field(item, survivor, absorbed, chosen.get(item.code), rank_difference)
-        for item in mergeable.fields
+        for item in (*mergeable.fields, *map(_build_merge_field, custom_fields))
     ]
     by_code = {item.merge_field.code: item for item in compared}
     values: dict[str, object] = {}
@@ -104,6 +107,9 @@ def plan_merge(
             continue
         names = [column.attname for column in get_ordered_columns(mergeable.model, item.merge_field.columns)]
         values |= dict(zip(names, item.values(), strict=True))
+    values["custom_values"] = update_values(
+        {}, {item.key: by_code[item.key].values()[0] for item in custom_fields}
+    )
     for name, compute in (mergeable.automatic_values or {}).items():
         values[get_attname(mergeable.model, name)] = compute(survivor, absorbed)
     plan = MergePlan(mergeable, survivor, absorbed, compared, values)
@@ -115,6 +121,17 @@ def plan_merge(
     extra_steps = mergeable.extra_steps(survivor, absorbed, by_code)
     _add_steps(plan, MergeRelation(mergeable.label, ""), extra_steps)
     return plan
+
+
+def _build_merge_field(custom_field: CustomField) -> MergeField:
+    """Return the comparison of a custom field. A tag never conflicts, so those of both records are kept."""
+    key = custom_field.key
+    return MergeField(
+        key,
+        custom_field.label,
+        read=lambda record: (record.custom_values.get(key),),
+        display=lambda record: custom_field.format(record.custom_values[key]),
+    )
 
 
 def _add_steps(plan: MergePlan, relation: MergeRelation, steps: Iterable) -> None:

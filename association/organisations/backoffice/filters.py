@@ -6,6 +6,7 @@ import django_filters
 from django.db.models import Exists, OuterRef, QuerySet
 from django.http import HttpRequest
 
+from association.custom_fields.lists import CustomFiltersMixin
 from association.organisations.models import Department, Organisation, OrganisationType
 from cms.backoffice.filters import CHECKBOXES, AsOfDateFilterSet, RelatedRecordsFilter, checkbox_filter
 
@@ -21,7 +22,7 @@ def get_used_organisation_types(request: HttpRequest) -> QuerySet[OrganisationTy
     return OrganisationType.objects.filter(Exists(organisations))
 
 
-class OrganisationFilterSet(AsOfDateFilterSet):
+class OrganisationFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
     kind = django_filters.MultipleChoiceFilter(label="Nature", choices=Organisation.Kind, widget=CHECKBOXES)
     type = RelatedRecordsFilter(label="Type", queryset=get_used_organisation_types)
     department = RelatedRecordsFilter(label="Département", queryset=get_used_departments)

@@ -8,11 +8,12 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.db.models import Model
 from django.urls import reverse
-from wagtail.admin.forms.models import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button
 
+from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsPanel
+from association.custom_fields.lists import CustomColumnsMixin, TagView
 from association.organisations.backoffice.filters import OrganisationFilterSet
 from association.organisations.backoffice.sections import get_extra_sections
 from association.organisations.contact_details import CONTACT_DETAILS
@@ -27,7 +28,13 @@ from cms.backoffice.display import link_to_record, mailto
 from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
-from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import (
+    SUMMARY_TAB,
+    FieldsSection,
+    Notice,
+    RecordInspectView,
+    TableSection,
+)
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 
@@ -66,7 +73,7 @@ def get_delete_buttons(record: Model, user: AbstractUser) -> list[Button]:
     return [Button("Supprimer", url=url, icon_name="bin", priority=90)]
 
 
-class OrganisationForm(WagtailAdminModelForm):
+class OrganisationForm(CustomFieldsModelForm):
     """The organisation form, which derives a missing department from the address.
 
     It rejects attaching an organisation to a legal entity while it has an open membership of its own.
@@ -141,6 +148,7 @@ ORGANISATION_FORM_PANELS = [
         ],
         heading="Coordonnées générales",
     ),
+    CustomFieldsPanel(),
     InlinePanel("contacts", heading="Services à contacter", label="contact"),
     MultiFieldPanel(
         [
@@ -221,6 +229,7 @@ class OrganisationInspectView(RecordInspectView):
                 "Adresse", [("Adresse", format_postal_address), "department", ("Position", format_position)]
             ),
             self.build_fields_section("Coordonnées", CONTACT_FACTS),
+            FieldsSection("Champs personnalisés", list(organisation.describe_custom_values().items())),
             *self.get_membership_sections(),
         ]
         if organisation.kind == Organisation.Kind.LEGAL_ENTITY:
@@ -302,12 +311,13 @@ CONTACT_FACTS = [
 ]
 
 
-class OrganisationViewSet(RecordViewSet):
+class OrganisationViewSet(CustomColumnsMixin, RecordViewSet):
     model = Organisation
     icon = "home"
     add_label = "Ajouter une organisation"
     inspect_view_class = OrganisationInspectView
     filterset_class = OrganisationFilterSet
+    transitions = [TagView]
     extra_views = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
     search_fields = ("search_text",)
     search_numbers = (

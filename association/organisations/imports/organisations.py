@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.utils.functional import SimpleLazyObject
 from import_export import resources
 
+from association.custom_fields.imports import CustomFieldsResource, CustomValuesColumn
 from association.organisations.contact_details import CONTACT_DETAILS, ContactDetail
 from association.organisations.identifiers import clean_siret
 from association.organisations.imports.organisation_matching import (
@@ -190,6 +191,12 @@ class OrganisationResource(resources.Resource):
     notes = Column("Notes internes", "notes", widget=MultilineTextCellWidget())
 
 
+class CustomOrganisationResource(CustomFieldsResource, OrganisationResource):
+    """The same columns, followed by the custom fields."""
+
+    custom_fields_model = Organisation
+
+
 Kind = Organisation.Kind
 #: The fields of a line that are compared with existing organisations to detect duplicates.
 FEATURE_FIELDS = frozenset(COMPARED_COLUMNS) - {"pk", "latitude", "longitude"}
@@ -260,7 +267,7 @@ class OrganisationsFormat(BaseOrganisationFormat):
         "Importe les organisations, une par ligne. Chaque fiche est identifiée par sa référence, sinon par "
         "son n° FINESS, SIRET ou RNA, sinon par son nom et sa commune."
     )
-    resource_class = OrganisationResource
+    resource_class = CustomOrganisationResource
     is_exportable = True
     keys = {"reference": "pk", "finess": "finess", "siret": "siret", "rna": "rna", "namesake": "name"}
 
@@ -276,6 +283,9 @@ class OrganisationsFormat(BaseOrganisationFormat):
 
     def get_reader(self, headings):
         return OrganisationReader(self, headings)
+
+    def record_columns(self):
+        return super().record_columns() | {"custom_values": CustomValuesColumn(Organisation)}
 
     def find_records_by_key(self, values_list):
         """Look up records by identifier, and by name and town for the lines that have no identifier."""
@@ -297,6 +307,8 @@ class OrganisationsFormat(BaseOrganisationFormat):
         return super().find_records_by_key(identified) | {"namesake": namesakes, "names": names}
 
     def check_record(self, values, record, line_result, reader):
+        if (custom_values := reader.resource.pop_custom_values(values, record)) is not None:
+            values["custom_values"] = custom_values
         if values.get("reference") and (record is None or record.pk != values["reference"]):
             line_result.add_error(
                 "Aucune organisation ne porte cette référence.", "Référence", f"O{values['reference']:05d}"
@@ -384,7 +396,7 @@ class OrganisationsFormat(BaseOrganisationFormat):
             )
 
     def export_rows(self):
-        data = OrganisationResource().export(Organisation.objects.order_by("pk"))
+        data = self.resource_class().export(Organisation.objects.order_by("pk"))
         return data.headers, list(data)
 
 

@@ -6,6 +6,7 @@ from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
 from wagtail.models import Orderable
 
+from association.custom_fields.models import CustomValuesModel
 from association.organisations.contact_details import CONTACT_DETAILS, ContactDetail
 from association.organisations.identifiers import clean_finess, clean_siret
 from association.organisations.models.reference import Department, OrganisationType
@@ -19,7 +20,7 @@ from cms.core.dated import today
 from cms.core.fields import CleanedField
 
 
-class Organisation(ClusterableModel):
+class Organisation(CustomValuesModel, ClusterableModel):
     """An organisation known to the network.
 
     `name` is stored as it was received. `display_name` is chosen by the network and shown to the public.

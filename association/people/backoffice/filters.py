@@ -4,6 +4,7 @@ import django_filters
 from django import forms
 from django.db.models import Exists, OuterRef
 
+from association.custom_fields.lists import CustomFiltersMixin
 from association.organisations.models import Organisation
 from association.people.models import (
     Affiliation,
@@ -33,7 +34,7 @@ def get_department_choices() -> list[tuple[str, str]]:
     return [(code, code) for code in codes]
 
 
-class PersonFilterSet(AsOfDateFilterSet):
+class PersonFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
     professions = RelatedRecordsFilter(
         label="Profession",
         queryset=lambda request: Profession.objects.filter(

@@ -4,9 +4,18 @@ from django.db.models import BooleanField, ExpressionWrapper, OuterRef, Q, Subqu
 from django.shortcuts import redirect
 from django.utils.functional import cached_property
 from wagtail.admin import messages
-from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, InlinePanel, MultiFieldPanel
+from wagtail.admin.panels import (
+    FieldPanel,
+    FieldRowPanel,
+    HelpPanel,
+    InlinePanel,
+    MultiFieldPanel,
+    ObjectList,
+)
 from wagtail.admin.ui.tables import BooleanColumn, Column
 
+from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsPanel
+from association.custom_fields.lists import CustomColumnsMixin, TagView
 from association.people.backoffice import actions, contact_actions
 from association.people.backoffice.declarations import EnterSignedDeclarationView, render_declaration_link
 from association.people.backoffice.departure_actions import RecordDepartureView, UndoDepartureView
@@ -66,6 +75,7 @@ PERSON_ACTION_VIEWS = (
     contact_actions.ConfirmProfileView,
     actions.RecordConsentView,
     EnterSignedDeclarationView,
+    TagView,
     DetachAccountView,
     RecordDepartureView,
     UndoDepartureView,
@@ -100,6 +110,7 @@ PERSON_FORM_PANELS = [
     ),
     InlinePanel("emails", [FieldRowPanel([FieldPanel("address"), FieldPanel("preferred")])],
                 heading="Adresses e-mail", label="adresse"),
+    CustomFieldsPanel(),
     MultiFieldPanel([FieldPanel("source"), FieldPanel("notes", help_text=NOTES_HELP_TEXT)], heading="Suivi"),
 ]  # fmt: skip
 
@@ -194,6 +205,7 @@ class PersonInspectView(RecordInspectView):
                     ("Référence interne", "reference"),
                 ],
             ),
+            FieldsSection("Champs personnalisés", list(person.describe_custom_values().items())),
             self.emails_section(),
             self.affiliations_section(),
             *([self.declarations_section()] if reads_declarations else []),
@@ -356,7 +368,7 @@ class PersonIndexView(RecordIndexView):
         return people if self.is_searching else people.in_address_book()
 
 
-class PersonViewSet(RecordViewSet):
+class PersonViewSet(CustomColumnsMixin, RecordViewSet):
     model = Person
     icon = "user"
     add_label = "Ajouter une personne"
@@ -371,7 +383,7 @@ class PersonViewSet(RecordViewSet):
     search_order = 20
     ordering = ("search_text", "pk")
     transitions = PERSON_ACTION_VIEWS
-    panels = PERSON_FORM_PANELS
+    edit_handler = ObjectList(PERSON_FORM_PANELS, base_form_class=CustomFieldsModelForm)
     list_display = [
         "__str__",
         Column("professions", label="Profession", accessor=format_professions, classname="bo-wide"),

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
+from association.custom_fields.imports import CustomValuesColumn
 from association.organisations.imports.organisation_matching import IDENTIFIER_FIELDS, OrganisationMatcher
 from association.people.imports.existing_people import ExistingPeople, get_people_export_rows
 from association.people.imports.people_columns import PersonResource
@@ -58,9 +59,8 @@ class PeopleFormat(RecordFormat):
     def get_reader(self, headings):
         return PersonReader(PersonResource(), headings)
 
-    def describe_rows(self, rows):
-        columns = PersonResource().fields
-        return [self._describe_row(row, columns) for row in rows]
+    def record_columns(self):
+        return super().record_columns() | {"custom_values": CustomValuesColumn(Person)}
 
     def _describe_row(self, row, columns):
         if not row.values:
@@ -104,7 +104,7 @@ class PeopleFormat(RecordFormat):
             for name in changes
             if name in earlier_changes and changes[name][1] != earlier_changes[name][1]
         ]:
-            columns = PersonResource().fields
+            columns = self.record_columns()
             names = format_list([f"« {columns[name].column_name} »" for name in differing])
             return f"La ligne {line} donne d’autres valeurs pour cette personne, dans {names}"
         if plan.post and earlier_plan.post:
@@ -124,7 +124,7 @@ class PeopleFormat(RecordFormat):
         related = snapshot_related_records({result.person.pk for result in written})
         _refresh_earlier_effects(audit_builder.batch, written, related)
         effects, entries = [], []
-        columns = PersonResource().fields
+        columns = self.record_columns()
         for row, plan, result in zip(rows, plans, written, strict=True):
             effects.append(
                 ImportEffect(
@@ -258,6 +258,9 @@ class PersonReader(LineReader):
             current = getattr(person, name, None)
             if name in cells and not _is_same_value(name, cells[name], current):
                 plan.fields[name] = [current, cells[name]]
+        stored = person.custom_values if person else {}
+        if (custom_values := self.resource.pop_custom_values(cells, person)) not in (None, stored):
+            plan.fields["custom_values"] = [stored, custom_values]
         if rpps := cells.get("rpps"):
             if person is None or person.rpps is None:
                 plan.fields["rpps"] = [None, rpps]

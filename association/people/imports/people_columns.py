@@ -2,8 +2,7 @@
 
 import re
 
-from import_export import resources
-
+from association.custom_fields.imports import CustomFieldsResource
 from association.organisations.identifiers import clean_siret
 from association.organisations.imports.widgets import (
     ORGANISATION_NAME_HELP,
@@ -55,8 +54,10 @@ class EmailListWidget(CellWidget):
         return " ; ".join(value or ())
 
 
-class PersonResource(resources.Resource):
+class PersonResource(CustomFieldsResource):
     """A person's details followed by one affiliation. A person with three affiliations has three rows."""
+
+    custom_fields_model = Person
 
     person_reference = Column(
         "Référence",

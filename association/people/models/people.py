@@ -13,6 +13,7 @@ from django.urls import reverse
 from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
 
+from association.custom_fields.models import CustomValuesModel
 from association.people.models.reference import Profession, Specialty
 from association.people.models.user import UNVERIFIED_NAME_SUFFIX
 from association.people.querysets import PersonEmailQuerySet, PersonQuerySet
@@ -24,7 +25,7 @@ from cms.core.fields import CleanedField
 from cms.core.french import french_date
 
 
-class Person(ClusterableModel):
+class Person(CustomValuesModel, ClusterableModel):
     """A person who takes part in the network, with or without a user account."""
 
     #: The name and `source` of an anonymised person, whose row remains because other rows refer to it.

@@ -124,6 +124,7 @@ IMPORTED_PERSON_FIELDS = [
     "phone",
     "source",
     "notes",
+    "custom_values",
 ]
 
 

@@ -1,0 +1,5 @@
+"""Audit logging of the definitions of custom fields."""
+
+from cms.core import audit
+
+audit.register({"custom_fields.delete": "Suppression du champ et de ses valeurs"})

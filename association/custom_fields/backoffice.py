@@ -1,0 +1,116 @@
+"""The screens that define custom fields and tags."""
+
+from django import forms
+from django.urls import reverse
+from django.utils.html import format_html
+from django.utils.text import slugify
+from wagtail.admin.forms.models import WagtailAdminModelForm
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, ObjectList
+from wagtail.admin.ui.tables import Column
+
+from association.custom_fields import services
+from association.custom_fields.models import CustomField
+from association.custom_fields.rules import update_choices
+from cms.backoffice.transitions import TransitionView
+from cms.backoffice.viewsets import RecordViewSet
+from cms.core.cleaners import fold_text
+from cms.core.french import format_count
+
+PRIVACY_HELP_TEXT = (
+    "Une personne lit les champs et les étiquettes de sa fiche dans « Mes données ». "
+    "N’y mettez aucune donnée de santé."
+)
+
+
+class CustomFieldForm(WagtailAdminModelForm):
+    """The form of a definition. Its records and its kind cannot change, because values depend on them."""
+
+    choices = forms.CharField(
+        label="Choix",
+        required=False,
+        max_length=10_000,
+        widget=forms.Textarea(attrs={"rows": 6}),
+        help_text="Pour une liste de choix : un par ligne. Corriger une ligne renomme ce choix sur les fiches.",
+    )
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.initial["choices"] = "\n".join(label for _, label in self.instance.choices)
+        self.fields["target"].disabled = self.fields["kind"].disabled = bool(self.instance.pk)
+
+    def clean_choices(self):
+        lines = (" ".join(line.split()) for line in self.cleaned_data["choices"].splitlines())
+        labels = list({fold_text(line): line for line in lines if line}.values())
+        is_list = self.cleaned_data.get("kind") == CustomField.Kind.CHOICE
+        if is_list and not labels:
+            raise forms.ValidationError("Indiquez les choix, un par ligne.")
+        if labels and not is_list:
+            raise forms.ValidationError("Videz ce champ, ou choisissez le type « Liste de choix ».")
+        choices = update_choices(self.instance.choices, labels)
+        for code, label in self.instance.choices:
+            if code not in dict(choices) and code in self.instance.get_used_values():
+                raise forms.ValidationError(
+                    f"Des fiches utilisent le choix « {label} » : modifiez-les avant de le retirer. "
+                    "Pour le renommer, corrigez sa ligne sans en ajouter ni en retirer."
+                )
+        return choices
+
+
+class DeleteFieldView(TransitionView):
+    slug, label, icon = "supprimer", "Supprimer", "bin"
+    is_destructive = True
+    success_message = "suppression effectuée."
+    service, service_argument = staticmethod(services.delete_field), "field"
+
+    def get_consequences(self):
+        count = self.object.get_records().count()
+        if not count:
+            return ["Aucune fiche n’est concernée."]
+        return [f"Sa valeur est effacée définitivement sur {format_count(count, 'fiche')}."]
+
+    def get_detail_url(self, record):
+        return super().get_detail_url(record) if record.pk else reverse(self.index_url_name)
+
+
+def format_choices(field: CustomField) -> str:
+    return ", ".join(label for _, label in field.choices)
+
+
+def render_records_link(field: CustomField) -> str:
+    """Return the number of records that have a value, with a link to their list."""
+    query = {"tags": field.key} if field.is_tag else {"columns": slugify(field.label)}
+    url = reverse(f"{field.target.partition('.')[2]}:index", query=query)
+    return format_html('<a href="{}">{}</a>', url, format_count(field.get_records().count(), "fiche"))
+
+
+class CustomFieldViewSet(RecordViewSet):
+    model = CustomField
+    icon = "tag"
+    add_label = "Ajouter un champ ou une étiquette"
+    search_fields = ("label",)
+    search_order = None
+    ordering = ("target", "pk")
+    transitions = [DeleteFieldView]
+    edit_handler = ObjectList(
+        [
+            FieldPanel("label", help_text=PRIVACY_HELP_TEXT),
+            FieldRowPanel([FieldPanel("target"), FieldPanel("kind")]),
+            FieldPanel("choices"),
+        ],
+        base_form_class=CustomFieldForm,
+    )
+    list_display = [
+        "label",
+        Column("get_target_display", label="Fiches", sort_key="target"),
+        Column("get_kind_display", label="Type", sort_key="kind"),
+        Column("choices", label="Choix", accessor=format_choices, classname="bo-wide"),
+    ]
+    export = [
+        ("Nom", "label"),
+        ("Fiches", "get_target_display"),
+        ("Type", "get_kind_display"),
+        ("Choix", format_choices),
+    ]
+    sections = [
+        ("Définition", ["target", "kind", ("Choix", format_choices), ("Utilisation", render_records_link)])
+    ]

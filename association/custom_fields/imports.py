@@ -1,0 +1,136 @@
+"""The custom fields and tags as columns of an import format.
+
+A format's resource inherits from `CustomFieldsResource`, and its reader calls `pop_custom_values()`. The
+result is then compared, written and restored as one field, which `CustomValuesColumn` shows in the preview.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from functools import cached_property
+from types import SimpleNamespace
+
+from django.db.models import Model
+from import_export import resources
+
+from association.custom_fields.models import (
+    DECIMAL_PLACES,
+    MAX_NUMBER,
+    MAX_TEXT_LENGTH,
+    TAGS_LABEL,
+    CustomField,
+    CustomFieldSet,
+    CustomValuesModel,
+)
+from association.custom_fields.rules import update_values
+from cms.imports import widgets
+from cms.imports.columns import Column, index_columns_by_heading, normalise_label
+
+TAGS_COLUMN = "custom_tags"
+
+
+def get_heading(field: CustomField, taken: Iterable[str]) -> str:
+    """Return the heading of a field's column, with a suffix if a standard column has the same one."""
+    is_taken = normalise_label(field.label) in map(normalise_label, taken)
+    return f"{field.label} (champ personnalisé)" if is_taken else field.label
+
+
+class TagsCellWidget(widgets.CellWidget):
+    """A list of existing tags, cleaned to their keys."""
+
+    def __init__(self, tags: Iterable[CustomField]) -> None:
+        super().__init__()
+        self.keys = {normalise_label(tag.label): tag.key for tag in tags}
+
+    def clean(self, value, row=None, **kwargs):
+        labels = widgets.split_cell_values(value)
+        for label in labels:
+            if normalise_label(label) not in self.keys:
+                raise ValueError(
+                    f"L’étiquette « {label} » n’existe pas : créez-la dans « Champs personnalisés ». "
+                    "Séparez les étiquettes par des points-virgules."
+                )
+        return [self.keys[normalise_label(label)] for label in labels]
+
+
+def build_widget(field: CustomField) -> widgets.CellWidget:
+    match field.kind:
+        case CustomField.Kind.NUMBER:
+            return widgets.DecimalCellWidget(DECIMAL_PLACES, -MAX_NUMBER, MAX_NUMBER)
+        case CustomField.Kind.DATE:
+            return widgets.DateCellWidget()
+        case CustomField.Kind.YES_NO:
+            return widgets.YesNoCellWidget()
+        case CustomField.Kind.CHOICE:
+            return widgets.ChoiceCellWidget(SimpleNamespace(choices=field.options), ask_if_unknown=True)
+    return widgets.TextCellWidget(MAX_TEXT_LENGTH)
+
+
+class CustomColumn(Column):
+    """The column of one custom field, or of the tags. `format_values` builds its cell in an export."""
+
+    def __init__(self, heading: str, format_values: Callable[[Mapping], str], **options) -> None:
+        super().__init__(heading, exact_heading_only=True, **options)
+        self.format_values = format_values
+
+    def export(self, instance, **kwargs):
+        return self.format_values(instance.custom_values)
+
+
+class CustomFieldsResource(resources.Resource):
+    """A resource whose last columns are the tags and the custom fields of `custom_fields_model`."""
+
+    custom_fields_model: type[Model]
+
+    def __init__(self, **kwargs) -> None:
+        super().__init__(**kwargs)
+        self.definitions = CustomFieldSet(self.custom_fields_model)
+        taken = index_columns_by_heading(self.fields.values())
+        if self.definitions.tags:
+            self.fields[TAGS_COLUMN] = CustomColumn(
+                TAGS_LABEL,
+                self.definitions.format_tags,
+                widget=TagsCellWidget(self.definitions.tags),
+                help="Séparées par des points-virgules. Les étiquettes de la fiche sont conservées.",
+                aliases=("étiquette", "tags"),
+            )
+        for field in self.definitions.fields:
+            self.fields[field.key] = CustomColumn(
+                get_heading(field, taken),
+                lambda values, field=field: field.format(values.get(field.key)),
+                widget=build_widget(field),
+                help=f"{', '.join(label for _, label in field.options) or field.get_kind_display()}.",
+            )
+
+    def pop_custom_values(self, cells: dict, record: CustomValuesModel | None) -> dict[str, str] | None:
+        """Remove the custom cells from a cleaned line, and return the record's values once they are applied.
+
+        Tags are added to those of the record, and « (vide) » removes them all.
+
+        Returns:
+            None if the line has no custom cell.
+        """
+        changes = {field.key: cells.pop(field.key) for field in self.definitions.fields if field.key in cells}
+        if TAGS_COLUMN in cells:
+            keys = cells.pop(TAGS_COLUMN)
+            changes |= self.definitions.get_tag_changes(()) if keys is None else dict.fromkeys(keys, True)
+        return update_values(record.custom_values if record else {}, changes) if changes else None
+
+
+class CustomValuesColumn(Column):
+    """The description of a change of `custom_values`, in the preview and the history of an import."""
+
+    def __init__(self, model: type[Model]) -> None:
+        super().__init__("Champs personnalisés", widget=widgets.CellWidget())
+        self.model = model
+
+    @cached_property
+    def definitions(self) -> CustomFieldSet:
+        return CustomFieldSet(self.model)
+
+    def display_change(self, old, new):
+        changes = self.definitions.compare(old or {}, new or {})
+        return [
+            ", ".join(f"{label} : {pair[side]}" for label, pair in changes.items() if pair[side])
+            for side in (0, 1)
+        ]

@@ -1,0 +1,143 @@
+"""The custom fields and tags in a list: its columns, export and filters, and the « Étiqueter » action."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from functools import partial
+from operator import attrgetter
+
+import django_filters
+from django import forms
+from django.db.models import FloatField, Model, Q, QuerySet, Value
+from django.db.models.functions import Cast, Coalesce
+from django.db.models.lookups import GreaterThanOrEqual, IContains, In, LessThanOrEqual
+from wagtail.admin.widgets import AdminDateInput
+
+from association.custom_fields import services
+from association.custom_fields.forms import build_tags_field
+from association.custom_fields.imports import get_heading
+from association.custom_fields.models import TAGS_LABEL, CustomField, CustomFieldSet
+from cms.backoffice.filters import CHECKBOXES, DateFilter
+from cms.backoffice.transitions import TransitionView
+from cms.imports.columns import CLEAR_FIELD_MARKER
+
+
+def _load_definitions(model: type[Model], relation: str) -> CustomFieldSet:
+    return CustomFieldSet(model._meta.get_field(relation).related_model if relation else model)
+
+
+class CustomColumnsMixin:
+    """Mixin for a `RecordViewSet`, which adds the custom fields to its export and to « Colonnes »."""
+
+    #: The foreign key to the record that has the custom fields, if it is not the row. Select it in the query.
+    custom_fields_relation = ""
+
+    def get_export_columns(self, user):
+        columns, relation = super().get_export_columns(user), self.custom_fields_relation
+        definitions = _load_definitions(self.model, relation)
+        get_values = attrgetter(f"{relation}.custom_values".lstrip("."))
+        headings = [heading for heading, _ in columns]
+        if definitions.tags:
+            columns.append((TAGS_LABEL, lambda row: definitions.format_tags(get_values(row))))
+        return columns + [
+            (
+                get_heading(field, headings),
+                lambda row, field=field: field.to_python(get_values(row).get(field.key)),
+            )
+            for field in definitions.fields
+        ]
+
+
+class CustomFiltersMixin:
+    """Mixin for a filter set, which adds a filter on tags and one or two filters per custom field."""
+
+    #: The foreign key to the record that has the custom fields, if it is not the row.
+    custom_fields_relation = ""
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        relation = self.custom_fields_relation
+        definitions = _load_definitions(self.queryset.model, relation)
+        path = f"{relation}__" if relation else ""
+        if definitions.tags:
+            self.filters["tags"] = _build_choice_filter(
+                TAGS_LABEL,
+                definitions.tag_choices,
+                lambda keys: Q((f"{path}custom_values__has_any_keys", keys)),
+            )
+        for field in definitions.fields:
+            self.filters.update(_build_filters(field, path))
+
+
+def _apply_condition(build: Callable, queryset: QuerySet, name: str, value: object) -> QuerySet:
+    return queryset.filter(build(value))
+
+
+def _build_choice_filter(label: str, choices: Iterable, build: Callable) -> django_filters.Filter:
+    return django_filters.MultipleChoiceFilter(
+        label=label, choices=choices, widget=CHECKBOXES, method=partial(_apply_condition, build)
+    )
+
+
+def _build_filters(field: CustomField, path: str) -> dict[str, django_filters.Filter]:
+    """Return the filters of one field, by URL parameter. A number or a date has one for each bound."""
+    stored = field.get_expression(path)
+    if field.kind == CustomField.Kind.TEXT:
+        method = partial(_apply_condition, partial(IContains, stored))
+        return {field.key: django_filters.CharFilter(label=field.label, method=method)}
+    if field.kind == CustomField.Kind.NUMBER:
+        stored, convert, words = Cast(stored, FloatField()), float, ("minimum", "maximum")
+        build_filter = django_filters.NumberFilter
+    elif field.kind == CustomField.Kind.DATE:
+        convert, words = str, ("à partir du", "jusqu’au")
+        build_filter = partial(DateFilter, widget=AdminDateInput)
+    else:
+        choices = [*field.options, (CLEAR_FIELD_MARKER, "Non renseigné")]
+        stored = Coalesce(stored, Value(CLEAR_FIELD_MARKER), output_field=stored.output_field)
+        return {field.key: _build_choice_filter(field.label, choices, partial(In, stored))}
+    return {
+        f"{field.key}_{suffix}": build_filter(
+            label=f"{field.label} ({word})",
+            method=partial(_apply_condition, lambda value, lookup=lookup: lookup(stored, convert(value))),
+        )
+        for suffix, word, lookup in zip(
+            ("min", "max"), words, (GreaterThanOrEqual, LessThanOrEqual), strict=True
+        )
+    }
+
+
+class TagsForm(forms.Form):
+    def clean(self):
+        data = super().clean()
+        if not (self.errors or any(data.values())):
+            raise forms.ValidationError("Indiquez au moins une étiquette.")
+        return data
+
+
+class TagView(TransitionView):
+    """The action that adds or removes tags, on one record or on a selection."""
+
+    slug, label, icon = "etiqueter", "Étiqueter", "tag"
+    button_label = "Enregistrer"
+    allows_bulk = True
+    form_class = TagsForm
+    consequences = ["Les autres étiquettes de la fiche sont conservées."]
+    success_message = "étiquettes enregistrées."
+    service, service_argument = staticmethod(services.change_tags), "record"
+
+    @classmethod
+    def is_possible(cls, record):
+        return not getattr(record, "is_erased", False)
+
+    def get_form(self, form_class=None):
+        form = super().get_form(form_class)
+        choices = CustomFieldSet(self.model).tag_choices
+        if choices:
+            form.fields["added"] = build_tags_field("Ajouter", choices)
+        if self.request.user.has_perm("custom_fields.add_customfield"):
+            form.fields["new_label"] = forms.CharField(
+                label="Nouvelle étiquette", max_length=60, required=False
+            )
+        if choices:
+            form.fields["removed"] = build_tags_field("Retirer", choices)
+        return form

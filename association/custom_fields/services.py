@@ -1,0 +1,74 @@
+"""Tagging of records, and deletion of a custom field."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import TYPE_CHECKING
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from association.custom_fields.models import CustomField, CustomFieldSet, CustomValuesModel
+from association.custom_fields.rules import YES, update_values
+from cms.core import audit
+from cms.core.cleaners import fold_text
+from cms.core.errors import BusinessRuleError
+
+if TYPE_CHECKING:
+    from django.contrib.auth.models import AbstractUser
+
+
+def get_or_create_field(*, model: type[CustomValuesModel], label: str, kind: str) -> CustomField:
+    """Return the model's field of this name and kind, ignoring case and accents, or else create it.
+
+    Raises:
+        BusinessRuleError: The name is invalid, or is that of a field of another kind.
+    """
+    for field in CustomFieldSet(model).all:
+        if (fold_text(field.label), field.kind) == (fold_text(label), kind):
+            return field
+    values = {"target": model._meta.label_lower, "label": label, "kind": kind}
+    try:
+        CustomField(**values).full_clean(validate_constraints=False)
+    except ValidationError as error:
+        raise BusinessRuleError(f"« {label} » : {error.messages[0]}") from None
+    return CustomField.objects.get_or_create(**values)[0]
+
+
+@transaction.atomic
+def change_tags(
+    *,
+    record: CustomValuesModel,
+    user: AbstractUser,
+    added: Collection[str] = (),
+    removed: Collection[str] = (),
+    new_label: str = "",
+) -> None:
+    """Add and remove tags of a record, given by their keys. `new_label` is a tag to create and add."""
+    model = type(record)
+    if new_label:
+        added = [*added, get_or_create_field(model=model, label=new_label, kind=CustomField.Kind.TAG).key]
+    record = model._base_manager.select_for_update(of=("self",)).get(pk=record.pk)
+    before = record.custom_values
+    record.custom_values = update_values(before, dict.fromkeys(removed) | dict.fromkeys(added, YES))
+    if record.custom_values != before:
+        record.save(update_fields=["custom_values", "updated_at"])
+        audit.record(
+            record, "backoffice.edit", changes={"custom_values": [before, record.custom_values]}, user=user
+        )
+
+
+@transaction.atomic
+def delete_field(*, field: CustomField, user: AbstractUser) -> None:
+    """Delete a field and erase its value from every record.
+
+    Raises:
+        BusinessRuleError: A newsletter segment uses the field (raised by a `pre_delete` receiver).
+    """
+    rows = field.get_records().select_for_update(of=("self",)).only("custom_values").order_by("pk")
+    records = list(rows)
+    for record in records:
+        del record.custom_values[field.key]
+    rows.model._base_manager.bulk_update(records, ["custom_values"], batch_size=200)
+    audit.record(field, "custom_fields.delete", user=user, data={"records": len(records)})
+    field.delete()
