@@ -23,6 +23,7 @@ from association.custom_fields.models import (
     CustomValuesModel,
 )
 from association.custom_fields.rules import update_values
+from association.custom_fields.services import get_or_create_field
 from cms.imports import widgets
 from cms.imports.columns import Column, index_columns_by_heading, normalise_label
 
@@ -115,6 +116,19 @@ class CustomFieldsResource(resources.Resource):
             keys = cells.pop(TAGS_COLUMN)
             changes |= self.definitions.get_tag_changes(()) if keys is None else dict.fromkeys(keys, True)
         return update_values(record.custom_values if record else {}, changes) if changes else None
+
+
+class CustomFieldsFormatMixin:
+    """A mixin for a format, with which a column of a file can become a custom field of the kind « Texte »."""
+
+    def get_new_column_label(self, user):
+        if not (user and user.has_perm("custom_fields.add_customfield")):
+            return ""
+        return f"Créer un champ personnalisé ({self.model._meta.verbose_name})"
+
+    def create_column(self, heading):
+        field = get_or_create_field(model=self.model, label=heading, kind=CustomField.Kind.TEXT)
+        return self.resource_class().fields[field.key].column_name
 
 
 class CustomValuesColumn(Column):

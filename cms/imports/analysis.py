@@ -1,6 +1,6 @@
 """Analysis of an uploaded file: each line is compared with the database and staged as an ImportRow.
 
-Only the import's own tables are written. Rows are committed in chunks, so if a worker is killed, the next one
+Only the import's own tables are changed. Rows are committed in chunks, so if a worker is killed, the next one
 resumes after the last complete chunk.
 """
 

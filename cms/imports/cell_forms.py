@@ -10,11 +10,13 @@ from django import forms
 from cms.core.errors import BusinessRuleError
 from cms.imports.analysis import SAMPLE_ROW_COUNT
 from cms.imports.column_mapping import get_mapped_heading, suggest_column_mapping
-from cms.imports.columns import Column, FileLabels, match_headings
+from cms.imports.columns import NEW_COLUMN_MARKER, Column, FileLabels, match_headings
 from cms.imports.file_validation import MAX_CELL_LENGTH
 from cms.imports.widgets import ChoiceCellWidget, LookupCellWidget
 
 if TYPE_CHECKING:
+    from django.contrib.auth.models import _User as User
+
     from cms.imports.formats import ImportFormat
     from cms.imports.models import ImportBatch, ImportRow
 
@@ -45,7 +47,14 @@ class MappingField(forms.ChoiceField):
 class ColumnMappingForm(forms.Form):
     """The form that maps each column of a file, and sets a constant value for each column that it lacks."""
 
-    def __init__(self, import_format: ImportFormat, batch: ImportBatch, *args: Any, **kwargs: Any) -> None:
+    def __init__(
+        self,
+        import_format: ImportFormat,
+        batch: ImportBatch,
+        *args: Any,
+        user: User | None = None,
+        **kwargs: Any,
+    ) -> None:
         super().__init__(*args, **kwargs)
         headings, mapping = batch.options.get("headings", []), batch.options.get("columns", {})
         columns = {column.column_name: column for column in import_format.columns()}
@@ -58,6 +67,8 @@ class ColumnMappingForm(forms.Form):
             if import_format.is_always_read(heading)
         }
         choices = [("", "Ne pas importer"), *((name, name) for name in columns)]
+        if label := import_format.get_new_column_label(user):
+            choices.insert(1, (NEW_COLUMN_MARKER, label))
         self.headings: dict[str, str] = {}
         self.missing_columns: dict[str, str] = {}
         self.needed_columns: set[str] = set()

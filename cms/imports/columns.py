@@ -20,6 +20,8 @@ if TYPE_CHECKING:
 CLEAR_FIELD_MARKER = "(vide)"
 #: The answer that skips a cell whose value matches none of the choices.
 SKIP_CELL_MARKER = "(non repris)"
+#: The choice that maps a column of a file to a custom field, which is then created.
+NEW_COLUMN_MARKER = "(nouveau champ)"
 
 
 def normalise_label(text: str) -> str:

@@ -57,7 +57,7 @@ FORMAT_BY_EXTENSION = {".csv": "csv", ".txt": "csv", ".tsv": "csv", ".xlsx": "xl
 
 @dataclass(frozen=True)
 class ValidatedFile:
-    """The type of a valid file ("csv", "xlsx" or "ods"), and whether it can be analysed during the request."""
+    """The type of a valid file ("csv", "xlsx", "ods"), and whether it can be analysed during the request."""
 
     kind: str
     is_small: bool

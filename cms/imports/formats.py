@@ -185,6 +185,14 @@ class ImportFormat:
         """Return whether the format reads this column itself, so that it cannot be mapped or ignored."""
         return False
 
+    def get_new_column_label(self, user: User | None) -> str:
+        """Return the label of the choice that calls create_column(), or "" if this user does not have it."""
+        return ""
+
+    def create_column(self, heading: str) -> str:
+        """Add a column to the format for a heading of a file, and return its name."""
+        raise NotImplementedError
+
     def get_file_notes(self, matched: dict[str, str], unused: list[str]) -> list[str]:
         """Return French notes about the whole file, given the headings that match_headings() returned."""
         if not unused:

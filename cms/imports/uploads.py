@@ -13,6 +13,7 @@ from cms.core.errors import BusinessRuleError
 from cms.imports.analysis import ANALYSIS_CHUNK_SIZE, get_raw_cells, reanalyse
 from cms.imports.cell_texts import cell_to_text
 from cms.imports.column_mapping import get_heading_answer_key
+from cms.imports.columns import NEW_COLUMN_MARKER
 from cms.imports.confirmation import lock_batch
 from cms.imports.file_validation import MAX_BYTES, MAX_CELL_LENGTH, check_file
 from cms.imports.formats import ImportFormat, get_format
@@ -94,7 +95,7 @@ def save_column_mapping(
     """Save the column mapping of a file, store it for later files, and restart the analysis.
 
     Args:
-        columns: File heading → format column, or "" to skip the column.
+        columns: File heading → format column, "" to skip the column, or NEW_COLUMN_MARKER.
         filled: Format column → constant value for all lines.
 
     Raises:
@@ -104,12 +105,17 @@ def save_column_mapping(
         batch = lock_batch(batch.pk)
         if not batch.can_map_columns:
             raise BusinessRuleError("Les colonnes de ce fichier ne sont plus modifiables.")
+        import_format = get_format(batch.format)
+        columns = {
+            heading: import_format.create_column(heading) if name == NEW_COLUMN_MARKER else name
+            for heading, name in columns.items()
+        }
         chosen = [*filter(None, columns.values()), *filled]
         if duplicate := next((name for name in chosen if chosen.count(name) > 1), None):
             raise BusinessRuleError(f"« {duplicate} » est choisie deux fois : gardez-en une.")
         record_preview_edit(batch=batch, user=user)
         for heading, name in columns.items():
-            store_answer(get_heading_answer_key(get_format(batch.format), heading), name)
+            store_answer(get_heading_answer_key(import_format, heading), name)
         batch.rows.all().delete()
         batch.options |= {"columns": columns, "filled": filled}
         batch.status, batch.rows_done, batch.error = Status.UPLOADED, 0, ""

@@ -1,4 +1,4 @@
-"""The import of the members' workbook. A line gives an organisation, its membership, representatives and dues.
+"""The import of the members' workbook: organisations, memberships, representatives and dues.
 
 Each part of a line is read and written by the format that knows its rules (see cms/imports/chains.py).
 """
@@ -77,6 +77,13 @@ class WorkbookFormat(ImportFormat):
 
     def can_import(self, user):
         return all(part.can_import(user) for part in FORMATS if is_available(type(part)))
+
+    def get_new_column_label(self, user):
+        return ORGANISATIONS.get_new_column_label(user)
+
+    def create_column(self, heading):
+        name = ORGANISATIONS.create_column(heading)
+        return WorkbookResource().headings["organisation"][name]
 
     def get_reader(self, headings):
         return WorkbookReader(WorkbookResource(), headings)
@@ -166,7 +173,7 @@ def _make_preview_audit_builder() -> ImportAuditBuilder:
 
 class WorkbookReader(LineReader):
     def read(self, lines):
-        """Preview the lines. Those that will be imported are read without the others, as they will be written."""
+        """Preview the lines. Those to import must not rely on a line that is rejected or excluded."""
         included = [line for line in lines if line.number not in self.excluded_lines]
         results = self._preview(included)
         rejected_keys = {key for result in results.values() if result.is_rejected for key in result.keys}
@@ -185,7 +192,7 @@ class WorkbookReader(LineReader):
                 run.execute(_make_preview_audit_builder(), is_preview=True)
         except IntegrityError:
             raise BusinessRuleError(
-                "Deux lignes de ce fichier ne peuvent pas être enregistrées ensemble : supprimez les doublons."
+                "Deux lignes ne peuvent pas être enregistrées ensemble : supprimez les doublons."
             ) from None
         return {line.number: line.result for line in run.lines}
 
@@ -313,7 +320,7 @@ class WorkbookRun:
     def _import_terms(
         self, people: list[tuple[Representative.Kind, LinePart]], audit_builder: ImportAuditBuilder | None
     ) -> None:
-        """Designate the representatives. Without a date, a term starts today, unless it is already recorded."""
+        """Designate the representatives. Without a date, a term that is not yet recorded starts today."""
         today = timezone.localdate()
         terms = Representative.objects.filter(
             ends_after_q(today), person__in=[part.object_id for _, part in people]

@@ -1,4 +1,4 @@
-"""The columns of the members' workbook, which are borrowed from the formats that read each part of a line."""
+"""The columns of the members' workbook, which are borrowed from the formats that read its parts."""
 
 from collections.abc import Iterable
 from copy import copy

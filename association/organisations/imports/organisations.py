@@ -5,7 +5,11 @@ from __future__ import annotations
 from django.utils.functional import SimpleLazyObject
 from import_export import resources
 
-from association.custom_fields.imports import CustomFieldsResource, CustomValuesColumn
+from association.custom_fields.imports import (
+    CustomFieldsFormatMixin,
+    CustomFieldsResource,
+    CustomValuesColumn,
+)
 from association.organisations.contact_details import CONTACT_DETAILS, ContactDetail
 from association.organisations.identifiers import clean_siret
 from association.organisations.imports.organisation_matching import (
@@ -260,7 +264,7 @@ class LocatedLineReader(KeyedReader):
         )
 
 
-class OrganisationsFormat(BaseOrganisationFormat):
+class OrganisationsFormat(CustomFieldsFormatMixin, BaseOrganisationFormat):
     name = "organisations"
     label = "Organisations (notre tableur)"
     description = (

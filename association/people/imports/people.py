@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from association.custom_fields.imports import CustomValuesColumn
+from association.custom_fields.imports import CustomFieldsFormatMixin, CustomValuesColumn
 from association.organisations.imports.organisation_matching import IDENTIFIER_FIELDS, OrganisationMatcher
 from association.people.imports.existing_people import ExistingPeople, get_people_export_rows
 from association.people.imports.people_columns import PersonResource
@@ -44,7 +44,7 @@ ORGANISATION_FIELDS = (*IDENTIFIER_FIELDS, "organisation")
 RPPS_IDENTITY_PREFIX = "rpps:"
 
 
-class PeopleFormat(RecordFormat):
+class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
     name = "people"
     label = "Personnes (notre tableur)"
     description = (

@@ -139,7 +139,7 @@ def test_disguised_huge_grid_is_rejected_before_resource_limits(parts):
 
 
 def test_polyglot_workbook_is_not_parsed_as_embedded_format():
-    """No check measures OpenDocument's repeated rows, and one element can declare a billion."""
+    """An .xlsx file is not checked for OpenDocument's repeated rows, which can be a billion."""
     row = "<table:table-row>" + '<table:table-cell office:value-type="string" office:string-value="x"/>' * 2
     rows = f"{row}</table:table-row>" * 2
     table = f'<table:table table:name="a">{rows}</table:table>'

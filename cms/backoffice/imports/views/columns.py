@@ -35,7 +35,7 @@ class ColumnMappingView(BatchMixin, ImportPageMixin, TemplateView):
             except BusinessRuleError as error:
                 messages.error(request, str(error))
             return self.redirect_to_batch()
-        form = ColumnMappingForm(self.format, self.batch, request.POST)
+        form = ColumnMappingForm(self.format, self.batch, request.POST, user=request.user)
         if form.is_valid():
             columns, filled = form.get_mapping()
             try:
@@ -47,5 +47,5 @@ class ColumnMappingView(BatchMixin, ImportPageMixin, TemplateView):
         return self.render_to_response(self.get_context_data(form=form))
 
     def get_context_data(self, **kwargs):
-        form = kwargs.get("form") or ColumnMappingForm(self.format, self.batch)
+        form = kwargs.get("form") or ColumnMappingForm(self.format, self.batch, user=self.request.user)
         return super().get_context_data(**kwargs) | {"batch": self.batch, "format": self.format, "form": form}

@@ -121,6 +121,7 @@ class BatchView(BatchMixin, ImportPageMixin, TemplateView):
             "preview": preview,
             "page": None if self.batch.is_processing else preview.page,
             "in_preview": in_preview,
+            "can_create_columns": bool(self.format.get_new_column_label(self.request.user)),
             "others_edits": others_edits,
             "editors": get_preview_editor_names(self.batch) if others_edits else [],
             "confirmed": self.batch.status == ImportBatch.Status.CONFIRMED,

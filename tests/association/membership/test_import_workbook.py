@@ -1,0 +1,121 @@
+"""Tests of the import that reads organisations, memberships, representatives and dues from the same rows."""
+
+import pytest
+
+from association.custom_fields.models import CustomField
+from association.membership.models import Due, Membership, MembershipRules
+from association.membership.representatives.models import Representative
+from association.organisations.models import Organisation
+from association.people.models import Affiliation, Person
+from cms.imports.answers import answer_row_questions
+from cms.imports.columns import NEW_COLUMN_MARKER
+from cms.imports.confirmation import StaleRowsError, confirm
+from cms.imports.undo import ImportUndoBlockedError, undo
+from cms.imports.uploads import save_column_mapping, set_included
+from cms.mail.models import Message
+from tests import factories
+from tests.cms.imports.files import imported, join_row_messages, staged, states
+
+MODELS = (Organisation, Membership, Person, Affiliation, Representative, Due)
+HOSPITAL = {"Organisation": "Centre hospitalier de Dax", "Commune": "Dax"}
+MEMBER = HOSPITAL | {"Collège": "Établissements", "Admission le": "15/03/2019"}
+HOLDER = {"Représentant": "Mme Éva DURAND", "Fonction": "Directrice", "Mail représentant": "eva@dax.invalid"}
+DUES = {"Année de cotisation": "2024", "Montant": "500"}
+FULL = MEMBER | HOLDER | DUES | {"Suppléant : nom": "Petit", "Suppléant : prénom": "Luc"}
+CLINIC = {"Organisation": "Clinique du Lac", "Commune": "Albi"}
+
+
+@pytest.fixture(autouse=True)
+def network(db):
+    factories.CollegeFactory(name="Établissements")
+    rules = MembershipRules.load()
+    rules.required_texts = []
+    rules.save()
+
+
+def count_records():
+    return [model.objects.count() for model in MODELS]
+
+
+def test_one_line_is_previewed_imported_reimported_and_undone():
+    before = count_records()
+    batch = staged("memberships", FULL)
+    assert states(batch) == {"new": 1}, (batch.error, join_row_messages(batch.rows.get()))
+    assert count_records() == before
+    confirm(batch=batch, user=None)
+    assert [after - count for after, count in zip(count_records(), before, strict=True)] == [1, 1, 2, 2, 2, 1]
+    holder = Representative.objects.get(kind="holder")
+    assert (holder.person.last_name, holder.person.preferred_email) == ("Durand", "eva@dax.invalid")
+    assert Due.objects.get().membership.organisation == holder.organisation
+    assert not Message.objects.exists()
+    assert states(staged("memberships", FULL)) == {"unchanged": 1}
+    undo(batch=batch, user=None)
+    assert count_records() == before
+
+
+def test_repeated_member_and_shared_director_are_created_once():
+    imported("memberships", FULL, FULL | {"Année de cotisation": "2025"}, MEMBER | CLINIC | HOLDER)
+    assert (Membership.objects.count(), Person.objects.count(), Due.objects.count()) == (2, 2, 2)
+    assert Person.objects.get(last_name="Durand").affiliations.count() == 2
+
+
+def test_error_in_last_part_rejects_whole_line():
+    batch = imported("memberships", FULL | {"Montant": "beaucoup"}, MEMBER | CLINIC)
+    assert [message["column"] for message in batch.rows.first().messages if message["level"] == "error"] == [
+        "Montant"
+    ]
+    assert Membership.objects.get().organisation.city == "Albi"
+    assert not Person.objects.exists() and not Organisation.objects.filter(city="Dax").exists()
+
+
+def test_line_cannot_rely_on_excluded_line():
+    batch = staged("memberships", MEMBER, HOSPITAL | DUES)
+    assert states(batch) == {"new": 1, "changed": 1}
+    set_included(batch=batch, line=2, included=False)
+    assert batch.rows.get(line=3).state == "refused"
+
+
+def test_uncertain_name_can_be_answered_with_new_organisation():
+    factories.OrganisationFactory(name="HOPITAL THERMAL", display_name="Hôpital thermal", city="Dax")
+    batch = staged("memberships", FULL | {"Organisation": "Clinique thermale"})
+    assert states(batch) == {"asked": 1}
+    answer_row_questions(batch=batch, answers={(2, 0): "nouvelle"})
+    confirm(batch=batch, user=None)
+    assert str(Membership.objects.get().organisation) == "Clinique thermale"
+
+
+def test_names_that_differ_by_case_or_lookalike_letters_change_nothing():
+    imported("memberships", MEMBER | {"Représentant": "Martin", "Prénom": "Paul"})
+    disguised = {
+        "Organisation": "CENTRE H\u041eSPITALIER DE DAX",
+        "Représentant": "M\u0410RTIN",
+        "Prénom": "PAUL",
+    }
+    assert states(staged("memberships", MEMBER | disguised)) == {"unchanged": 1}
+
+
+def test_value_entered_since_preview_is_not_overwritten():
+    imported("memberships", MEMBER)
+    batch = staged("memberships", MEMBER | {"Sigle": "CHD"})
+    Organisation.objects.filter(city="Dax").update(short_name="CH Dax")
+    with pytest.raises(StaleRowsError):
+        confirm(batch=batch, user=None)
+    confirm(batch=batch, user=None)
+    assert Organisation.objects.get(city="Dax").short_name == "CHD"
+
+
+def test_later_change_blocks_undo_of_every_part():
+    batch = imported("memberships", FULL)
+    Organisation.objects.get(city="Dax").save()
+    before = count_records()
+    with pytest.raises(ImportUndoBlockedError):
+        undo(batch=batch, user=None)
+    assert count_records() == before
+
+
+def test_unknown_column_becomes_custom_field():
+    batch = staged("memberships", MEMBER | {"GHT": "Landes"})
+    confirm(batch=save_column_mapping(batch=batch, columns={"GHT": NEW_COLUMN_MARKER}, filled={}), user=None)
+    assert Membership.objects.get().organisation.custom_values == {
+        CustomField.objects.get(label="GHT").key: "Landes"
+    }

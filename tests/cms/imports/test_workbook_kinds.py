@@ -1,0 +1,102 @@
+"""Tests of OpenDocument workbooks, of workbooks with a Power Query, and of the choice of a worksheet."""
+
+from io import BytesIO
+from zipfile import ZipFile
+
+import pytest
+from openpyxl import Workbook
+
+from cms.core.errors import BusinessRuleError
+from cms.imports.file_validation import check_file
+from cms.imports.uploads import choose_sheet
+from tests.cms.imports.files import upload, xlsx_bytes
+
+pytestmark = pytest.mark.django_db
+
+
+def add_parts(content, parts):
+    file = BytesIO(content)
+    with ZipFile(file, "a") as archive:
+        for name, part in parts.items():
+            archive.writestr(name, part)
+    return file.getvalue()
+
+
+def ods_bytes(rows):
+    table = f'<table:table table:name="Liste">{rows}</table:table>'
+    parts = {
+        "mimetype": "application/vnd.oasis.opendocument.spreadsheet",
+        "META-INF/manifest.xml": "<manifest:manifest/>",
+        "content.xml": f'<office:document-content xmlns:table="t" xmlns:office="o">{table}</office:document-content>',
+    }
+    return add_parts(b"", parts)
+
+
+def cell(text, attributes=""):
+    return f'<table:table-cell office:value-type="string" {attributes}><text:p>{text}</text:p></table:table-cell>'
+
+
+def row(*cells, attributes=""):
+    return f"<table:table-row {attributes}>{''.join(cells)}</table:table-row>"
+
+
+def test_opendocument_is_read_with_merged_cells_and_without_hidden_rows():
+    content = ods_bytes(
+        row(cell("Raison sociale"), cell("Commune"))
+        + row(cell("Clinique A"), cell("Albi", 'table:number-rows-spanned="2"'))
+        + row(cell("Clinique B"), "<table:covered-table-cell/>")
+        + row(cell("Clinique C"), cell("Dax"), attributes='table:visibility="filter"')
+        + row(
+            '<table:table-cell table:number-columns-repeated="1024"/>',
+            attributes='table:number-rows-repeated="1048572"',
+        )
+    )
+    batch = upload("organisations", content, name="liste.ods")
+    assert [list(staged.raw.values()) for staged in batch.rows.all()] == [
+        ["Clinique A", "Albi"],
+        ["Clinique B", "Albi"],
+    ]
+    assert "ligne 4" in batch.notes[0]
+    with pytest.raises(BusinessRuleError, match="Seuls les fichiers"):
+        check_file("liste.ods", content)
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        b"not an archive",
+        xlsx_bytes([["A"]]),
+        ods_bytes(
+            row(
+                cell("x", 'table:number-columns-repeated="9999"'),
+                attributes='table:number-rows-repeated="999999"',
+            )
+        ),
+    ],
+    ids=["text", "excel", "billions of cells"],
+)
+def test_invalid_opendocument_is_rejected(content):
+    with pytest.raises(BusinessRuleError):
+        upload("organisations", content, name="liste.ods")
+
+
+def test_workbook_with_power_query_is_read():
+    query = {"customXml/item1.xml": "<DataMashup>AAAA</DataMashup>".encode("utf-16")}
+    content = add_parts(xlsx_bytes([["Raison sociale", "Commune"], ["Clinique A", "Albi"]]), query)
+    assert upload("organisations", content, name="liste.xlsx").rows.get().state == "new"
+
+
+@pytest.mark.parametrize("first_headings", [["Raison sociale", "Commune"], ["Total", "Total"]])
+def test_another_worksheet_can_be_chosen_even_if_first_is_unreadable(first_headings):
+    workbook, file = Workbook(), BytesIO()
+    for sheet, headings in (
+        (workbook.active, first_headings),
+        (workbook.create_sheet("2026"), ["Nom", "Ville"]),
+    ):
+        sheet.append(headings)
+        sheet.append([f"Clinique {sheet.title}", "Albi"])
+    workbook.save(file)
+    batch = upload("organisations", file.getvalue(), name="liste.xlsx")
+    with pytest.raises(BusinessRuleError):
+        choose_sheet(batch=batch, name="2027")
+    assert choose_sheet(batch=batch, name="2026").rows.get().title == "Clinique 2026"
