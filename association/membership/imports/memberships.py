@@ -40,6 +40,8 @@ from cms.imports.records import RecordFormat, State
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
 
+MISSING_LABEL = "Pour être membre, il manquera"
+
 
 class MembershipsFormat(RecordFormat):
     """The part of the members' workbook (workbook.py) that adds to the history of a membership."""
@@ -87,7 +89,7 @@ class MembershipsFormat(RecordFormat):
             since = f"{plan.period['name']}, depuis le {_format_iso_date(plan.period['start_on'])}"
             changes.append(("Collège", plan.period["before"], since))
         if missing := filter_required_labels(plan.missing, required):
-            changes.append(("Pour être membre, il manquera", "", format_list(missing)))
+            changes.append((MISSING_LABEL, "", format_list(missing)))
         return changes
 
     def describe_conflict(self, values, earlier, line):

@@ -12,7 +12,7 @@ from django.db.models import Count, Q
 from django.utils import timezone
 
 from association.membership.dues.imports import DuesFormat
-from association.membership.imports.memberships import MembershipsFormat
+from association.membership.imports.memberships import MISSING_LABEL, MembershipsFormat
 from association.membership.imports.workbook_columns import (
     IDENTIFIERS,
     NAME,
@@ -226,6 +226,8 @@ class WorkbookRun:
         self._import_terms(self._import_people(audit_builder), last_builder)
         parts = [self._make_part(line, "dues", ORGANISATION_REFERENCE, "Cotisation") for line in with_dues]
         self.entries += run_format(DUES, parts, last_builder)
+        for part in parts:
+            _explain_inactive_membership(part)
         for line in self.lines:
             self._conclude(line)
 
@@ -251,6 +253,9 @@ class WorkbookRun:
             line.result.values = {"recorded_organisation": None}
             if line.number in references:
                 part.supplied = {REFERENCE: references[line.number], "Raison sociale": "", TOWN: ""}
+            elif not any(map(line.cells.get, (NAME, *IDENTIFIERS))):
+                line.result.add_error("Indiquez l’organisation : son nom et sa commune, ou un numéro.", REFERENCE)
+                continue
             elif line.result.needs_answer:
                 continue
             first = first_parts.get(key)
@@ -350,6 +355,16 @@ class WorkbookRun:
         result.values["term_count"] = len(rows.get(REPRESENTATIVES.name, ()))
         is_new = any(row.state == State.NEW for row in rows.get(MEMBERSHIPS.name, ()))
         result.state = State.NEW if is_new else State.CHANGED if rows else State.UNCHANGED
+
+
+def _explain_inactive_membership(dues: LinePart) -> None:
+    """Say what a membership lacks to be active, if its dues are rejected: only members owe dues."""
+    for label, _, missing in dues.line.description:
+        if label == MISSING_LABEL and dues.result.is_rejected:
+            dues.line.result.add_error(
+                f"Pour être membre, il manque {missing} : complétez la ligne, ou changez les textes à signer "
+                "dans « Règles d’adhésion »."
+            )
 
 
 def _get_organisation_key(cells: dict[str, str]) -> str:

@@ -29,6 +29,7 @@ PERSON_COLUMNS = {
     "function": ("fonction", ("fonction",)),
     "emails": ("e-mail", ("mail représentant", "courriel représentant", "email représentant")),
     "phone": ("téléphone", ("portable", "tél représentant")),
+    "person_reference": ("référence", ()),
 }
 
 
@@ -58,7 +59,7 @@ class WorkbookResource(resources.Resource):
         return list(self.fields)
 
     def _add_representative(self, kind: str, label: str) -> None:
-        columns, is_holder = PersonResource().fields, kind == Representative.Kind.HOLDER
+        columns, is_holder = PersonResource.fields, kind == Representative.Kind.HOLDER
         for name, (ending, aliases) in PERSON_COLUMNS.items():
             options = {"aliases": aliases} if is_holder else {"aliases": (), "example": ""}
             self._add(("person", kind), columns[name], f"{label} : {ending}", required=False, **options)

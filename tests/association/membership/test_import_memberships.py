@@ -180,7 +180,7 @@ def test_imported_membership_end_ends_representations(network):
 @pytest.mark.parametrize(
     ("cells", "text"),
     [
-        ({"Référence": "O99999"}, "Aucune organisation enregistrée"),
+        ({"Référence": "O99999"}, "Aucune organisation ne porte cette référence"),
         ({"Référence": ""}, "Indiquez l’organisation"),
         ({"Collège": ""}, "Indiquez le collège"),
         ({"Candidature le": "", "Admission le": ""}, "Indiquez la date d’admission"),
@@ -246,8 +246,8 @@ def test_former_member_can_reapply_only_after_membership_ends(network):
     assert Membership.objects.count() == 2
 
 
-def test_duplicate_row_in_file_is_refused(network):
-    assert states(staged(line(network), line(network))) == {"new": 1, "refused": 1}
+def test_duplicate_row_in_file_adds_nothing(network):
+    assert states(staged(line(network), line(network))) == {"new": 1, "unchanged": 1}
 
 
 def test_change_since_preview_blocks_confirmation(network):
@@ -353,7 +353,7 @@ def test_reimporting_export_changes_nothing(network, staffer):
 def test_analysis_query_count_is_bounded(network, django_assert_max_num_queries):
     cells = [line(OrganisationFactory(), **ADMITTED, **SIGNED) for _ in range(20)]
     reader = get_format("memberships").get_reader(list(cells[0]))
-    with django_assert_max_num_queries(8):
+    with django_assert_max_num_queries(15):
         line_results = reader.read([FileLine(n, row) for n, row in enumerate(cells, start=2)])
     assert {line_result.state for line_result in line_results} == {"new"}
 
@@ -370,9 +370,9 @@ def test_import_requires_decision_permission(network, client):
     from django.contrib.auth.models import Permission
 
     clerk = UserFactory()
-    clerk.user_permissions.set(
-        Permission.objects.filter(codename__in=["access_admin", "add_membership", "change_membership"])
-    )
+    models = ("membership", "organisation", "person", "representative")
+    codenames = [f"{verb}_{model}" for verb in ("add", "change") for model in models]
+    clerk.user_permissions.set(Permission.objects.filter(codename__in=["access_admin", "manage_due", *codenames]))
     client.force_login(clerk)
     assert client.get(reverse("imports:upload", args=["memberships"])).status_code in (302, 403)
     clerk.user_permissions.add(

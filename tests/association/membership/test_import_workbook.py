@@ -20,7 +20,7 @@ MODELS = (Organisation, Membership, Person, Affiliation, Representative, Due)
 HOSPITAL = {"Organisation": "Centre hospitalier de Dax", "Commune": "Dax"}
 MEMBER = HOSPITAL | {"Collège": "Établissements", "Admission le": "15/03/2019"}
 HOLDER = {"Représentant": "Mme Éva DURAND", "Fonction": "Directrice", "Mail représentant": "eva@dax.invalid"}
-DUES = {"Année de cotisation": "2024", "Montant": "500"}
+DUES = {"Année de cotisation": "2024", "Montant": "500", "Payé": "oui", "Payé le": "12/02/2024"}
 FULL = MEMBER | HOLDER | DUES | {"Suppléant : nom": "Petit", "Suppléant : prénom": "Luc"}
 CLINIC = {"Organisation": "Clinique du Lac", "Commune": "Albi"}
 
@@ -54,7 +54,7 @@ def test_one_line_is_previewed_imported_reimported_and_undone():
 
 
 def test_repeated_member_and_shared_director_are_created_once():
-    imported("memberships", FULL, FULL | {"Année de cotisation": "2025"}, MEMBER | CLINIC | HOLDER)
+    imported("memberships", FULL, FULL | {"Année de cotisation": "2023"}, MEMBER | CLINIC | HOLDER)
     assert (Membership.objects.count(), Person.objects.count(), Due.objects.count()) == (2, 2, 2)
     assert Person.objects.get(last_name="Durand").affiliations.count() == 2
 
@@ -66,6 +66,11 @@ def test_error_in_last_part_rejects_whole_line():
     ]
     assert Membership.objects.get().organisation.city == "Albi"
     assert not Person.objects.exists() and not Organisation.objects.filter(city="Dax").exists()
+
+
+def test_dues_of_member_that_lacks_signature_are_refused_with_advice():
+    MembershipRules.objects.update(required_texts=["network_charter"])
+    assert "Règles d’adhésion" in join_row_messages(staged("memberships", FULL).rows.get())
 
 
 def test_line_cannot_rely_on_excluded_line():

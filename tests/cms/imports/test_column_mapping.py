@@ -105,4 +105,5 @@ def test_common_header_variants_are_recognized():
         "Étab.": "Organisation",
         "Coll.": "Collège",
         "Adhérent depuis le": "Admission le",
+        "Rem.": "Notes internes",
     }

@@ -60,7 +60,7 @@ def test_unknown_college_is_asked_once_for_all_rows(secretary, paimpol):
     assert states(batch) == {"asked": 2}
     answer_url = reverse("imports:answer", args=[batch.pk])
     assert "1 ligne précisée" in shown(
-        secretary.post(answer_url, {"reponse-2-0": "Établissements"}, follow=True)
+        secretary.post(answer_url, {"reponse-2-1": "Établissements"}, follow=True)
     )
     assert states(batch) == {"new": 2}
     assert "un import précédent" in join_row_messages(batch.rows.get(line=3))
@@ -97,11 +97,11 @@ def test_likely_match_is_suggested_and_answer_is_reused(secretary, paimpol):
     batch = staged(
         "memberships", membership("Hôpital Armore", "Paimpol"), membership("Polyclinique", "Brest")
     )
-    assert states(batch) == {"asked": 1, "refused": 1}
-    assert "enregistrez-la d’abord" in join_row_messages(batch.rows.get(line=3))
+    assert states(batch) == {"asked": 1, "new": 1}
+    assert "Nouvelle organisation" in join_row_messages(batch.rows.get(line=3))
     page = accept_suggestions(secretary, batch, "1 ligne attend une précision", "Clinique d’Armor, Paimpol")
     assert "1 ligne précisée" in page
-    assert "Créer 1 adhésion, ignorer 1 ligne refusée" in page
+    assert "Créer 2 adhésions (avec 1 nouvelle organisation)" in page
     second_batch = staged("memberships", membership("HÔPITAL ARMORE", "paimpol"))
     assert (second_batch.rows.get().state, second_batch.rows.get().title) == ("new", "Clinique d’Armor")
 

@@ -27,13 +27,14 @@ def ods_bytes(rows):
     parts = {
         "mimetype": "application/vnd.oasis.opendocument.spreadsheet",
         "META-INF/manifest.xml": "<manifest:manifest/>",
-        "content.xml": f'<office:document-content xmlns:table="t" xmlns:office="o">{table}</office:document-content>',
+        "content.xml": f"<office:document-content>{table}</office:document-content>",
     }
     return add_parts(b"", parts)
 
 
 def cell(text, attributes=""):
-    return f'<table:table-cell office:value-type="string" {attributes}><text:p>{text}</text:p></table:table-cell>'
+    content = f"<text:p>{text}</text:p>"
+    return f'<table:table-cell office:value-type="string" {attributes}>{content}</table:table-cell>'
 
 
 def row(*cells, attributes=""):
