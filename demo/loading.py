@@ -25,6 +25,7 @@ from demo import (
     confirmations,
     congress,
     crisis,
+    custom_fields,
     dues,
     editorial_work,
     events,
@@ -158,6 +159,7 @@ def _make(begin):
     statuses.make()
     begin("Personnes")
     posts = persons.make()
+    custom_fields.make()
     begin("Groupes de travail")
     groups.make(posts)
     accounts = persons.open_accounts(posts)

@@ -30,7 +30,7 @@ class CustomFieldForm(WagtailAdminModelForm):
         required=False,
         max_length=10_000,
         widget=forms.Textarea(attrs={"rows": 6}),
-        help_text="Pour une liste de choix : un par ligne. Corriger une ligne renomme ce choix sur les fiches.",
+        help_text="Pour une liste de choix : un par ligne. Corriger une ligne renomme ce choix partout.",
     )
 
     def __init__(self, *args, **kwargs):

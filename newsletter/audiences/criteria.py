@@ -7,13 +7,14 @@ strings: primary keys or choice codes.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 from functools import reduce
 from operator import and_, or_
 
-from django.db.models import Exists, F, Model, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, Model, OuterRef, Q, QuerySet, Value
 
+from association.custom_fields.models import CustomField, CustomFieldSet
 from association.governance.models import Body, Mandate
 from association.groups.models import GroupRole, WorkingGroup
 from association.membership.models import College, CollegePeriod
@@ -201,8 +202,65 @@ CRITERIA_BY_CODE = {
     )
 }
 
+#: For each model with custom fields: the end of its criteria's labels, and a function that returns
+#: [(queryset, lookup path to the person, lookup prefix of the record)].
+CUSTOM_FIELD_SOURCES: dict[type[Model], tuple[str, Callable[[], list[tuple[QuerySet, str, str]]]]] = {
+    Person: ("", lambda: [(Person.objects.all(), "pk", "")]),
+    Organisation: (" (organisation)", _by_affiliation("organisation__", "organisation__parent__")),
+}
+
+
+def _build_field_criterion(field: CustomField, suffix: str, sources: Callable) -> Criterion:
+    """Build the criterion of a custom field. A field without a list of choices offers the values in use."""
+
+    def get_rows():
+        return [
+            (rows.annotate(custom_value=field.get_expression(path)), person, "custom_value")
+            for rows, person, path in sources()
+        ]
+
+    def get_choices(chosen=()):
+        labels = dict(field.options) or {value: field.format(value) for value in field.get_used_values()}
+        return list((labels | {value: value for value in chosen if value not in labels}).items())
+
+    return Criterion(field.key, f"{field.label}{suffix}", get_rows, get_choices)
+
+
+def _build_tags_criterion(
+    code: str, tags: list[tuple[str, str]], suffix: str, sources: Callable
+) -> Criterion:
+    def get_rows():
+        return [
+            (rows.filter(Q((f"{path}custom_values__has_key", key))).annotate(tag=Value(key)), person, "tag")
+            for rows, person, path in sources()
+            for key, _ in tags
+        ]
+
+    return Criterion(code, f"Étiquette{suffix}", get_rows, _fixed_choices(tags))
+
+
+def get_criteria(codes: Collection[str] | None = None) -> dict[str, Criterion]:
+    """Return the criteria by code, including those of the network's tags and custom fields.
+
+    Args:
+        codes: The criteria that the caller needs. If they are all standard, no query is made.
+    """
+    criteria = dict(CRITERIA_BY_CODE)
+    if codes is not None and criteria.keys() >= set(codes):
+        return criteria
+    for model, (suffix, sources) in CUSTOM_FIELD_SOURCES.items():
+        definitions = CustomFieldSet(model)
+        if definitions.tags:
+            code = f"{model._meta.model_name}_tag"
+            criteria[code] = _build_tags_criterion(code, definitions.tag_choices, suffix, sources)
+        criteria |= {
+            field.key: _build_field_criterion(field, suffix, sources) for field in definitions.fields
+        }
+    return criteria
+
+
 #: The criteria that only the network controls: people cannot use them to add themselves to a segment.
-STAFF_CONTROLLED_CRITERIA = frozenset({"group", "led_group", "group_role", "body", "course"})
+STAFF_CONTROLLED_CRITERIA = frozenset({"group", "led_group", "group_role", "body", "course", "person_tag"})
 
 MATCH_NOBODY = Q(pk__isnull=True)
 
@@ -225,13 +283,13 @@ def _build_criterion_filter(code: str, values: Iterable[str]) -> Q:
     """
     subqueries = [
         rows.filter(**{f"{person}__isnull": False, f"{value}__in": list(values)}).order_by().values(person)
-        for rows, person, value in CRITERIA_BY_CODE[code].rows()
+        for rows, person, value in get_criteria([code])[code].rows()
     ]
     return reduce(or_, [Q(pk__in=people) for people in subqueries])
 
 
 def get_criteria_values(
-    people: Iterable[Person | int], codes: Iterable[str] | None = None
+    people: Iterable[Person | int], codes: Collection[str] | None = None
 ) -> dict[int, dict[str, set[str]]]:
     """Return {person id: {criterion code: values}}, with one query per queryset of each criterion.
 
@@ -239,8 +297,9 @@ def get_criteria_values(
         codes: The criteria to load. None means all of them.
     """
     values_by_person = defaultdict(lambda: defaultdict(set))
-    for code in CRITERIA_BY_CODE if codes is None else codes:
-        for rows, person, value in CRITERIA_BY_CODE[code].rows():
+    criteria = get_criteria(codes)
+    for code in criteria if codes is None else codes:
+        for rows, person, value in criteria[code].rows():
             matching = rows.filter(**{f"{person}__in": people, f"{value}__isnull": False}).order_by()
             for person_id, person_value in matching.values_list(person, value):
                 values_by_person[person_id][code].add(str(person_value))
@@ -252,4 +311,5 @@ def get_criteria_labels(lines: Iterable[dict]) -> dict[str, dict[str, str]]:
     chosen = defaultdict(set)
     for line in lines:
         chosen[line["is"]].update(line["of"])
-    return {code: dict(CRITERIA_BY_CODE[code].choices(values)) for code, values in chosen.items()}
+    criteria = get_criteria(chosen)
+    return {code: dict(criteria[code].choices(values)) for code, values in chosen.items()}

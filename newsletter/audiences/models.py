@@ -7,12 +7,15 @@ from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Exists, OuterRef, Q
+from django.dispatch import receiver
 from django.urls import reverse
 
+from association.custom_fields.models import CustomField
 from association.people.models import Person
 from association.records.names import normalize_for_search
 from cms.core.cleaners import canonical_email
 from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
 from cms.mail.rules import to_envelope_address
 from cms.security.keys import get_hash_key, get_key_fingerprint
 from newsletter.audiences.rules import build_condition_tree
@@ -106,6 +109,14 @@ class Segment(models.Model):
 
     def get_backoffice_url(self) -> str:
         return reverse("segment:inspect", args=[self.pk])
+
+
+@receiver(models.signals.pre_delete, sender=CustomField)
+def protect_segment_fields(instance: CustomField, **kwargs: object) -> None:
+    """Refuse to delete a custom field or a tag that a segment uses, which would change its recipients."""
+    for segment in Segment.objects.all():
+        if any(instance.key in (line["is"], *line["of"]) for line in segment.lines):
+            raise BusinessRuleError(f"Retirez d’abord « {instance} » du segment de newsletter « {segment} ».")
 
 
 def address_hash(address: str) -> str:

@@ -25,6 +25,7 @@ from wagtail.models import (
     WorkflowTask,
 )
 
+from association.custom_fields.models import CustomField
 from association.governance.models import GovernancePage
 from association.groups import models as groups
 from association.groups.services.attendance import take_attendance
@@ -184,7 +185,10 @@ def uploads():
 
 
 def network():
-    organisation = factories.OrganisationFactory(notes=f"{CANARY} notes internes", cancer_status="authorised")
+    custom_values = {CustomField.objects.create(label="GHT").key: f"{CANARY} champ personnalisé"}
+    organisation = factories.OrganisationFactory(
+        notes=f"{CANARY} notes internes", cancer_status="authorised", custom_values=custom_values
+    )
     organisations.OrganisationContact.objects.create(
         organisation=organisation,
         label=f"{CANARY} ligne directe",

@@ -238,6 +238,7 @@ class PersonReader(LineReader):
             f"person:{key}" for key in _get_conflict_keys(cells, person, organisation, identities)
         ]
         self._compare_fields(plan, cells, person, line_result)
+        self._compare_custom_values(plan, cells, person)
         self._compare_emails(plan, cells, person, recorded, line_result)
         self._compare_affiliation(plan, cells, person, organisation, recorded, line_result)
         if line_result.is_rejected:
@@ -258,9 +259,6 @@ class PersonReader(LineReader):
             current = getattr(person, name, None)
             if name in cells and not _is_same_value(name, cells[name], current):
                 plan.fields[name] = [current, cells[name]]
-        stored = person.custom_values if person else {}
-        if (custom_values := self.resource.pop_custom_values(cells, person)) not in (None, stored):
-            plan.fields["custom_values"] = [stored, custom_values]
         if rpps := cells.get("rpps"):
             if person is None or person.rpps is None:
                 plan.fields["rpps"] = [None, rpps]
@@ -275,6 +273,11 @@ class PersonReader(LineReader):
             before = sorted(item.pk for item in getattr(person, name).all()) if person else []
             if name in cells and (cells[name] or []) != before:
                 plan.lists[name] = [before, cells[name] or []]
+
+    def _compare_custom_values(self, plan: PersonPlan, cells: dict, person: Person | None) -> None:
+        stored = person.custom_values if person else {}
+        if (custom_values := self.resource.pop_custom_values(cells, person)) not in (None, stored):
+            plan.fields["custom_values"] = [stored, custom_values]
 
     def _compare_emails(
         self,

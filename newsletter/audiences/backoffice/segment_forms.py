@@ -7,7 +7,7 @@ from django.forms import BaseFormSet, formset_factory
 from django.http import QueryDict
 
 from cms.core.primary_keys import parse_pk
-from newsletter.audiences.criteria import CRITERIA_BY_CODE
+from newsletter.audiences.criteria import CRITERIA_BY_CODE, get_criteria
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.rules import AND, EXCEPT, OR
 from newsletter.issues.models import Newsletter
@@ -60,18 +60,17 @@ class SegmentConditionForm(forms.Form):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["criterion"].choices = [
-            (code, criterion.label) for code, criterion in CRITERIA_BY_CODE.items()
-        ]
+        criteria = get_criteria()
+        self.fields["criterion"].choices = [(code, criterion.label) for code, criterion in criteria.items()]
         code = self["criterion"].value() or next(iter(CRITERIA_BY_CODE))
         self.fields["rendered_criterion"].initial = code
         if self.is_bound and self["rendered_criterion"].value() not in (None, code):
             self.data = self.data.copy()
             self.data.setlist(self.add_prefix("of"), [])  # They were ticked for another criterion.
             self.data[self.add_prefix("rendered_criterion")] = code
-        if code in CRITERIA_BY_CODE:
+        if code in criteria:
             ticked = self["of"].value() or []
-            choices = CRITERIA_BY_CODE[code].choices(ticked)
+            choices = criteria[code].choices(ticked)
             self.fields["of"].choices = sorted(choices, key=lambda choice: choice[0] not in ticked)
 
     @property
@@ -121,10 +120,11 @@ def normalize_first_line(lines: list[dict]) -> list[dict]:
 
 def to_stored_lines(lines: Iterable[dict]) -> list[dict]:
     """Convert formset initial data to the format of `Segment.lines`, dropping incomplete conditions."""
+    criteria = get_criteria()
     return [
         {"join": line["join"], "is": line["criterion"], "of": line["of"]}
         for line in lines
-        if line["criterion"] in CRITERIA_BY_CODE and line["of"]
+        if line["criterion"] in criteria and line["of"]
     ]
 
 

@@ -14,7 +14,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_large_count
 from newsletter.audiences.backoffice.index_button import IndexViewWithButton
 from newsletter.audiences.backoffice.segment_views import RecipientCountView, SegmentFormView, preview_segment
-from newsletter.audiences.criteria import CRITERIA_BY_CODE, get_criteria_labels, get_criteria_values
+from newsletter.audiences.criteria import get_criteria, get_criteria_labels, get_criteria_values
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.rules import EXCEPT, OR, get_excluding_conditions
 from newsletter.audiences.services.recipients import Recipient, format_conditions, get_recipients
@@ -127,10 +127,11 @@ JOIN_LABELS = {OR: "ou bien", EXCEPT: "sauf"}
 def get_condition_rows(segment: Segment) -> list[list[str]]:
     """Return a row of labels for each condition of a segment: its join, its criterion and its values."""
     value_labels = get_criteria_labels(segment.lines)
+    criteria = get_criteria(value_labels)
     return [
         [
             JOIN_LABELS.get(line["join"], "et") if rank or line["join"] == EXCEPT else "",
-            CRITERIA_BY_CODE[line["is"]].label,
+            criteria[line["is"]].label,
             ", ".join(value_labels[line["is"]].get(value, value) for value in line["of"]),
         ]
         for rank, line in enumerate(segment.lines)

@@ -288,7 +288,11 @@ def _get_first_match(
 def format_footer_reason(
     conditions: list[tuple[str, list[str]]], value_labels: Mapping[str, dict[str, str]]
 ) -> str:
-    """Return the footer text that tells a person which (criterion, values) conditions selected them."""
+    """Return the footer text that tells a person which (criterion, values) conditions selected them.
+
+    Tags and custom fields are the staff's own notes, so the footer does not quote them.
+    """
+    conditions = [(code, values) for code, values in conditions if code in CRITERIA_BY_CODE]
     return (
         f"votre profil correspond à ses destinataires ({format_conditions(conditions, value_labels)})"
         if conditions

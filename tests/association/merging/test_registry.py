@@ -69,7 +69,7 @@ def test_every_key_column_has_a_merge_rule():
 def test_every_field_of_mergeable_model_has_a_merge_rule(kind):
     chosen = {name for choice in kind.fields for name in choice.columns}
     settled = chosen | {*kind.derived} | {*(kind.automatic_values or {})} | {"id", "created_at", "updated_at"}
-    assert {field.name for field in kind.model._meta.concrete_fields} == settled
+    assert {field.name for field in kind.model._meta.concrete_fields} == settled | {"custom_values"}
 
 
 @pytest.fixture

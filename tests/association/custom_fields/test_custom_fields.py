@@ -1,0 +1,241 @@
+"""Custom fields and tags: definitions, forms, lists, imports, segments, merges and personal data."""
+
+from types import SimpleNamespace
+
+import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
+from hypothesis import given
+from hypothesis import strategies as st
+
+from association.custom_fields import services
+from association.custom_fields.models import CustomField
+from association.custom_fields.rules import update_choices
+from association.merging.services import undoing
+from association.merging.services.merging import merge
+from association.organisations.models import Organisation
+from association.people.models import Person
+from association.people.personal_data import anonymise_person
+from association.privacy.services.erasure import erase_person
+from association.privacy.services.export import as_json
+from association.privacy.services.subjects import build_subject
+from cms.backoffice.roles import Role
+from cms.core.errors import BusinessRuleError
+from cms.core.models import AuditEntry
+from cms.imports.confirmation import confirm
+from cms.imports.formats import get_format
+from cms.imports.undo import undo
+from newsletter.audiences.criteria import build_segment_filter, get_criteria_labels, get_criteria_values
+from newsletter.audiences.models import Segment
+from newsletter.audiences.services.recipients import format_footer_reason
+from tests import factories
+from tests.cms.imports.files import upload
+
+pytestmark = pytest.mark.django_db
+LABELS = {
+    "text": "Référent", "number": "Lits", "date": "Visite", "yes_no": "Urgences", "choice": "GHT", "tag": "Pilote",
+}  # fmt: skip
+DESCRIPTION = {
+    "Étiquettes": "Pilote", "Référent": "Hélène Roux", "Lits": "120,5", "Visite": "01/03/2024", "Urgences": "Non",
+    "GHT": "Nord",
+}  # fmt: skip
+
+
+def create_fields(model):
+    """Create a field of each kind, and return their keys by kind, with the `values` of DESCRIPTION."""
+    keys = {
+        kind: CustomField.objects.create(
+            target=model._meta.label_lower,
+            label=label,
+            kind=kind,
+            choices=[["N", "Nord"], ["S", "Sud"]] if kind == "choice" else [],
+        ).key
+        for kind, label in LABELS.items()
+    }
+    values = dict(zip(keys.values(), ["Hélène Roux", "120.5", "2024-03-01", "non", "N", "oui"], strict=True))
+    return SimpleNamespace(**keys, values=values)
+
+
+@pytest.fixture
+def keys():
+    return create_fields(Organisation)
+
+
+@pytest.fixture
+def hospital(keys):
+    return factories.OrganisationFactory(custom_values=keys.values)
+
+
+@pytest.fixture
+def manager(staff_client):
+    return staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+
+
+@given(st.lists(st.lists(st.sampled_from("abcde"), unique=True)))
+def test_choices_keep_distinct_and_stable_codes(edits):
+    choices = []
+    for labels in edits:
+        before = {label: code for code, label in choices}
+        choices = update_choices(choices, labels)
+        assert [label for _, label in choices] == labels
+        assert len(dict(choices)) == len(labels)
+        assert all(before.get(label, code) == code for code, label in choices)
+
+
+def test_used_choice_can_be_renamed_but_not_removed(manager, hospital):
+    url = reverse("customfield:edit", args=[CustomField.objects.get(label="GHT").pk])
+    assert "Des fiches utilisent" in manager.post(url, {"label": "GHT", "choices": "Sud"}).text
+    assert "déjà utilisé" in manager.post(url, {"label": "LITS", "choices": "Nord\nSud"}).text
+    manager.post(url, {"label": "GHT", "choices": "Nord-Est\nSud"})
+    assert hospital.describe_custom_values()["GHT"] == "Nord-Est"
+
+
+def test_form_validates_saves_and_logs_values(manager):
+    keys, person = create_fields(Person), factories.person()
+    url = reverse("person:edit", args=[person.pk])
+    data = {"last_name": "Essai", "emails-TOTAL_FORMS": 0, "emails-INITIAL_FORMS": 0}
+    data |= keys.values | {"custom_tags": keys.tag}
+    assert "Saisissez un nombre" in manager.post(url, data | {keys.number: "beaucoup"}).text
+    manager.post(url, data)
+    person.refresh_from_db()
+    assert person.describe_custom_values() == DESCRIPTION
+    assert AuditEntry.objects.for_instance(person).latest("pk").values["GHT"] == ["", "Nord"]
+
+
+def test_filters_select_matching_records(manager, keys, hospital):
+    other = factories.OrganisationFactory(custom_values={keys.number: "9", keys.date: "2025-01-01"})
+    for name, value, expected in [
+        ("tags", keys.tag, hospital),
+        (keys.text, "hélène", hospital),
+        (f"{keys.number}_min", "100", hospital),
+        (f"{keys.number}_max", "9", other),
+        (f"{keys.date}_min", "01/01/2025", other),
+        (keys.yes_no, "non", hospital),
+        (keys.choice, "N", hospital),
+        (keys.choice, "(vide)", other),
+    ]:
+        response = manager.get(reverse("organisation:index_results"), {name: value})
+        assert list(response.context["object_list"]) == [expected], name
+
+
+def test_export_has_custom_columns(manager, hospital):
+    CustomField.objects.create(label="Commune")
+    headings, row = (
+        manager.get(reverse("organisation:index"), {"export": "csv"}).getvalue().decode().splitlines()
+    )
+    assert headings.endswith(";".join([*DESCRIPTION, "Commune (champ personnalisé)"]))
+    assert row.endswith(";".join([*DESCRIPTION.values(), ""]))
+
+
+@pytest.mark.parametrize("model", [Organisation, Person])
+def test_list_query_count_is_independent_of_field_count(manager, model):
+    def count_queries():
+        with CaptureQueriesContext(connection) as queries:
+            response = manager.get(
+                reverse(f"{model._meta.model_name}:index"), {"columns": [f"champ-{n}" for n in range(20)]}
+            )
+        return len(queries), response.text.count(">valeur<")
+
+    factories.affiliation()
+    count_queries()
+    baseline, _ = count_queries()
+    for _ in range(4):
+        factories.affiliation()
+    fields = [
+        CustomField.objects.create(target=model._meta.label_lower, label=f"Champ {n}") for n in range(20)
+    ]
+    model.objects.update(custom_values={field.key: "valeur" for field in fields})
+    assert count_queries() == (baseline, 100)
+
+
+@pytest.mark.parametrize(
+    ("name", "model", "cells"),
+    [
+        ("organisations", Organisation, {"Raison sociale": "Clinique d’Essai", "Nature": "Entité juridique"}),
+        ("people", Person, {"Nom": "Essai", "Prénom": "Anne"}),
+    ],
+)
+def test_import_creates_updates_and_restores_values(name, model, cells):
+    def stage(values):
+        return upload(name, [[*cells, *values], [*cells.values(), *values.values()]])
+
+    keys, import_format = create_fields(model), get_format(name)
+    assert stage({"Étiquettes": "Inconnue"}).rows.get().state == "refused"
+    confirm(batch=stage(DESCRIPTION), user=None)
+    assert model.objects.get().custom_values == keys.values
+    headings, rows = import_format.export_rows()
+    assert upload(name, [headings, *rows]).rows.get().state == "unchanged"
+
+    batch = stage({"GHT": "sud", "Lits": "(vide)"})
+    assert import_format.describe_rows(list(batch.rows.all())) == [
+        [("Champs personnalisés", "Lits : 120,5, GHT : Nord", "GHT : Sud")]
+    ]
+    confirm(batch=batch, user=None)
+    described = model.objects.get().describe_custom_values()
+    assert (described["GHT"], described["Étiquettes"], "Lits" in described) == ("Sud", "Pilote", False)
+    undo(batch=batch, user=None)
+    assert model.objects.get().custom_values == keys.values
+
+
+def test_segments_select_by_person_and_workplace(keys, hospital):
+    own = create_fields(Person)
+    tagged, worker = factories.person(custom_values=own.values), factories.person()
+    factories.affiliation(worker, factories.OrganisationFactory(kind="site", parent=hospital))
+    for code, value, person in [
+        ("person_tag", own.tag, tagged),
+        (own.text, "Hélène Roux", tagged),
+        ("organisation_tag", keys.tag, worker),
+        (keys.choice, "N", worker),
+        (keys.number, "120.5", worker),
+    ]:
+        line = {"is": code, "of": [value]}
+        assert list(Person.objects.filter(build_segment_filter(line))) == [person]
+        assert get_criteria_values(Person.objects.values("pk"), [code]) == {person.pk: {code: {value}}}
+        labels = get_criteria_labels([line])
+        assert labels[code][value] in DESCRIPTION.values()
+        assert labels[code][value] not in format_footer_reason([(code, [value])], labels)
+
+
+def test_deletion_erases_values_unless_segment_uses_field(keys, hospital):
+    Segment.objects.create(
+        name="Pilotes", lines=[{"join": "and", "is": "organisation_tag", "of": [keys.tag]}]
+    )
+    with pytest.raises(BusinessRuleError, match="Pilotes"):
+        services.delete_field(field=CustomField.objects.get(label="Pilote"), user=None)
+    services.delete_field(field=CustomField.objects.get(label="GHT"), user=None)
+    hospital.refresh_from_db()
+    assert keys.values.keys() - hospital.custom_values.keys() == {keys.choice}
+
+
+def test_tagging_reuses_existing_tag_and_keeps_other_values(keys, hospital):
+    services.change_tags(record=hospital, user=None, removed=[keys.tag])
+    assert keys.tag not in Organisation.objects.get().custom_values
+    services.change_tags(record=hospital, user=None, new_label="PILOTE")
+    assert Organisation.objects.get().custom_values == keys.values
+    with pytest.raises(BusinessRuleError, match="déjà utilisé"):
+        services.change_tags(record=hospital, user=None, new_label="ght")
+
+
+def test_merge_combines_values_and_can_be_undone(keys, hospital):
+    before = {keys.choice: "S", keys.number: "9"}
+    survivor = factories.OrganisationFactory(custom_values=before)
+    chosen = {keys.choice: "absorbed", keys.number: "survivor"}
+    row = merge(
+        model=Organisation, survivor_id=survivor.pk, absorbed_id=hospital.pk, user=None, chosen=chosen
+    )
+    assert Organisation.objects.get().custom_values == keys.values | {keys.number: "9"}
+    assert undoing.undo(merge=row, user=None).custom_values == keys.values
+    assert Organisation.objects.get(pk=survivor.pk).custom_values == before
+
+
+def test_values_are_in_personal_data_and_erased(keys, hospital):
+    person = factories.person(
+        first_name="Hélène", last_name="Roux", custom_values=create_fields(Person).values
+    )
+    assert "GHT : Nord" in str(as_json(build_subject(person=person))).replace("\\xa0", " ")
+    erase_person(person=person)
+    assert Organisation.objects.get().describe_custom_values()["Référent"] == "[effacé]"
+    retained = factories.person(custom_values={"custom_1": "oui"})
+    anonymise_person(retained)
+    assert Person.objects.get(pk=retained.pk).custom_values == {}
