@@ -17,7 +17,7 @@ from cms.core.cleaners import fold_text
 from cms.core.french import format_count
 
 PRIVACY_HELP_TEXT = (
-    "Une personne lit les champs et les étiquettes de sa fiche dans « Mes données ». "
+    "Une personne lit les champs et les étiquettes de sa fiche dans « Mes données ». "
     "N’y mettez aucune donnée de santé."
 )
 
@@ -30,7 +30,7 @@ class CustomFieldForm(WagtailAdminModelForm):
         required=False,
         max_length=10_000,
         widget=forms.Textarea(attrs={"rows": 6}),
-        help_text="Pour une liste de choix : un par ligne. Corriger une ligne renomme ce choix partout.",
+        help_text="Pour une liste de choix : un par ligne. Corriger une ligne renomme ce choix partout.",
     )
 
     def __init__(self, *args, **kwargs):
@@ -45,12 +45,12 @@ class CustomFieldForm(WagtailAdminModelForm):
         if is_list and not labels:
             raise forms.ValidationError("Indiquez les choix, un par ligne.")
         if labels and not is_list:
-            raise forms.ValidationError("Videz ce champ, ou choisissez le type « Liste de choix ».")
+            raise forms.ValidationError("Videz ce champ, ou choisissez le type « Liste de choix ».")
         choices = update_choices(self.instance.choices, labels)
         for code, label in self.instance.choices:
             if code not in dict(choices) and code in self.instance.get_used_values():
                 raise forms.ValidationError(
-                    f"Des fiches utilisent le choix « {label} » : modifiez-les avant de le retirer. "
+                    f"Des fiches utilisent le choix « {label} » : modifiez-les avant de le retirer. "
                     "Pour le renommer, corrigez sa ligne sans en ajouter ni en retirer."
                 )
         return choices

@@ -47,7 +47,7 @@ class TagsCellWidget(widgets.CellWidget):
         for label in labels:
             if normalise_label(label) not in self.keys:
                 raise ValueError(
-                    f"L’étiquette « {label} » n’existe pas : créez-la dans « Champs personnalisés ». "
+                    f"L’étiquette « {label} » n’existe pas : créez-la dans « Champs personnalisés ». "
                     "Séparez les étiquettes par des points-virgules."
                 )
         return [self.keys[normalise_label(label)] for label in labels]
@@ -105,7 +105,7 @@ class CustomFieldsResource(resources.Resource):
     def pop_custom_values(self, cells: dict, record: CustomValuesModel | None) -> dict[str, str] | None:
         """Remove the custom cells from a cleaned line, and return the record's values once they are applied.
 
-        Tags are added to those of the record, and « (vide) » removes them all.
+        Tags are added to those of the record, and « (vide) » removes them all.
 
         Returns:
             None if the line has no custom cell.
@@ -131,6 +131,6 @@ class CustomValuesColumn(Column):
     def display_change(self, old, new):
         changes = self.definitions.compare(old or {}, new or {})
         return [
-            ", ".join(f"{label} : {pair[side]}" for label, pair in changes.items() if pair[side])
+            ", ".join(f"{label} : {pair[side]}" for label, pair in changes.items() if pair[side])
             for side in (0, 1)
         ]

@@ -1,4 +1,4 @@
-"""The custom fields and tags in a list: its columns, export and filters, and the « Étiqueter » action."""
+"""The custom fields and tags in a list: its columns, export and filters, and the « Étiqueter » action."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def _load_definitions(model: type[Model], relation: str) -> CustomFieldSet:
 
 
 class CustomColumnsMixin:
-    """Mixin for a `RecordViewSet`, which adds the custom fields to its export and to « Colonnes »."""
+    """Mixin for a `RecordViewSet`, which adds the custom fields to its export and to « Colonnes »."""
 
     #: The foreign key to the record that has the custom fields, if it is not the row. Select it in the query.
     custom_fields_relation = ""

@@ -10,7 +10,7 @@ from typing import Any
 from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models.fields.json import KT
+from django.db.models.fields.json import KeyTextTransform
 from django.db.models.functions import Cast
 
 from association.custom_fields.rules import NO, YES
@@ -65,7 +65,7 @@ class CustomField(models.Model):
         if fold_text(self.label) in map(fold_text, [TAGS_LABEL, *map(str, others)]):
             raise ValidationError({"label": "Ce nom est déjà utilisé."})
         if self.is_tag and {";", "|"} & set(self.label):
-            raise ValidationError({"label": "Retirez « ; » et « | » : ils séparent les étiquettes."})
+            raise ValidationError({"label": "Retirez « ; » et « | » : ils séparent les étiquettes."})
 
     @property
     def key(self) -> str:
@@ -89,7 +89,7 @@ class CustomField(models.Model):
 
     def get_expression(self, path: str = "") -> Cast:
         """Return its stored text in SQL. `path` is the lookup prefix of the record, as "organisation__"."""
-        return Cast(KT(f"{path}custom_values__{self.key}"), models.TextField())
+        return Cast(KeyTextTransform(self.key, f"{path}custom_values"), models.TextField())
 
     def get_used_values(self) -> list[str]:
         """Return the distinct stored values, sorted."""
@@ -157,7 +157,7 @@ class CustomValuesModel(models.Model):
         return CustomFieldSet(type(self)).describe(self.custom_values) if self.custom_values else {}
 
     def format_custom_values(self) -> str:
-        return "\n".join(f"{label} : {text}" for label, text in self.describe_custom_values().items())
+        return "\n".join(f"{label} : {text}" for label, text in self.describe_custom_values().items())
 
     def get_logged_changes(self, changes: Mapping[str, Any]) -> dict[str, Any]:
         """Replace a change of `custom_values` with one change per field, for the audit log."""

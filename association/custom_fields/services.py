@@ -31,7 +31,7 @@ def get_or_create_field(*, model: type[CustomValuesModel], label: str, kind: str
     try:
         CustomField(**values).full_clean(validate_constraints=False)
     except ValidationError as error:
-        raise BusinessRuleError(f"« {label} » : {error.messages[0]}") from None
+        raise BusinessRuleError(f"« {label} » : {error.messages[0]}") from None
     return CustomField.objects.get_or_create(**values)[0]
 
 

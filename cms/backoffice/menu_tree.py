@@ -369,10 +369,10 @@ SETTINGS = Section(
     Screen("Modules", "modules", "core.change_moduleswitch", "activer désactiver masquer fonctionnalités"),
     Screen("Équipe", "staff", "people.manage_roleassignment", "utilisateurs comptes rôles droits inviter"),
     Subject(
+        Screen("Types d’organisation", "organisationtype:index", "organisations.view_organisationtype"),
         Screen(
             "Champs personnalisés", "customfield:index", "custom_fields.view_customfield", "étiquettes tags"
         ),
-        Screen("Types d’organisation", "organisationtype:index", "organisations.view_organisationtype"),
         Screen("Catégories FINESS", "finesscategory:index", "organisations.view_finesscategory"),
         Screen("Localisations", "tumoursite:index", "organisations.view_tumoursite", "organes"),
         Screen("Activités autorisées", "canceractivity:index", "organisations.view_canceractivity"),

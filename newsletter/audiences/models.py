@@ -116,7 +116,7 @@ def protect_segment_fields(instance: CustomField, **kwargs: object) -> None:
     """Refuse to delete a custom field or a tag that a segment uses, which would change its recipients."""
     for segment in Segment.objects.all():
         if any(instance.key in (line["is"], *line["of"]) for line in segment.lines):
-            raise BusinessRuleError(f"Retirez d’abord « {instance} » du segment de newsletter « {segment} ».")
+            raise BusinessRuleError(f"Retirez d’abord « {instance} » du segment de newsletter « {segment} ».")
 
 
 def address_hash(address: str) -> str:

@@ -1,4 +1,4 @@
-"""Staff add a « GHT » field, fill it in, tag a selection and filter the list."""
+"""Staff add a « GHT » field, fill it in, tag a selection and filter the list."""
 
 import pytest
 from playwright.sync_api import expect
@@ -45,6 +45,6 @@ def test_field_and_tag_are_created_and_used(open_page, staff, sound):
     page.goto("/admin/organisation/?columns=ght&columns=etiquettes")
     page.get_by_text("Autres filtres").click()
     page.get_by_label("Nord").check()
-    expect(page.locator("tbody tr")).to_have_count(1)
-    expect(page.locator("tbody tr")).to_contain_text("Pilote")
+    expect(page.locator(".bo-list tbody tr")).to_have_count(1)
+    expect(page.locator(".bo-list tbody tr")).to_contain_text("Pilote")
     page.screenshot(path="/tmp/fields_d.png")

@@ -305,8 +305,7 @@ def format_conditions(
 ) -> str:
     """Format conditions as in « profession : infirmière ; département d’exercice : Gard »."""
     return " ; ".join(
-        f"{CRITERIA_BY_CODE[code].label.lower()} : "
-        f"{', '.join(value_labels[code].get(key, key) for key in values)}"
+        f"{criteria[code].label.lower()} : {', '.join(value_labels[code].get(key, key) for key in values)}"
         for code, values in conditions
     )
 

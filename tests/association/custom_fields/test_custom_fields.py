@@ -34,12 +34,21 @@ from tests.cms.imports.files import upload
 
 pytestmark = pytest.mark.django_db
 LABELS = {
-    "text": "Référent", "number": "Lits", "date": "Visite", "yes_no": "Urgences", "choice": "GHT", "tag": "Pilote",
-}  # fmt: skip
+    "text": "Référent",
+    "number": "Lits",
+    "date": "Visite",
+    "yes_no": "Urgences",
+    "choice": "GHT",
+    "tag": "Pilote",
+}
 DESCRIPTION = {
-    "Étiquettes": "Pilote", "Référent": "Hélène Roux", "Lits": "120,5", "Visite": "01/03/2024", "Urgences": "Non",
+    "Étiquettes": "Pilote",
+    "Référent": "Hélène Roux",
+    "Lits": "120,5",
+    "Visite": "01/03/2024",
+    "Urgences": "Non",
     "GHT": "Nord",
-}  # fmt: skip
+}
 
 
 def create_fields(model):
@@ -169,7 +178,7 @@ def test_import_creates_updates_and_restores_values(name, model, cells):
 
     batch = stage({"GHT": "sud", "Lits": "(vide)"})
     assert import_format.describe_rows(list(batch.rows.all())) == [
-        [("Champs personnalisés", "Lits : 120,5, GHT : Nord", "GHT : Sud")]
+        [("Champs personnalisés", "Lits : 120,5, GHT : Nord", "GHT : Sud")]
     ]
     confirm(batch=batch, user=None)
     described = model.objects.get().describe_custom_values()
@@ -190,7 +199,7 @@ def test_segments_select_by_person_and_workplace(keys, hospital):
         (keys.number, "120.5", worker),
     ]:
         line = {"is": code, "of": [value]}
-        assert list(Person.objects.filter(build_segment_filter(line))) == [person]
+        assert list(Person.objects.filter(build_segment_filter(line))) == [person], code
         assert get_criteria_values(Person.objects.values("pk"), [code]) == {person.pk: {code: {value}}}
         labels = get_criteria_labels([line])
         assert labels[code][value] in DESCRIPTION.values()
@@ -233,7 +242,7 @@ def test_values_are_in_personal_data_and_erased(keys, hospital):
     person = factories.person(
         first_name="Hélène", last_name="Roux", custom_values=create_fields(Person).values
     )
-    assert "GHT : Nord" in str(as_json(build_subject(person=person))).replace("\\xa0", " ")
+    assert "GHT : Nord" in str(as_json(build_subject(person=person))).replace("\\xa0", " ")
     erase_person(person=person)
     assert Organisation.objects.get().describe_custom_values()["Référent"] == "[effacé]"
     retained = factories.person(custom_values={"custom_1": "oui"})
