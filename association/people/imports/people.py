@@ -245,6 +245,7 @@ class PersonReader(LineReader):
             f"person:{key}" for key in _get_conflict_keys(cells, person, organisation, identities)
         ]
         self._compare_fields(plan, cells, person, line_result)
+        self._compare_custom_values(plan, cells, person)
         self._compare_emails(plan, cells, person, recorded, line_result)
         self._compare_affiliation(plan, cells, person, organisation, recorded, line_result)
         if line_result.is_rejected:
@@ -267,9 +268,6 @@ class PersonReader(LineReader):
             is_exact = name in NAME_FIELDS and bool(cells.get("person_reference"))
             if name in cells and not _is_same_value(name, cells[name], current, is_exact):
                 plan.fields[name] = [current, cells[name]]
-        stored = person.custom_values if person else {}
-        if (custom_values := self.resource.pop_custom_values(cells, person)) not in (None, stored):
-            plan.fields["custom_values"] = [stored, custom_values]
         if rpps := cells.get("rpps"):
             if person is None or person.rpps is None:
                 plan.fields["rpps"] = [None, rpps]
@@ -284,6 +282,11 @@ class PersonReader(LineReader):
             before = sorted(item.pk for item in getattr(person, name).all()) if person else []
             if name in cells and (cells[name] or []) != before:
                 plan.lists[name] = [before, cells[name] or []]
+
+    def _compare_custom_values(self, plan: PersonPlan, cells: dict, person: Person | None) -> None:
+        stored = person.custom_values if person else {}
+        if (custom_values := self.resource.pop_custom_values(cells, person)) not in (None, stored):
+            plan.fields["custom_values"] = [stored, custom_values]
 
     def _compare_emails(
         self,

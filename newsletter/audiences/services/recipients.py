@@ -288,7 +288,11 @@ def _get_first_match(
 def format_footer_reason(
     conditions: list[tuple[str, list[str]]], value_labels: Mapping[str, dict[str, str]]
 ) -> str:
-    """Return the footer text that tells a person which (criterion, values) conditions selected them."""
+    """Return the footer text that tells a person which (criterion, values) conditions selected them.
+
+    Tags and custom fields are the staff's own notes, so the footer does not quote them.
+    """
+    conditions = [(code, values) for code, values in conditions if code in CRITERIA_BY_CODE]
     return (
         f"votre profil correspond à ses destinataires ({format_conditions(conditions, value_labels)})"
         if conditions
@@ -301,8 +305,7 @@ def format_conditions(
 ) -> str:
     """Format conditions as in « profession : infirmière ; département d’exercice : Gard »."""
     return " ; ".join(
-        f"{CRITERIA_BY_CODE[code].label.lower()} : "
-        f"{', '.join(value_labels[code].get(key, key) for key in values)}"
+        f"{criteria[code].label.lower()} : {', '.join(value_labels[code].get(key, key) for key in values)}"
         for code, values in conditions
     )
 
