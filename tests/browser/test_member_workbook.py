@@ -15,7 +15,18 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 HEADINGS = ["Établissement", "Ville", "Collège", "Adhérent depuis", "Représentant", "Mail du représentant"]
 HEADINGS += ["Portable", "Cotisation 2024", "Payé", "GHT"]
 ROWS = [
-    ["CH de Dax", "Dax", "Hôpitaux", 2019, "Éva DURAND", "eva@dax.invalid", "06 39 98 00 01", 500, "x", "Landes"],
+    [
+        "CH de Dax",
+        "Dax",
+        "Hôpitaux",
+        2019,
+        "Éva DURAND",
+        "eva@dax.invalid",
+        "06 39 98 00 01",
+        500,
+        "x",
+        "Landes",
+    ],
     ["Clinique du Lac", "Albi", "Hôpitaux", 2021, "Luc PETIT", "luc@lac.invalid", "", 250, "", ""],
 ]
 
@@ -36,14 +47,12 @@ def test_workbook_gives_organisations_members_representatives_and_dues(enter, so
     page.get_by_role("button", name="Analyser le fichier").click()
     page.get_by_role("button", name="Adhérents 2024").click()
     page.get_by_label("GHT").select_option(label="Créer un champ personnalisé (organisation)")
-    page.screenshot(path="/tmp/wb_a.png", full_page=True)  # SHOT
     sound(page)
     page.get_by_role("button", name="Valider les colonnes").click()
-    page.get_by_text("Données à enregistrer").first.click()  # SHOT
-    page.screenshot(path="/tmp/wb_b.png", full_page=True)  # SHOT
-    page.set_viewport_size({"width": 390, "height": 800}); page.screenshot(path="/tmp/wb_c.png", full_page=True); page.set_viewport_size({"width": 1280, "height": 800})  # SHOT
     sound(page)
     summary = "2 nouvelles organisations, 2 représentants et 2 cotisations pour 2024"
     page.get_by_role("button", name=f"Créer 2 adhésions (avec {summary})").click()
     expect(page.locator("main")).to_contain_text("2 adhésions créées")
-    assert Membership.objects.get(organisation__city="Dax").organisation.describe_custom_values() == {"GHT": "Landes"}
+    assert Membership.objects.get(organisation__city="Dax").organisation.describe_custom_values() == {
+        "GHT": "Landes"
+    }

@@ -105,9 +105,7 @@ class WorkbookFormat(ImportFormat):
         )
         clauses = []
         if counts["organisations"]:
-            clauses.append(
-                format_count(counts["organisations"], "nouvelle organisation", "nouvelles organisations")
-            )
+            clauses.append(format_count(counts["organisations"], "nouvelle organisation"))
         if counts["holders"]:
             clauses.append(format_count(counts["holders"] + counts["deputies"], "représentant"))
         if counts["dues"]:
@@ -254,7 +252,9 @@ class WorkbookRun:
             if line.number in references:
                 part.supplied = {REFERENCE: references[line.number], "Raison sociale": "", TOWN: ""}
             elif not any(map(line.cells.get, (NAME, *IDENTIFIERS))):
-                line.result.add_error("Indiquez l’organisation : son nom et sa commune, ou un numéro.", REFERENCE)
+                line.result.add_error(
+                    "Indiquez l’organisation : son nom et sa commune, ou un numéro.", REFERENCE
+                )
                 continue
             elif line.result.needs_answer:
                 continue

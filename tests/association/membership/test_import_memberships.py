@@ -372,7 +372,9 @@ def test_import_requires_decision_permission(network, client):
     clerk = UserFactory()
     models = ("membership", "organisation", "person", "representative")
     codenames = [f"{verb}_{model}" for verb in ("add", "change") for model in models]
-    clerk.user_permissions.set(Permission.objects.filter(codename__in=["access_admin", "manage_due", *codenames]))
+    clerk.user_permissions.set(
+        Permission.objects.filter(codename__in=["access_admin", "manage_due", *codenames])
+    )
     client.force_login(clerk)
     assert client.get(reverse("imports:upload", args=["memberships"])).status_code in (302, 403)
     clerk.user_permissions.add(
