@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -27,7 +27,7 @@ def get_or_create_field(*, model: type[CustomValuesModel], label: str, kind: str
     for field in CustomFieldSet(model).all:
         if (fold_text(field.label), field.kind) == (fold_text(label), kind):
             return field
-    values = {"target": model._meta.label_lower, "label": label, "kind": kind}
+    values: dict[str, Any] = {"target": model._meta.label_lower, "label": label, "kind": kind}
     try:
         CustomField(**values).full_clean(validate_constraints=False)
     except ValidationError as error:

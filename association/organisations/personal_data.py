@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from django.db.models import QuerySet
 
 from association.organisations.models import Organisation
-from cms.privacy.mentions import Mentions
+from cms.privacy.mentions import REDACTED_PLACEHOLDER, Mentions
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
 
 if TYPE_CHECKING:
@@ -19,6 +19,10 @@ PROCESSING_PURPOSE = "Tenir le registre des adhérents et connaître les interlo
 
 def erase_from_organisations(rows: QuerySet, subject: Subject) -> None:
     Mentions(subject).redact_rows(rows, "notes", "source", "custom_values")
+    for pk, values in rows.values_list("pk", "custom_values"):
+        # The placeholder is not a valid number, so a value that was only a mention is removed.
+        kept = {key: value for key, value in values.items() if value != REDACTED_PLACEHOLDER}
+        rows.filter(pk=pk).update(custom_values=kept)
     rows.filter(email__in=subject.emails).update(email="")
 
 

@@ -19,7 +19,6 @@ def test_field_and_tag_are_created_and_used(open_page, staff, sound):
     page.get_by_role("combobox", name="Type").select_option(label="Liste de choix")
     page.get_by_role("textbox", name="Choix").fill("Nord\nSud")
     sound(page)
-    page.screenshot(path="/tmp/fields_a.png")
     save.click()
     expect(main).to_contain_text("Nord, Sud")
 
@@ -29,7 +28,6 @@ def test_field_and_tag_are_created_and_used(open_page, staff, sound):
     page.get_by_role("button", name="Étiqueter").click()
     page.get_by_label("Nouvelle étiquette").fill("Pilote")
     sound(page)
-    page.screenshot(path="/tmp/fields_b.png")
     save.click()
     expect(main).to_contain_text("2 lignes sur 2")
 
@@ -37,8 +35,6 @@ def test_field_and_tag_are_created_and_used(open_page, staff, sound):
     expect(page.get_by_label("Pilote")).to_be_checked()
     page.get_by_label("GHT").select_option(label="Nord")
     sound(page)
-    page.get_by_label("GHT").scroll_into_view_if_needed()
-    page.screenshot(path="/tmp/fields_c.png")
     save.click()
     expect(main).to_contain_text("Champs personnalisés")
 
@@ -47,4 +43,3 @@ def test_field_and_tag_are_created_and_used(open_page, staff, sound):
     page.get_by_label("Nord").check()
     expect(page.locator(".bo-list tbody tr")).to_have_count(1)
     expect(page.locator(".bo-list tbody tr")).to_contain_text("Pilote")
-    page.screenshot(path="/tmp/fields_d.png")

@@ -19,6 +19,7 @@ from newsletter.audiences.criteria import (
     CRITERIA_BY_CODE,
     STAFF_CONTROLLED_CRITERIA,
     build_segment_filter,
+    get_criteria,
     get_criteria_labels,
     get_criteria_values,
 )
@@ -304,6 +305,7 @@ def format_conditions(
     conditions: list[tuple[str, list[str]]], value_labels: Mapping[str, dict[str, str]]
 ) -> str:
     """Format conditions as in « profession : infirmière ; département d’exercice : Gard »."""
+    criteria = get_criteria([code for code, _ in conditions])
     return " ; ".join(
         f"{criteria[code].label.lower()} : {', '.join(value_labels[code].get(key, key) for key in values)}"
         for code, values in conditions

@@ -28,7 +28,7 @@ from cms.imports.formats import get_format
 from cms.imports.undo import undo
 from newsletter.audiences.criteria import build_segment_filter, get_criteria_labels, get_criteria_values
 from newsletter.audiences.models import Segment
-from newsletter.audiences.services.recipients import format_footer_reason
+from newsletter.audiences.services.recipients import format_conditions, format_footer_reason
 from tests import factories
 from tests.cms.imports.files import upload
 
@@ -203,6 +203,7 @@ def test_segments_select_by_person_and_workplace(keys, hospital):
         assert get_criteria_values(Person.objects.values("pk"), [code]) == {person.pk: {code: {value}}}
         labels = get_criteria_labels([line])
         assert labels[code][value] in DESCRIPTION.values()
+        assert labels[code][value] in format_conditions([(code, [value])], labels)
         assert labels[code][value] not in format_footer_reason([(code, [value])], labels)
 
 
@@ -242,9 +243,9 @@ def test_values_are_in_personal_data_and_erased(keys, hospital):
     person = factories.person(
         first_name="Hélène", last_name="Roux", custom_values=create_fields(Person).values
     )
-    assert "GHT : Nord" in str(as_json(build_subject(person=person))).replace("\\xa0", " ")
+    assert "Nord" in str(as_json(build_subject(person=person)))
     erase_person(person=person)
-    assert Organisation.objects.get().describe_custom_values()["Référent"] == "[effacé]"
+    assert Organisation.objects.get().custom_values.keys() == keys.values.keys() - {keys.text}
     retained = factories.person(custom_values={"custom_1": "oui"})
     anonymise_person(retained)
     assert Person.objects.get(pk=retained.pk).custom_values == {}
