@@ -1,71 +1,99 @@
-"""Browser tests of the membership year: dues paid in two instalments, and data confirmed by link."""
+"""Browser tests of the membership year: dues from the call to the journal, and data confirmed by link."""
 
 import re
 from datetime import timedelta
+from decimal import Decimal
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
+from association.finance.models import Invoice
 from association.membership.models import Confirmation, Due
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
+from tests import factories
+from tests.association.finance.factories import IBAN, make_statement
 from tests.association.membership.dues import rate
 from tests.browser.conftest import sign_in
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
-def pay(page, amount, sound=None):
-    page.get_by_role("link", name="Enregistrer un paiement").first.click()
-    page.get_by_label("Montant reçu").fill(amount)
-    if sound:
-        sound(page)
-    page.get_by_role("button", name="Enregistrer un paiement").click()
-    expect(page.locator("main")).to_contain_text("le paiement est enregistré")
+def act(page, label, fields=None):
+    """Open an action of the page, wherever its link is, fill in its form and confirm."""
+    page.goto(page.locator("main a", has_text=label).first.get_attribute("href"))
+    for name, value in (fields or {}).items():
+        page.get_by_label(name).fill(value)
+    page.locator("main form").get_by_role("button", name=label).click()
 
 
-def test_member_pays_dues_in_two_instalments(open_page, staff, clinic, anne, sound):
-    year = timezone.localdate().year
-    rate(clinic.memberships.get().college_periods.get().college, "1250.00", year)
-    staff_page = sign_in(open_page(), staff(Role.MEMBERSHIP_ADMINISTRATOR), "/admin/$")
-    main = staff_page.locator("main")
-    staff_page.goto("/admin/due/annee/")
-    staff_page.get_by_role("link", name="Préparer l’année").click()
-    expect(main).to_contain_text("Clinique des Essais")
-    sound(staff_page)
-    staff_page.get_by_role("button", name="Préparer l’année").click()
-    expect(main).to_contain_text("1 cotisation préparée")
-    staff_page.get_by_role("link", name="Appeler les cotisations").click()
+def test_year_of_dues_from_the_call_to_the_journal(open_page, staff, clinic, anne, sound):
+    today = timezone.localdate()
+    college = clinic.memberships.get().college_periods.get().college
+    rate(college, "1250.00", today.year)
+    organisation = factories.OrganisationFactory(display_name="Hôpital des Prés", email="h@pres.invalid")
+    hospital = factories.member(organisation, college=college)
+    page = sign_in(open_page(), staff(Role.MEMBERSHIP_ADMINISTRATOR), "/admin/$")
+    main = page.locator("main")
+    page.goto("/admin/due/annee/")
+    act(page, "Préparer l’année")
+    expect(main).to_contain_text("2 cotisations préparées")
+    page.get_by_role("link", name="Appeler les cotisations").click()
     expect(main).to_contain_text("anne@clinique.invalid")
-    sound(staff_page)
-    staff_page.get_by_label("Comment payer").fill("Par virement.")
-    staff_page.get_by_role("button", name="Appeler les cotisations").click()
-    expect(main).to_contain_text("1 cotisation appelée")
-    sound(staff_page)
-    assert Message.objects.get(kind="membership.dues_call").attachments.count() == 1
+    sound(page)
+    page.screenshot(path="/tmp/dues_1.png")  # SHOT
+    page.get_by_label("IBAN du réseau").fill(IBAN)
+    page.get_by_role("button", name="Appeler les cotisations").click()
+    expect(main).to_contain_text("2 cotisations appelées, 2 e-mails envoyés")
 
-    staff_page.goto(Due.objects.get().get_backoffice_url())
-    sound(staff_page)
-    pay(staff_page, "400,50", sound)
-    expect(main).to_contain_text("Partiellement payée")
-    pay(staff_page, "849,50")
-    expect(main).to_contain_text("Payée")
-    sound(staff_page)
-    with staff_page.expect_download() as download:
-        staff_page.get_by_role("link", name=f"n° {year}-0002").click()
-    assert download.value.suggested_filename == f"recu-{year}-0002.pdf"
+    # The clinic pays a part by cheque, and the board waives 250 euros.
+    due = Due.objects.get(membership__organisation=clinic)
+    page.goto(due.get_backoffice_url())
+    act(page, "Enregistrer un paiement", {"Montant reçu": "400,50"})
+    expect(main).to_contain_text("Payée en partie")
+    page.goto(due.get_backoffice_url())
+    act(page, "Réduire le montant", {"Nouveau montant": "1000", "Motif": "Décision du bureau"})
+    expect(main).to_contain_text("reste 599,50")
+    page.reload()  # The fading message has the wrong contrast.
+    sound(page)
+    page.screenshot(path="/tmp/dues_2.png")  # SHOT
 
-    member_page = sign_in(open_page(), anne, "/espace/")
-    member_page.goto("/espace/")
-    member_page.get_by_role("link", name="Mon organisation", exact=True).click()
-    member_page.get_by_role("link", name="Cotisations").click()
-    expect(member_page.locator("main")).to_contain_text("payée")
-    expect(member_page.locator("main")).to_contain_text("À jour de ses cotisations")
-    sound(member_page)
-    with member_page.expect_download() as download:
-        member_page.get_by_role("link", name=f"{year}-0001").click()
-    assert download.value.suggested_filename == f"recu-{year}-0001.pdf"
+    # The hospital is reminded, and in the end its dues are written off.
+    late = hospital.dues.get().invoice
+    Invoice.objects.filter(pk=late.pk).update(issued_on=today - timedelta(2), due_on=today - timedelta(1))
+    page.goto("/admin/due/annee/")
+    sound(page)
+    page.screenshot(path="/tmp/dues_3.png")  # SHOT
+    act(page, "Relancer")
+    expect(page.locator("main form").get_by_role("button", name="Relancer")).to_have_count(0)
+    assert Message.objects.get(kind="finance.reminder").address == "h@pres.invalid"
+    page.goto(late.get_backoffice_url())
+    act(page, "Passer en perte", {"Motif": "Liquidation"})
+    expect(main).to_contain_text("Passée en perte")
+    page.goto("/admin/due/")  # SHOT
+    page.screenshot(path="/tmp/dues_4.png")  # SHOT
+
+    # The accountant finds the clinic's balance on the bank statement, and reads the journal.
+    page = sign_in(open_page(), staff(Role.ACCOUNTANT), "/admin/$")
+    page.goto("/admin/bankline/rapprochement/")
+    statement = make_statement((f"VIR SEPA {due.invoice.number}", Decimal("599.50")))
+    file = {"name": "releve.csv", "mimeType": "text/csv", "buffer": statement}
+    page.get_by_label("Relevé bancaire").set_input_files(file)
+    page.get_by_role("button", name="Importer le relevé").click()
+    page.get_by_role("button", name="Valider les correspondances cochées").click()
+    expect(page.get_by_text("1 encaissement traité")).to_be_visible()
+    page.goto(reverse("finance_journal", query={"start": today - timedelta(2)}))
+    for account, amount in (("512000", "1 000,00"), ("654000", "1 250,00"), ("756000", "2 500,00")):
+        expect(page.get_by_role("row", name=account)).to_contain_text(amount)
+
+    page = sign_in(open_page(), anne, "/espace/")
+    page.goto(reverse("espace_invoices"))
+    expect(page.locator("main")).to_contain_text("Vous n’avez rien à payer")
+    with page.expect_download() as download:
+        page.get_by_role("link", name=f"R{today.year}-0001").click()
+    assert download.value.suggested_filename.endswith(f"R{today.year}-0001.pdf")
 
 
 def test_member_corrects_data_by_confirmation_link_and_staff_accept(open_page, staff, clinic, anne, sound):

@@ -41,6 +41,7 @@ from steering.models import ProjectsPage
 from tests.project import (
     billing_world,
     care_world,
+    finance_world,
     governance_world,
     newsletter_world,
     observatory_world,
@@ -89,6 +90,7 @@ VALUES = (
     | training_world.URL_PARAMETERS
     | registration_world.URL_PARAMETERS
     | billing_world.URL_PARAMETERS
+    | finance_world.URL_PARAMETERS
     | quality_world.URL_PARAMETERS
     | newsletter_world.URL_PARAMETERS
     | care_world.URL_PARAMETERS
@@ -180,12 +182,7 @@ VALUES = (
         ("/boite-locale/", "uuid"): lambda: uncertain_message().uuid,
         ("/boite-locale/", "pk"): lambda: pk(Attachment),
         ("/admin/due/annee/", "year"): lambda: 2026,
-        ("/admin/due/appel/", "pk"): lambda: pk("membership.Due"),
-        ("/admin/due/paiements/", "pk"): lambda: pk("membership.Payment"),
-        ("/admin/due/recus/", "pk"): lambda: pk("membership.Receipt"),
         ("/confirmation/", "token"): lambda: "jeton",
-        ("/espace/organisation/cotisations/", "pk"): lambda: pk("membership.Due"),
-        ("/espace/organisation/cotisations/recus/", "pk"): lambda: pk("membership.Receipt"),
         ("/espace/organisation/", "pk"): lambda: get_first_row("membership.Representative").organisation_id,
         ("/espace/groupes/", "slug"): lambda: group_at_work().slug,
         ("/espace/groupes/", "meeting"): lambda: group_at_work().meetings.get().pk,

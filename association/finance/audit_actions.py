@@ -1,0 +1,24 @@
+"""Audit log actions of the ledger."""
+
+from cms.core import audit
+
+audit.register(
+    {
+        "finance.issue": "Émission",
+        "finance.credit": "Avoir",
+        "finance.resend": "Nouvel envoi",
+        "finance.remind": "Relance",
+        "finance.write_off": "Passage en perte",
+        "finance.reverse_write_off": "Passage en perte annulé",
+        "finance.chorus_pro": "Références ou dépôt Chorus Pro",
+        "finance.record": "Saisie",
+        "finance.allocate": "Paiement",
+        "finance.deallocate": "Paiement retiré",
+        "finance.cancel": "Paiement annulé",
+        "finance.import_statement": "Import du relevé",
+        "finance.reconcile": "Rapprochement",
+        "finance.ignore_line": "Encaissement ignoré",
+        "finance.reopen_line": "Remise à rapprocher",
+    },
+    fields={"amount": "montant", "reason": "motif"},
+)
