@@ -47,7 +47,10 @@ def open_opendocument(content: bytes) -> CalamineWorkbook:
 
 
 def measure_opendocument(content: bytes) -> WorkbookExtent:
-    """Return the combined extent of the worksheets of a workbook."""
+    """Return the combined extent of the worksheets of a workbook. Raise ValueError if its XML is unsafe."""
+    with ZipFile(BytesIO(content)) as archive:
+        for name in READ_PARTS[1:]:
+            parse_xml_part(read_part(archive, archive.getinfo(name)), lambda name, attributes: None)
     workbook, extent = open_opendocument(content), WorkbookExtent()
     for name in workbook.sheet_names:
         worksheet = workbook.get_sheet_by_name(name)
