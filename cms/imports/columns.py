@@ -20,6 +20,8 @@ if TYPE_CHECKING:
 CLEAR_FIELD_MARKER = "(vide)"
 #: The answer that skips a cell whose value matches none of the choices.
 SKIP_CELL_MARKER = "(non repris)"
+#: The choice that maps a column of a file to a custom field, which is then created.
+NEW_COLUMN_MARKER = "(nouveau champ)"
 
 
 def normalise_label(text: str) -> str:
@@ -88,6 +90,10 @@ class Column(Field):
         """Format a stored value for the preview and the history."""
         text = self.widget.render(value)
         return "" if text is None else str(text)
+
+    def display_change(self, old: object, new: object) -> list[str]:
+        """Format the old and the new value of a change."""
+        return [self.display(old), self.display(new)]
 
 
 def index_columns_by_heading(columns: Iterable[Column]) -> dict[str, Column]:

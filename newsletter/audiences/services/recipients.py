@@ -19,6 +19,7 @@ from newsletter.audiences.criteria import (
     CRITERIA_BY_CODE,
     STAFF_CONTROLLED_CRITERIA,
     build_segment_filter,
+    get_criteria,
     get_criteria_labels,
     get_criteria_values,
 )
@@ -301,7 +302,11 @@ def _get_first_match(
 def format_footer_reason(
     conditions: list[tuple[str, list[str]]], value_labels: Mapping[str, dict[str, str]]
 ) -> str:
-    """Return the footer text that tells a person which (criterion, values) conditions selected them."""
+    """Return the footer text that tells a person which (criterion, values) conditions selected them.
+
+    Tags and custom fields are the staff's own notes, so the footer does not quote them.
+    """
+    conditions = [(code, values) for code, values in conditions if code in CRITERIA_BY_CODE]
     return (
         f"votre profil correspond à ses destinataires ({format_conditions(conditions, value_labels)})"
         if conditions
@@ -313,9 +318,9 @@ def format_conditions(
     conditions: list[tuple[str, list[str]]], value_labels: Mapping[str, dict[str, str]]
 ) -> str:
     """Format conditions as in « profession : infirmière ; département d’exercice : Gard »."""
+    criteria = get_criteria([code for code, _ in conditions])
     return " ; ".join(
-        f"{CRITERIA_BY_CODE[code].label.lower()} : "
-        f"{', '.join(value_labels[code].get(key, key) for key in values)}"
+        f"{criteria[code].label.lower()} : {', '.join(value_labels[code].get(key, key) for key in values)}"
         for code, values in conditions
     )
 
