@@ -56,7 +56,8 @@ class InvoiceInspectView(RecordInspectView):
     def header_buttons(self):
         if not self.overpayments:
             return []
-        return [HeaderButton("Voir le trop-perçu", url=self.overpayments[-1].get_backoffice_url())]
+        url = self.overpayments[-1].get_backoffice_url()
+        return [HeaderButton("Voir le trop-perçu", url=url, icon_name="view")]
 
     def get_notices(self):
         notices = get_undelivered_notices(self.object) if self.object.outstanding else []
