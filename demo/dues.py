@@ -41,6 +41,7 @@ def make(colleges):
     """Create the rates, dues, calls and payments. `colleges` maps slugs to colleges."""
     update(
         FinanceSettings.load(),
+        siret="00000000000000",
         how_to_pay=f"Virement au compte du réseau, IBAN FR00 0000 0000 0000 0000 0000 000{DEMO_SUFFIX}.\n"
         "Chèque à l’ordre du réseau, à son adresse.",
     )

@@ -1,6 +1,9 @@
 """The list and the detail page of invoices, calls for dues and credit notes."""
 
+from collections.abc import Callable
+
 import django_filters
+from django.db.models import Model
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -32,6 +35,8 @@ from cms.core.french import euros, french_date
 LEDGER_NUMBER = Number(r"(?P<number__startswith>[A-Z]{1,2}\d{4})(?P<number__endswith>\d{4,5})")
 #: The button that reminds all customers lists this many at a time, which keeps its URL short enough.
 MAX_REMINDERS = 200
+#: By source, the function that finds the record which an invoice charges. The higher apps add theirs.
+origin_finders: dict[str, Callable[[Invoice], Model | None]] = {}
 
 
 class InvoicePdfView(PermissionCheckedMixin, View):
@@ -69,9 +74,11 @@ class InvoiceInspectView(RecordInspectView):
     def get_sections(self):
         invoice = self.object
         pdf_url, account_url = (reverse(f"invoice:{name}", args=[invoice.pk]) for name in ("pdf", "account"))
+        origin = origin_finders[invoice.source](invoice.corrected_invoice or invoice)
         document = [
             ("Document", lambda _: link("Télécharger (PDF)", pdf_url)),
-            *("subject", "issued_on", "due_on"),
+            ("Objet", lambda _: link_to_record(origin, invoice.subject) if origin else invoice.subject),
+            *("issued_on", "due_on"),
             ("Reste à payer", lambda _: euros(invoice.outstanding) if invoice.outstanding else ""),
             *("reminded_on", "deposited_on", "corrected_invoice", "reason", "issued_by"),
         ]

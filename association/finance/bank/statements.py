@@ -112,7 +112,11 @@ class CsvLayout:
         if not self.has_headings and len(row) < 5:  # The LCL writes its balances in four cells.
             return None
         if not day[:1].isdigit():
-            if amount and label != NO_LABEL and not re.search("solde|total|libell|label", fold_text(" ".join(row))):
+            if (
+                amount
+                and label != NO_LABEL
+                and not re.search("solde|total|libell|label", fold_text(" ".join(row)))
+            ):
                 raise BusinessRuleError("La date de l’opération manque.")
             return None
         _check_currency(cells.get(self.currency))

@@ -71,6 +71,7 @@ def test_quote_to_payment_workflow_through_views(staff_client, session):
     assert [document.attachments.get().name for document in mailed("direction@exemple.invalid")] == [
         f"{document.number}.pdf" for document in (quote, agreement, invoice)
     ]
+    assert session.get_backoffice_url() in client.get(invoice.get_backoffice_url()).text
     pay(invoice)
     session_html = client.get(reverse("registration:session", args=[session.pk])).text
     assert "180,00 €, facture payée" in session_html

@@ -10,7 +10,8 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
-from association.finance.backoffice.invoices import LEDGER_NUMBER
+from association.finance.backoffice.invoices import LEDGER_NUMBER, origin_finders
+from association.finance.rules import Source
 from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link_to_record
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES
@@ -28,6 +29,7 @@ from training.billing.backoffice.session_sales import SessionSalesView
 from training.billing.documents import render_billing_pdf
 from training.billing.models import BillingDocument
 from training.billing.services import issuing, sending
+from training.catalogue.models import CourseSession
 
 # Actions on one billing document: record its acceptance, attach the signed copy, resend it.
 
@@ -212,3 +214,6 @@ class BillingDocumentViewSet(RecordViewSet):
 
 
 billing_document_viewset = BillingDocumentViewSet()
+origin_finders[Source.TRAINING] = lambda invoice: CourseSession.objects.filter(
+    registrations__invoiced_seats__line__invoice=invoice
+).first()

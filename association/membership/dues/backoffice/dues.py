@@ -7,7 +7,9 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.finance.backoffice.actions import RecordPaymentView, RemindView
+from association.finance.backoffice.invoices import origin_finders
 from association.finance.models import Invoice
+from association.finance.rules import Source
 from association.membership.dues.backoffice import dues_actions, dues_year
 from association.membership.dues.rules import DueState
 from association.membership.dues.services.arrears import get_voting_right
@@ -234,3 +236,4 @@ class DuesRateViewSet(RecordViewSet):
 
 due_viewset = DueViewSet()
 dues_rate_viewset = DuesRateViewSet()
+origin_finders[Source.DUES] = lambda invoice: Due.objects.filter(invoice=invoice).first()
