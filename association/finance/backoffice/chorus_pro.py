@@ -10,7 +10,7 @@ from association.organisations.identifiers import clean_siret
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView
 from cms.core.dated import today
-from cms.core.french import euros, format_list
+from cms.core.french import euros
 
 
 class DepositForm(forms.Form):
@@ -36,7 +36,7 @@ class DepositListView(ActionView):
                 {
                     "invoice": invoice,
                     "total": euros(invoice.sign(invoice.total)),
-                    "missing": format_list(chorus_pro.get_missing_references(invoice)),
+                    "missing": ", ".join(chorus_pro.get_missing_references(invoice)),
                     "ticked": str(invoice.pk) in ticked,
                 }
                 for invoice in invoices

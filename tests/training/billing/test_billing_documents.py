@@ -117,15 +117,15 @@ def test_numbering_has_no_gap_after_refused_operations(session):
     ]
 
 
-def test_credited_line_can_be_invoiced_again(invoice):
+def test_credited_line_can_be_invoiced_again(invoice, session):
     line = invoice.lines.first()
     issue_credit_note(invoice=invoice, line_amounts={line.pk: line.total}, reason="Prix des adhérents")
     correct_fee(fee=line.seat.registration.fee, price=Decimal(100))
-    assert make(invoice.session, "invoice").total == 100
+    assert make(session, "invoice").total == 100
 
 
-def test_credited_person_is_not_auto_invoiced_and_documents_are_shown(invoice, staff_client):
-    client, session = staff_client(Role.TRAINING_MANAGER), invoice.session
+def test_credited_person_is_not_auto_invoiced_and_documents_are_shown(invoice, session, staff_client):
+    client = staff_client(Role.TRAINING_MANAGER)
     url = reverse("billingdocument:session", args=[session.pk])
     credit_note = issue_credit_note(invoice=invoice, reason="Offert")
     page = client.get(url)
