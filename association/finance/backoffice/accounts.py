@@ -41,6 +41,7 @@ def build_account_section(customer: CustomerRecord | Customer) -> TableSection |
 class AccountView(RecordInspectView):
     """The account of an invoice's customer, who may have no record of their own."""
 
+    template_name = "backoffice/record.html"
     header_more_buttons = ()
 
     def get_header_title(self):

@@ -34,6 +34,7 @@ def test_organisation_page_shows_its_account_to_those_who_see_invoices(staff_cli
     url = reverse("organisation:inspect", args=[clinic.pk])
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     assert "Compte client : soldé" in shown(client.get(url))
+    assert "Passage en perte" in shown(client.get(reverse("invoice:account", args=[invoice.pk])))
     reverse_write_off(invoice=invoice)
     assert "70,00 € à recevoir" in shown(client.get(url))
     assert invoice.number not in shown(staff_client(Role.NEWSLETTER_MANAGER).get(url))
