@@ -2,6 +2,7 @@
 
 from cms.mail import kinds
 
+kinds.register("membership.message", "Message aux adhérents", permission="membership.view_membership")
 kinds.register("membership.proposal_answer", "Réponse à une proposition de modification")
 kinds.register("membership.dues_call", "Appel de cotisation", permission="membership.view_due")
 kinds.register("membership.dues_reminder", "Rappel de cotisation", permission="membership.view_due")

@@ -218,6 +218,7 @@ MERGE_RELATIONS = (
         singular="contact",
         plural="contacts",
     ),
+    MergeRelation("organisations.OrganisationNote", "organisation", singular="note", plural="notes"),
     MergeRelation(
         "organisations.Partnership",
         "organisation",

@@ -2,4 +2,4 @@
 
 from cms.core import audit
 
-audit.register_app("organisations")
+audit.register({"organisations.add_note": "Note ajoutée", "organisations.delete_note": "Note supprimée"})

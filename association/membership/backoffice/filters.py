@@ -1,10 +1,12 @@
 """Filter sets for the lists of memberships and organisations."""
 
 import django_filters
+from dateutil.relativedelta import relativedelta
 from django.db.models import Exists, OuterRef
 from django.utils.text import capfirst
 
-from association.membership.models import College, Membership, MembershipRules
+from association.membership.backoffice.activities import get_activities
+from association.membership.models import College, Due, Membership, MembershipRules
 from association.membership.representatives.models import Representative
 from association.membership.rules.founding_texts import ADMISSION_LABEL, SIGNED_TEXT_LABELS
 from association.membership.rules.lifecycle import Status
@@ -15,6 +17,7 @@ from association.organisations.backoffice.filters import (
 )
 from association.organisations.models import Organisation
 from cms.backoffice.filters import CHECKBOXES, AsOfDateFilterSet, RelatedRecordsFilter, checkbox_filter
+from cms.core.dated import today
 
 
 class MemberOrganisationFilterSet(OrganisationFilterSet):
@@ -74,25 +77,48 @@ class MembershipFilterSet(AsOfDateFilterSet):
         label="Statut", field_name="status_on", choices=Status, widget=CHECKBOXES
     )
     college = college_filter()
+    department = RelatedRecordsFilter(
+        label="Département",
+        field_name="organisation__department",
+        queryset=get_used_departments,
+    )
+    unpaid = checkbox_filter("Impayés", "filter_unpaid")
     missing = django_filters.ChoiceFilter(
         label="Éléments manquants",
         method="filter_missing",
         empty_label="Tous",
         choices=get_requirement_choices,
     )
-    department = RelatedRecordsFilter(
-        label="Département",
-        field_name="organisation__department",
-        queryset=get_used_departments,
-    )
     type = RelatedRecordsFilter(
         label="Type", field_name="organisation__type", queryset=get_used_organisation_types
     )
+    inactive = django_filters.ChoiceFilter(label="Depuis un an", method="filter_inactive", empty_label="Tous")
+    no_holder = checkbox_filter("Sans titulaire", "filter_no_holder")
     alone = checkbox_filter("Site sans entité juridique", "filter_alone")
 
     class Meta:
         model = Membership
         fields = []
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.activities = {activity.name: activity for activity in get_activities(self.request.user)}
+        choices = [(name, activity.absence_label) for name, activity in self.activities.items()]
+        self.filters["inactive"].extra["choices"] = choices
+        if not self.request.user.has_perm("membership.view_due"):
+            del self.filters["unpaid"]
+
+    def filter_unpaid(self, queryset, name, value):
+        return queryset.filter(pk__in=Due.objects.owed(self.day).values("membership")) if value else queryset
+
+    def filter_inactive(self, queryset, name, value):
+        day = self.day or today()
+        rows = self.activities[value].get_rows(OuterRef("organisation"))
+        return queryset.filter(~Exists(rows.filter(day__range=(day - relativedelta(years=1), day))))
+
+    def filter_no_holder(self, queryset, name, value):
+        holders = Representative.objects.active(self.day).filter(kind=Representative.Kind.HOLDER)
+        return queryset.exclude(organisation__in=holders.values("organisation")) if value else queryset
 
     def filter_missing(self, queryset, name, value):
         if value == "decision":

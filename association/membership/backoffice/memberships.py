@@ -1,4 +1,4 @@
-"""Back-office views for memberships: the list, the detail page, file downloads and deletion."""
+"""Back-office views for memberships: the list, sections of the member's page, downloads and deletion."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import Model
 from django.http import Http404
-from django.shortcuts import get_object_or_404
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import path, reverse
 from django.utils.html import format_html
 from django.views.generic import View
@@ -17,6 +17,14 @@ from wagtail.admin.widgets.button import Button
 
 from association.membership import documents
 from association.membership.backoffice.filters import MembershipFilterSet
+from association.membership.backoffice.member_list import (
+    REPRESENTATIVE_COLUMNS,
+    VIEW_DUES_PERMISSION,
+    MemberListView,
+    WriteToMembersView,
+    get_computed_columns,
+    get_unpaid_amount,
+)
 from association.membership.backoffice.membership_actions import (
     MEMBERSHIP_ACTION_VIEWS,
     REPRESENTATION_ENDS_NOTICE,
@@ -27,21 +35,23 @@ from association.membership.backoffice.requirements import (
     get_missing_requirements,
 )
 from association.membership.backoffice.timeline import build_timeline
-from association.membership.confirmations.backoffice.confirmations import build_confirmations_section
 from association.membership.dues.backoffice.dues import get_arrears_notices
 from association.membership.dues.espace import pdf_download_response
 from association.membership.dues.rules import DueState
 from association.membership.joining.backoffice import detail_sections
 from association.membership.leaving.models import Resignation
-from association.membership.models import CollegePeriod, Membership, OnlineSignature, Signature
-from association.membership.representatives.backoffice.detail_sections import (
-    build_representatives_section,
-    get_sorted_representatives,
+from association.membership.models import (
+    CollegePeriod,
+    Due,
+    Membership,
+    MembershipEvent,
+    OnlineSignature,
+    Signature,
 )
 from association.membership.rules.lifecycle import Status
 from association.membership.services import deletion
 from cms.backoffice import detail_buttons
-from cms.backoffice.display import AbsoluteDateColumn, FormattedColumn, link_to_record
+from cms.backoffice.display import link_to_record
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
@@ -49,7 +59,7 @@ from cms.backoffice.trash.services import TRASH_RETENTION
 from cms.backoffice.uploaded_documents import document_response
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, TimelineSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.french import euros, format_count, format_list, format_start_date, french_date
+from cms.core.french import euros, format_count, format_list, french_date
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -124,8 +134,7 @@ class DeleteMistakeView(TransitionView):
         return sentences
 
     def get_detail_url(self, record):
-        """Return the membership's detail page or, once it is deleted, that of its organisation."""
-        return super().get_detail_url(record) if record.pk else record.organisation.get_backoffice_url()
+        return record.get_backoffice_url()
 
 
 @detail_buttons.register
@@ -138,108 +147,81 @@ def get_delete_mistake_buttons(record: Model, user: User) -> list[Button]:
 
 # A period's `end_on` is exclusive, but people expect to read its last day.
 ONE_DAY = timedelta(days=1)
-VIEW_DUES_PERMISSION = "membership.view_due"
+MEMBERSHIP_TAB = "Adhésion"
 
 
-class MembershipInspectView(RecordInspectView):
-    def get_object_queryset(self):
-        related = (
-            "organisation__type", "organisation__parent", "merged_into", "application", "resignation",
-        )  # fmt: skip
-        return annotate_missing_signatures(Membership.objects.select_related(*related).with_college())
+class MembershipRedirectView(RecordInspectView):
+    """The detail URL of a membership, which leads to the page of its organisation."""
 
-    def get_summary(self):
-        membership = self.object
-        parts = [membership.get_status_display(), membership.college_name]
-        return " · ".join(str(part) for part in parts if part)
+    def get(self, request, *args, **kwargs):
+        return redirect(self.object.get_backoffice_url())
 
-    def get_notices(self):
-        membership = self.object
-        notices = detail_sections.get_exclusion_notices(membership, self.request.user)
-        if self.request.user.has_perm(VIEW_DUES_PERMISSION):
-            notices += get_arrears_notices(membership.organisation)
-        if lacking := get_missing_requirements(membership):
-            notices.append(Notice(f"Il manque : {format_list(lacking)}."))
-        if membership.organisation.is_site_without_parent:
-            notices.append(Notice("Site sans entité juridique : il adhère en son nom propre."))
-        if membership.ended_on and membership.status in Status.open():
-            notices.append(
-                Notice(f"Cette adhésion se termine le {french_date(membership.ended_on)}.", "info")
-            )
-        return notices
 
-    def get_sections(self):
-        membership = self.object
-        signatures = list(membership.signatures.select_related("text").order_by("signed_on", "pk"))
-        periods = list(membership.college_periods.select_related("college"))
-        events = list(membership.events.select_related("recorded_by"))
-        can_decide = self.user_has_permission("decide")
-        return [
-            self.build_fields_section(
-                "Situation",
-                [
-                    "organisation",
-                    "status",
-                    ("Collège", get_college_name),
-                    ("Membre depuis", lambda row: format_start_date(row.active_from)),
-                    ("Jusqu’au", "ended_on"),
-                    "territorial_network",
-                    "merged_into",
-                ],
-            ),
-            *self.get_organisation_sections(),
-            *([dues_section(membership)] if self.request.user.has_perm(VIEW_DUES_PERMISSION) else []),
-            self.signatures_section(signatures),
-            *detail_sections.get_joining_sections(membership, self.request.user),
-            self.colleges_section(periods),
-            TimelineSection(
-                "Historique", build_timeline(events, signatures, periods, with_reasons=can_decide)
-            ),
+def get_membership_notices(membership: Membership, user: User) -> list[Notice]:
+    notices = detail_sections.get_exclusion_notices(membership, user)
+    if user.has_perm(VIEW_DUES_PERMISSION):
+        notices += get_arrears_notices(membership.organisation)
+    if lacking := get_missing_requirements(membership):
+        notices.append(Notice(f"Il manque : {format_list(lacking)}."))
+    if membership.ended_on and membership.status in Status.open():
+        notices.append(Notice(f"Cette adhésion se termine le {french_date(membership.ended_on)}.", "info"))
+    return notices
+
+
+def build_membership_sections(memberships: list[Membership], user: User) -> list:
+    """Build the signatures, colleges and history of all the memberships of one organisation."""
+    signatures = list(
+        Signature.objects.filter(membership__in=memberships)
+        .select_related("text")
+        .order_by("signed_on", "pk")
+    )
+    periods = list(CollegePeriod.objects.filter(membership__in=memberships).select_related("college"))
+    events = MembershipEvent.objects.filter(membership__in=memberships).select_related("recorded_by")
+    timeline = build_timeline(
+        events, signatures, periods, with_reasons=user.has_perm("membership.decide_membership")
+    )
+    can_download = user.has_perm("membership.change_membership") or user.has_perm(
+        "membership.sign_membership"
+    )
+    return [
+        signatures_section(signatures, can_download),
+        *(section for row in memberships for section in detail_sections.get_joining_sections(row, user)),
+        colleges_section(periods),
+        TimelineSection("Historique", timeline, tab=MEMBERSHIP_TAB),
+    ]
+
+
+def signatures_section(signatures: list[Signature], can_download: bool) -> TableSection:
+    online_ids = dict(OnlineSignature.objects.filter(signature__in=signatures).values_list("signature", "pk"))
+    rows = [
+        [
+            str(signature.text),
+            french_date(signature.signed_on),
+            signature.signed_by,
+            describe_signing_method(signature, online_ids.get(signature.pk), can_download),
+            scan_link(signature, can_download),
         ]
+        for signature in signatures
+    ]
+    headings = ["Texte", "Signé le", "Signataire", "Mode de signature", "Exemplaire signé"]
+    return TableSection("Signatures", headings, rows, "Aucun texte signé.", tab=MEMBERSHIP_TAB)
 
-    def get_organisation_sections(self) -> list[TableSection]:
-        """Return the member's representatives and yearly confirmations, if the user may view them."""
-        organisation, user, sections = self.object.organisation, self.request.user, []
-        if user.has_perm("membership.view_representative"):
-            sections.append(build_representatives_section(get_sorted_representatives(organisation)))
-        if user.has_perm("membership.view_confirmation"):
-            sections.append(build_confirmations_section(organisation))
-        return sections
 
-    def signatures_section(self, signatures: list[Signature]) -> TableSection:
-        online_ids = dict(
-            OnlineSignature.objects.filter(signature__in=signatures).values_list("signature", "pk")
-        )
-        can_download = self.user_has_any_permission(["change", "sign"])
-        rows = [
-            [
-                str(signature.text),
-                french_date(signature.signed_on),
-                signature.signed_by,
-                describe_signing_method(signature, online_ids.get(signature.pk), can_download),
-                scan_link(signature, can_download),
-            ]
-            for signature in signatures
+def colleges_section(periods: list[CollegePeriod]) -> TableSection:
+    rows = [
+        [
+            link_to_record(period.college),
+            french_date(period.start_on),
+            french_date(period.end_on - ONE_DAY) if period.end_on else "",
+            period.decision,
         ]
-        headings = ["Texte", "Signé le", "Signataire", "Mode de signature", "Exemplaire signé"]
-        return TableSection("Signatures", headings, rows, "Aucun texte signé.")
-
-    def colleges_section(self, periods: list[CollegePeriod]) -> TableSection:
-        rows = [
-            [
-                link_to_record(period.college),
-                french_date(period.start_on),
-                french_date(period.end_on - ONE_DAY) if period.end_on else "",
-                period.decision,
-            ]
-            for period in reversed(periods)
-        ]
-        return TableSection(
-            "Collèges", ["Collège", "À partir du", "Jusqu’au", "Décision"], rows, "Aucun.", tab="Historique"
-        )
+        for period in reversed(periods)
+    ]
+    headings = ["Collège", "À partir du", "Jusqu’au", "Décision"]
+    return TableSection("Collèges", headings, rows, "Aucun.", tab=MEMBERSHIP_TAB)
 
 
-def dues_section(membership: Membership) -> TableSection:
+def dues_section(memberships: list[Membership]) -> TableSection:
     rows = [
         [
             link_to_record(due, str(due.year)),
@@ -248,7 +230,7 @@ def dues_section(membership: Membership) -> TableSection:
             euros(due.outstanding),
             DueState(due.state).label,
         ]
-        for due in membership.dues.with_account()
+        for due in Due.objects.filter(membership__in=memberships).with_account()
     ]
     headings = ["Année", "Montant", "Reçu", "Reste dû", "Statut"]
     return TableSection("Cotisations", headings, rows, "Aucune cotisation.")
@@ -297,14 +279,18 @@ class MembershipViewSet(RecordViewSet):
     edit_enabled = False
     add_label = "Enregistrer une candidature"
     add_view_class = RecordApplicationView
-    inspect_view_class = MembershipInspectView
+    index_view_class = MemberListView
+    inspect_view_class = MembershipRedirectView
     filterset_class = MembershipFilterSet
-    search_fields = ("organisation__search_text",)
+    search_fields = ("organisation__search_text", "organisation__representatives__person__search_text")
     search_numbers = (Number.reference("S", "signatures"),)
-    search_order = 25
+    search_order = None  # The global search finds a member as an organisation.
     ordering = ("organisation__display_name", "pk")
     transitions = MEMBERSHIP_ACTION_VIEWS
-    extra_views = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
+    extra_views = [
+        ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
+        ("ecrire/", WriteToMembersView, "write"),
+    ]
     form_fields = []
     list_display = [
         "organisation",
@@ -316,14 +302,6 @@ class MembershipViewSet(RecordViewSet):
             sort_key="status_on",
             primary=lambda membership: membership.status_on == Status.ACTIVE,
         ),
-        FormattedColumn(
-            "active_from",
-            label="Membre depuis",
-            formatter=lambda day: format_start_date(day, "d/m/Y"),
-            sort_key="active_from",
-            classname="bo-wide",
-        ),
-        AbsoluteDateColumn("ended_on", label="Jusqu’au", sort_key="ended_on", classname="bo-wide"),
         Column(
             "lacking", label="Éléments manquants", accessor=format_missing_requirements, classname="bo-wide"
         ),
@@ -340,11 +318,19 @@ class MembershipViewSet(RecordViewSet):
         ("Jusqu’au", "ended_on"),
         ("Éléments manquants", format_missing_requirements),
         ("Entrée par le réseau", "territorial_network"),
+        ("Type", "organisation.type"),
+        ("Adresse e-mail de l’organisation", "organisation.email"),
+        ("Téléphone de l’organisation", "organisation.phone"),
+        *REPRESENTATIVE_COLUMNS,
+        ("Reste dû", get_unpaid_amount, VIEW_DUES_PERMISSION),
     ]
+
+    def get_export_columns(self, user):
+        return [*super().get_export_columns(user), *get_computed_columns(user)]
 
     def get_queryset(self, request):
         day = get_as_of_date(request)
-        rows = Membership.objects.select_related("organisation").with_college(day).with_status(day)
+        rows = Membership.objects.select_related("organisation__type").with_college(day).with_status(day)
         return annotate_missing_signatures(rows.exclude(status_on=None), day)
 
     def get_urlpatterns(self):

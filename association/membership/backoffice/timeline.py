@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from association.membership.rules.lifecycle import ENDING_EVENTS, EventKind
@@ -39,7 +40,9 @@ def build_timeline(
     moments = [build_event_entry(event, with_reasons) for event in events]
     moments += [build_signature_entry(signature) for signature in signatures]
     moments += [
-        build_college_change_entry(before, after) for before, after in zip(periods, periods[1:], strict=False)
+        build_college_change_entry(before, after)
+        for before, after in pairwise(periods)
+        if before.membership_id == after.membership_id
     ]
     return sorted(moments, key=lambda moment: moment.on)[::-1]
 

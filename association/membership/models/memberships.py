@@ -69,7 +69,7 @@ class Membership(models.Model):
         return str(self.organisation)
 
     def get_backoffice_url(self) -> str:
-        return reverse("membership:inspect", args=[self.pk])
+        return reverse("organisation:inspect", args=[self.organisation_id])
 
     def get_restore_error(self) -> str:
         """Return why this membership cannot be restored from the trash, or "".

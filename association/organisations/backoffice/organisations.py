@@ -14,6 +14,7 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button
 
 from association.organisations.backoffice.filters import OrganisationFilterSet
+from association.organisations.backoffice.notes import AddNoteView, DeleteNoteView
 from association.organisations.backoffice.sections import get_extra_sections
 from association.organisations.contact_details import CONTACT_DETAILS
 from association.organisations.models import CancerActivity, Department, Organisation
@@ -221,19 +222,16 @@ class OrganisationInspectView(RecordInspectView):
                 "Adresse", [("Adresse", format_postal_address), "department", ("Position", format_position)]
             ),
             self.build_fields_section("Coordonnées", CONTACT_FACTS),
-            *self.get_membership_sections(),
         ]
         if organisation.kind == Organisation.Kind.LEGAL_ENTITY:
             sections.append(self.sites_section())
         sections.append(licences_section(organisation))
-        sections += [self.contacts_section(), self.partnerships_section()]
+        sections += [
+            section for section in (self.contacts_section(), self.partnerships_section()) if section.rows
+        ]
         sections += get_extra_sections(organisation, self.request.user)
         sections.append(self.build_fields_section("Suivi", self.tracking_fields))
         return sections
-
-    def get_membership_sections(self) -> list:
-        """Return the membership sections. association.membership overrides this method."""
-        return []
 
     def sites_section(self) -> TableSection:
         sites = self.object.sites.order_by("display_name").defer("notes", "search_text")
@@ -246,7 +244,7 @@ class OrganisationInspectView(RecordInspectView):
             for contact in self.object.contacts.all()
         ]
         headings = ["Service", "Téléphone", "Adresse e-mail", "Public"]
-        return TableSection("Services à contacter", headings, rows, "Aucun.", tab=SUMMARY_TAB)
+        return TableSection("Services à contacter", headings, rows, tab=SUMMARY_TAB)
 
     def partnerships_section(self) -> TableSection:
         rows = [
@@ -258,7 +256,9 @@ class OrganisationInspectView(RecordInspectView):
             ]
             for partnership in self.object.partnerships.all()
         ]
-        return TableSection("Partenariats", ["Nature", "Objet", "Depuis le", "Jusqu’au"], rows, "Aucun.")
+        return TableSection(
+            "Partenariats", ["Nature", "Objet", "Depuis le", "Jusqu’au"], rows, tab=SUMMARY_TAB
+        )
 
 
 def licences_section(organisation: Organisation) -> TableSection:
@@ -308,7 +308,11 @@ class OrganisationViewSet(RecordViewSet):
     add_label = "Ajouter une organisation"
     inspect_view_class = OrganisationInspectView
     filterset_class = OrganisationFilterSet
-    extra_views = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
+    transitions = [AddNoteView]
+    extra_views = [
+        ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
+        ("note/<int:pk>/supprimer/<int:note>/", DeleteNoteView, "delete_note"),
+    ]
     search_fields = ("search_text",)
     search_numbers = (
         Number.reference("O"),

@@ -72,6 +72,12 @@ class PersonFilterSet(AsOfDateFilterSet):
             ("recognition", "La confirmation de son identité"),
         ],
     )
+    organisation = django_filters.ModelChoiceFilter(
+        label="Organisation",
+        queryset=Organisation.objects.all(),
+        method="filter_organisation",
+        widget=forms.HiddenInput,
+    )
 
     class Meta:
         model = Person
@@ -98,6 +104,9 @@ class PersonFilterSet(AsOfDateFilterSet):
             return queryset
         affiliations = Affiliation.objects.filter(active_on_q(self.day), organisation__department__in=value)
         return queryset.filter(Exists(affiliations.filter(person=OuterRef("pk"))))
+
+    def filter_organisation(self, queryset, name, value):
+        return queryset.working_at(value, self.day)
 
     def filter_account(self, queryset, name, value):
         return queryset.filter(user__isnull=value == "no")

@@ -26,6 +26,7 @@ from association.people.services.emails import (
 from cms.backoffice.display import link_to_record, mailto
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import get_as_of_date
+from cms.backoffice.mail.sections import build_messages_section
 from cms.backoffice.search import EMAIL_SEARCH_FIELD, Number
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
 from cms.backoffice.views.history import RecordHistoryView
@@ -41,7 +42,6 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_start_date, french_date
-from cms.mail import kinds
 from cms.mail.models import Message
 
 NOTES_HELP_TEXT = (
@@ -51,8 +51,6 @@ DOUBTFUL_ACCOUNT_MESSAGE = (
     "Son compte a été créé avec une adresse donnée par un tiers. Si ce n’est pas la sienne, utilisez "
     "« Détacher ce compte » : d’ici là, ce compte peut agir en son nom et ses liens restent valables."
 )
-
-MAX_MESSAGES_SHOWN = 10
 
 PERSON_ACTION_VIEWS = (
     actions.ConfirmIdentityView,
@@ -282,18 +280,7 @@ class PersonInspectView(RecordInspectView):
         # Matching by address needs the permission: whoever edits people could otherwise add any address to a
         # record to see what was sent to it.
         addresses = [email.address for email in self.object.emails.all()] if can_view_messages else []
-        sent = Message.objects.sent_to(self.object, addresses).exclude(kind__in=kinds.get_hidden_codes(user))
-        rows = [
-            [
-                link_to_record(message) if can_view_messages else kinds.get_safe_title(message),
-                french_date(message.created_at),
-                message.get_state_display(),
-            ]
-            for message in sent.defer("text", "html")[:MAX_MESSAGES_SHOWN]
-        ]
-        return TableSection(
-            "Derniers e-mails envoyés", ["Objet", "Date", "Statut"], rows, "Aucun.", tab="E-mails"
-        )
+        return build_messages_section(Message.objects.sent_to(self.object, addresses), user, tab="E-mails")
 
 
 class PersonCreateView(PrefillFromRppsMixin, RecordCreateView):

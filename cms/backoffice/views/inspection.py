@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from datetime import date
-from typing import Any, TypedDict, cast
+from typing import TYPE_CHECKING, Any, TypedDict, cast
 
 from django.contrib.admin.utils import quote, unquote
 from django.db.models import Model, QuerySet
@@ -24,6 +24,11 @@ from cms.backoffice.log_formatting import get_field_label
 from cms.backoffice.views.base import ViewSetMixin
 from cms.core import merged_records
 from cms.core.french import french_date
+
+if TYPE_CHECKING:
+    from django.contrib.auth.models import AbstractUser
+
+    from cms.backoffice.viewsets import RecordViewSet
 
 #: The label of the first tab of a detail page.
 SUMMARY_TAB = "Résumé"
@@ -100,6 +105,7 @@ class TimelineSection:
     heading: str
     events: list[TimelineEvent]
     empty: str = "Aucun élément."
+    tab: str = ""
     template_name = "backoffice/sections/timeline.html"
 
 
@@ -162,6 +168,21 @@ def _convert_button(button: BaseButton) -> ActionButton:
         "is_destructive": button.icon_name == "bin",
         "is_primary": isinstance(button, PrimaryButton),
     }
+
+
+def get_transition_buttons(viewset: RecordViewSet, record: Model, user: AbstractUser) -> list[ActionButton]:
+    """Return the template data of a button for each transition that the user can perform now."""
+    return [
+        {
+            "url": reverse(viewset.get_url_name(transition.slug), args=[quote(record.pk)]),
+            "label": transition.label,
+            "icon": transition.icon,
+            "is_destructive": transition.is_destructive,
+            "is_primary": transition.is_primary,
+        }
+        for transition in viewset.transitions
+        if transition.is_available(user, record)
+    ]
 
 
 def arrange_actions(
@@ -294,18 +315,7 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc
         return display() if display else getattr(self.object, name)
 
     def get_action_buttons(self) -> list[ActionButton]:
-        """Return the template data of a button for each transition that the user can perform now."""
-        return [
-            {
-                "url": reverse(self.viewset.get_url_name(transition.slug), args=[quote(self.object.pk)]),
-                "label": transition.label,
-                "icon": transition.icon,
-                "is_destructive": transition.is_destructive,
-                "is_primary": transition.is_primary,
-            }
-            for transition in self.viewset.transitions
-            if transition.is_available(self.request.user, self.object)
-        ]
+        return get_transition_buttons(self.viewset, self.object, self.request.user)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
@@ -40,6 +40,8 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
 
     template_name = "backoffice/lists/index.html"
     results_template_name = "backoffice/lists/results.html"
+    #: The links that act on all the listed records. They receive the list's query string.
+    list_buttons: Sequence[Button] = ()
 
     def get_base_queryset(self) -> QuerySet:
         return self.viewset.get_queryset(self.request)

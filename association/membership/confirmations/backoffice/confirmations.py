@@ -304,7 +304,9 @@ def build_confirmations_section(organisation: Organisation) -> TableSection:
         for confirmation in confirmations.order_by("-campaign__year")
     ]
     headings = ["Année", "Demandée le", "Date de réponse", "Réponse"]
-    return TableSection("Confirmations annuelles", headings, rows, "Aucune confirmation demandée.")
+    return TableSection(
+        "Confirmations annuelles", headings, rows, "Aucune confirmation demandée.", tab="Adhésion"
+    )
 
 
 def format_proposal_link(confirmation: Confirmation) -> str:

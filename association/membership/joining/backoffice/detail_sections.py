@@ -1,4 +1,4 @@
-"""The joining and leaving sections of a membership's detail page, and the related dashboard panels."""
+"""The joining and leaving sections of a member's detail page, and the related dashboard panels."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ def _signing_links_section(membership: Membership) -> list[TableSection]:
             "Liens de signature",
             ["Objet", "À", "Adresse", "Dernier envoi", "Validité"],
             rows,
-            tab="Signatures",
+            tab="Adhésion",
         )
     ]
 

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from association.membership.representatives.models import Representative
 from association.people.backoffice import sections
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import link_to_record, mailto
 from cms.backoffice.views.inspection import TableSection
 from cms.core.french import french_date
 
@@ -19,23 +19,33 @@ if TYPE_CHECKING:
 
 
 VIEW_PERMISSION = "membership.view_representative"
+PEOPLE_TAB = "Personnes"
 
 
 def get_sorted_representatives(organisation: Organisation) -> list[Representative]:
     """Return the terms of an organisation's representatives: current ones first, then holders first."""
     return sorted(
-        organisation.representatives.select_related("person"),
+        organisation.representatives.select_related("person").prefetch_related("person__emails"),
         key=lambda row: (not row.is_active(), row.kind != Representative.Kind.HOLDER, row.start_on),
     )
 
 
-def build_representatives_section(rows: Iterable[Representative]) -> TableSection:
+def build_representatives_section(rows: Iterable[Representative], user: User) -> TableSection:
+    """Build the section of an organisation's representatives, with how to reach the current ones."""
+    can_view_people = user.has_perm("people.view_person")
     cells = [
-        [link_to_record(row, str(row.person)), row.get_kind_display(), *_format_dates(row), row.decision]
+        [
+            link_to_record(row.person),
+            link_to_record(row, row.get_kind_display()),
+            mailto(row.person.preferred_email) if row.is_active() else "",
+            row.person.phone if row.is_active() and can_view_people else "",
+            *_format_dates(row),
+        ]
         for row in rows
     ]
-    headings = ["Personne", "Qualité", "À partir du", "Jusqu’au", "Désigné par"]
-    return TableSection("Représentants", headings, cells, "Cette organisation n’a aucun représentant.")
+    headings = ["Personne", "Qualité", "Adresse e-mail", "Téléphone", "À partir du", "Jusqu’au"]
+    empty = "Cette organisation n’a aucun représentant."
+    return TableSection("Représentants", headings, cells, empty, tab=PEOPLE_TAB)
 
 
 @sections.register_section

@@ -1,0 +1,207 @@
+"""The list of members: the columns that come from other tables, and « Écrire à ces adhérents »."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Mapping
+from decimal import Decimal
+from functools import cache
+from typing import TYPE_CHECKING
+
+from django import forms
+from django.db.models import Prefetch
+from django.urls import reverse
+from django.utils.functional import cached_property
+from wagtail.admin.ui.tables import Column
+from wagtail.admin.widgets.button import Button
+
+from association.membership.backoffice.activities import get_activities
+from association.membership.models import Due, Membership
+from association.membership.representatives.models import Representative
+from association.membership.representatives.services import Recipient, get_organisation_recipients
+from association.membership.rules.lifecycle import Status
+from association.membership.services.messages import write_to_members
+from association.people.models import Affiliation
+from cms.backoffice.display import EuroColumn, link_to_record
+from cms.backoffice.filters import get_as_of_date
+from cms.backoffice.transitions import ActionView
+from cms.backoffice.views.bulk import SELECTION_PARAM, filter_selected
+from cms.backoffice.views.inspection import CollapsedTableSection
+from cms.backoffice.views.listing import RecordIndexView
+from cms.core.french import format_count
+
+if TYPE_CHECKING:
+    from association.people.models import User
+    from cms.backoffice.viewsets import Accessor
+
+VIEW_DUES_PERMISSION = "membership.view_due"
+VIEW_REPRESENTATIVES_PERMISSION = "membership.view_representative"
+
+
+def make_representative_accessor(kind: Representative.Kind, attribute: str) -> Callable[[Membership], str]:
+    """Return the accessor of a column that gives an attribute of the holder, or of each deputy."""
+
+    def get_cell(membership: Membership) -> str:
+        people = [row.person for row in membership.organisation.current_terms if row.kind == kind]
+        values = (getattr(person, attribute) for person in people if membership.status_on in Status.open())
+        return ", ".join(filter(None, values))
+
+    return get_cell
+
+
+get_holder_name = make_representative_accessor(Representative.Kind.HOLDER, "formal_name")
+get_holder_email = make_representative_accessor(Representative.Kind.HOLDER, "preferred_email")
+REPRESENTATIVE_COLUMNS = [
+    ("Titulaire", get_holder_name, VIEW_REPRESENTATIVES_PERMISSION),
+    ("E-mail du titulaire", get_holder_email, VIEW_REPRESENTATIVES_PERMISSION),
+    (
+        "Téléphone du titulaire",
+        make_representative_accessor(Representative.Kind.HOLDER, "phone"),
+        "people.change_person",
+    ),
+    *(
+        (
+            heading,
+            make_representative_accessor(Representative.Kind.DEPUTY, attribute),
+            VIEW_REPRESENTATIVES_PERMISSION,
+        )
+        for heading, attribute in (
+            ("Suppléants", "formal_name"),
+            ("E-mails des suppléants", "preferred_email"),
+        )
+    ),
+]
+
+
+def make_lazy_accessor(get_values: Callable[[], Mapping[int, object]]) -> Callable[[Membership], object]:
+    """Return an accessor that loads the values of all the memberships once, and only if it is used."""
+    get_cached_values = cache(get_values)
+    return lambda membership: get_cached_values().get(membership.pk)
+
+
+def count_people() -> dict[int, int]:
+    """Return the number of people who work today at each member or at its sites, by membership."""
+    posts = Affiliation.objects.active().values_list("person", "organisation", "organisation__parent")
+    counts = Counter(key for _, key in {(person, key) for person, *keys in posts for key in keys})
+    return {pk: counts[key] for pk, key in Membership.objects.values_list("pk", "organisation")}
+
+
+def get_computed_columns(user: User) -> list[tuple[str, Accessor]]:
+    """Return the columns that count or date the rows of other tables, as they are today."""
+    sources = [(activity.heading, activity.get_last_dates) for activity in get_activities(user)]
+    if user.has_perm("people.view_person"):
+        sources.insert(0, ("Personnes en poste", count_people))
+    return [(heading, make_lazy_accessor(get_values)) for heading, get_values in sources]
+
+
+def get_unpaid_amount(membership: Membership) -> Decimal | None:
+    return sum(due.outstanding for due in membership.owed_dues) or None
+
+
+class MemberListView(RecordIndexView):
+    def get_base_queryset(self):
+        day = get_as_of_date(self.request)
+        terms = Representative.objects.active(day).select_related("person").prefetch_related("person__emails")
+        return (
+            super()
+            .get_base_queryset()
+            .prefetch_related(
+                Prefetch("organisation__representatives", terms, "current_terms"),
+                Prefetch("dues", Due.objects.owed(day), "owed_dues"),
+            )
+        )
+
+    @cached_property
+    def columns(self):
+        user, extra = self.request.user, []
+        if user.has_perm(VIEW_REPRESENTATIVES_PERMISSION):
+            extra += [
+                Column("titulaire", label="Titulaire", accessor=get_holder_name, classname="bo-wide"),
+                Column("email", label="E-mail du titulaire", accessor=get_holder_email, classname="bo-wide"),
+            ]
+        if user.has_perm(VIEW_DUES_PERMISSION):
+            extra.append(EuroColumn("unpaid", label="Reste dû", accessor=get_unpaid_amount))
+        return [*super().columns, *extra]
+
+    @cached_property
+    def list_buttons(self):
+        can_write = self.user_has_permission(WriteToMembersView.permission_required)
+        return [Button(WriteToMembersView.label, url=reverse("membership:write"))] if can_write else []
+
+    @cached_property
+    def bulk_buttons(self):
+        return [*(Button("Écrire", url=button.url) for button in self.list_buttons), *super().bulk_buttons]
+
+
+class MessageForm(forms.Form):
+    subject = forms.CharField(label="Objet", max_length=200)
+    text = forms.CharField(
+        label="Message",
+        max_length=20_000,
+        widget=forms.Textarea(attrs={"rows": 10}),
+        help_text="« Bonjour » et le nom du destinataire sont ajoutés au début du message.",
+    )
+
+
+class WriteToMembersView(ActionView):
+    """The form that e-mails the members of the list's query string: its selection, or else all its pages."""
+
+    model = Membership
+    label, button_label = "Écrire à ces adhérents", "Envoyer"
+    permission_required = "change"
+    form_class = MessageForm
+    template_name = "backoffice/members/write.html"
+    reject_stale_preview = True
+
+    @cached_property
+    def memberships(self) -> list[Membership]:
+        """One membership for each listed organisation: its latest."""
+        index = MemberListView(**self.viewset.index_view.view_initkwargs)
+        index.setup(self.request)
+        rows = index.get_queryset().prefetch_related(None)
+        if SELECTION_PARAM in self.request.GET:
+            rows = filter_selected(rows, self.request.GET)
+        return list({membership.organisation_id: membership for membership in rows}.values())
+
+    @cached_property
+    def recipients(self) -> dict[int, Recipient]:
+        return get_organisation_recipients(membership.organisation_id for membership in self.memberships)
+
+    def get_page_subtitle(self):
+        return format_count(len(self.memberships), "organisation")
+
+    def get_consequences(self):
+        address_count = len({recipient.address for recipient in self.recipients.values()})
+        sentences = [
+            f"{format_count(address_count, 'e-mail')} : au titulaire ou, à défaut, à l’organisation.",
+            f"Les réponses arrivent à votre adresse, {self.request.user.email}.",
+        ]
+        if count := len(self.memberships) - len(self.recipients):
+            sentences.append(
+                f"Sans adresse e-mail, à prévenir autrement : {format_count(count, 'organisation')}."
+            )
+        if count := sum(membership.status != Status.ACTIVE for membership in self.memberships):
+            sentences.append(
+                f"La liste comprend {format_count(count, 'organisation')} dont l’adhésion n’est pas active. "
+                "Pour n’écrire qu’aux membres, revenez à la liste et choisissez le statut « Actif »."
+            )
+        return sentences
+
+    def get_context_data(self, **kwargs):
+        rows = []
+        for membership in sorted(self.memberships, key=lambda row: row.organisation_id in self.recipients):
+            recipient = self.recipients.get(membership.organisation_id, Recipient("Aucune adresse", "", None))
+            name = link_to_record(membership.organisation)
+            rows.append([name, membership.get_status_display(), recipient.name, recipient.address])
+        headings = ["Organisation", "Statut", "Destinataire", "Adresse e-mail"]
+        section = CollapsedTableSection("Destinataires", headings, rows, "Aucun.")
+        return super().get_context_data(**kwargs) | {"rows": rows, "section": section}
+
+    def get_back_url(self):
+        parameters = self.request.GET.copy()
+        parameters.pop(SELECTION_PARAM, None)
+        return reverse(self.index_url_name, query=parameters)
+
+    def perform(self, data):
+        count = write_to_members(organisation_ids=self.recipients, user=self.request.user, **data)
+        self.success_message = f"Votre message est enregistré pour {format_count(count, 'destinataire')}."

@@ -1,0 +1,37 @@
+"""The section of a detail page that lists the e-mails sent to a person or an organisation."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from django.db.models import QuerySet
+
+from cms.backoffice.display import link_to_record
+from cms.backoffice.views.inspection import TableSection
+from cms.core.french import french_date
+from cms.mail import kinds
+from cms.mail.models import Message
+
+if TYPE_CHECKING:
+    from django.contrib.auth.models import AbstractUser
+
+MAX_MESSAGES_SHOWN = 10
+
+
+def build_messages_section(
+    messages: QuerySet[Message], user: AbstractUser, *, tab: str, with_address: bool = False
+) -> TableSection:
+    """Build the section of the latest messages, without the kinds and subjects that the user may not see."""
+    can_open = user.has_perm("outbox.view_message")
+    visible = messages.exclude(kind__in=kinds.get_hidden_codes(user)).defer("text", "html")
+    rows = [
+        [
+            link_to_record(message) if can_open else kinds.get_safe_title(message),
+            *([message.address] if with_address else []),
+            french_date(message.created_at),
+            message.get_state_display(),
+        ]
+        for message in visible[:MAX_MESSAGES_SHOWN]
+    ]
+    headings = ["Objet", *(["Destinataire"] if with_address else []), "Date", "Statut"]
+    return TableSection("Derniers e-mails envoyés", headings, rows, "Aucun.", tab=tab)
