@@ -19,6 +19,7 @@ from django.db.models import F, OuterRef, QuerySet, Subquery
 from association.membership.models import Membership
 from association.membership.services.messages import get_sent_messages
 from association.organisations.models import OrganisationNote
+from cms.core.modules import is_available
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -63,7 +64,11 @@ def register(name: str, heading: str, absence_label: str, permission: str) -> Ca
 
 
 def get_activities(user: User) -> list[Activity]:
-    return [activity for activity in _activities if user.has_perm(activity.permission)]
+    return [
+        activity
+        for activity in _activities
+        if user.has_perm(activity.permission) and is_available(activity.get_rows)
+    ]
 
 
 @register("note", "Dernière note", "Aucune note", "organisations.change_organisation")

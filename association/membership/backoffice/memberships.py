@@ -282,7 +282,7 @@ class MembershipViewSet(RecordViewSet):
     index_view_class = MemberListView
     inspect_view_class = MembershipRedirectView
     filterset_class = MembershipFilterSet
-    search_fields = ("organisation__search_text", "organisation__representatives__person__search_text")
+    search_fields = ("organisation__search_text",)
     search_numbers = (Number.reference("S", "signatures"),)
     search_order = None  # The global search finds a member as an organisation.
     ordering = ("organisation__display_name", "pk")

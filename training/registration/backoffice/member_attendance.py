@@ -19,7 +19,8 @@ if TYPE_CHECKING:
     from association.organisations.models import Organisation
     from association.people.models import User
 
-VIEW_PERMISSION = "catalogue.view_course"
+#: Only dates and counts are shown, so no permission on training is needed.
+VIEW_PERMISSION = "membership.view_membership"
 MAX_SESSIONS_SHOWN = 20
 
 
