@@ -156,6 +156,7 @@ def _make(begin):
     begin("Adhésions")
     memberships.make(colleges, texts, places, invented, secretary)
     statuses.make()
+    organisations.make_notes(secretary)
     begin("Personnes")
     posts = persons.make()
     begin("Groupes de travail")

@@ -61,6 +61,7 @@ MEMBERSHIP_MODELS = [
     members.FoundingText,
     members.Signature,
     organisations.Partnership,
+    organisations.OrganisationNote,
     members.Representative,
     members.ChangeProposal,
     User,

@@ -12,7 +12,7 @@ pytestmark = pytest.mark.slow
 PRINTED_NUMBERS = [
     ("organisations.Organisation", "reference", "organisation"),
     ("people.Person", "reference", "person"),
-    ("membership.OnlineSignature", "reference", "membership"),
+    ("membership.OnlineSignature", "reference", "organisation"),
     ("membership.Due", "call_number", "due"),
     ("membership.Receipt", "full_number", "due"),
     ("governance.RegisterEntry", "__str__", "register"),

@@ -5,6 +5,7 @@ from dateutil.relativedelta import relativedelta
 from django.db.models import Exists, OuterRef
 from django.utils.text import capfirst
 
+from association.custom_fields.lists import CustomFiltersMixin
 from association.membership.backoffice.activities import get_activities
 from association.membership.models import College, Due, Membership, MembershipRules
 from association.membership.representatives.models import Representative
@@ -72,7 +73,9 @@ def get_requirement_choices() -> list[tuple[str, str]]:
     return [("decision", capfirst(ADMISSION_LABEL)), *texts]
 
 
-class MembershipFilterSet(AsOfDateFilterSet):
+class MembershipFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
+    custom_fields_relation = "organisation"
+
     status = django_filters.MultipleChoiceFilter(
         label="Statut", field_name="status_on", choices=Status, widget=CHECKBOXES
     )

@@ -15,6 +15,7 @@ from wagtail.admin.ui.tables import Column, StatusTagColumn
 from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import Button
 
+from association.custom_fields.lists import CustomColumnsMixin
 from association.membership import documents
 from association.membership.backoffice.filters import MembershipFilterSet
 from association.membership.backoffice.member_list import (
@@ -51,7 +52,7 @@ from association.membership.models import (
 from association.membership.rules.lifecycle import Status
 from association.membership.services import deletion
 from cms.backoffice import detail_buttons
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import FormattedColumn, link_to_record
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
@@ -59,7 +60,7 @@ from cms.backoffice.trash.services import TRASH_RETENTION
 from cms.backoffice.uploaded_documents import document_response
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, TimelineSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.french import euros, format_count, format_list, french_date
+from cms.core.french import euros, format_count, format_list, format_start_date, french_date
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -271,7 +272,7 @@ def format_missing_requirements(membership: Membership) -> str:
     return format_list(requirements) if requirements else ""
 
 
-class MembershipViewSet(RecordViewSet):
+class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
     """The membership views. There is no edit form, because every change is an action with its own rules."""
 
     model = Membership
@@ -282,6 +283,7 @@ class MembershipViewSet(RecordViewSet):
     index_view_class = MemberListView
     inspect_view_class = MembershipRedirectView
     filterset_class = MembershipFilterSet
+    custom_fields_relation = "organisation"
     search_fields = ("organisation__search_text",)
     search_numbers = (Number.reference("S", "signatures"),)
     search_order = None  # The global search finds a member as an organisation.
@@ -301,6 +303,13 @@ class MembershipViewSet(RecordViewSet):
             accessor=get_status_label,
             sort_key="status_on",
             primary=lambda membership: membership.status_on == Status.ACTIVE,
+        ),
+        FormattedColumn(
+            "active_from",
+            label="Membre depuis",
+            formatter=lambda day: format_start_date(day, "d/m/Y"),
+            sort_key="active_from",
+            classname="bo-wide",
         ),
         Column(
             "lacking", label="Éléments manquants", accessor=format_missing_requirements, classname="bo-wide"

@@ -33,7 +33,7 @@ def get_back_office_urls() -> dict[str, str]:
         "list": reverse("membership:index"),
         "news": reverse("wagtailadmin_pages:edit", args=[news.pk]),
         "newsletter": reverse("newsletter:inspect", args=[Newsletter.objects.earliest("pk").pk]),
-        "membership": reverse("membership:inspect", args=[Membership.objects.earliest("pk").pk]),
+        "membership": Membership.objects.earliest("pk").get_backoffice_url(),
         "dues": reverse("due:year", args=[Due.objects.latest("year").year]),
         "meeting": reverse("meeting:inspect", args=[assembly.pk]),
         "console": reverse("sitting:console", args=[assembly.pk]),

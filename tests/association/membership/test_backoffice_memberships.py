@@ -34,11 +34,12 @@ def address(slug, membership):
 
 
 def detail_page(client, membership):
-    return shown(client.get(address("inspect", membership)))
+    return shown(client.get(membership.get_backoffice_url()))
 
 
 def action_labels(client, membership):
-    return [action["label"] for action in get_actions(client.get(address("inspect", membership)))]
+    actions = get_actions(client.get(membership.get_backoffice_url()))
+    return [action["label"] for action in actions if "/membership/" in action["url"]]
 
 
 def image(kind="PNG"):

@@ -163,7 +163,7 @@ def test_overdue_members_are_reminded_in_bulk_after_preview(staffer):
 def test_membership_page_shows_dues_and_voting_right(staffer):
     DuesSettings.objects.create(arrears_suspend_vote=True, article="Article 8 des statuts")
     due = called(due_on=date(2026, 1, 31))
-    page = shown(staffer.get(reverse("membership:inspect", args=[due.membership_id])))
+    page = shown(staffer.get(due.membership.get_backoffice_url()))
     for expected in ("Vote suspendu depuis le 01/02/2026", "Article 8 des statuts", "En retard", "120,00 €"):
         assert expected in page, expected
 
@@ -179,7 +179,7 @@ def test_membership_page_shows_dues_and_voting_right(staffer):
 def test_balance_on_membership_page_requires_dues_permission(staff_client, role, reads):
     DuesSettings.objects.create(arrears_suspend_vote=True, article="Article 8 des statuts")
     due = called(due_on=date(2026, 1, 31))
-    page = shown(staff_client(role).get(reverse("membership:inspect", args=[due.membership_id])))
+    page = shown(staff_client(role).get(due.membership.get_backoffice_url()))
     assert str(due.membership) in page
     for fragment in ("Vote suspendu", "Article 8 des statuts", "En retard", "120,00 €", "Reste dû"):
         assert (fragment in page) is reads, fragment

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.db.models import Count, Max, OuterRef, Q, QuerySet, Subquery
-from django.db.models.functions import TruncDate
+from django.db.models import Count, F, Max, OuterRef, Q, QuerySet, Subquery
 
 from association.membership.backoffice import activities
 from association.organisations.backoffice import sections
@@ -32,7 +31,7 @@ def get_present_marks(organisation_id: int | OuterRef) -> QuerySet[AttendanceMar
         Q(registration__organisation=organisation_id) | Q(registration__organisation__parent=organisation_id),
         pk=Subquery(marks.order_by("-pk").values("pk")[:1]),
         present=True,
-    ).annotate(day=TruncDate("slot__starts_at"))
+    ).annotate(day=F("slot__day"))
 
 
 @sections.register_section
