@@ -106,7 +106,8 @@ def test_only_applicable_actions_are_offered(staffer, status, expected):
         memberships.refuse(membership=membership, on=date(2024, 5, 1), reason="Hors territoire")
     endings = {"Enregistrer une démission", "Enregistrer une dissolution", "Enregistrer une fusion"}
     common_actions = endings | {"Indiquer le réseau d’entrée", "Changer de direction"}
-    assert set(action_labels(staffer, membership)) == (expected | common_actions if expected else set())
+    expected = expected | common_actions if expected else {"Enregistrer une candidature"}
+    assert set(action_labels(staffer, membership)) == expected
 
 
 ACTIONS = [

@@ -102,7 +102,7 @@ def test_attendance_at_meetings_is_on_the_page_and_filters_the_list(staffer):
 
 def test_list_with_every_column_and_20_custom_fields_has_a_constant_number_of_queries(staffer):
     for rank in range(20):
-        CustomField.objects.create(label=f"Champ {rank}", **FIELD_OPTIONS)
+        CustomField.objects.create(label=f"Champ {rank}")
     url, counts = reverse("membership:index"), []
     columns = [column.name for column in staffer.get(url).context["view"].available_columns]
     assert {"champ-19", "derniere-formation", "dernier-e-mail", "personnes-en-poste"} <= set(columns)
@@ -116,7 +116,7 @@ def test_list_with_every_column_and_20_custom_fields_has_a_constant_number_of_qu
 
 def test_message_goes_once_to_every_page_of_the_filtered_list_or_to_the_selection(staffer):
     first = make_member("Clinique A", "anne@clinique.invalid")
-    make_member("Clinique B").organisation.contacts.create(label="Accueil", email="accueil@b.invalid")
+    factories.member(OrganisationFactory(display_name="Clinique B", email="accueil@b.invalid"))
     make_member("Clinique C")
     make_member("Hôpital", "paul@hopital.invalid")
     url = reverse("membership:write", query={"q": "clinique"})
