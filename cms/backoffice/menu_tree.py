@@ -376,6 +376,9 @@ SETTINGS = Section(
     Screen("Équipe", "staff", "people.manage_roleassignment", "utilisateurs comptes rôles droits inviter"),
     Subject(
         Screen("Types d’organisation", "organisationtype:index", "organisations.view_organisationtype"),
+        Screen(
+            "Champs personnalisés", "customfield:index", "custom_fields.view_customfield", "étiquettes tags"
+        ),
         Screen("Catégories FINESS", "finesscategory:index", "organisations.view_finesscategory"),
         Screen("Localisations", "tumoursite:index", "organisations.view_tumoursite", "organes"),
         Screen("Activités autorisées", "canceractivity:index", "organisations.view_canceractivity"),
