@@ -62,14 +62,12 @@ def tick_filter(page, label, choice, result_count):
 
 
 def test_college_in_a_department_is_listed_with_emails_then_written_to(secretary, sound):
-    secretary.screenshot(path="/tmp/member_list.png")  # TMP
     tick_filter(secretary, "Collège", "Collège 2", 2)
     tick_filter(secretary, "Département", "Gironde", 1)
     expect(secretary.get_by_role("row", name="Clinique du Médoc")).to_contain_text("martin@exemple.invalid")
     secretary.get_by_role("link", name="Écrire à ces adhérents").click()
     secretary.get_by_label("Objet").fill("Réunion en Gironde")
     secretary.get_by_role("textbox", name="Message").fill("Rendez-vous le 3 mars.")
-    secretary.screenshot(path="/tmp/member_write.png")  # TMP
     secretary.get_by_role("button", name="Envoyer").click()
     expect(secretary.get_by_text("enregistré pour 1 destinataire")).to_be_visible()
     assert Message.objects.get(kind="membership.message").address == "martin@exemple.invalid"
@@ -80,16 +78,6 @@ def test_college_in_a_department_is_listed_with_emails_then_written_to(secretary
     expect(secretary.get_by_role("cell", name="Viendra le 3 mars.")).to_be_visible()
     expect(secretary.get_by_role("cell", name="Réunion en Gironde")).to_be_visible()
     sound(secretary, fits=True)
-    secretary.screenshot(path="/tmp/member_notes.png")  # TMP
-    secretary.get_by_role("tab", name="Résumé").click()  # TMP
-    secretary.get_by_role("button", name="Autres actions").click()  # TMP
-    secretary.wait_for_timeout(500)  # TMP
-    secretary.screenshot(path="/tmp/member_page.png")  # TMP
-    secretary.keyboard.press("Escape")  # TMP
-    secretary.get_by_role("tab", name="Personnes").click()  # TMP
-    secretary.set_viewport_size({"width": 390, "height": 1100})  # TMP
-    secretary.wait_for_timeout(500)  # TMP
-    secretary.screenshot(path="/tmp/member_narrow.png")  # TMP
 
 
 def test_unpaid_dues_are_listed_with_whom_to_call(secretary):

@@ -138,7 +138,7 @@ class MessageForm(forms.Form):
     text = forms.CharField(
         label="Message",
         max_length=20_000,
-        widget=forms.Textarea(attrs={"rows": 10}),
+        widget=forms.Textarea(attrs={"rows": 8}),
         help_text="« Bonjour » et le nom du destinataire sont ajoutés au début du message.",
     )
 

@@ -37,7 +37,6 @@ from association.membership.backoffice.requirements import (
 )
 from association.membership.backoffice.timeline import build_timeline
 from association.membership.dues.backoffice.dues import get_arrears_notices
-from association.membership.dues.espace import pdf_download_response
 from association.membership.dues.rules import DueState
 from association.membership.joining.backoffice import detail_sections
 from association.membership.leaving.models import Resignation
@@ -52,15 +51,16 @@ from association.membership.models import (
 from association.membership.rules.lifecycle import Status
 from association.membership.services import deletion
 from cms.backoffice import detail_buttons
-from cms.backoffice.display import FormattedColumn, link_to_record
+from cms.backoffice.display import link_to_record
 from cms.backoffice.filters import get_as_of_date
+from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
 from cms.backoffice.uploaded_documents import document_response
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, TimelineSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.french import euros, format_count, format_list, format_start_date, french_date
+from cms.core.french import euros, format_count, format_list, french_date
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -101,7 +101,9 @@ class SignatureProofView(PermissionCheckedMixin, View):
     def get(self, request, pk):
         related = ("signature__membership__organisation", "signature__text", "user")
         online = get_object_or_404(OnlineSignature.objects.select_related(*related), pk=pk)
-        return pdf_download_response(documents.render_signature_proof(online), f"preuve-{online.reference}")
+        return generated_file_response(
+            documents.render_signature_proof(online), f"preuve-{online.reference}.pdf"
+        )
 
 
 class DeleteMistakeView(TransitionView):
@@ -303,13 +305,6 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
             accessor=get_status_label,
             sort_key="status_on",
             primary=lambda membership: membership.status_on == Status.ACTIVE,
-        ),
-        FormattedColumn(
-            "active_from",
-            label="Membre depuis",
-            formatter=lambda day: format_start_date(day, "d/m/Y"),
-            sort_key="active_from",
-            classname="bo-wide",
         ),
         Column(
             "lacking", label="Éléments manquants", accessor=format_missing_requirements, classname="bo-wide"

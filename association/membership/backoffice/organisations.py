@@ -79,9 +79,9 @@ def build_people_section(organisation: Organisation) -> TableSection:
         [
             link_to_record(post.person),
             ", ".join(filter(None, (post.function, post.service))),
-            "" if post.organisation_id == organisation.pk else link_to_record(post.organisation),
             mailto(post.person.preferred_email),
             post.person.phone,
+            "" if post.organisation_id == organisation.pk else link_to_record(post.organisation),
         ]
         for post in posts.order_by("person__search_text", "pk")[:MAX_PEOPLE_SHOWN]
     ]
@@ -90,7 +90,7 @@ def build_people_section(organisation: Organisation) -> TableSection:
         f"Personnes en poste (les {MAX_PEOPLE_SHOWN} premières)"
         if len(rows) == MAX_PEOPLE_SHOWN
         else "Personnes en poste",
-        ["Personne", "Fonction", "Site", "Adresse e-mail", "Téléphone"],
+        ["Personne", "Fonction", "Adresse e-mail", "Téléphone", "Site"],
         rows,
         "Aucun poste en cours.",
         tab=PEOPLE_TAB,
@@ -164,7 +164,7 @@ class MemberOrganisationInspectView(OrganisationInspectView):
             history_url = reverse("membership:history", args=[self.membership.pk])
             buttons += [
                 Button("Écrire un e-mail", url=write_url, icon_name="mail", priority=5),
-                Button("Historique de l’adhésion", url=history_url, icon_name="history", priority=11),
+                Button("Journal de l’adhésion", url=history_url, icon_name="history", priority=11),
                 *detail_buttons.get_detail_buttons(self.membership, self.request.user),
             ]
         return buttons

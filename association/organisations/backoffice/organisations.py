@@ -134,6 +134,14 @@ ORGANISATION_FORM_PANELS = [
     ),
     MultiFieldPanel(
         [
+            FieldRowPanel([FieldPanel("service_code"), FieldPanel("order_number")]),
+            FieldRowPanel([FieldPanel("requires_service_code"), FieldPanel("requires_order_number")]),
+        ],
+        heading="Facturation",
+        classname="collapsed",
+    ),
+    MultiFieldPanel(
+        [
             FieldPanel("street"),
             FieldPanel("address_extra"),
             FieldRowPanel([FieldPanel("postcode"), FieldPanel("city")]),
@@ -220,7 +228,15 @@ class OrganisationInspectView(RecordInspectView):
                 "Identité", ["display_name", "name", "short_name", "kind", "type", "parent"]
             ),
             self.build_fields_section(
-                "Identifiants", [("Référence interne", "reference"), "finess", "siret", "rna"]
+                "Identifiants",
+                [
+                    ("Référence interne", "reference"),
+                    "finess",
+                    "siret",
+                    "rna",
+                    "service_code",
+                    "order_number",
+                ],
             ),
             self.build_fields_section(
                 "Activité",
@@ -232,11 +248,11 @@ class OrganisationInspectView(RecordInspectView):
             self.build_fields_section("Coordonnées", CONTACT_FACTS),
             FieldsSection("Champs personnalisés", list(organisation.describe_custom_values().items())),
         ]
-        if organisation.kind == Organisation.Kind.LEGAL_ENTITY:
-            sections.append(self.sites_section())
         sections.append(licences_section(organisation))
         sections += [
-            section for section in (self.contacts_section(), self.partnerships_section()) if section.rows
+            section
+            for section in (self.sites_section(), self.contacts_section(), self.partnerships_section())
+            if section.rows
         ]
         sections += get_extra_sections(organisation, self.request.user)
         sections.append(self.build_fields_section("Suivi", self.tracking_fields))
@@ -245,7 +261,7 @@ class OrganisationInspectView(RecordInspectView):
     def sites_section(self) -> TableSection:
         sites = self.object.sites.order_by("display_name").defer("notes", "search_text")
         rows = [[link_to_record(site), site.city, site.finess or ""] for site in sites]
-        return TableSection("Sites", ["Nom", "Commune", "N° FINESS"], rows, "Aucun site rattaché.")
+        return TableSection("Sites", ["Nom", "Commune", "N° FINESS"], rows, tab=SUMMARY_TAB)
 
     def contacts_section(self) -> TableSection:
         rows = [

@@ -170,16 +170,25 @@ def _convert_button(button: BaseButton) -> ActionButton:
     }
 
 
+def build_action_button(view: Any, url: str, is_primary: bool) -> ActionButton:
+    """Return the button that opens an action view."""
+    return {
+        "url": url,
+        "label": view.label,
+        "icon": view.icon,
+        "is_destructive": view.is_destructive,
+        "is_primary": is_primary,
+    }
+
+
 def get_transition_buttons(viewset: RecordViewSet, record: Model, user: AbstractUser) -> list[ActionButton]:
     """Return the template data of a button for each transition that the user can perform now."""
     return [
-        {
-            "url": reverse(viewset.get_url_name(transition.slug), args=[quote(record.pk)]),
-            "label": transition.label,
-            "icon": transition.icon,
-            "is_destructive": transition.is_destructive,
-            "is_primary": transition.is_primary,
-        }
+        build_action_button(
+            transition,
+            reverse(viewset.get_url_name(transition.slug), args=[quote(record.pk)]),
+            transition.is_primary,
+        )
         for transition in viewset.transitions
         if transition.is_available(user, record)
     ]
