@@ -75,7 +75,7 @@ def test_representative_screens_are_accessible(open_page, staff, clinic, anne, s
         sound(page)
     page.goto(clinic.get_backoffice_url())
     expect(page.locator("main")).to_contain_text("Anne Martin")
-    page.get_by_role("link", name="Anne Martin").click()
+    page.get_by_role("link", name="Titulaire", exact=True).click()
     sound(page)
     page.get_by_role("link", name="Terminer").first.click()
     expect(page.locator("main")).to_contain_text("n’a plus de titulaire")

@@ -139,7 +139,7 @@ class MessageForm(forms.Form):
         label="Message",
         max_length=20_000,
         widget=forms.Textarea(attrs={"rows": 8}),
-        help_text="« Bonjour » et le nom du destinataire sont ajoutés au début du message.",
+        help_text="« Bonjour » et le nom du destinataire sont ajoutés au début du message.",
     )
 
 
@@ -173,17 +173,17 @@ class WriteToMembersView(ActionView):
     def get_consequences(self):
         address_count = len({recipient.address for recipient in self.recipients.values()})
         sentences = [
-            f"{format_count(address_count, 'e-mail')} : au titulaire ou, à défaut, à l’organisation.",
+            f"{format_count(address_count, 'e-mail')} : au titulaire ou, à défaut, à l’organisation.",
             f"Les réponses arrivent à votre adresse, {self.request.user.email}.",
         ]
         if count := len(self.memberships) - len(self.recipients):
             sentences.append(
-                f"Sans adresse e-mail, à prévenir autrement : {format_count(count, 'organisation')}."
+                f"Sans adresse e-mail, à prévenir autrement : {format_count(count, 'organisation')}."
             )
         if count := sum(membership.status != Status.ACTIVE for membership in self.memberships):
             sentences.append(
                 f"La liste comprend {format_count(count, 'organisation')} dont l’adhésion n’est pas active. "
-                "Pour n’écrire qu’aux membres, revenez à la liste et choisissez le statut « Actif »."
+                "Pour n’écrire qu’aux membres, revenez à la liste et choisissez le statut « Actif »."
             )
         return sentences
 

@@ -57,7 +57,7 @@ class DeleteNoteView(NoteActionView):
         return "Cette note est déjà supprimée."
 
     def get_consequences(self):
-        return [f"La note du {french_date(self.note.on)} est effacée définitivement : « {self.note.text} »"]
+        return [f"La note du {french_date(self.note.on)} est effacée définitivement : « {self.note.text} »"]
 
     def perform(self, data):
         notes.delete_note(note=self.note, user=self.request.user)

@@ -249,11 +249,8 @@ class OrganisationInspectView(RecordInspectView):
             FieldsSection("Champs personnalisés", list(organisation.describe_custom_values().items())),
         ]
         sections.append(licences_section(organisation))
-        sections += [
-            section
-            for section in (self.sites_section(), self.contacts_section(), self.partnerships_section())
-            if section.rows
-        ]
+        tables = (self.sites_section(), self.contacts_section(), self.partnerships_section())
+        sections += [table for table in tables if table.rows]
         sections += get_extra_sections(organisation, self.request.user)
         sections.append(self.build_fields_section("Suivi", self.tracking_fields))
         return sections
