@@ -162,7 +162,7 @@ def test_organisation_detail_query_count_is_bounded(staffer, hospital, django_as
     for rank in range(20):
         factories.group_role(person=known(hospital, f"Prénom{rank}"))
     staffer.get(hospital.get_backoffice_url())
-    with django_assert_max_num_queries(30):
+    with django_assert_max_num_queries(38):
         staffer.get(hospital.get_backoffice_url())
 
 

@@ -48,7 +48,7 @@ def test_lists_details_forms_and_histories_escape_names(administrator, membershi
         for view in ("index", "index_results"):
             assert_harmless(administrator.get(reverse(f"{name}:{view}")))
         for view in ("inspect", "history"):
-            response = administrator.get(reverse(f"{name}:{view}", args=[pk]))
+            response = administrator.get(reverse(f"{name}:{view}", args=[pk]), follow=True)
             assert_harmless(response)
             assert "&lt;img src=x" in response.content.decode()
     assert_harmless(administrator.get(reverse("organisation:edit", args=[organisation.pk])))

@@ -40,10 +40,19 @@ def build_representatives_section(rows: Iterable[Representative], user: User) ->
             mailto(row.person.preferred_email) if row.is_active() else "",
             row.person.phone if row.is_active() and can_view_people else "",
             *_format_dates(row),
+            row.decision,
         ]
         for row in rows
     ]
-    headings = ["Personne", "Qualité", "Adresse e-mail", "Téléphone", "À partir du", "Jusqu’au"]
+    headings = [
+        "Personne",
+        "Qualité",
+        "Adresse e-mail",
+        "Téléphone",
+        "À partir du",
+        "Jusqu’au",
+        "Désigné par",
+    ]
     empty = "Cette organisation n’a aucun représentant."
     return TableSection("Représentants", headings, cells, empty, tab=PEOPLE_TAB)
 
