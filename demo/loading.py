@@ -158,6 +158,7 @@ def _make(begin):
     begin("Adhésions")
     memberships.make(colleges, texts, places, invented, secretary)
     statuses.make()
+    organisations.make_notes(secretary)
     begin("Personnes")
     posts = persons.make()
     custom_fields.make()

@@ -2,6 +2,7 @@
 
 from cms.mail import kinds
 
+kinds.register("membership.message", "Message aux adhérents", permission="membership.view_membership")
 kinds.register("membership.proposal_answer", "Réponse à une proposition de modification")
 kinds.register(
     "membership.confirmation",

@@ -3,7 +3,7 @@
 Example:
     @detail_buttons.register
     def merge_buttons(record, user):
-        return [Button("Fusionner avec…", url=…)]
+        return [Button("Fusionner avec un doublon", url=…)]
 """
 
 from __future__ import annotations

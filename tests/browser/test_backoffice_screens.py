@@ -26,12 +26,13 @@ def screen_urls(records):
     yield "/admin/"
     for name in ("organisation", "membership", "college", "foundingtext", "partnership", "organisationtype"):
         yield reverse(f"{name}:index")
-    for view in ("inspect", "edit", "history"):
+    for view in ("inspect", "edit", "history", "note"):
         yield reverse(f"organisation:{view}", args=[organisation.pk])
-    for view in ("inspect", "history", "sign", "suspend", "exclude", "merge", "change-college"):
+    for view in ("history", "sign", "suspend", "exclude", "merge", "change-college"):
         yield reverse(f"membership:{view}", args=[records["member"].pk])
     yield reverse("membership:admit", args=[records["candidate"].pk])
     yield reverse("membership:add")
+    yield reverse("membership:write")
 
 
 def test_member_screens_are_accessible(enter, records, defects_at_both_widths):
@@ -46,10 +47,10 @@ def test_member_screens_are_accessible(enter, records, defects_at_both_widths):
 def test_detail_page_menu_and_tabs_work_by_keyboard_url_and_in_print(enter, records, sound):
     page = enter(Role.MEMBERSHIP_ADMINISTRATOR, unfolded=False)
     page.goto(records["member"].get_backoffice_url())
-    summary, dues = (page.get_by_role("heading", name=name) for name in ("Situation", "Cotisations"))
+    summary, dues = (page.get_by_role("heading", name=name) for name in ("Identité", "Cotisations"))
     expect(dues).to_be_hidden()
     page.get_by_role("tab", name="Résumé").press("ArrowRight")
-    expect(page.get_by_role("tab", name="Représentants")).to_be_focused()
+    expect(page.get_by_role("tab", name="Personnes")).to_be_focused()
     expect(summary).to_be_hidden()
 
     page.get_by_role("tab", name="Cotisations").click()

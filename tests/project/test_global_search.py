@@ -12,7 +12,7 @@ pytestmark = pytest.mark.slow
 PRINTED_NUMBERS = [
     ("organisations.Organisation", "reference", "organisation"),
     ("people.Person", "reference", "person"),
-    ("membership.OnlineSignature", "reference", "membership"),
+    ("membership.OnlineSignature", "reference", "organisation"),
     ("finance.Invoice", "number", "invoice"),
     ("finance.Payment", "number", "payment"),
     ("governance.RegisterEntry", "__str__", "register"),

@@ -205,6 +205,7 @@ def network():
         public=False,
     )
     member = factories.member(organisation, on=date(2024, 3, 15))
+    organisation.dated_notes.create(on=date(2024, 4, 2), text=f"{CANARY} appel")
     signature = member.signatures.first()
     signature.scan.save("signature.pdf", ContentFile(b"%PDF-1.4 " + CANARY.encode()))
     factories.candidate(

@@ -15,6 +15,7 @@ from wagtail.admin.widgets.button import Button
 from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsPanel
 from association.custom_fields.lists import CustomColumnsMixin, TagView
 from association.organisations.backoffice.filters import OrganisationFilterSet
+from association.organisations.backoffice.notes import AddNoteView, DeleteNoteView
 from association.organisations.backoffice.sections import get_extra_sections
 from association.organisations.contact_details import CONTACT_DETAILS
 from association.organisations.models import CancerActivity, Department, Organisation
@@ -246,24 +247,18 @@ class OrganisationInspectView(RecordInspectView):
             ),
             self.build_fields_section("Coordonnées", CONTACT_FACTS),
             FieldsSection("Champs personnalisés", list(organisation.describe_custom_values().items())),
-            *self.get_membership_sections(),
         ]
-        if organisation.kind == Organisation.Kind.LEGAL_ENTITY:
-            sections.append(self.sites_section())
         sections.append(licences_section(organisation))
-        sections += [self.contacts_section(), self.partnerships_section()]
+        tables = (self.sites_section(), self.contacts_section(), self.partnerships_section())
+        sections += [table for table in tables if table.rows]
         sections += get_extra_sections(organisation, self.request.user)
         sections.append(self.build_fields_section("Suivi", self.tracking_fields))
         return sections
 
-    def get_membership_sections(self) -> list:
-        """Return the membership sections. association.membership overrides this method."""
-        return []
-
     def sites_section(self) -> TableSection:
         sites = self.object.sites.order_by("display_name").defer("notes", "search_text")
         rows = [[link_to_record(site), site.city, site.finess or ""] for site in sites]
-        return TableSection("Sites", ["Nom", "Commune", "N° FINESS"], rows, "Aucun site rattaché.")
+        return TableSection("Sites", ["Nom", "Commune", "N° FINESS"], rows, tab=SUMMARY_TAB)
 
     def contacts_section(self) -> TableSection:
         rows = [
@@ -271,7 +266,7 @@ class OrganisationInspectView(RecordInspectView):
             for contact in self.object.contacts.all()
         ]
         headings = ["Service", "Téléphone", "Adresse e-mail", "Public"]
-        return TableSection("Services à contacter", headings, rows, "Aucun.", tab=SUMMARY_TAB)
+        return TableSection("Services à contacter", headings, rows, tab=SUMMARY_TAB)
 
     def partnerships_section(self) -> TableSection:
         rows = [
@@ -283,7 +278,9 @@ class OrganisationInspectView(RecordInspectView):
             ]
             for partnership in self.object.partnerships.all()
         ]
-        return TableSection("Partenariats", ["Nature", "Objet", "Depuis le", "Jusqu’au"], rows, "Aucun.")
+        return TableSection(
+            "Partenariats", ["Nature", "Objet", "Depuis le", "Jusqu’au"], rows, tab=SUMMARY_TAB
+        )
 
 
 def licences_section(organisation: Organisation) -> TableSection:
@@ -333,8 +330,11 @@ class OrganisationViewSet(CustomColumnsMixin, RecordViewSet):
     add_label = "Ajouter une organisation"
     inspect_view_class = OrganisationInspectView
     filterset_class = OrganisationFilterSet
-    transitions = [TagView]
-    extra_views = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
+    transitions = [AddNoteView, TagView]
+    extra_views = [
+        ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
+        ("note/<int:pk>/supprimer/<int:note>/", DeleteNoteView, "delete_note"),
+    ]
     search_fields = ("search_text",)
     search_numbers = (
         Number.reference("O"),

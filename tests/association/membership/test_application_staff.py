@@ -153,7 +153,7 @@ def test_admitted_applicant_signs_by_link_and_becomes_member(visitor, staffer):
     second_response = visitor.post(signing_url, data | {"agreed": "on"})
     assert "Signature enregistrée" in shown(second_response)
     assert membership.signatures.count() == 2
-    detail = shown(staffer.get(reverse("membership:inspect", args=[membership.pk])))
+    detail = shown(staffer.get(membership.get_backoffice_url()))
     for expected in ("Candidature en ligne", "Liens de signature", "en ligne"):
         assert expected in detail, expected
 

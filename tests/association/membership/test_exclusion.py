@@ -61,7 +61,7 @@ def test_exclusion_workflow_from_opening_to_decision(staffer, member):
     data = {"on": f"{today():%d/%m/%Y}", "reason": "Manquement répété"}
     staffer.post(reverse("membership:exclude", args=[member.pk]), data)
     procedure = ExclusionProcedure.objects.get()
-    detail = shown(staffer.get(reverse("membership:inspect", args=[member.pk])))
+    detail = shown(staffer.get(member.get_backoffice_url()))
     assert "Une procédure de radiation est ouverte" in detail
     assert not Message.objects.exists()
     page = shown(staffer.get(address("convoquer", procedure)))
@@ -184,7 +184,7 @@ def test_resignation_stores_uploaded_letter(staffer, member):
     assert response.status_code == 302, response.context["form"].errors
     member.refresh_from_db()
     assert member.status == "resigned"
-    detail = shown(staffer.get(reverse("membership:inspect", args=[member.pk])))
+    detail = shown(staffer.get(member.get_backoffice_url()))
     assert "Anne Petit, Directrice" in detail
     scan = staffer.get(reverse("membership:letter", args=[Resignation.objects.get().pk]))
     assert b"".join(scan.streaming_content).startswith(b"%PDF")
@@ -214,5 +214,5 @@ def test_future_resignation_keeps_member_active(staffer, member):
 
 
 def test_member_view_permission_does_not_reveal_procedure(staff_client, procedure):
-    url = reverse("membership:inspect", args=[procedure.membership_id])
+    url = procedure.membership.get_backoffice_url()
     assert "Manquement répété" not in shown(staff_client(Role.GOVERNANCE_SECRETARY).get(url))

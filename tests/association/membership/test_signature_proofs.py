@@ -76,7 +76,7 @@ def assert_proof_is_complete(response, online):
 
 def test_staff_read_proof_from_detail_page(staffer, membership, online):
     url = reverse("membership:proof", args=[online.pk])
-    detail = shown(staffer.get(reverse("membership:inspect", args=[membership.pk])))
+    detail = shown(staffer.get(membership.get_backoffice_url()))
     assert url in detail
     assert_proof_is_complete(staffer.get(url), online)
 
@@ -102,7 +102,7 @@ def test_paper_signature_has_no_online_proof(staffer, anne, membership):
     membership = factories.sign_both(membership, today())
     detail = shown(anne.get(reverse("espace_organisation_sheet", args=[membership.organisation_id])))
     assert "Preuve (PDF)" not in detail
-    assert "sur papier" in shown(staffer.get(reverse("membership:inspect", args=[membership.pk])))
+    assert "sur papier" in shown(staffer.get(membership.get_backoffice_url()))
 
 
 def test_representative_of_another_member_cannot_read_proof(membership, online):
