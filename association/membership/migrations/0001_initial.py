@@ -1,12 +1,12 @@
 import association.membership.directory.map_routes
 import association.membership.models.membership_rules
 import cms.core.dated
-import cms.security.bank_details
 import cms.site.pages.scheduled_publishing
 import cms.storage.private_storage
 import django.db.models.deletion
 import wagtail.contrib.routable_page.models
 import wagtail.fields
+from decimal import Decimal
 from django.conf import settings
 from django.db import migrations, models
 
@@ -64,11 +64,8 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('year', models.PositiveSmallIntegerField(verbose_name='année')),
                 ('amount', models.DecimalField(decimal_places=2, max_digits=9, verbose_name='montant')),
-                ('called_on', models.DateField(blank=True, null=True, verbose_name='appelée le')),
-                ('due_on', models.DateField(blank=True, null=True, verbose_name='à payer avant le')),
-                ('exempt_on', models.DateField(blank=True, null=True, verbose_name='exonérée le')),
-                ('exempt_reason', models.CharField(blank=True, max_length=300, verbose_name='motif de l’exonération')),
-                ('reminded_on', models.DateField(blank=True, null=True, verbose_name='dernière relance')),
+                ('reduction', models.DecimalField(decimal_places=2, default=Decimal('0.00'), max_digits=9, verbose_name='réduction')),
+                ('reduction_reason', models.CharField(blank=True, max_length=300, verbose_name='motif de la réduction')),
                 ('created_at', models.DateTimeField(auto_now_add=True, verbose_name='préparée le')),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifiée le')),
             ],
@@ -99,17 +96,13 @@ class Migration(migrations.Migration):
             name='DuesSettings',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('payment_days', models.PositiveSmallIntegerField(default=60, help_text='Entre l’appel de cotisation et l’échéance.', verbose_name='délai de paiement, en jours')),
-                ('reminder_days', models.PositiveSmallIntegerField(default=21, help_text='Délai minimal avant une nouvelle relance.', verbose_name='jours entre deux relances')),
-                ('how_to_pay', models.TextField(blank=True, help_text='Imprimé sur l’appel : IBAN, ordre du chèque, adresse.', verbose_name='comment payer')),
                 ('arrears_suspend_vote', models.BooleanField(default=False, help_text='Selon vos statuts. Le statut de l’adhésion n’est pas modifié.', verbose_name='un retard de cotisation suspend le droit de vote')),
                 ('article', models.TextField(blank=True, help_text='Cité tel quel dans l’explication donnée à l’adhérent.', verbose_name='article des statuts')),
                 ('grace_days', models.PositiveSmallIntegerField(default=0, help_text='À compter de l’échéance.', verbose_name='délai de grâce, en jours')),
             ],
             options={
-                'verbose_name': 'cotisations',
+                'verbose_name': 'cotisations et droit de vote',
             },
-            bases=(cms.security.bank_details.BankDetailsAlertMixin, models.Model),
         ),
         migrations.CreateModel(
             name='ExclusionProcedure',
@@ -223,50 +216,6 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
-            name='Payment',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('amount', models.DecimalField(decimal_places=2, max_digits=9, verbose_name='montant')),
-                ('received_on', models.DateField(verbose_name='reçu le')),
-                ('means', models.CharField(choices=[('transfer', 'Virement'), ('cheque', 'Chèque'), ('other', 'Autre')], default='transfer', max_length=10, verbose_name='moyen')),
-                ('reference', models.CharField(blank=True, max_length=100, verbose_name='référence')),
-                ('reason', models.CharField(blank=True, max_length=300, verbose_name='motif de l’annulation')),
-                ('recorded_at', models.DateTimeField(auto_now_add=True, verbose_name='saisi le')),
-            ],
-            options={
-                'verbose_name': 'paiement',
-                'verbose_name_plural': 'paiements',
-                'ordering': ['received_on', 'id'],
-                'default_permissions': (),
-            },
-        ),
-        migrations.CreateModel(
-            name='Receipt',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('number', models.PositiveIntegerField(verbose_name='numéro')),
-                ('issued_on', models.DateField(verbose_name='établi le')),
-                ('payer', models.TextField(verbose_name='payeur')),
-            ],
-            options={
-                'verbose_name': 'reçu',
-                'verbose_name_plural': 'reçus',
-                'ordering': ['-book', '-number'],
-                'default_permissions': (),
-            },
-        ),
-        migrations.CreateModel(
-            name='ReceiptBook',
-            fields=[
-                ('year', models.PositiveSmallIntegerField(primary_key=True, serialize=False, verbose_name='année')),
-            ],
-            options={
-                'verbose_name': 'carnet de reçus',
-                'verbose_name_plural': 'carnets de reçus',
-                'default_permissions': (),
-            },
-        ),
-        migrations.CreateModel(
             name='Representative',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
@@ -286,10 +235,10 @@ class Migration(migrations.Migration):
             name='Resignation',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('letter_on', models.DateField(verbose_name='lettre du')),
+                ('letter_on', models.DateField(blank=True, null=True, verbose_name='lettre du')),
                 ('received_on', models.DateField(verbose_name='reçue le')),
                 ('effective_on', models.DateField(verbose_name='date d’effet')),
-                ('signatory', models.CharField(max_length=120, verbose_name='signataire')),
+                ('signatory', models.CharField(blank=True, max_length=120, verbose_name='signataire')),
                 ('capacity', models.CharField(blank=True, max_length=120, verbose_name='qualité')),
                 ('letter', models.FileField(blank=True, storage=cms.storage.private_storage.private_storage, upload_to='resignations/', verbose_name='lettre')),
                 ('created_at', models.DateTimeField(auto_now_add=True, verbose_name='saisie le')),

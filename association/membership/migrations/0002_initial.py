@@ -8,6 +8,7 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
+        ('finance', '0002_initial'),
         ('membership', '0001_initial'),
         ('organisations', '0001_initial'),
         ('people', '0002_initial'),
@@ -46,6 +47,11 @@ class Migration(migrations.Migration):
             model_name='due',
             name='college',
             field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='dues', to='membership.college', verbose_name='collège'),
+        ),
+        migrations.AddField(
+            model_name='due',
+            name='invoice',
+            field=models.OneToOneField(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='due', to='finance.invoice', verbose_name='appel'),
         ),
         migrations.AddField(
             model_name='duesrate',
@@ -116,31 +122,6 @@ class Migration(migrations.Migration):
             model_name='onlinesignature',
             name='user',
             field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='compte connecté'),
-        ),
-        migrations.AddField(
-            model_name='payment',
-            name='cancels',
-            field=models.OneToOneField(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='cancelled_by', to='membership.payment', verbose_name='annule le paiement'),
-        ),
-        migrations.AddField(
-            model_name='payment',
-            name='due',
-            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='payments', to='membership.due', verbose_name='cotisation'),
-        ),
-        migrations.AddField(
-            model_name='payment',
-            name='recorded_by',
-            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='saisi par'),
-        ),
-        migrations.AddField(
-            model_name='receipt',
-            name='payment',
-            field=models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='receipt', to='membership.payment', verbose_name='paiement'),
-        ),
-        migrations.AddField(
-            model_name='receipt',
-            name='book',
-            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='receipts', to='membership.receiptbook', verbose_name='année'),
         ),
         migrations.AddField(
             model_name='representative',
@@ -249,25 +230,17 @@ class Migration(migrations.Migration):
             model_name='exclusionprocedure',
             constraint=models.CheckConstraint(condition=models.Q(('state__in', ('opened', 'dropped')), ('hearing_at__isnull', False), _connector='OR'), name='exclusion_no_outcome_without_hearing'),
         ),
-        migrations.AddIndex(
-            model_name='due',
-            index=models.Index(fields=['year', 'called_on'], name='membership__year_dced03_idx'),
-        ),
         migrations.AddConstraint(
             model_name='due',
             constraint=models.UniqueConstraint(fields=('membership', 'year'), name='due_one_per_membership_and_year'),
         ),
         migrations.AddConstraint(
             model_name='due',
-            constraint=models.CheckConstraint(condition=models.Q(('amount__gte', 0)), name='due_not_negative'),
+            constraint=models.CheckConstraint(condition=models.Q(('amount__gte', models.F('reduction')), ('reduction__gte', 0)), name='due_not_negative'),
         ),
         migrations.AddConstraint(
             model_name='due',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('called_on__isnull', True), ('due_on__isnull', True)), ('due_on__gte', models.F('called_on')), _connector='OR'), name='due_called_before_it_is_due'),
-        ),
-        migrations.AddConstraint(
-            model_name='due',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('exempt_on__isnull', True), ('exempt_reason', '')), models.Q(('exempt_on__isnull', False), models.Q(('exempt_reason', ''), _negated=True)), _connector='OR'), name='due_exempt_for_a_reason'),
+            constraint=models.CheckConstraint(condition=models.Q(('reduction', 0), models.Q(('reduction_reason', ''), _negated=True), _connector='OR'), name='due_reduced_for_a_reason'),
         ),
         migrations.AddConstraint(
             model_name='collegeperiod',
@@ -284,18 +257,6 @@ class Migration(migrations.Migration):
         migrations.AddIndex(
             model_name='membershipevent',
             index=models.Index(fields=['membership', 'kind', 'on'], name='membership__members_92b7f7_idx'),
-        ),
-        migrations.AddIndex(
-            model_name='payment',
-            index=models.Index(fields=['due', 'received_on'], name='membership__due_id_659272_idx'),
-        ),
-        migrations.AddConstraint(
-            model_name='payment',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('amount__gt', 0), ('cancels__isnull', True), ('reason', '')), models.Q(('amount__lt', 0), ('cancels__isnull', False), models.Q(('reason', ''), _negated=True)), _connector='OR'), name='payment_positive_or_cancels_another'),
-        ),
-        migrations.AddConstraint(
-            model_name='receipt',
-            constraint=models.UniqueConstraint(fields=('book', 'number'), name='receipt_number_once_a_year'),
         ),
         migrations.AddIndex(
             model_name='representative',

@@ -1,6 +1,7 @@
 import cms.core.dated
 import django.db.models.deletion
 import modelcluster.fields
+from django.conf import settings
 from django.db import migrations, models
 
 
@@ -9,6 +10,7 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
+        migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 
     operations = [
@@ -120,6 +122,7 @@ class Migration(migrations.Migration):
             name='Organisation',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('custom_values', models.JSONField(blank=True, default=dict, verbose_name='champs personnalisés')),
                 ('kind', models.CharField(choices=[('legal_entity', 'Entité juridique'), ('site', 'Site géographique'), ('other', 'Sans personnalité morale')], default='legal_entity', max_length=15, verbose_name='nature')),
                 ('name', models.CharField(help_text='Nom officiel de l’organisation.', max_length=200, verbose_name='raison sociale')),
                 ('display_name', models.CharField(blank=True, help_text='Nom affiché sur le site public.', max_length=200, verbose_name='nom affiché')),
@@ -130,6 +133,10 @@ class Migration(migrations.Migration):
                 ('sector', models.CharField(choices=[('public', 'Public'), ('non_profit', 'Privé d’intérêt collectif'), ('private', 'Privé'), ('unknown', 'Non renseigné')], default='unknown', max_length=12, verbose_name='secteur')),
                 ('cancer_status', models.CharField(choices=[('authorised', 'Autorisé'), ('associated', 'Associé'), ('none', 'Ni autorisé ni associé'), ('unknown', 'Non renseigné')], default='unknown', help_text='Usage interne : jamais affiché sur le site public.', max_length=12, verbose_name='statut en cancérologie')),
                 ('is_regional_referral_centre', models.BooleanField(default=False, verbose_name='pôle régional de recours')),
+                ('service_code', models.CharField(blank=True, help_text='Repris sur chaque nouvelle facture.', max_length=100, verbose_name='code service Chorus Pro')),
+                ('order_number', models.CharField(blank=True, help_text='Repris sur chaque nouvelle facture. Laissez vide s’il change chaque fois.', max_length=50, verbose_name='n° d’engagement')),
+                ('requires_service_code', models.BooleanField(default=False, verbose_name='exige un code service')),
+                ('requires_order_number', models.BooleanField(default=False, verbose_name='exige un n° d’engagement')),
                 ('street', models.CharField(blank=True, max_length=200, verbose_name='adresse')),
                 ('address_extra', models.CharField(blank=True, max_length=200, verbose_name='complément d’adresse')),
                 ('postcode', models.CharField(blank=True, max_length=5, verbose_name='code postal')),
@@ -176,6 +183,22 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': 'contacts',
                 'ordering': ['sort_order'],
                 'abstract': False,
+            },
+        ),
+        migrations.CreateModel(
+            name='OrganisationNote',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('on', models.DateField(verbose_name='date')),
+                ('text', models.TextField(verbose_name='note')),
+                ('author', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='écrite par')),
+                ('organisation', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='dated_notes', to='organisations.organisation', verbose_name='organisation')),
+            ],
+            options={
+                'verbose_name': 'note sur une organisation',
+                'verbose_name_plural': 'notes sur les organisations',
+                'ordering': ['-on', '-id'],
+                'default_permissions': (),
             },
         ),
         migrations.CreateModel(

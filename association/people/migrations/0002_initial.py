@@ -145,6 +145,7 @@ class Migration(migrations.Migration):
             name='Person',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('custom_values', models.JSONField(blank=True, default=dict, verbose_name='champs personnalisés')),
                 ('title', models.CharField(blank=True, choices=[('dr', 'Dr'), ('pr', 'Pr'), ('mme', 'Mme'), ('m', 'M.')], max_length=3, verbose_name='civilité')),
                 ('last_name', models.CharField(max_length=80, verbose_name='nom')),
                 ('first_name', models.CharField(blank=True, help_text='Laissez vide si la personne n’a pas de prénom.', max_length=80, verbose_name='prénom')),
@@ -233,7 +234,7 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('start_on', models.DateField(default=cms.core.dated.today, verbose_name='à partir du')),
                 ('end_on', models.DateField(blank=True, null=True, verbose_name='jusqu’au')),
-                ('role', models.CharField(choices=[('communication_officer', 'Communication'), ('editor_in_chief', 'Rédaction en chef'), ('membership_administrator', 'Administration des adhésions'), ('governance_secretary', 'Secrétariat des instances'), ('training_manager', 'Gestion des formations'), ('newsletter_manager', 'Gestion des newsletters'), ('directory_manager', 'Gestion des annuaires'), ('observatory_manager', 'Gestion de l’observatoire'), ('network_administrator', 'Administration du réseau')], max_length=30, verbose_name='rôle')),
+                ('role', models.CharField(choices=[('communication_officer', 'Communication'), ('editor_in_chief', 'Rédaction en chef'), ('membership_administrator', 'Administration des adhésions'), ('governance_secretary', 'Secrétariat des instances'), ('training_manager', 'Gestion des formations'), ('newsletter_manager', 'Gestion des newsletters'), ('directory_manager', 'Gestion des annuaires'), ('observatory_manager', 'Gestion de l’observatoire'), ('accountant', 'Comptabilité'), ('network_administrator', 'Administration du réseau')], max_length=30, verbose_name='rôle')),
             ],
             options={
                 'verbose_name': 'rôle attribué',

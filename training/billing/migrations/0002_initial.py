@@ -1,6 +1,4 @@
 import django.db.models.deletion
-import django.db.models.expressions
-from django.conf import settings
 from django.db import migrations, models
 
 
@@ -11,9 +9,10 @@ class Migration(migrations.Migration):
     dependencies = [
         ('billing', '0001_initial'),
         ('catalogue', '0002_initial'),
+        ('finance', '0001_initial'),
+        ('organisations', '0001_initial'),
         ('people', '0002_initial'),
         ('registration', '0001_initial'),
-        migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 
     operations = [
@@ -29,13 +28,8 @@ class Migration(migrations.Migration):
         ),
         migrations.AddField(
             model_name='billingdocumentline',
-            name='credited_line',
-            field=models.OneToOneField(null=True, on_delete=django.db.models.deletion.PROTECT, related_name='credited_by', to='billing.billingdocumentline', verbose_name='annule la ligne'),
-        ),
-        migrations.AddField(
-            model_name='billingdocumentline',
             name='document',
-            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='lines', to='billing.billingdocument', verbose_name='devis ou facture'),
+            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='lines', to='billing.billingdocument', verbose_name='devis ou convention'),
         ),
         migrations.AddField(
             model_name='billingdocumentline',
@@ -48,54 +42,26 @@ class Migration(migrations.Migration):
             field=models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='fee', to='registration.registration', verbose_name='inscription'),
         ),
         migrations.AddField(
-            model_name='invoicepayment',
-            name='invoice',
-            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='payments', to='billing.billingdocument', verbose_name='facture'),
+            model_name='invoicedseat',
+            name='employer',
+            field=models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='invoiced_seats', to='organisations.organisation', verbose_name='employeur'),
         ),
         migrations.AddField(
-            model_name='invoicepayment',
-            name='recorded_by',
-            field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='saisi par'),
-        ),
-        migrations.AddConstraint(
-            model_name='numbersequence',
-            constraint=models.UniqueConstraint(fields=('kind', 'year'), name='number_sequence_once'),
+            model_name='invoicedseat',
+            name='line',
+            field=models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='seat', to='finance.invoiceline', verbose_name='ligne de facture'),
         ),
         migrations.AddField(
-            model_name='billingdocument',
-            name='sequence',
-            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='documents', to='billing.numbersequence', verbose_name='carnet'),
+            model_name='invoicedseat',
+            name='registration',
+            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='invoiced_seats', to='registration.registration', verbose_name='inscription'),
         ),
         migrations.AddConstraint(
             model_name='billingdocumentline',
             constraint=models.UniqueConstraint(fields=('document', 'registration'), name='billing_document_line_one_per_person'),
         ),
         migrations.AddConstraint(
-            model_name='billingdocumentline',
-            constraint=models.CheckConstraint(condition=models.Q(('total', django.db.models.expressions.CombinedExpression(models.F('net'), '+', models.F('vat')))), name='billing_document_line_adds_up'),
-        ),
-        migrations.AddConstraint(
             model_name='fee',
             constraint=models.CheckConstraint(condition=models.Q(('price__gte', 0)), name='fee_not_negative'),
-        ),
-        migrations.AddConstraint(
-            model_name='invoicepayment',
-            constraint=models.CheckConstraint(condition=models.Q(('amount__gt', 0)), name='invoice_payment_positive'),
-        ),
-        migrations.AddConstraint(
-            model_name='invoicepayment',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('cancellation_reason', ''), ('cancelled_on', None)), models.Q(('cancelled_on__isnull', False), models.Q(('cancellation_reason', ''), _negated=True)), _connector='OR'), name='invoice_payment_cancelled_for_a_reason'),
-        ),
-        migrations.AddConstraint(
-            model_name='billingdocument',
-            constraint=models.UniqueConstraint(fields=('sequence', 'number'), name='billing_document_number_once_a_year'),
-        ),
-        migrations.AddConstraint(
-            model_name='billingdocument',
-            constraint=models.CheckConstraint(condition=models.Q(('net__gte', 0), ('total', django.db.models.expressions.CombinedExpression(models.F('net'), '+', models.F('vat'))), ('vat__gte', 0)), name='billing_document_adds_up'),
-        ),
-        migrations.AddConstraint(
-            model_name='billingdocument',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('corrected_invoice__isnull', False), ('kind', 'credit'), models.Q(('reason', ''), _negated=True)), models.Q(models.Q(('kind', 'credit'), _negated=True), ('corrected_invoice', None), ('reason', '')), _connector='OR'), name='billing_document_credit_note_corrects_an_invoice'),
         ),
     ]

@@ -1,6 +1,7 @@
 import cms.backoffice.fields
 import cms.core.dated
 import cms.site.pages.scheduled_publishing
+import cms.storage.private_storage
 import django.core.validators
 import django.db.models.deletion
 import uuid
@@ -24,17 +25,19 @@ class Migration(migrations.Migration):
             name='Course',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('kind', models.CharField(choices=[('training', 'Formation'), ('meeting', 'Rencontre régionale pluridisciplinaire'), ('tools', 'Prise en main d’un outil (DCC…)'), ('practice', 'Évaluation des pratiques (EPP)'), ('dpc', 'Développement professionnel continu (DPC)')], default='training', max_length=10, verbose_name='nature')),
+                ('kind', models.CharField(choices=[('training', 'Formation'), ('meeting', 'Rencontre régionale pluridisciplinaire'), ('tools', 'Prise en main d’un outil (DCC…)'), ('practice', 'Évaluation des pratiques (EPP)'), ('dpc', 'Développement professionnel continu (DPC)'), ('event', 'Événement (conférence, congrès, atelier)')], default='training', max_length=10, verbose_name='nature')),
+                ('audience', models.CharField(blank=True, choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='professionals', help_text='Un événement ouvert aux patients ou à tous ne demande que le nom et l’adresse e-mail.', max_length=15, verbose_name='public')),
                 ('title', models.CharField(help_text='Sans nom de médicament, de marque ni d’entreprise.', max_length=160, verbose_name='titre')),
                 ('code', models.SlugField(blank=True, help_text='Référence dans le catalogue de l’organisme, utilisée lors des imports.', max_length=60, verbose_name='référence de l’organisme')),
                 ('summary', models.CharField(help_text='Une ou deux phrases affichées dans le catalogue.', max_length=300, verbose_name='résumé')),
-                ('objectives', models.TextField(help_text='Un objectif par ligne : « À la fin, vous saurez… »', max_length=2000, verbose_name='objectifs')),
+                ('objectives', models.TextField(blank=True, help_text='Un objectif par ligne : « À la fin, vous saurez… »', max_length=2000, verbose_name='objectifs')),
                 ('programme', wagtail.fields.RichTextField(blank=True, verbose_name='programme')),
                 ('prerequisites', models.CharField(blank=True, help_text='Vide : aucun.', max_length=300, verbose_name='prérequis')),
                 ('hours', models.DecimalField(decimal_places=2, max_digits=5, validators=[django.core.validators.MinValueValidator(0.25)], verbose_name='durée en heures')),
                 ('evaluation', models.CharField(blank=True, help_text='Modalités d’évaluation des acquis.', max_length=200, verbose_name='évaluation')),
                 ('price', models.DecimalField(decimal_places=2, default=0, help_text='0 : gratuit.', max_digits=7, validators=[django.core.validators.MinValueValidator(0)], verbose_name='prix par personne, en euros')),
-                ('price_note', models.CharField(blank=True, help_text='Prise en charge, tarif des adhérents.', max_length=200, verbose_name='précision sur le prix')),
+                ('member_price', models.DecimalField(blank=True, decimal_places=2, help_text='Pour les professionnels des établissements adhérents. Vide\xa0: même prix pour tous.', max_digits=7, null=True, validators=[django.core.validators.MinValueValidator(0)], verbose_name='prix pour les adhérents, en euros')),
+                ('price_note', models.CharField(blank=True, help_text='Prise en charge possible, repas compris…', max_length=200, verbose_name='précision sur le prix')),
                 ('dpc_action', models.CharField(blank=True, max_length=30, verbose_name='n° d’action de DPC')),
                 ('complements', models.CharField(blank=True, help_text='Apport de cette formation par rapport à l’offre de formation continue existante.', max_length=300, verbose_name='complémentarité')),
                 ('contact_email', models.EmailField(help_text='Adresse d’un service, plutôt que d’une personne.', max_length=254, verbose_name='e-mail de contact')),
@@ -49,6 +52,7 @@ class Migration(migrations.Migration):
                 'verbose_name': 'formation',
                 'verbose_name_plural': 'formations',
                 'ordering': ['search_text', 'id'],
+                'permissions': [('manage_events', 'Gérer les événements et leurs inscriptions')],
             },
         ),
         migrations.CreateModel(
@@ -68,6 +72,7 @@ class Migration(migrations.Migration):
                 ('opens_at', models.DateTimeField(blank=True, help_text='Laissez vide pour ouvrir les inscriptions immédiatement.', null=True, validators=[cms.backoffice.fields.validate_plausible_datetime], verbose_name='ouverture des inscriptions')),
                 ('closes_at', models.DateTimeField(blank=True, help_text='Laissez vide pour accepter les inscriptions jusqu’au début de la session.', null=True, validators=[cms.backoffice.fields.validate_plausible_datetime], verbose_name='fin des inscriptions')),
                 ('registration_url', models.URLField(blank=True, help_text='À renseigner si les inscriptions se font sur un autre site.', verbose_name='page d’inscription')),
+                ('replay_url', models.URLField(blank=True, editable=False, max_length=500, verbose_name='lien du replay')),
                 ('cancelled_on', models.DateField(blank=True, editable=False, null=True, verbose_name='annulée le')),
                 ('cancellation_reason', models.CharField(blank=True, editable=False, max_length=200, verbose_name='raison')),
                 ('starts_at', models.DateTimeField(editable=False, null=True, verbose_name='début')),
@@ -127,8 +132,8 @@ class Migration(migrations.Migration):
                 ('modality', models.CharField(blank=True, choices=[('', 'Comme la session'), ('on_site', 'Sur place'), ('remote', 'À distance'), ('hybrid', 'Sur place et à distance')], max_length=10, verbose_name='modalité')),
             ],
             options={
-                'verbose_name': 'demi-journée',
-                'verbose_name_plural': 'demi-journées',
+                'verbose_name': 'créneau',
+                'verbose_name_plural': 'créneaux',
                 'ordering': ['day', 'start'],
             },
         ),
@@ -176,6 +181,9 @@ class Migration(migrations.Migration):
                 ('qualiopi_until', models.DateField(blank=True, help_text='Laissez vide si l’organisme n’est pas certifié.', null=True, verbose_name='certifié Qualiopi jusqu’au')),
                 ('dpc_number', models.CharField(blank=True, max_length=20, verbose_name='n° d’organisme de DPC')),
                 ('website', models.URLField(blank=True, verbose_name='site internet')),
+                ('signatory', models.CharField(blank=True, help_text='Nom et qualité du représentant légal. Exemple\xa0: «\xa0Dr Anne Martin, présidente\xa0».', max_length=160, verbose_name='signataire')),
+                ('signing_city', models.CharField(blank=True, help_text='La commune du siège.', max_length=80, verbose_name='fait à')),
+                ('stamp', models.FileField(blank=True, help_text='Une image PNG ou JPEG, sur fond blanc. Elle n’apparaît que sur les certificats.', storage=cms.storage.private_storage.private_storage, upload_to='catalogue/stamps/', verbose_name='cachet et signature')),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifié le')),
             ],
             options={

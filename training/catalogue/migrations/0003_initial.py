@@ -147,7 +147,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='sessionslot',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('modality', ''), _negated=True), models.Q(('address', ''), ('city', ''), ('department', None), ('place', ''), ('remote_link', '')), _connector='OR'), name='slot_place_of_its_own', violation_error_message='Indiquez si cette demi-journée est sur place ou à distance.'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('modality', ''), _negated=True), models.Q(('address', ''), ('city', ''), ('department', None), ('place', ''), ('remote_link', '')), _connector='OR'), name='slot_place_of_its_own', violation_error_message='Indiquez si ce créneau est sur place ou à distance.'),
         ),
         migrations.AddConstraint(
             model_name='coursetrainer',

@@ -51,11 +51,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='fundingcharter',
-            constraint=models.UniqueConstraint(condition=models.Q(('state__in', ['draft', 'funding_declared', 'interests_complete', 'reviewed', 'signed'])), fields=('course',), name='charter_one_prepared'),
+            constraint=models.UniqueConstraint(condition=models.Q(('state__in', ['draft', 'reviewed', 'signed', 'submitted'])), fields=('course',), name='charter_one_prepared'),
         ),
         migrations.AddConstraint(
             model_name='fundingcharter',
-            constraint=models.CheckConstraint(condition=models.Q(('state__in', ['draft', 'funding_declared', 'interests_complete', 'reviewed']), models.Q(('content__isnull', False), ('reviewed_at__isnull', False), ('signed_at__isnull', False), ('text__isnull', False), ('valid_until__isnull', False), models.Q(('checksum', ''), _negated=True), models.Q(('signatory', ''), _negated=True), models.Q(('document', ''), _negated=True)), _connector='OR'), name='charter_sealed_when_signed'),
+            constraint=models.CheckConstraint(condition=models.Q(('state__in', ['draft', 'reviewed', 'submitted']), models.Q(('content__isnull', False), ('signed_at__isnull', False), ('valid_until__isnull', False), models.Q(models.Q(('reviewed_at__isnull', False), ('text__isnull', False)), models.Q(('budget', None), ('is_self_declared', True), ('nothing_received', True)), _connector='OR'), models.Q(('checksum', ''), _negated=True), models.Q(('signatory', ''), _negated=True), models.Q(('document', ''), _negated=True)), _connector='OR'), name='charter_sealed_when_signed'),
         ),
         migrations.AddConstraint(
             model_name='fundingcharter',

@@ -22,6 +22,23 @@ class Migration(migrations.Migration):
 
     operations = [
         migrations.CreateModel(
+            name='Question',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('sort_order', models.IntegerField(blank=True, editable=False, null=True)),
+                ('label', models.CharField(max_length=160, verbose_name='question')),
+                ('kind', models.CharField(choices=[('text', 'Réponse libre'), ('yes_no', 'Oui ou non'), ('one', 'Un choix'), ('many', 'Plusieurs choix')], default='text', max_length=6, verbose_name='réponse')),
+                ('required', models.BooleanField(default=True, verbose_name='obligatoire')),
+            ],
+            options={
+                'verbose_name': 'question',
+                'verbose_name_plural': 'questions',
+                'ordering': ['sort_order'],
+                'abstract': False,
+                'default_permissions': (),
+            },
+        ),
+        migrations.CreateModel(
             name='FeedbackAnswer',
             fields=[
                 ('id', models.UUIDField(default=uuid.uuid4, editable=False, primary_key=True, serialize=False)),
@@ -45,9 +62,28 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name='Option',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('sort_order', models.IntegerField(blank=True, editable=False, null=True)),
+                ('label', models.CharField(max_length=160, verbose_name='intitulé')),
+                ('capacity', models.PositiveSmallIntegerField(blank=True, help_text='Vide\xa0: sans limite.', null=True, verbose_name='places')),
+                ('price', models.DecimalField(decimal_places=2, default=0, max_digits=9, validators=[django.core.validators.MinValueValidator(0)], verbose_name='supplément en euros')),
+                ('question', modelcluster.fields.ParentalKey(on_delete=django.db.models.deletion.CASCADE, related_name='options', to='registration.question')),
+            ],
+            options={
+                'verbose_name': 'choix',
+                'verbose_name_plural': 'choix',
+                'ordering': ['sort_order'],
+                'abstract': False,
+                'default_permissions': (),
+            },
+        ),
+        migrations.CreateModel(
             name='Registration',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('workplace', models.CharField(blank=True, editable=False, max_length=200, verbose_name='lieu d’exercice')),
                 ('state', models.CharField(choices=[('pending', 'À valider'), ('confirmed', 'Confirmée'), ('waiting', 'En liste d’attente'), ('offered', 'Place proposée'), ('cancelled', 'Annulée'), ('refused', 'Refusée'), ('attended', 'Présent'), ('absent', 'Absent')], editable=False, max_length=10, verbose_name='statut')),
                 ('seat', models.PositiveSmallIntegerField(editable=False, null=True, verbose_name='place')),
                 ('priority', models.PositiveSmallIntegerField(default=0, editable=False, verbose_name='priorité')),
@@ -70,6 +106,7 @@ class Migration(migrations.Migration):
                 ('convened_at', models.DateTimeField(editable=False, null=True, verbose_name='convocation du')),
                 ('is_convened_orally', models.BooleanField(default=False, editable=False, verbose_name='convocation de vive voix')),
                 ('asked_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='inscrit par')),
+                ('options', models.ManyToManyField(blank=True, editable=False, related_name='registrations', to='registration.option', verbose_name='choix')),
                 ('organisation', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='registrations', to='organisations.organisation', verbose_name='organisation')),
                 ('person', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='registrations', to='people.person', verbose_name='personne')),
                 ('profession', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='people.profession', verbose_name='profession')),
@@ -126,7 +163,7 @@ class Migration(migrations.Migration):
                 ('reason', models.CharField(blank=True, max_length=200, verbose_name='motif de la correction')),
                 ('marked_at', models.DateTimeField(auto_now_add=True, verbose_name='enregistré le')),
                 ('marked_by', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='enregistré par')),
-                ('slot', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='marks', to='catalogue.sessionslot', verbose_name='demi-journée')),
+                ('slot', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='marks', to='catalogue.sessionslot', verbose_name='créneau')),
                 ('registration', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='marks', to='registration.registration', verbose_name='inscription')),
             ],
             options={
@@ -154,6 +191,24 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name='SignUpRequest',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('email', models.EmailField(db_index=True, max_length=254, verbose_name='adresse e-mail')),
+                ('form_data', models.JSONField(default=dict, verbose_name='réponses')),
+                ('ip_key', models.CharField(blank=True, db_index=True, max_length=64)),
+                ('created_at', models.DateTimeField(auto_now_add=True, verbose_name='demandée le')),
+                ('held_until', models.DateTimeField(null=True, verbose_name='place retenue jusqu’à')),
+                ('registration', models.ForeignKey(null=True, on_delete=django.db.models.deletion.CASCADE, related_name='+', to='registration.registration', verbose_name='inscription')),
+                ('session', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='sign_up_requests', to='catalogue.coursesession', verbose_name='session')),
+            ],
+            options={
+                'verbose_name': 'inscription sans compte',
+                'verbose_name_plural': 'inscriptions sans compte',
+                'default_permissions': (),
+            },
+        ),
+        migrations.CreateModel(
             name='SignUpTerms',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
@@ -161,7 +216,7 @@ class Migration(migrations.Migration):
                 ('priority', models.CharField(choices=[('arrival', 'Par ordre d’arrivée'), ('members', 'Les professionnels des membres d’abord'), ('territory', 'Les professionnels du département d’abord')], default='arrival', help_text='Cette règle est indiquée aux personnes en liste d’attente.', max_length=10, verbose_name='liste d’attente')),
                 ('offer_hours', models.PositiveSmallIntegerField(default=48, help_text='Les week-ends et les jours fériés ne comptent pas.', validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(240)], verbose_name='délai de réponse à une place proposée (heures)')),
                 ('offer_to_all_days', models.PositiveSmallIntegerField(default=2, help_text='Une place libérée est alors attribuée à la première personne en attente qui l’accepte.', validators=[django.core.validators.MaxValueValidator(60)], verbose_name='places proposées à tous à la fois (jours avant)')),
-                ('cancellation_notice_days', models.PositiveSmallIntegerField(default=3, validators=[django.core.validators.MaxValueValidator(60)], verbose_name='annulation en ligne (jours avant)')),
+                ('cancellation_notice_days', models.PositiveSmallIntegerField(default=3, help_text='Pour les places payantes. Une place gratuite s’annule jusqu’au début de la session.', validators=[django.core.validators.MaxValueValidator(60)], verbose_name='annulation en ligne (jours avant)')),
                 ('reminders', models.CharField(blank=True, default='7, 1', help_text='Séparés par des virgules. Laissez vide pour n’envoyer aucun rappel.', max_length=30, validators=[training.registration.models.terms.validate_reminder_days], verbose_name='rappels (jours avant)')),
                 ('asks_diet', models.BooleanField(default=False, verbose_name='demander le régime alimentaire')),
                 ('course', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='sign_up_terms', to='catalogue.course', verbose_name='formation')),
@@ -172,24 +227,10 @@ class Migration(migrations.Migration):
                 'default_permissions': ('add', 'change', 'view'),
             },
         ),
-        migrations.CreateModel(
-            name='Question',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('sort_order', models.IntegerField(blank=True, editable=False, null=True)),
-                ('label', models.CharField(max_length=160, verbose_name='question')),
-                ('kind', models.CharField(choices=[('text', 'Réponse libre'), ('yes_no', 'Oui ou non'), ('one', 'Un choix'), ('many', 'Plusieurs choix')], default='text', max_length=6, verbose_name='réponse')),
-                ('choices', models.TextField(blank=True, help_text='Un par ligne.', max_length=600, verbose_name='choix')),
-                ('required', models.BooleanField(default=True, verbose_name='obligatoire')),
-                ('terms', modelcluster.fields.ParentalKey(on_delete=django.db.models.deletion.CASCADE, related_name='questions', to='registration.signupterms')),
-            ],
-            options={
-                'verbose_name': 'question',
-                'verbose_name_plural': 'questions',
-                'ordering': ['sort_order'],
-                'abstract': False,
-                'default_permissions': (),
-            },
+        migrations.AddField(
+            model_name='question',
+            name='terms',
+            field=modelcluster.fields.ParentalKey(on_delete=django.db.models.deletion.CASCADE, related_name='questions', to='registration.signupterms'),
         ),
         migrations.CreateModel(
             name='SlotSignature',
@@ -200,13 +241,17 @@ class Migration(migrations.Migration):
                 ('present', models.PositiveSmallIntegerField(verbose_name='présents')),
                 ('checksum', models.CharField(max_length=64)),
                 ('signed_at', models.DateTimeField(auto_now_add=True, verbose_name='signé le')),
-                ('slot', models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='signature', to='catalogue.sessionslot', verbose_name='demi-journée')),
+                ('slot', models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='signature', to='catalogue.sessionslot', verbose_name='créneau')),
             ],
             options={
-                'verbose_name': 'signature d’une demi-journée',
-                'verbose_name_plural': 'signatures de demi-journées',
+                'verbose_name': 'signature d’un créneau',
+                'verbose_name_plural': 'signatures de créneaux',
                 'default_permissions': (),
             },
+        ),
+        migrations.AddConstraint(
+            model_name='option',
+            constraint=models.CheckConstraint(condition=models.Q(('price__gte', 0)), name='option_not_negative'),
         ),
         migrations.AddIndex(
             model_name='registration',
@@ -251,5 +296,9 @@ class Migration(migrations.Migration):
         migrations.AddConstraint(
             model_name='attendancemark',
             constraint=models.CheckConstraint(condition=models.Q(models.Q(('method', 'connection'), _negated=True), ('minutes__isnull', False), _connector='OR'), name='mark_of_connection_has_minutes'),
+        ),
+        migrations.AddIndex(
+            model_name='signuprequest',
+            index=models.Index(condition=models.Q(('held_until__isnull', False)), fields=['session', 'held_until'], name='sign_up_holds'),
         ),
     ]

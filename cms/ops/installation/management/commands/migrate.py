@@ -18,13 +18,13 @@ NON_DEFAULT_MODE_OPTIONS = (
     "check_unapplied",
     "prune",
 )
-#: A migration that only the databases created before the migrations were reset have applied.
-OBSOLETE_MIGRATION = ("people", "0001_user")
+#: The migrations that only the databases created before a reset have applied: versions 0.2 and 0.3.
+OBSOLETE_MIGRATIONS = {("people", "0001_user"), ("people", "0003_trigram_indexes")}
 OBSOLETE_DATABASE_MESSAGE = (
-    "Cette base de données a été créée par Maillage 0.2 ou une version antérieure, et ne peut pas être mise "
+    "Cette base de données a été créée par Maillage 0.3 ou une version antérieure, et ne peut pas être mise "
     "à jour. Elle n’a pas été modifiée.\n"
     "Démonstration : lancez « make demo-reset ».\n"
-    "Site réel : suivez « Database from version 0.2 » dans docs/operations.md."
+    "Site réel : suivez « Database from version 0.3 » dans docs/operations.md."
 )
 
 
@@ -38,7 +38,7 @@ class Command(migrate.Command):
         )
 
     def handle(self, *args, **options):
-        if OBSOLETE_MIGRATION in MigrationRecorder(connection).applied_migrations():
+        if not OBSOLETE_MIGRATIONS.isdisjoint(MigrationRecorder(connection).applied_migrations()):
             raise CommandError(OBSOLETE_DATABASE_MESSAGE)
         is_full_run = options["database"] == connection.alias and not any(
             options[name] for name in NON_DEFAULT_MODE_OPTIONS
