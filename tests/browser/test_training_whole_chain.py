@@ -134,7 +134,7 @@ def record_attendance(trainer, session):
         with time_machine.travel(slot.starts_at + timedelta(minutes=10)):
             trainer.goto(link)
             trainer.get_by_role("button", name="Tous présents", exact=True).click()
-            expect(trainer.get_by_text("Vous signerez ces présences à la fin")).to_be_visible()
+            expect(trainer.get_by_text("Vous signerez ces présences à partir de")).to_be_visible()
         with time_machine.travel(slot.ends_at + timedelta(minutes=10)):
             trainer.goto(f"{link}?demi-journee={slot.pk}")
             trainer.get_by_role("button", name="Je certifie ces présences").click()
