@@ -19,6 +19,11 @@ def normalize_with_homoglyphs(text: str) -> str:
     return normalize_for_search(text.upper().translate(HOMOGLYPHS))
 
 
+def is_same_spelling(first: str, second: str) -> bool:
+    """Return whether two names differ at most by case or by look-alike letters. Accents count."""
+    return first.upper().translate(HOMOGLYPHS) == second.upper().translate(HOMOGLYPHS)
+
+
 def slug_for(name: str, identifier: str | None = None) -> str:
     """Return the URL slug of a name. The identifier of an organisation, if it has one, makes it unique."""
     slug = slugify(normalize_for_search(name))[:180] or "organisation"

@@ -18,13 +18,13 @@ from association.people.rules.imported_affiliations import (
 )
 from association.people.rules.names import (
     is_lookalike_name,
-    is_same_spelling,
     make_person_name_key,
     split_full_name,
 )
 from association.people.rules.rpps_comparison import capitalize_name
 from association.people.services.people_import import PersonPlan, snapshot_related_records, write_people
 from association.people.services.people_import_undo import undo_people_import
+from association.records.names import is_same_spelling
 from cms.core.french import format_list, format_since
 from cms.imports.audit_entries import CHANGE, CREATE, RESTORE
 from cms.imports.formats import LineReader, LineResult

@@ -4,7 +4,6 @@ import re
 from typing import Protocol
 
 from association.records.names import normalize_with_homoglyphs
-from cms.core.cleaners import HOMOGLYPHS
 
 TITLE_PATTERN = re.compile(
     r"(dr|pr|mme|mlle|mr?|docteure?|professeure?|madame|monsieur)\b\.?\s+", re.IGNORECASE
@@ -21,11 +20,6 @@ class HasName(Protocol):
 def make_person_name_key(last_name: str, first_name: str) -> str:
     """Return the folded, sorted words of both names, so that "Éva Durand" equals "DURAND Eva"."""
     return " ".join(sorted(normalize_with_homoglyphs(f"{last_name} {first_name}").split()))
-
-
-def is_same_spelling(first: str, second: str) -> bool:
-    """Return whether two names differ at most by case or by look-alike letters. Accents count."""
-    return first.upper().translate(HOMOGLYPHS) == second.upper().translate(HOMOGLYPHS)
 
 
 def is_lookalike_name(first: HasName, second: HasName) -> bool:
