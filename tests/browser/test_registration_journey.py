@@ -102,7 +102,7 @@ def test_training_day_produces_its_evidence(session, enter, open_page, sound, tm
                 lambda response: response.request.method == "POST" and "/presence/" in response.url
             ):
                 trainer.get_by_role("button", name=re.compile("^Absent")).last.click()
-            expect(trainer.get_by_text("Vous signerez ces présences à la fin")).to_be_visible()
+            expect(trainer.get_by_text("Vous signerez ces présences à partir de")).to_be_visible()
         with time_machine.travel(slot.ends_at + timedelta(minutes=5)):
             trainer.goto(f"{attendance_path}?demi-journee={slot.pk}&lent")
             trainer.get_by_role("button", name="Je certifie ces présences").click()
