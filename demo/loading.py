@@ -26,6 +26,7 @@ from demo import (
     confirmations,
     congress,
     crisis,
+    custom_fields,
     dues,
     editorial_work,
     events,
@@ -157,8 +158,10 @@ def _make(begin):
     begin("Adhésions")
     memberships.make(colleges, texts, places, invented, secretary)
     statuses.make()
+    organisations.make_notes(secretary)
     begin("Personnes")
     posts = persons.make()
+    custom_fields.make()
     begin("Groupes de travail")
     groups.make(posts)
     accounts = persons.open_accounts(posts)

@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
 
-# The « Fusionner avec… » button of detail pages, and the dashboard panels.
+# The « Fusionner avec un doublon » button of detail pages, and the dashboard panels.
 
 MAX_PANEL_PAIRS = 5
 
@@ -55,7 +55,7 @@ def get_merge_buttons(record: Model, user: AbstractUser) -> list[Button]:
     if kind is None:
         return []
     url = reverse("merging_with", args=[kind.labels.slug, record.pk])
-    return [Button("Fusionner avec…", url=url, icon_name="copy", priority=40)]
+    return [Button("Fusionner avec un doublon", url=url, icon_name="copy", priority=40)]
 
 
 def make_duplicates_panel(
@@ -315,7 +315,7 @@ class CompareView(BaseMergingView):
 
 
 class MergeWithView(BaseMergingView, FormView):
-    """The « Fusionner avec… » view, where the user picks the other record by hand."""
+    """The « Fusionner avec un doublon » view, where the user picks the other record by hand."""
 
     template_name = "backoffice/merging/choose_other.html"
 
@@ -351,7 +351,7 @@ class MergeWithView(BaseMergingView, FormView):
 
     def get_extra_breadcrumbs(self):
         detail_item = {"url": get_record_detail_url(self.kind, self.record.pk), "label": "Fiche"}
-        return [detail_item, {"url": "", "label": "Fusionner avec…"}]
+        return [detail_item, {"url": "", "label": "Fusionner avec un doublon"}]
 
 
 def get_record_detail_url(kind: registry.MergeableModel, pk: int) -> str:

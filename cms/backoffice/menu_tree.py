@@ -91,7 +91,13 @@ NEWSLETTERS = Section(
         Screen("Résultats", "newsletter_results", "sending.view_campaign", "statistiques clics rebonds"),
     ),
     Subject(
-        Screen("Contacts", "contact:index", "audiences.view_contact", "abonnés inscrits"),
+        Screen("Contacts", "contact:index", "audiences.view_contact", "presse partenaires"),
+        Screen(
+            "Abonnés et désinscrits",
+            "subscriptionpreference:index",
+            "audiences.view_subscriptionpreference",
+            "inscrits abonnements désabonnés",
+        ),
         Screen("Adresses bloquées", "suppression:index", "audiences.view_suppression", "désinscrits rebonds"),
         make_import_screen("contacts"),
     ),
@@ -381,6 +387,9 @@ SETTINGS = Section(
     Screen("Équipe", "staff", "people.manage_roleassignment", "utilisateurs comptes rôles droits inviter"),
     Subject(
         Screen("Types d’organisation", "organisationtype:index", "organisations.view_organisationtype"),
+        Screen(
+            "Champs personnalisés", "customfield:index", "custom_fields.view_customfield", "étiquettes tags"
+        ),
         Screen("Catégories FINESS", "finesscategory:index", "organisations.view_finesscategory"),
         Screen("Localisations", "tumoursite:index", "organisations.view_tumoursite", "organes"),
         Screen("Activités autorisées", "canceractivity:index", "organisations.view_canceractivity"),

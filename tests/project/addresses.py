@@ -171,6 +171,10 @@ VALUES = (
         ("/admin/doublons/<int:pk>/", "pk"): lambda: pk(PossibleDuplicate),
         ("/admin/doublons/fusions/", "pk"): lambda: pk(Merge),
         ("/admin/doublons/<slug:kind>/", "pk"): lambda: pk(Person),
+        ("/admin/organisation/note/", "pk"): lambda: (
+            get_first_row("organisations.OrganisationNote").organisation_id
+        ),
+        ("/admin/organisation/note/", "note"): lambda: pk("organisations.OrganisationNote"),
         ("/admin/membership/scan/", "pk"): lambda: Signature.objects.exclude(scan="").get().pk,
         ("/admin/membership/preuve/", "pk"): lambda: pk("membership.OnlineSignature"),
         ("/espace/organisation/signatures/", "pk"): lambda: pk("membership.OnlineSignature"),

@@ -24,6 +24,7 @@ from wagtail.models import (
     WorkflowTask,
 )
 
+from association.custom_fields.models import CustomField
 from association.governance.models import GovernancePage
 from association.groups import models as groups
 from association.groups.services.attendance import take_attendance
@@ -193,7 +194,10 @@ def uploads():
 
 
 def network():
-    organisation = factories.OrganisationFactory(notes=f"{CANARY} notes internes", cancer_status="authorised")
+    custom_values = {CustomField.objects.create(label="GHT").key: f"{CANARY} champ personnalisé"}
+    organisation = factories.OrganisationFactory(
+        notes=f"{CANARY} notes internes", cancer_status="authorised", custom_values=custom_values
+    )
     organisations.OrganisationContact.objects.create(
         organisation=organisation,
         label=f"{CANARY} ligne directe",
@@ -201,6 +205,7 @@ def network():
         public=False,
     )
     member = factories.member(organisation, on=date(2024, 3, 15))
+    organisation.dated_notes.create(on=date(2024, 4, 2), text=f"{CANARY} appel")
     signature = member.signatures.first()
     signature.scan.save("signature.pdf", ContentFile(b"%PDF-1.4 " + CANARY.encode()))
     factories.candidate(

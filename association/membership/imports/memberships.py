@@ -40,22 +40,15 @@ from cms.imports.records import RecordFormat, State
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
 
+MISSING_LABEL = "Pour être membre, il manquera"
+
 
 class MembershipsFormat(RecordFormat):
-    name = "memberships"
-    label = "Adhésions (notre tableur)"
-    description = (
-        "Importe les adhésions : collège, candidature, admission, signatures et fin. Les organisations "
-        "doivent déjà être enregistrées. L’import ajoute des informations, sans modifier celles qui "
-        "existent."
-    )
+    """The part of the members' workbook (workbook.py) that adds to the history of a membership."""
+
+    name = "membership_history"
     model = Membership
     resource_class = MembershipResource
-    is_exportable = True
-    singular_noun, plural_noun = "adhésion", "adhésions"
-    is_noun_feminine = True
-    icon = "tasks"
-    locked_relations = ("organisation",)
     prefetched_relations = ("organisation",)
     child_models = tuple(CHILD_MODELS.values())
     record_noun = "l’adhésion"
@@ -96,7 +89,7 @@ class MembershipsFormat(RecordFormat):
             since = f"{plan.period['name']}, depuis le {_format_iso_date(plan.period['start_on'])}"
             changes.append(("Collège", plan.period["before"], since))
         if missing := filter_required_labels(plan.missing, required):
-            changes.append(("Pour être membre, il manquera", "", format_list(missing)))
+            changes.append((MISSING_LABEL, "", format_list(missing)))
         return changes
 
     def describe_conflict(self, values, earlier, line):

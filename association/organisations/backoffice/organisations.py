@@ -8,12 +8,14 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.db.models import Model
 from django.urls import reverse
-from wagtail.admin.forms.models import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button
 
+from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsPanel
+from association.custom_fields.lists import CustomColumnsMixin, TagView
 from association.organisations.backoffice.filters import OrganisationFilterSet
+from association.organisations.backoffice.notes import AddNoteView, DeleteNoteView
 from association.organisations.backoffice.sections import get_extra_sections
 from association.organisations.contact_details import CONTACT_DETAILS
 from association.organisations.models import CancerActivity, Department, Organisation
@@ -27,7 +29,13 @@ from cms.backoffice.display import link_to_record, mailto
 from cms.backoffice.search import Number
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.trash.services import TRASH_RETENTION
-from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import (
+    SUMMARY_TAB,
+    FieldsSection,
+    Notice,
+    RecordInspectView,
+    TableSection,
+)
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 
@@ -66,7 +74,7 @@ def get_delete_buttons(record: Model, user: AbstractUser) -> list[Button]:
     return [Button("Supprimer", url=url, icon_name="bin", priority=90)]
 
 
-class OrganisationForm(WagtailAdminModelForm):
+class OrganisationForm(CustomFieldsModelForm):
     """The organisation form, which derives a missing department from the address.
 
     It rejects attaching an organisation to a legal entity while it has an open membership of its own.
@@ -149,6 +157,7 @@ ORGANISATION_FORM_PANELS = [
         ],
         heading="Coordonnées générales",
     ),
+    CustomFieldsPanel(),
     InlinePanel("contacts", heading="Services à contacter", label="contact"),
     MultiFieldPanel(
         [
@@ -237,24 +246,19 @@ class OrganisationInspectView(RecordInspectView):
                 "Adresse", [("Adresse", format_postal_address), "department", ("Position", format_position)]
             ),
             self.build_fields_section("Coordonnées", CONTACT_FACTS),
-            *self.get_membership_sections(),
+            FieldsSection("Champs personnalisés", list(organisation.describe_custom_values().items())),
         ]
-        if organisation.kind == Organisation.Kind.LEGAL_ENTITY:
-            sections.append(self.sites_section())
         sections.append(licences_section(organisation))
-        sections += [self.contacts_section(), self.partnerships_section()]
+        tables = (self.sites_section(), self.contacts_section(), self.partnerships_section())
+        sections += [table for table in tables if table.rows]
         sections += get_extra_sections(organisation, self.request.user)
         sections.append(self.build_fields_section("Suivi", self.tracking_fields))
         return sections
 
-    def get_membership_sections(self) -> list:
-        """Return the membership sections. association.membership overrides this method."""
-        return []
-
     def sites_section(self) -> TableSection:
         sites = self.object.sites.order_by("display_name").defer("notes", "search_text")
         rows = [[link_to_record(site), site.city, site.finess or ""] for site in sites]
-        return TableSection("Sites", ["Nom", "Commune", "N° FINESS"], rows, "Aucun site rattaché.")
+        return TableSection("Sites", ["Nom", "Commune", "N° FINESS"], rows, tab=SUMMARY_TAB)
 
     def contacts_section(self) -> TableSection:
         rows = [
@@ -262,7 +266,7 @@ class OrganisationInspectView(RecordInspectView):
             for contact in self.object.contacts.all()
         ]
         headings = ["Service", "Téléphone", "Adresse e-mail", "Public"]
-        return TableSection("Services à contacter", headings, rows, "Aucun.", tab=SUMMARY_TAB)
+        return TableSection("Services à contacter", headings, rows, tab=SUMMARY_TAB)
 
     def partnerships_section(self) -> TableSection:
         rows = [
@@ -274,7 +278,9 @@ class OrganisationInspectView(RecordInspectView):
             ]
             for partnership in self.object.partnerships.all()
         ]
-        return TableSection("Partenariats", ["Nature", "Objet", "Depuis le", "Jusqu’au"], rows, "Aucun.")
+        return TableSection(
+            "Partenariats", ["Nature", "Objet", "Depuis le", "Jusqu’au"], rows, tab=SUMMARY_TAB
+        )
 
 
 def licences_section(organisation: Organisation) -> TableSection:
@@ -318,13 +324,17 @@ CONTACT_FACTS = [
 ]
 
 
-class OrganisationViewSet(RecordViewSet):
+class OrganisationViewSet(CustomColumnsMixin, RecordViewSet):
     model = Organisation
     icon = "home"
     add_label = "Ajouter une organisation"
     inspect_view_class = OrganisationInspectView
     filterset_class = OrganisationFilterSet
-    extra_views = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
+    transitions = [AddNoteView, TagView]
+    extra_views = [
+        ("supprimer/<int:pk>/", DeleteMistakeView, "supprimer"),
+        ("note/<int:pk>/supprimer/<int:note>/", DeleteNoteView, "delete_note"),
+    ]
     search_fields = ("search_text",)
     search_numbers = (
         Number.reference("O"),

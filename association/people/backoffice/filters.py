@@ -4,6 +4,7 @@ import django_filters
 from django import forms
 from django.db.models import Exists, OuterRef
 
+from association.custom_fields.lists import CustomFiltersMixin
 from association.organisations.models import Organisation
 from association.people.models import (
     Affiliation,
@@ -33,7 +34,7 @@ def get_department_choices() -> list[tuple[str, str]]:
     return [(code, code) for code in codes]
 
 
-class PersonFilterSet(AsOfDateFilterSet):
+class PersonFilterSet(CustomFiltersMixin, AsOfDateFilterSet):
     professions = RelatedRecordsFilter(
         label="Profession",
         queryset=lambda request: Profession.objects.filter(
@@ -72,6 +73,12 @@ class PersonFilterSet(AsOfDateFilterSet):
             ("recognition", "La confirmation de son identité"),
         ],
     )
+    organisation = django_filters.ModelChoiceFilter(
+        label="Organisation",
+        queryset=Organisation.objects.all(),
+        method="filter_organisation",
+        widget=forms.HiddenInput,
+    )
 
     class Meta:
         model = Person
@@ -98,6 +105,9 @@ class PersonFilterSet(AsOfDateFilterSet):
             return queryset
         affiliations = Affiliation.objects.filter(active_on_q(self.day), organisation__department__in=value)
         return queryset.filter(Exists(affiliations.filter(person=OuterRef("pk"))))
+
+    def filter_organisation(self, queryset, name, value):
+        return queryset.working_at(value, self.day)
 
     def filter_account(self, queryset, name, value):
         return queryset.filter(user__isnull=value == "no")

@@ -4,9 +4,18 @@ from django.db.models import BooleanField, ExpressionWrapper, OuterRef, Q, Subqu
 from django.shortcuts import redirect
 from django.utils.functional import cached_property
 from wagtail.admin import messages
-from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, InlinePanel, MultiFieldPanel
+from wagtail.admin.panels import (
+    FieldPanel,
+    FieldRowPanel,
+    HelpPanel,
+    InlinePanel,
+    MultiFieldPanel,
+    ObjectList,
+)
 from wagtail.admin.ui.tables import BooleanColumn, Column
 
+from association.custom_fields.forms import CustomFieldsModelForm, CustomFieldsPanel
+from association.custom_fields.lists import CustomColumnsMixin, TagView
 from association.people.backoffice import actions, contact_actions
 from association.people.backoffice.declarations import EnterSignedDeclarationView, render_declaration_link
 from association.people.backoffice.departure_actions import RecordDepartureView, UndoDepartureView
@@ -26,6 +35,7 @@ from association.people.services.emails import (
 from cms.backoffice.display import link_to_record, mailto
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import get_as_of_date
+from cms.backoffice.mail.sections import build_messages_section
 from cms.backoffice.search import EMAIL_SEARCH_FIELD, Number
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
 from cms.backoffice.views.history import RecordHistoryView
@@ -41,7 +51,6 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_start_date, french_date
-from cms.mail import kinds
 from cms.mail.models import Message
 
 NOTES_HELP_TEXT = (
@@ -51,8 +60,6 @@ DOUBTFUL_ACCOUNT_MESSAGE = (
     "Son compte a été créé avec une adresse donnée par un tiers. Si ce n’est pas la sienne, utilisez "
     "« Détacher ce compte » : d’ici là, ce compte peut agir en son nom et ses liens restent valables."
 )
-
-MAX_MESSAGES_SHOWN = 10
 
 PERSON_ACTION_VIEWS = (
     actions.ConfirmIdentityView,
@@ -66,6 +73,7 @@ PERSON_ACTION_VIEWS = (
     contact_actions.ConfirmProfileView,
     actions.RecordConsentView,
     EnterSignedDeclarationView,
+    TagView,
     DetachAccountView,
     RecordDepartureView,
     UndoDepartureView,
@@ -100,6 +108,7 @@ PERSON_FORM_PANELS = [
     ),
     InlinePanel("emails", [FieldRowPanel([FieldPanel("address"), FieldPanel("preferred")])],
                 heading="Adresses e-mail", label="adresse"),
+    CustomFieldsPanel(),
     MultiFieldPanel([FieldPanel("source"), FieldPanel("notes", help_text=NOTES_HELP_TEXT)], heading="Suivi"),
 ]  # fmt: skip
 
@@ -194,6 +203,7 @@ class PersonInspectView(RecordInspectView):
                     ("Référence interne", "reference"),
                 ],
             ),
+            FieldsSection("Champs personnalisés", list(person.describe_custom_values().items())),
             self.emails_section(),
             self.affiliations_section(),
             *([self.declarations_section()] if reads_declarations else []),
@@ -282,18 +292,7 @@ class PersonInspectView(RecordInspectView):
         # Matching by address needs the permission: whoever edits people could otherwise add any address to a
         # record to see what was sent to it.
         addresses = [email.address for email in self.object.emails.all()] if can_view_messages else []
-        sent = Message.objects.sent_to(self.object, addresses).exclude(kind__in=kinds.get_hidden_codes(user))
-        rows = [
-            [
-                link_to_record(message) if can_view_messages else kinds.get_safe_title(message),
-                french_date(message.created_at),
-                message.get_state_display(),
-            ]
-            for message in sent.defer("text", "html")[:MAX_MESSAGES_SHOWN]
-        ]
-        return TableSection(
-            "Derniers e-mails envoyés", ["Objet", "Date", "Statut"], rows, "Aucun.", tab="E-mails"
-        )
+        return build_messages_section(Message.objects.sent_to(self.object, addresses), user, tab="E-mails")
 
 
 class PersonCreateView(PrefillFromRppsMixin, RecordCreateView):
@@ -356,7 +355,7 @@ class PersonIndexView(RecordIndexView):
         return people if self.is_searching else people.in_address_book()
 
 
-class PersonViewSet(RecordViewSet):
+class PersonViewSet(CustomColumnsMixin, RecordViewSet):
     model = Person
     icon = "user"
     add_label = "Ajouter une personne"
@@ -371,7 +370,7 @@ class PersonViewSet(RecordViewSet):
     search_order = 20
     ordering = ("search_text", "pk")
     transitions = PERSON_ACTION_VIEWS
-    panels = PERSON_FORM_PANELS
+    edit_handler = ObjectList(PERSON_FORM_PANELS, base_form_class=CustomFieldsModelForm)
     list_display = [
         "__str__",
         Column("professions", label="Profession", accessor=format_professions, classname="bo-wide"),

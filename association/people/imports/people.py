@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
+from association.custom_fields.imports import CustomFieldsFormatMixin, CustomValuesColumn
 from association.organisations.imports.organisation_matching import IDENTIFIER_FIELDS, OrganisationMatcher
 from association.people.imports.existing_people import ExistingPeople, get_people_export_rows
 from association.people.imports.people_columns import PersonResource
@@ -15,7 +16,12 @@ from association.people.rules.imported_affiliations import (
     compare_affiliation,
     is_overlapping_affiliation,
 )
-from association.people.rules.names import is_lookalike_name, make_person_name_key, split_full_name
+from association.people.rules.names import (
+    is_lookalike_name,
+    is_same_spelling,
+    make_person_name_key,
+    split_full_name,
+)
 from association.people.rules.rpps_comparison import capitalize_name
 from association.people.services.people_import import PersonPlan, snapshot_related_records, write_people
 from association.people.services.people_import_undo import undo_people_import
@@ -31,13 +37,14 @@ if TYPE_CHECKING:
 
 
 TEXT_FIELDS = ("title", "last_name", "first_name", "gender", "phone", "source", "notes")
+NAME_FIELDS = ("last_name", "first_name")
 ORGANISATION_REFERENCE_COLUMN = "Organisation : référence"
 AFFILIATION_FIELDS = ("function", "service", "practice_mode")
 ORGANISATION_FIELDS = (*IDENTIFIER_FIELDS, "organisation")
 RPPS_IDENTITY_PREFIX = "rpps:"
 
 
-class PeopleFormat(RecordFormat):
+class PeopleFormat(CustomFieldsFormatMixin, RecordFormat):
     name = "people"
     label = "Personnes (notre tableur)"
     description = (
@@ -58,9 +65,8 @@ class PeopleFormat(RecordFormat):
     def get_reader(self, headings):
         return PersonReader(PersonResource(), headings)
 
-    def describe_rows(self, rows):
-        columns = PersonResource().fields
-        return [self._describe_row(row, columns) for row in rows]
+    def record_columns(self):
+        return super().record_columns() | {"custom_values": CustomValuesColumn(Person)}
 
     def _describe_row(self, row, columns):
         if not row.values:
@@ -102,9 +108,10 @@ class PeopleFormat(RecordFormat):
         if differing := [
             name
             for name in changes
-            if name in earlier_changes and changes[name][1] != earlier_changes[name][1]
+            if name in earlier_changes
+            and not _is_same_value(name, changes[name][1], earlier_changes[name][1])
         ]:
-            columns = PersonResource().fields
+            columns = self.record_columns()
             names = format_list([f"« {columns[name].column_name} »" for name in differing])
             return f"La ligne {line} donne d’autres valeurs pour cette personne, dans {names}"
         if plan.post and earlier_plan.post:
@@ -124,7 +131,7 @@ class PeopleFormat(RecordFormat):
         related = snapshot_related_records({result.person.pk for result in written})
         _refresh_earlier_effects(audit_builder.batch, written, related)
         effects, entries = [], []
-        columns = PersonResource().fields
+        columns = self.record_columns()
         for row, plan, result in zip(rows, plans, written, strict=True):
             effects.append(
                 ImportEffect(
@@ -238,6 +245,7 @@ class PersonReader(LineReader):
             f"person:{key}" for key in _get_conflict_keys(cells, person, organisation, identities)
         ]
         self._compare_fields(plan, cells, person, line_result)
+        self._compare_custom_values(plan, cells, person)
         self._compare_emails(plan, cells, person, recorded, line_result)
         self._compare_affiliation(plan, cells, person, organisation, recorded, line_result)
         if line_result.is_rejected:
@@ -256,7 +264,9 @@ class PersonReader(LineReader):
             line_result.add_warning("Le prénom est vide : vérifiez qu’il ne s’agit pas d’un oubli.", "Prénom")
         for name in (*TEXT_FIELDS, "palliative_care"):
             current = getattr(person, name, None)
-            if name in cells and not _is_same_value(name, cells[name], current):
+            # A line that gives the reference of a person may correct the case of their name.
+            is_exact = name in NAME_FIELDS and bool(cells.get("person_reference"))
+            if name in cells and not _is_same_value(name, cells[name], current, is_exact):
                 plan.fields[name] = [current, cells[name]]
         if rpps := cells.get("rpps"):
             if person is None or person.rpps is None:
@@ -272,6 +282,11 @@ class PersonReader(LineReader):
             before = sorted(item.pk for item in getattr(person, name).all()) if person else []
             if name in cells and (cells[name] or []) != before:
                 plan.lists[name] = [before, cells[name] or []]
+
+    def _compare_custom_values(self, plan: PersonPlan, cells: dict, person: Person | None) -> None:
+        stored = person.custom_values if person else {}
+        if (custom_values := self.resource.pop_custom_values(cells, person)) not in (None, stored):
+            plan.fields["custom_values"] = [stored, custom_values]
 
     def _compare_emails(
         self,
@@ -362,7 +377,9 @@ def _get_name_key(cells: dict) -> str:
     return make_person_name_key(cells.get("last_name") or "", cells.get("first_name") or "")
 
 
-def _is_same_value(name: str, value: object, current: object) -> bool:
+def _is_same_value(name: str, value: object, current: object, is_exact: bool = False) -> bool:
+    if name in NAME_FIELDS and not is_exact:
+        return is_same_spelling(value or "", current or "")
     if name == "phone":
         return _normalize_phone(value) == _normalize_phone(current)
     return (value or "") == (current or "")

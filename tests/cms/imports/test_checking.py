@@ -7,7 +7,7 @@ import pytest
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import LIMITS_EXCEEDED_MESSAGE, MEGABYTE, ResourceLimits
 from cms.imports.file_validation import check_file
-from cms.imports.workbooks import read_first_table
+from cms.imports.workbooks import read_worksheet
 from tests import files
 from tests.cms.imports.corpus import rezipped
 from tests.cms.imports.files import xlsx_bytes
@@ -139,7 +139,7 @@ def test_disguised_huge_grid_is_rejected_before_resource_limits(parts):
 
 
 def test_polyglot_workbook_is_not_parsed_as_embedded_format():
-    """No check measures OpenDocument's repeated rows, and one element can declare a billion."""
+    """An .xlsx file is not checked for OpenDocument's repeated rows, which can be a billion."""
     row = "<table:table-row>" + '<table:table-cell office:value-type="string" office:string-value="x"/>' * 2
     rows = f"{row}</table:table-row>" * 2
     table = f'<table:table table:name="a">{rows}</table:table>'
@@ -150,4 +150,4 @@ def test_polyglot_workbook_is_not_parsed_as_embedded_format():
         "content.xml": f'<r xmlns:table="t" xmlns:office="o">{table}</r>',
     }
     with pytest.raises(BusinessRuleError, match="endommagé"):
-        read_first_table(workbook_with(hidden), [])
+        read_worksheet(workbook_with(hidden), [])

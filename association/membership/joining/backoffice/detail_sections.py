@@ -1,4 +1,4 @@
-"""The joining and leaving sections of a membership's detail page, and the related dashboard panels."""
+"""The joining and leaving sections of a member's detail page, and the related dashboard panels."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ def _signing_links_section(membership: Membership) -> list[TableSection]:
             "Liens de signature",
             ["Objet", "À", "Adresse", "Dernier envoi", "Validité"],
             rows,
-            tab="Signatures",
+            tab="Adhésion",
         )
     ]
 
@@ -96,6 +96,7 @@ def _resignation_section(membership: Membership) -> list[FieldsSection]:
         ("Date d’effet", french_date(resignation.effective_on)),
         ("Signée par", ", ".join(part for part in (resignation.signatory, resignation.capacity) if part)),
     ]
+    rows = [(label, value) for label, value in rows if value]
     if resignation.letter:
         url = reverse("membership:letter", args=[resignation.pk])
         rows.append(("Lettre", format_html('<a href="{}">Télécharger la lettre</a>', url)))
