@@ -178,6 +178,6 @@ def test_two_day_course_from_creation_to_paid_invoice(enter, signed_in, open_pag
         manager.get_by_role("button", name="Enregistrer un paiement").click()
         expect(manager.get_by_text("180,00 € · Payée")).to_be_visible()
         payer.goto(reverse("espace_invoices"))
-        expect(payer.get_by_text("Payée", exact=True)).to_be_visible()
+        expect(payer.get_by_text("Vous n’avez rien à payer")).to_be_visible()
         manager.goto(reverse("wagtailadmin_home"))
         expect(manager.get_by_text("Aucune tâche en attente")).to_be_visible()
