@@ -121,7 +121,7 @@ class Invoice(CustomerRecord):
         verbose_name = "facture"
         ordering = ["-issued_on", "-pk"]
         default_permissions = ("view",)
-        permissions = [("manage_invoice", "Gérer facture")]
+        permissions = [("manage_invoice", "Gérer facture"), ("audit_invoice", "Voir toute la comptabilité")]
         constraints = [
             models.CheckConstraint(
                 condition=Q(net__gte=0, vat__gte=0, total__gte=0), name="invoice_not_negative"

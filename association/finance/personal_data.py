@@ -23,8 +23,8 @@ declare_table(
     "finance.Invoice",
     "Factures, appels de cotisation et avoirs",
     person=("person",),
-    address=("email", "reply_to"),
-    texts=("customer_name", "customer_address", "reason", "notes"),
+    address=("email",),
+    texts=("customer_name", "customer_address", "reason", "notes", "reply_to"),
     export_columns={"Document": str, "Au nom de": "customer_name", "Objet": "subject", "Motif": "reason"},
     **ACCOUNTING_RECORD_POLICY,
 )

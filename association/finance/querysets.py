@@ -9,7 +9,7 @@ from django.db import models
 from django.db.models import Case, F, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
 from django.db.models.functions import Coalesce, Round
 
-from association.finance.rules import InvoiceState, Series
+from association.finance.rules import InvoiceState, Series, Source
 from association.organisations.models import Organisation
 from cms.core.dated import today
 
@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
+WHOLE_LEDGER_PERMISSION = "finance.audit_invoice"
 MONEY_FIELD: models.DecimalField = models.DecimalField(max_digits=11, decimal_places=2)
 ZERO = Value(0, output_field=MONEY_FIELD)
 
@@ -36,7 +37,7 @@ def sum_related(model: type[models.Model], relation: str, column: str, **filters
 
 
 class CustomerRecordQuerySet(QuerySet):
-    def of_same_customer(self, record: Any) -> Self:
+    def for_customer(self, record: Any) -> Self:
         """Return the rows of the customer of an invoice, a payment or a `Customer`."""
         if record.organisation:
             return self.filter(organisation=record.organisation)
@@ -51,6 +52,10 @@ class CustomerRecordQuerySet(QuerySet):
 
 
 class InvoiceQuerySet(CustomerRecordQuerySet):
+    def for_staff(self, user: User) -> Self:
+        """Leave out the calls for dues, unless the user sees the whole ledger."""
+        return self if user.has_perm(WHOLE_LEDGER_PERMISSION) else self.exclude(source=Source.DUES)
+
     def with_balance(self, on: date | None = None) -> Self:
         """Annotate `paid_sum`, `credited_sum`, `written_off_sum`, `outstanding_sum` and `state`.
 
@@ -127,6 +132,14 @@ class InvoiceLineQuerySet(QuerySet):
 
 
 class PaymentQuerySet(CustomerRecordQuerySet):
+    def for_staff(self, user: User) -> Self:
+        """Leave out the payments of dues, unless the user sees the whole ledger."""
+        return (
+            self
+            if user.has_perm(WHOLE_LEDGER_PERMISSION)
+            else self.exclude(allocations__invoice__source=Source.DUES)
+        )
+
     def received(self) -> Self:
         """Return the money received: neither refunds nor cancelled entries."""
         return self.filter(refunded_payment=None, cancelled_on=None)

@@ -18,6 +18,7 @@ for role in readers:
 grant(Role.GOVERNANCE_SECRETARY, "membership.view_foundingtext")
 # The secretary sees dues because arrears may suspend a member's voting rights.
 grant(Role.GOVERNANCE_SECRETARY, "membership.view_due", "membership.view_duesrate")
+grant(Role.ACCOUNTANT, "membership.view_due", "membership.view_duesrate")
 
 grant(
     Role.MEMBERSHIP_ADMINISTRATOR,

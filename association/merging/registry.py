@@ -74,8 +74,8 @@ class MergeRelation:
         plural: The French name of the rows, such as « affiliations ». If empty, the screens do not mention
             them.
         related: The select_related paths that the plan's messages need.
-        get_undo_blocker: get_undo_blocker(rows) returns a French message if the surviving record's rows block
-            an undo.
+        get_undo_blocker: get_undo_blocker(rows, merge) returns a French message if the surviving record's
+            rows block an undo.
     """
 
     model: str

@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.db.models import QuerySet
 
 from association.merging import registry
+from association.merging.models import Merge
 from association.merging.registry import MergeRelation
 from association.merging.steps import MergeObstacle, move_all_rows
 from association.privacy.models import ErasureRequest
@@ -22,7 +23,7 @@ def plan_erasure_requests_merge(sides):
     return [MergeObstacle(PENDING_REQUEST_MESSAGE)] if has_pending_request else move_all_rows(sides)
 
 
-def get_unmerge_blocker(rows: QuerySet[ErasureRequest]) -> str | None:
+def get_unmerge_blocker(rows: QuerySet[ErasureRequest], merge: Merge) -> str | None:
     """Return why the merge cannot be undone, if a pending request has no account.
 
     Once the records are split again, nothing would show which person the request belongs to.

@@ -97,7 +97,7 @@ def test_verbose_names_start_with_lowercase():
         for field in model._meta.get_fields()
         if isinstance(field, models.Field) and field.model is model
     ]
-    acronyms = ("FINESS", "RNA", "URL", "SIRET", "HTML", "ID", "RCP")
+    acronyms = ("FINESS", "RNA", "URL", "SIRET", "HTML", "ID", "RCP", "TVA", "IBAN", "BIC")
     violations = [
         (location, str(name))
         for location, name in names

@@ -17,13 +17,13 @@ if TYPE_CHECKING:
     from association.people.models import Person, User
 
 
-def build_account_section(customer: CustomerRecord | Customer) -> TableSection | None:
+def build_account_section(customer: CustomerRecord | Customer, user: User) -> TableSection | None:
     """Build a customer's statement, latest first, with the balance after each row. Return None if empty."""
-    invoices = Invoice.objects.of_same_customer(customer)
+    invoices = Invoice.objects.for_staff(user).for_customer(customer)
     entries = [(row.issued_on, row, row.subject, row.sign(row.total)) for row in invoices.reverse()]
     if not entries:
         return None
-    payments = Payment.objects.of_same_customer(customer).filter(cancelled_on=None).reverse()
+    payments = Payment.objects.for_staff(user).for_customer(customer).filter(cancelled_on=None).reverse()
     entries += [(row.received_on, row, row.get_means_display(), -row.signed_amount) for row in payments]
     write_offs = WriteOff.objects.filter(invoice__in=invoices, reversed_on=None).select_related("invoice")
     entries += [(row.written_off_on, row.invoice, "Passage en perte", -row.amount) for row in write_offs]
@@ -51,19 +51,21 @@ class AccountView(RecordInspectView):
         return []
 
     def get_sections(self):
-        return [build_account_section(self.object)]
+        return [build_account_section(self.object, self.request.user)]
 
 
 @organisation_sections.register_section
 def organisation_account(organisation: Organisation, user: User) -> TableSection | None:
     customer = Customer("", organisation=organisation)
-    return build_account_section(customer) if user.has_perm("finance.view_invoice") else None
+    return build_account_section(customer, user) if user.has_perm("finance.view_invoice") else None
 
 
 @person_sections.register_section
 def person_account(person: Person, user: User) -> TableSection | None:
     return (
-        build_account_section(Customer("", person=person)) if user.has_perm("finance.view_invoice") else None
+        build_account_section(Customer("", person=person), user)
+        if user.has_perm("finance.view_invoice")
+        else None
     )
 
 

@@ -84,11 +84,17 @@ class RecordPaymentView(InvoiceTransition):
     is_primary = True
     success_message = "le paiement est enregistré, son reçu est prêt."
 
+    @classmethod
+    def is_possible(cls, invoice):
+        """A paid invoice may be paid again by mistake, and that money must be recorded to be refunded."""
+        return not invoice.is_credit_note
+
     def get_form(self, form_class=None):
         form, invoice = super().get_form(form_class), self.object
         form.fields["amount"].initial = invoice.outstanding
         form.fields["owed"] = seen_balance_field(invoice.outstanding)
-        if others := Invoice.objects.of_same_customer(invoice).unpaid().exclude(pk=invoice.pk):
+        unpaid = Invoice.objects.for_staff(self.request.user).for_customer(invoice).unpaid()
+        if others := unpaid.exclude(pk=invoice.pk):
             form.fields["others"] = InvoicesField(
                 others,
                 label="Ce paiement règle aussi",
@@ -220,7 +226,8 @@ class AllocateView(PaymentTransition):
     def get_form(self, form_class=None):
         form, payment = super().get_form(form_class), self.object
         settled = list(payment.allocations.values_list("invoice", flat=True))
-        unpaid = list(Invoice.objects.of_same_customer(payment).unpaid().values_list("pk", flat=True))
+        allowed = Invoice.objects.for_staff(self.request.user)
+        unpaid = list(allowed.for_customer(payment).unpaid().values_list("pk", flat=True))
         form.fields["invoices"] = InvoicesField(
             Invoice.objects.filter(pk__in=settled + unpaid).with_balance(),
             label="Factures réglées par ce paiement",
@@ -240,6 +247,7 @@ class RefundView(PaymentTransition):
     slug, label, icon = "rembourser", "Enregistrer un remboursement", "rotate"
     service = staticmethod(payments.refund_payment)
     form_class = RefundForm
+    is_primary = True
     success_message = "le remboursement est enregistré."
     consequences = ["Faites le virement depuis votre banque : il est seulement noté ici."]
 

@@ -29,7 +29,8 @@ class DepositListView(ActionView):
     success_message = "le dépôt est enregistré."
 
     def get_context_data(self, **kwargs):
-        invoices = Invoice.objects.to_deposit().select_related("organisation").order_by("issued_on", "pk")
+        invoices = Invoice.objects.for_staff(self.request.user).to_deposit()
+        invoices = invoices.select_related("organisation").order_by("issued_on", "pk")
         ticked = self.request.POST.getlist("invoices")
         return super().get_context_data(**kwargs) | {
             "rows": [
@@ -43,6 +44,11 @@ class DepositListView(ActionView):
             ],
             "lacks_siret": not FinanceSettings.current().siret,
         }
+
+    def get_form(self, form_class=None):
+        form = super().get_form(form_class)
+        form.fields["invoices"].queryset = Invoice.objects.for_staff(self.request.user)
+        return form
 
     def perform(self, data):
         chorus_pro.record_deposit(user=self.request.user, **data)

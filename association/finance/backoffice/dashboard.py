@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 @dashboard.register(permission="finance.manage_invoice")
 def overdue_invoices(user: User) -> dashboard.DashboardPanel:
-    invoices = Invoice.objects.late().order_by("due_on", "pk")
+    invoices = Invoice.objects.for_staff(user).late().order_by("due_on", "pk")
     lines = [
         (f"{invoice.customer_name}, {euros(invoice.outstanding)}", invoice.get_backoffice_url())
         for invoice in invoices[: dashboard.MAX_PANEL_LINES]
@@ -28,14 +28,16 @@ def overdue_invoices(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="finance.manage_invoice")
 def invoices_to_deposit(user: User) -> dashboard.DashboardPanel:
-    invoices = Invoice.objects.to_deposit()
+    invoices = Invoice.objects.for_staff(user).to_deposit()
     return dashboard.build_panel("Factures à déposer sur Chorus Pro", invoices, reverse("invoice:chorus"))
 
 
 @dashboard.register(permission="finance.manage_payment")
 def overpayments(user: User) -> dashboard.DashboardPanel:
     url = reverse("payment:index", query={"credit": "yes"})
-    return dashboard.build_panel("Trop-perçus à affecter ou à rembourser", Payment.objects.unallocated(), url)
+    return dashboard.build_panel(
+        "Trop-perçus à affecter ou à rembourser", Payment.objects.for_staff(user).unallocated(), url
+    )
 
 
 dashboard.register_quick_link("Factures", "invoice:index", icon="tag", permission="finance.manage_invoice")

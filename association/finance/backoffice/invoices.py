@@ -18,6 +18,7 @@ from association.finance.backoffice.accounts import AccountView, link_to_custome
 from association.finance.backoffice.chorus_pro import CorrectReferencesView, DepositListView
 from association.finance.documents import render_invoice
 from association.finance.models import Invoice, Payment
+from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.finance.rules import InvoiceState, Source
 from association.finance.services.sending import get_invoices_to_remind
 from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link, link_to_record
@@ -44,7 +45,7 @@ class InvoicePdfView(PermissionCheckedMixin, View):
     permission_required = "view"
 
     def get(self, request, pk):
-        invoice = get_object_or_404(Invoice.objects.with_balance(), pk=pk)
+        invoice = get_object_or_404(Invoice.objects.for_staff(request.user).with_balance(), pk=pk)
         return generated_file_response(render_invoice(invoice), f"{invoice.number}.pdf")
 
 
@@ -55,7 +56,7 @@ class InvoiceInspectView(RecordInspectView):
 
     @cached_property
     def overpayments(self) -> list[Payment]:
-        return list(Payment.objects.of_same_customer(self.object).unallocated())
+        return list(Payment.objects.for_staff(self.request.user).for_customer(self.object).unallocated())
 
     @property
     def header_buttons(self):
@@ -117,7 +118,8 @@ class InvoiceInspectView(RecordInspectView):
 class InvoiceIndexView(RecordIndexView):
     @property
     def header_buttons(self):
-        url = self.user_has_permission("manage") and get_reminder_url(*Source)
+        sources = Source if self.request.user.has_perm(WHOLE_LEDGER_PERMISSION) else [Source.TRAINING]
+        url = self.user_has_permission("manage") and get_reminder_url(*sources)
         return [HeaderButton("Relancer les impayés", url=url, icon_name="mail")] if url else []
 
 
@@ -205,7 +207,7 @@ class InvoiceViewSet(RecordViewSet):
     ]
 
     def get_queryset(self, request):
-        return with_email_state(Invoice.objects.with_balance())
+        return with_email_state(Invoice.objects.for_staff(request.user).with_balance())
 
 
 invoice_viewset = InvoiceViewSet()

@@ -5,7 +5,7 @@ from django.http import HttpResponse
 from django.utils.functional import cached_property
 
 from association.finance import journal
-from association.finance.models import Payment
+from association.finance.models import Invoice
 from cms.backoffice.fields import DateField
 from cms.backoffice.reports import ReportView
 from cms.core.dated import today
@@ -26,7 +26,8 @@ class PeriodForm(forms.Form):
 class JournalView(ReportView):
     """The totals of a period by account, and its entries as a FEC text file or a spreadsheet."""
 
-    model = Payment
+    model = Invoice
+    permission_required = "audit"
     url_name = "finance_journal"
     page_title = "Export comptable"
     header_icon = "download"

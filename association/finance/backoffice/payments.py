@@ -26,7 +26,7 @@ class ReceiptView(PermissionCheckedMixin, View):
     permission_required = "view"
 
     def get(self, request, pk):
-        return get_receipt_response(get_object_or_404(Payment, pk=pk))
+        return get_receipt_response(get_object_or_404(Payment.objects.for_staff(request.user), pk=pk))
 
 
 class PaymentInspectView(RecordInspectView):
@@ -100,7 +100,7 @@ class PaymentViewSet(RecordViewSet):
     ]
 
     def get_queryset(self, request):
-        return Payment.objects.with_credit()
+        return Payment.objects.for_staff(request.user).with_credit()
 
 
 payment_viewset = PaymentViewSet()

@@ -15,11 +15,14 @@ from cms.core.french import ZERO_EUROS
 from cms.core.words import STOP_WORDS, tokenize_text
 
 MAX_LABEL_LENGTH = 500
-MAX_SUGGESTIONS = 6
+MAX_SUGGESTIONS, MAX_OVERPAYMENT_FACTOR = 6, 5
 #: How many days from the bank's date a payment entered by hand is offered, and is taken to be the same.
 MAX_PAYMENT_GAP_DAYS, MAX_SURE_PAYMENT_GAP_DAYS = 45, 7
 #: Banks drop or replace the hyphen. « REF 20260012 » is the payer's own reference.
-NUMBER_PATTERN = re.compile(rf"(?<!RE){Series.INVOICE.value}\W?(20\d\d)\W?(\d{{4,5}})(?!\d)", re.IGNORECASE)
+NUMBER_PATTERN = re.compile(
+    rf"((?<!RE){Series.INVOICE.value}|(?<![A-Z]){Series.IMPORTED.value})\W?(20\d\d)\W?(\d{{4,5}})(?!\d)",
+    re.IGNORECASE,
+)
 ABBREVIATIONS = {
     "centre hospitalier universitaire": "chu",
     "centre hospitalier": "ch",
@@ -27,7 +30,7 @@ ABBREVIATIONS = {
     "sainte": "ste",
     "saint": "st",
 }
-IGNORED_WORDS = STOP_WORDS | {"dr", "pr", "mme", "sa", "sas", "sarl"}
+IGNORED_WORDS = STOP_WORDS | {"dr", "pr", "mme", "sa", "sas", "sarl", "vir", "virement", "sepa", "recu"}
 #: Words that many names share, and that therefore suggest nobody.
 COMMON_WORDS = {
     "association",
@@ -63,7 +66,7 @@ def get_new_transactions(
     Args:
         same_format: What is stored from files of the same format. The date, amount and label must be equal.
         other_formats: The rest, whose labels are worded differently. Among the transactions of the same date
-            and amount, the closest label is taken.
+            and amount, the closest label is taken, unless they name different things.
     """
     by_day: dict[tuple[date, Decimal], list[Transaction]] = defaultdict(list)
     for line in (Counter(incoming) - Counter(same_format)).elements():
@@ -72,13 +75,15 @@ def get_new_transactions(
         if twins := by_day.get((stored.booked_on, stored.amount)):
             words = get_words(stored.label)
             shared = [len(words & get_words(twin.label)) for twin in twins]
-            del twins[shared.index(max(shared))]
+            closest = twins[shared.index(max(shared))]
+            if max(shared) or not (words and get_words(closest.label)):
+                twins.remove(closest)
     return [line for lines in by_day.values() for line in lines]
 
 
 def find_invoice_numbers(label: str) -> set[str]:
     """Return the invoice numbers that a label quotes, written as we print them."""
-    return {f"{Series.INVOICE.value}{year}-{rank}" for year, rank in NUMBER_PATTERN.findall(label)}
+    return {f"{series.upper()}{year}-{rank}" for series, year, rank in NUMBER_PATTERN.findall(label)}
 
 
 def get_words(text: str) -> frozenset[str]:
@@ -165,6 +170,8 @@ def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
     ]
     if entered:
         best, is_sure = entered, gaps[entered[0][0]] <= MAX_SURE_PAYMENT_GAP_DAYS
+        # Without a number, the transfer may as well pay another invoice of the same amount.
+        is_sure = is_sure and bool(numbers or all(item.amount != line.amount for item in named))
     elif quoted:
         # A label that names only another customer probably has a mistyped number.
         best = [quoted]
@@ -175,6 +182,10 @@ def _match(line: Transaction, candidates: Sequence[Candidate]) -> Match:
         # Dues are the same every year: an old transfer must not settle a later call.
         is_sure = not numbers and len({item.names for item in named}) == 1
         is_sure = is_sure and all(item.on <= line.booked_on for group in best for item in group)
+    if not entered and any(
+        payment.names == item.names for payment in gaps for group in best for item in group
+    ):
+        is_sure = False  # The transfer may have been entered by hand on another invoice of this customer.
     is_sure = is_sure and len(best) == 1 and get_total(best[0]) == line.amount
     others = _rank_similar(line, words, [*gaps, *unpaid])
     return Match(list(dict.fromkeys([*best, *((item,) for item in others)]))[:MAX_SUGGESTIONS], is_sure)
@@ -185,4 +196,6 @@ def _rank_similar(line: Transaction, words: frozenset[str], candidates: list[Can
     scores = {item: score for item in candidates if (score := item.count_shared_words(words))}
     similar = sorted(scores, key=lambda item: (-scores[item], item.amount != line.amount))
     same_amount = [item for item in candidates if item.amount == line.amount]
+    # A transfer many times larger than an invoice does not pay it.
+    similar = [item for item in similar if line.amount <= MAX_OVERPAYMENT_FACTOR * item.amount]
     return similar + (same_amount if len(same_amount) <= MAX_SUGGESTIONS else [])

@@ -94,7 +94,13 @@ def _get_names(record: Invoice | Payment) -> tuple[str, ...]:
 def match_lines(lines: Sequence[BankLine]) -> list[rules.Match]:
     """Return the match of what remains of each line. The lines need `with_state()`."""
     remainders = [Transaction(line.booked_on, line.remainder, line.label) for line in lines]
-    return rules.match_transactions(remainders, get_candidates(lines))
+    matches = rules.match_transactions(remainders, get_candidates(lines))
+    # A cancelled payment was a wrong match, or was rejected by the bank.
+    cancelled = Payment.objects.filter(bank_lines__in=lines, cancelled_on__isnull=False)
+    doubtful_ids = set(cancelled.values_list("bank_lines", flat=True))
+    for line, match in zip(lines, matches, strict=True):
+        match.is_sure = match.is_sure and line.pk not in doubtful_ids
+    return matches
 
 
 @transaction.atomic
@@ -136,13 +142,14 @@ def _pay_invoices(
     if amount > MAX_PAYMENT and invoices:
         raise BusinessRuleError(f"Un paiement ne peut pas dépasser {euros(MAX_PAYMENT)}.")
     words = rules.get_words(line.label)
+    is_only_payer = not is_shared and amount == line.amount  # A receipt must not name other customers.
     return [
         record_payment(
             invoices=group,
             amount=share,
             received_on=line.booked_on,
             means=Payment.Means.CHEQUE if words & {"cheque", "cheques", "chq"} else Payment.Means.TRANSFER,
-            reference="" if is_shared else line.label[:100],  # A receipt must not name other customers.
+            reference=line.label[:100] if is_only_payer else "",
             user=user,
         )
         for group in by_customer.values()

@@ -74,9 +74,16 @@ def _read_camt(content: bytes) -> Iterator[Transaction]:
     from pycamt.parser import Camt053ParseError, Camt053Parser
 
     try:
-        entries = Camt053Parser(content).get_transactions()
+        parser = Camt053Parser(content)
+        entries = parser.get_transactions()
     except (SyntaxError, Camt053ParseError):
         raise BusinessRuleError(DAMAGED_MESSAGE) from None
+    # The library gives the amount of the whole batch to each of its details that has none.
+    booked = sum(_parse_amount(amount.text or "") for amount in parser.tree.iterfind(".//{*}Ntry/{*}Amt"))
+    if sum(_parse_amount(entry["Amount"] or "") for entry in entries) != booked:
+        raise BusinessRuleError(
+            "Une remise groupée ne détaille pas ses montants : téléchargez ce relevé au format CSV ou OFX."
+        )
     for entry in entries:
         if entry["Status"] in ("PDNG", "INFO", "FUTR"):  # It will be in a later statement, once it is booked.
             continue
@@ -86,6 +93,7 @@ def _read_camt(content: bytes) -> Iterator[Transaction]:
             entry.get("DebtorName"),
             entry.get("RemittanceInformationFull"),
             entry.get("RemittanceInformation"),
+            entry.get("AdditionalRemittanceInformation"),
             entry.get("EndToEndId", "").replace("NOTPROVIDED", ""),
             entry["AdditionalEntryInformation"],
         )
@@ -102,6 +110,8 @@ class CsvLayout:
     labels: list[int]
     debit: int | None = None
     currency: int | None = None
+    #: The column that says « D » or « C » when the amounts have no sign.
+    direction: int | None = None
     has_headings: bool = True
 
     def read(self, row: list[str]) -> Transaction | None:
@@ -121,6 +131,8 @@ class CsvLayout:
             return None
         _check_currency(cells.get(self.currency))
         total = _parse_amount(amount or ("0" if debit else "")) - abs(_parse_amount(debit or "0"))
+        if cells.get(self.direction, "").strip().upper().startswith("D"):
+            total = -abs(total)
         return Transaction(_parse_date(day), total, label)
 
 
@@ -144,7 +156,9 @@ def _find_layout(rows: list[list[str]]) -> tuple[int, CsvLayout]:
         labels = [column for column, heading in enumerate(headings) if LABEL_HEADINGS.search(heading)]
         if day is not None and amount is not None and labels:
             debit, currency = _find_column(headings, DEBIT_HEADINGS), _find_column(headings, ("devise",))
-            return index + 1, CsvLayout(day, amount, labels, debit, currency)
+            return index + 1, CsvLayout(
+                day, amount, labels, debit, currency, _find_column(headings, ("sens",))
+            )
     # The LCL writes no headings: date, amount, kind of transaction, cheque number, then two labels.
     if any(len(row) > 4 and re.fullmatch(r"\d\d/\d\d/\d{4};-?[\d,]+", ";".join(row[:2])) for row in rows[:2]):
         return 0, CsvLayout(day=0, amount=1, labels=[2, 4, 5], has_headings=False)
@@ -152,10 +166,10 @@ def _find_layout(rows: list[list[str]]) -> tuple[int, CsvLayout]:
 
 
 def _find_column(headings: list[str], patterns: tuple[str, ...]) -> int | None:
-    found = (
+    indexes = (
         index for pattern in patterns for index, text in enumerate(headings) if re.fullmatch(pattern, text)
     )
-    return next(found, None)
+    return next(indexes, None)
 
 
 def _parse_date(text: str) -> date:

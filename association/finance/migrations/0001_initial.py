@@ -169,7 +169,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'facture',
                 'ordering': ['-issued_on', '-pk'],
-                'permissions': [('manage_invoice', 'Gérer facture')],
+                'permissions': [('manage_invoice', 'Gérer facture'), ('audit_invoice', 'Voir toute la comptabilité')],
                 'default_permissions': ('view',),
             },
         ),

@@ -110,6 +110,16 @@ def issue_invoice(
     return _save_numbered(invoice, lines, Series.IMPORTED if imported else Series.INVOICE, send, user)
 
 
+def check_seller() -> None:
+    """Raise BusinessRuleError if the network's SIREN or address is missing: an invoice never changes."""
+    network = NetworkSettings.current()
+    if not (network.siren and network.address.strip()):
+        raise BusinessRuleError(
+            "Le SIREN et l’adresse du réseau doivent figurer sur les devis et factures. Renseignez-les dans "
+            "Paramètres › Identité du réseau."
+        )
+
+
 def describe_seller(settings: FinanceSettings) -> dict:
     """Return the details of the network that an invoice, a quote or an agreement stores."""
     network = NetworkSettings.current()

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 
 from association.finance.documents import render_invoice
-from association.finance.models import FinanceSettings, Invoice
+from association.finance.models import FinanceSettings, Invoice, Payment
 from association.finance.rules import InvoiceState
 from association.people.recipients import get_billing_recipient
 from cms.core import audit
@@ -94,10 +94,19 @@ def send_reminder(*, invoice: Invoice, on: date | None = None, user: User | None
 
 
 def get_invoices_to_remind() -> list[Invoice]:
-    """Return the overdue invoices that have had no recent reminder, the oldest first."""
+    """Return the overdue invoices that have had no recent reminder, the oldest first.
+
+    Customers who have a credit are left out: it must be allocated or refunded first.
+    """
     min_days = max(FinanceSettings.current().reminder_days, 1)
     late = Invoice.objects.late().order_by("due_on", "pk")
-    return [invoice for invoice in late if can_remind(invoice.reminded_on, today(), min_days=min_days)]
+    in_credit = {payment.customer_key for payment in Payment.objects.unallocated()}
+    return [
+        invoice
+        for invoice in late
+        if invoice.customer_key not in in_credit
+        and can_remind(invoice.reminded_on, today(), min_days=min_days)
+    ]
 
 
 def check_payment_instructions() -> None:

@@ -15,6 +15,7 @@ from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.widgets.button import Button
 
+from association.finance.models import BankLine
 from association.membership.backoffice.activities import get_activities
 from association.membership.models import Due, Membership
 from association.membership.representatives.models import Representative
@@ -185,6 +186,16 @@ class WriteToMembersView(ActionView):
                 f"La liste comprend {format_count(count, 'organisation')} dont l’adhésion n’est pas active. "
                 "Pour n’écrire qu’aux membres, revenez à la liste et choisissez le statut « Actif »."
             )
+        if self.request.GET.get("unpaid"):
+            sentences.append(
+                "Pour une relance avec le montant et la facture, utilisez plutôt « Relancer les impayés », "
+                "dans la liste des factures."
+            )
+            if count := BankLine.objects.pending().count():
+                sentences.append(
+                    f"Attention : {format_count(count, 'encaissement')} à rapprocher. Certains destinataires "
+                    "ont peut-être déjà payé."
+                )
         return sentences
 
     def get_context_data(self, **kwargs):

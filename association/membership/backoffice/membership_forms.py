@@ -130,7 +130,7 @@ class DirectorForm(forms.Form):
         label="Succède à",
         queryset=Person.objects.none(),
         required=False,
-        empty_label="Personne dans cette liste",
+        empty_label="Aucun prédécesseur",
     )
     becomes_holder = forms.BooleanField(label="Devient représentant titulaire", required=False)
     replace_email = forms.BooleanField(

@@ -199,7 +199,7 @@ class MemberOrganisationInspectView(OrganisationInspectView):
             ("Statut", membership.get_status_display()),
             ("Collège", membership.college_name),
             ("Membre depuis", format_start_date(membership.active_from)),
-            ("Jusqu’au", membership.ended_on),
+            ("N’est plus membre à partir du", membership.ended_on),
             ("Titulaire", holders),
             ("E-mail du titulaire", holders and mailto(holders[0].preferred_email)),
             ("Entrée par le réseau", membership.territorial_network),

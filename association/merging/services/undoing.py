@@ -148,7 +148,7 @@ def get_undo_blockers(merge: Merge) -> list[str]:
 def _check_relation_rules(merge: Merge) -> Iterator[str]:
     for relation in get_relations(merge.record_model):
         if relation.get_undo_blocker and (
-            message := relation.get_undo_blocker(_get_survivor_rows(relation, merge))
+            message := relation.get_undo_blocker(_get_survivor_rows(relation, merge), merge)
         ):
             yield message
 

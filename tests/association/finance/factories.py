@@ -8,12 +8,20 @@ from association.finance.rules import Source
 from association.finance.services.invoices import Customer, issue_invoice
 from association.finance.services.payments import record_payment
 from cms.core.dated import today
+from cms.site.pages.models import NetworkSettings
 
 IBAN = "FR76 3000 6000 0112 3456 7890 189"
 
 
+def identify_network():
+    network = NetworkSettings.load()
+    network.siren, network.address = "732829320", "1 place de l’Exemple\n31000 Toulouse"
+    network.save()
+
+
 def set_finance_settings(**values):
-    """Save the settings, with an IBAN unless another is given."""
+    """Save the settings, with an IBAN unless another is given, and the identity that invoices print."""
+    identify_network()
     FinanceSettings.objects.update_or_create(pk=FinanceSettings.load().pk, defaults={"iban": IBAN} | values)
 
 

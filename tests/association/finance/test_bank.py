@@ -79,7 +79,7 @@ def test_matching_takes_a_constant_number_of_queries(django_assert_num_queries):
     for _ in range(3):
         make_bank_line(pay(make_invoice(), amount=10).number, 10)
     lines = list(BankLine.objects.pending())
-    with django_assert_num_queries(4):
+    with django_assert_num_queries(5):
         services.match_lines(lines)
 
 

@@ -9,7 +9,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from association.finance.bank.rules import Candidate, Transaction, get_new_transactions, match_transactions
+from association.finance.bank.rules import (
+    Candidate,
+    Transaction,
+    find_invoice_numbers,
+    get_new_transactions,
+    match_transactions,
+)
 
 DAY = date(2025, 3, 3)
 
@@ -66,6 +72,22 @@ def test_transaction_stored_from_another_format_hides_only_the_closest_label():
 def test_match_is_sure_only_if_the_amount_is_exact_and_nothing_contradicts_it(line, ranks, is_sure):
     [match] = match_transactions([line], INVOICES)
     assert ([item.pk for item in match.suggestions[0]], match.is_sure) == (ranks, is_sure)
+
+
+def test_transfer_is_not_hidden_by_that_of_another_payer():
+    incoming = [transfer("VIR SEPA CLINIQUE DU PARC")]
+    assert get_new_transactions(incoming, [], [transfer("VIR SEPA CH DAX")]) == incoming
+
+
+def test_number_of_an_imported_call_is_recognised():
+    assert find_invoice_numbers("H2026-0012 CH 2026 0013") == {"H2026-0012"}
+
+
+@pytest.mark.parametrize("label", ["CH DAX", "F2025-0001"])
+def test_match_is_not_sure_if_the_same_amount_was_entered_on_another_invoice(label):
+    payment = replace(invoice(9, "Centre hospitalier de Dax"), on=DAY, is_payment=True)
+    [match] = match_transactions([transfer(label)], [*INVOICES, payment])
+    assert not match.is_sure
 
 
 def test_two_transfers_for_one_invoice_are_not_sure():

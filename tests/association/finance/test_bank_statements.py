@@ -37,6 +37,8 @@ STATEMENTS = {
     "societe-generale": '="0000";01/03/2025;05/03/2025;\n\n'
     "Date de l'opération;Libellé;Détail de l'écriture;Montant de l'opération;Devise\n"
     "03/03/2025;VIR RECU;VIR RECU DE: HÔPITAL MOTIF: F2025-0001;1.250,50;EUR\n04/03/2025;FRAIS;;-12,00;EUR\n",
+    "unsigned": "Date;Libellé;Montant;Sens\n03/03/2025;HÔPITAL F2025-0001;1250,50;C\n"
+    "04/03/2025;FRAIS;12,00;D\n",
     "boursobank": "dateOp;dateVal;label;amount\n2025-03-03;2025-03-02;HÔPITAL F2025-0001;1250.50\n"
     "2025-03-04;2025-03-04;FRAIS;-12\n",
     "lcl": "03/03/2025;1250,5;Virement;;;VIREMENT HÔPITAL F2025-0001;;\n04/03/2025;-12;;;FRAIS;;;\n"
@@ -72,3 +74,9 @@ def test_statement_is_read(bank):
 def test_bad_statement_is_refused(content, message):
     with pytest.raises(BusinessRuleError, match=message):
         read_statement(content.encode("cp1252"))
+
+
+def test_batch_without_detailed_amounts_is_refused():
+    batch = CAMT.replace("</TxDtls>", "</TxDtls><TxDtls></TxDtls>")
+    with pytest.raises(BusinessRuleError, match="remise groupée"):
+        read_statement(batch.encode("cp1252"))

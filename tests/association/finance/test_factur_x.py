@@ -37,7 +37,11 @@ def test_dues_call_is_a_tagged_pdf_a_3_with_the_references_of_the_buyer():
     assert (value("BuyerReference"), value("BuyerOrderReferencedDocument/*")) == ("DAF", "EJ-12")
     assert value("BuyerTradeParty/ram:GlobalID") == hospital.siret
     assert value("SellerTradeParty/ram:GlobalID") == "35600000000048"
-    assert (value("PostcodeCode"), value("CategoryCode"), value("SpecifiedTaxRegistration")) == (
+    assert (
+        value("BuyerTradeParty//ram:PostcodeCode"),
+        value("CategoryCode"),
+        value("SpecifiedTaxRegistration"),
+    ) == (
         "81000",
         "O",
         "",

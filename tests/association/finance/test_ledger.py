@@ -9,6 +9,7 @@ from django.db import transaction
 from hypothesis import example, given
 from hypothesis import strategies as st
 
+from association.finance.bank.services import match_lines, reconcile
 from association.finance.models import FinanceSettings, Invoice, Payment
 from association.finance.personal_data import find_expired_invoices
 from association.finance.rules import InvoiceState, Series, Source, VatRegime, compute_vat
@@ -16,11 +17,20 @@ from association.finance.services.deletion import delete_invoices
 from association.finance.services.invoices import Customer, issue_credit_note, reverse_write_off, write_off
 from association.finance.services.numbering import take_number
 from association.finance.services.payments import allocate_payment, cancel_payment, refund_payment
-from association.finance.services.sending import resend_invoice, send_reminder
+from association.finance.services.sending import get_invoices_to_remind, resend_invoice, send_reminder
+from association.merging.services.merging import merge
+from association.merging.services.undoing import get_undo_blockers
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
-from tests.association.finance.factories import IBAN, make_invoice, pay, reload, set_finance_settings
+from tests.association.finance.factories import (
+    IBAN,
+    make_bank_line,
+    make_invoice,
+    pay,
+    reload,
+    set_finance_settings,
+)
 from tests.factories import OrganisationFactory
 
 pytestmark = pytest.mark.django_db
@@ -164,3 +174,26 @@ def test_purge_keeps_old_invoices_with_a_recent_entry():
     assert delete_invoices(find_expired_invoices(DAY + timedelta(days=1))) == 1
     assert set(Invoice.objects.all()) == {paid_late, shared, recent}
     assert Payment.objects.count() == 2
+
+
+def test_merge_cannot_be_undone_once_a_moved_invoice_is_paid():
+    survivor, duplicate = OrganisationFactory(), OrganisationFactory(finess=None, siret=None)
+    invoice = make_invoice(organisation=duplicate)
+    done = merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=duplicate.pk, user=None)
+    assert get_undo_blockers(done) == []
+    pay(invoice)
+    assert "relie les comptes" in get_undo_blockers(done)[0]
+
+
+def test_customer_with_a_credit_is_not_reminded_in_bulk():
+    make_invoice(on=DAY)
+    assert len(get_invoices_to_remind()) == 1
+    pay(make_invoice(), amount=150)
+    assert get_invoices_to_remind() == []
+
+
+def test_bank_line_whose_payment_was_cancelled_is_no_longer_a_sure_match():
+    line = make_bank_line(make_invoice().number, "100,00")
+    reconcile(line=line, candidates=match_lines([line])[0].suggestions[0])
+    cancel_payment(payment=line.payments.get(), reason="Rejet de la banque")
+    assert not match_lines([line])[0].is_sure

@@ -52,15 +52,15 @@ class TestAnySequence(TestCase):
             pay(make_invoice("70.10", "30.23", customer=customer), amount="120.20")
             make_invoice("90.03", customer=customer, source="dues")
         for name, customer, choice, amount in steps:
-            rows = list(Invoice.objects.of_same_customer(customer).filter(corrected_invoice=None))
-            entries = list(Payment.objects.of_same_customer(customer))
+            rows = list(Invoice.objects.for_customer(customer).filter(corrected_invoice=None))
+            entries = list(Payment.objects.for_customer(customer))
             with suppress(BusinessRuleError):
                 ACTIONS[name](rows[choice % 2 :], entries[choice % len(entries)], amount)
         journal = get_journal_lines()
         assert sum(line.debit for line in journal) == sum(line.credit for line in journal)
         for customer in CUSTOMERS:
-            documents = Invoice.objects.of_same_customer(customer).with_balance()
-            entries = Payment.objects.of_same_customer(customer).filter(cancelled_on=None).with_credit()
+            documents = Invoice.objects.for_customer(customer).with_balance()
+            entries = Payment.objects.for_customer(customer).filter(cancelled_on=None).with_credit()
             losses = WriteOff.objects.filter(invoice__customer_name=customer.customer_name, reversed_on=None)
             owed, credits = [row.outstanding for row in documents], [row.credit for row in entries]
             assert min(owed + credits) >= 0

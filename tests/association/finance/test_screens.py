@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from association.finance.rules import Source
 from association.finance.services.invoices import Customer, issue_credit_note, reverse_write_off, write_off
 from association.finance.services.payments import cancel_payment
 from cms.backoffice.roles import Role
@@ -53,3 +54,11 @@ def test_only_the_representative_sees_invoices_and_receipts(client):
         text = shown(client.get(reverse("espace_invoices")))
         assert {part in text for part in ("70,00 €", IBAN, payment.number)} == {status == 200}
         assert {client.get(url).status_code for url in urls} == {status}
+
+
+def test_training_manager_cannot_reach_dues(staff_client):
+    call, client = make_invoice(source=Source.DUES), staff_client(Role.TRAINING_MANAGER)
+    payment = pay(call, amount=10)
+    urls = [reverse(f"invoice:{name}", args=[call.pk]) for name in ("inspect", "pdf", "perte")]
+    urls += [reverse(f"payment:{name}", args=[payment.pk]) for name in ("inspect", "receipt")]
+    assert {client.get(url).status_code for url in urls} == {404}

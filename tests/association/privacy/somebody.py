@@ -15,6 +15,7 @@ from django.db import connection, models
 from django_tasks import TaskResultStatus
 from wagtail.models import Page
 
+from association.custom_fields.models import CustomField
 from association.merging.models import PossibleDuplicate
 from association.merging.services.merging import merge
 from association.organisations.models import Organisation
@@ -61,6 +62,7 @@ NEEDED = (
 WANTED = {
     "observatory.Alert.cause": "real",
     "observatory.IndicatorValue.numerator": 1,
+    "custom_values": {},
     "end": time(12),
     "ends_at": datetime(2024, 1, 6, tzinfo=UTC),
     "ip": "192.0.2.1",
@@ -70,6 +72,9 @@ WANTED = {
     "year": 2026,
     "key_hash": SECRET,
     "account.EmailConfirmation.key": SECRET,
+    "finance.Invoice.due_on": date(2035, 1, 1),
+    "finance.Invoice.reason": "",
+    "finance.Payment.cancelled_on": date(2035, 1, 1),
     "imports.ImportBatch.format": "organisations",
     "imports.ImportBatch.file": ContentFile(b"Nom;Ville", name="essai.csv"),
     "imports.ImportBatch.status": ImportBatch.Status.CONFIRMED,
@@ -253,7 +258,10 @@ def mark_every_text(made):
                 mark = f"{CANARY}{next(number)}"
                 marks[mark] = f"{policy.model}.{field.name}"
                 value = getattr(row, field.attname)
-                if isinstance(field, models.JSONField):
+                if field.name == "custom_values":
+                    custom_field = CustomField.objects.create(label="Remarque", target=policy.model.lower())
+                    value = {custom_field.key: mark}
+                elif isinstance(field, models.JSONField):
                     value = [value, mark]
                 elif isinstance(field, models.EmailField):
                     value = f"{mark}@hopital.invalid"

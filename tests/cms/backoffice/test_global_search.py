@@ -42,7 +42,6 @@ def test_results_are_grouped_by_kind_and_ignore_accents(search):
     assert list(get_titles(search("medoc")).items()) == [
         ("organisation", ["Clinique du Médoc"]),
         ("person", ["Anne Médoc"]),
-        ("membership", ["Clinique du Médoc"]),
     ]
 
 

@@ -1,6 +1,5 @@
 """Test helpers for an employer, the registrations it pays for and their attendance."""
 
-from cms.site.pages.models import NetworkSettings
 from tests import factories
 from tests.association.finance.factories import set_finance_settings
 from tests.training.registration.writing import professional
@@ -12,9 +11,6 @@ SIRET = "73282932000074"
 
 def configure_invoicing():
     """Set the network's identity and payment instructions, which invoices require."""
-    network = NetworkSettings.load()
-    network.siren, network.address = "732829320", "1 place de l’Exemple\n31000 Toulouse"
-    network.save()
     set_finance_settings()
 
 

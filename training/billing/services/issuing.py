@@ -10,14 +10,13 @@ from django.db import transaction
 
 from association.finance.models import FinanceSettings, Invoice, InvoiceLine
 from association.finance.rules import Series, Source
-from association.finance.services.invoices import Customer, issue_invoice
+from association.finance.services.invoices import Customer, check_seller, issue_invoice
 from association.finance.services.numbering import take_number
 from association.people.recipients import get_billing_recipient
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError, apply_to_each
 from cms.core.french import format_count
-from cms.site.pages.models import NetworkSettings
 from training.billing.content import build_document_content, describe_attended_days, describe_sale
 from training.billing.models import BillingDocument, BillingDocumentLine, Fee, InvoicedSeat
 from training.billing.rules import BillingDocumentKind
@@ -30,12 +29,6 @@ if TYPE_CHECKING:
 
     from association.people.models import User
     from training.catalogue.models import CourseSession
-
-
-NO_SIREN = (
-    "Le SIREN et l’adresse du réseau doivent figurer sur les devis et factures. Renseignez-les dans "
-    "Paramètres › Identité du réseau."
-)
 
 
 @transaction.atomic
@@ -79,9 +72,7 @@ def issue(
         raise BusinessRuleError(
             f"{billed_party} : tous les participants concernés figurent déjà sur {KIND_WITH_ARTICLE[kind]}."
         )
-    network = NetworkSettings.current()
-    if not (network.siren and network.address.strip()):
-        raise BusinessRuleError(NO_SIREN)
+    check_seller()
     if kind == BillingDocumentKind.INVOICE:
         return _issue_invoice(session, billed_party, fees, on, sent, user)
     document = _create_document(session, billed_party, fees, kind, on or today(), user)

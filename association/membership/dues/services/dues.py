@@ -15,7 +15,13 @@ from django.utils import timezone
 
 from association.finance.models import FinanceSettings, Invoice, InvoiceLine
 from association.finance.rules import Source
-from association.finance.services.invoices import Customer, issue_credit_note, issue_invoice, lock_invoices
+from association.finance.services.invoices import (
+    Customer,
+    check_seller,
+    issue_credit_note,
+    issue_invoice,
+    lock_invoices,
+)
 from association.finance.services.sending import check_payment_instructions
 from association.membership.dues.rules import DueState, prorate
 from association.membership.models import College, Due, DuesRate, Membership
@@ -248,6 +254,7 @@ def call_due(
         raise BusinessRuleError(f"« {due} » n’est pas à appeler : {DueState(due.state).label.lower()}.")
     if send:
         check_payment_instructions()
+    check_seller()
     invoice = issue_call(due, on=on, due_on=due_on, send=send, user=user)
     due.save(update_fields=["invoice", "updated_at"])
     changes = {"called_on": [None, invoice.issued_on], "due_on": [None, invoice.due_on]}

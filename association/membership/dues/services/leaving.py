@@ -43,8 +43,9 @@ def settle_unpaid_dues(
 ) -> None:
     """Apply an UnpaidDuesOutcome to the unpaid dues of a membership that is about to end.
 
-    A pro rata leaves earlier years as they are, and cancels later ones. A due that was never called is
-    exempted instead of written off, since it is not in the ledger.
+    The years that begin after the membership are cancelled, unless the dues are kept. A pro rata leaves
+    earlier years as they are. A due that was never called is exempted instead of written off, since it is not
+    in the ledger.
 
     Args:
         on: The first day after the membership.
@@ -53,7 +54,8 @@ def settle_unpaid_dues(
     for due in map(lock_due, get_unpaid_dues(membership)):
         if not due.outstanding:
             continue  # It was paid while the lock was awaited.
-        if outcome == UnpaidDuesOutcome.PRO_RATA and due.year >= on.year:
+        is_not_owed = date(due.year, 1, 1) >= on and outcome != UnpaidDuesOutcome.KEEP
+        if is_not_owed or (outcome == UnpaidDuesOutcome.PRO_RATA and due.year == on.year):
             amount, reason = prorate(due.amount, due.year, membership.active_from, on)
             if amount < due.net_amount:
                 reduce_due(due=due, amount=amount, reason=reason, user=user)

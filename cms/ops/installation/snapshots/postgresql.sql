@@ -7369,6 +7369,7 @@ INSERT INTO public.auth_permission VALUES (370, 'Can view paiement', 122, 'view_
 INSERT INTO public.auth_permission VALUES (371, 'Gérer paiement', 122, 'manage_payment');
 INSERT INTO public.auth_permission VALUES (372, 'Can view facture', 124, 'view_invoice');
 INSERT INTO public.auth_permission VALUES (373, 'Gérer facture', 124, 'manage_invoice');
+INSERT INTO public.auth_permission VALUES (9000, 'Voir toute la comptabilité', 124, 'audit_invoice');
 INSERT INTO public.auth_permission VALUES (374, 'Can add collège', 125, 'add_college');
 INSERT INTO public.auth_permission VALUES (375, 'Can change collège', 125, 'change_college');
 INSERT INTO public.auth_permission VALUES (376, 'Can delete collège', 125, 'delete_college');

@@ -1588,6 +1588,7 @@ INSERT INTO "auth_permission" VALUES (370, 122, 'view_payment', 'Can view paieme
 INSERT INTO "auth_permission" VALUES (371, 122, 'manage_payment', 'Gérer paiement');
 INSERT INTO "auth_permission" VALUES (372, 124, 'view_invoice', 'Can view facture');
 INSERT INTO "auth_permission" VALUES (373, 124, 'manage_invoice', 'Gérer facture');
+INSERT INTO "auth_permission" VALUES (9000, 124, 'audit_invoice', 'Voir toute la comptabilité');
 INSERT INTO "auth_permission" VALUES (374, 125, 'add_college', 'Can add collège');
 INSERT INTO "auth_permission" VALUES (375, 125, 'change_college', 'Can change collège');
 INSERT INTO "auth_permission" VALUES (376, 125, 'delete_college', 'Can delete collège');
