@@ -52,7 +52,9 @@ class VatRegime(TextChoices):
     OUT_OF_SCOPE = "outside", "Hors du champ de la TVA"
 
 
-VAT_RATES: dict[str, Decimal] = dict.fromkeys(VatRegime, Decimal(0)) | {VatRegime.FULL: Decimal("0.20")}
+VAT_RATES: dict[str, Decimal] = {
+    regime: Decimal("0.20" if regime == VatRegime.FULL else 0) for regime in VatRegime
+}
 VAT_LEGAL_NOTICES: dict[str, str] = {
     VatRegime.EXEMPT: "TVA non applicable : formation professionnelle exonérée, art. 261-4-4° a du CGI.",
     VatRegime.NON_PROFIT: "TVA non applicable : organisme sans but lucratif, art. 261-7-1° du CGI.",

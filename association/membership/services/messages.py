@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from hashlib import sha256
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.contrib.contenttypes.models import ContentType
 from django.db import transaction
@@ -57,7 +57,7 @@ def get_sent_messages(organisation_id: int | OuterRef) -> QuerySet[Message]:
     Sign-in links and codes are left out. The messages are annotated with `day`.
     """
     types = ContentType.objects.get_for_models(Organisation, Person)
-    nested = OuterRef(organisation_id) if isinstance(organisation_id, OuterRef) else organisation_id
+    nested: Any = OuterRef(organisation_id) if isinstance(organisation_id, OuterRef) else organisation_id
     terms = Representative.objects.filter(organisation=nested)
     during_term = terms.filter(
         Q(end_on=None) | Q(end_on__gte=OuterRef("day")),

@@ -66,7 +66,7 @@ def _export_rows(policy: TablePolicy, subject: Subject) -> Iterator[dict]:
     """
     columns = policy.export_columns or _get_default_columns(policy)
     for name in policy.many_to_many:
-        label = policy.model_class._meta.get_field(name).verbose_name
+        label = getattr(policy.model_class, name).field.verbose_name
         columns = columns | {label: lambda row, name=name: ", ".join(map(str, getattr(row, name).all()))}
     if subject.is_self_service:
         columns = columns | dict.fromkeys(policy.reviewed_columns, lambda row: ON_REQUEST_MESSAGE)

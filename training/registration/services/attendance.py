@@ -270,7 +270,7 @@ def sign(*, slot: SessionSlot, signatory: str, user: User | None = None) -> Slot
     audit.record(session, "registration.sign", user=user, data={"slot": slot.pk})
     text = json.dumps(sorted(presence_by_registration.items()))
     # Staff who certify a remote half-day in their own name have no paper sheet to transcribe.
-    is_own = slot.venue.modality == slot.Modality.REMOTE and signatory.strip() == str(user)
+    is_own = (slot.modality or session.modality) == slot.Modality.REMOTE and signatory.strip() == str(user)
     return SlotSignature.objects.create(
         slot=slot,
         signatory=signatory.strip()[:150],

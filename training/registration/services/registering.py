@@ -177,6 +177,7 @@ def register_by_staff(
         user=user,
         fee=fee,
         options=options,
+        sign_up_request=None,
         **employment,
         **fields,
     )
