@@ -14,7 +14,7 @@ from association.membership.models import Confirmation, Due
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
-from tests.association.finance.factories import IBAN, make_statement
+from tests.association.finance.factories import IBAN, identify_network, make_statement
 from tests.association.membership.dues import rate
 from tests.browser.conftest import sign_in
 
@@ -30,6 +30,7 @@ def act(page, label, fields=None):
 
 
 def test_year_of_dues_from_the_call_to_the_journal(open_page, staff, clinic, anne, sound):
+    identify_network()
     today = timezone.localdate()
     college = clinic.memberships.get().college_periods.get().college
     rate(college, "1250.00", today.year)

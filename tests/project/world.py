@@ -51,6 +51,7 @@ from cms.site.pages.models import HomePage, NewsIndexPage, NewsPage, StandardPag
 from cms.site.traffic.models import HistoricalFigure
 from tests import factories
 from tests.association.finance import factories as finance_factories
+from tests.association.finance.factories import identify_network
 from tests.images import png
 from tests.project import (
     billing_world,
@@ -378,6 +379,7 @@ def membership_year():
     rate = members.DuesRate(college=college, year=2026, amount=120, decision=f"{CANARY} décision")
     rate.save()
     due = members.Due.objects.create(membership=member, college=college, year=2026, amount=120)
+    identify_network()
     due = call_due(due=due, on=date(2026, 1, 5), send=False)
     finance_factories.pay(due.invoice, amount=20, reference=f"{CANARY} virement")
     campaign = members.ConfirmationCampaign.objects.create(
