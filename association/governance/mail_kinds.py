@@ -28,5 +28,7 @@ kinds.register(
 )
 kinds.register("governance.seat_changed", "Changement des mandats d’un siège", is_security_warning=True)
 kinds.register("governance.candidate_withdrawn", "Candidature retirée", is_security_warning=True)
+kinds.register("governance.consultation", "Consultation écrite d’une instance")
+kinds.register("governance.consultation_result", "Résultat d’une consultation écrite")
 kinds.register("governance.convocation_copy", "Convocation envoyée en test")
 kinds.register("governance.seats_digest", "Récapitulatif hebdomadaire des sièges à suivre")

@@ -18,6 +18,7 @@ from association.governance.models import (
     Presence,
     Proxy,
     VotingCode,
+    WrittenVote,
 )
 from association.merging.steps import ChangeStep, ConflictNotice, DropStep, MergeObstacle
 
@@ -72,6 +73,7 @@ def _get_obstacles(
     both = (survivor.pk, absorbed.pk)
     voting = Elector.objects.filter(participant__in=both, ballot__state__in=Ballot.State.running())
     used = any(row.participant_id in both and row.left_at is None for row in presences) or voting.exists()
+    used = used or WrittenVote.objects.filter(participant__in=both).exists()
     if (
         (survivor.is_guest and absorbed.is_guest)
         or _is_over(survivor)
@@ -80,7 +82,7 @@ def _get_obstacles(
         return []
     return [
         MergeObstacle(
-            f"« {survivor.meeting} » : les deux y sont convoquées, et l’une siège ou a donné "
+            f"« {survivor.meeting} » : les deux y sont convoquées, et l’une siège, a voté ou a donné "
             "pouvoir. Fusionnez après la séance."
         )
     ]
@@ -182,6 +184,9 @@ def merge_votes(pairs: Sequence[tuple[Participant, Participant]]) -> list[Change
         *_merge_unique_rows(
             Interest.objects.filter(participant__in=participant_ids), survivor_ids, "item_id"
         ),
+        *_merge_unique_rows(
+            WrittenVote.objects.filter(participant__in=participant_ids), survivor_ids, "resolution_id"
+        ),
         *(
             ChangeStep.only(row, caster_id=survivor_ids[row.caster_id])
             for row in Elector.objects.filter(caster__in=survivor_ids)
@@ -210,7 +215,7 @@ def _merge_unique_rows(
 
 
 def _move_or_drop(
-    row: Elector | Interest,
+    row: Elector | Interest | WrittenVote,
     survivor_ids: Mapping[int, int],
     existing: Collection[tuple[int, int]],
     scope_field: str,

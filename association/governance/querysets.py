@@ -281,6 +281,12 @@ class ResolutionQuerySet(models.QuerySet):
         )
 
 
+class WrittenVoteQuerySet(models.QuerySet):
+    def valid(self) -> Self:
+        """Keep the votes on texts that have been neither reworded nor withdrawn since."""
+        return self.filter(text=F("resolution__text")).exclude(resolution__state="withdrawn")
+
+
 class BallotQuerySet(models.QuerySet):
     def running(self) -> Self:
         return self.filter(state__in=self.model.State.running())

@@ -3,6 +3,7 @@
 from association.governance.bodies.services.seats_digest import send_digest
 from association.governance.meetings.services.document_bundles import build_document_bundles
 from association.governance.meetings.services.email_batches import resume_stalled_email_batches
+from association.governance.votes.services.consultations import process_open_consultations
 from cms.ops.jobs.registry import periodic
 
 
@@ -22,6 +23,11 @@ def seats_digest() -> None:
 def build_bundles() -> None:
     """Merge the documents of each meeting into one file. They may change until the meeting is over."""
     build_document_bundles.call()
+
+
+@periodic("governance.consultations", label="Relance et clôture des consultations écrites", cron="5 * * * *")
+def follow_up_consultations() -> None:
+    process_open_consultations()
 
 
 @periodic("governance.left_emails", label="Reprise des envois d’e-mails des instances", cron="*/5 * * * *")

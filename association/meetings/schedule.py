@@ -46,6 +46,8 @@ def get_day_and_times(meeting: BaseMeeting) -> tuple[date, time, time]:
 def format_meeting_time(meeting: BaseMeeting) -> str:
     """Format the date and times of a meeting in French: « jeudi 12 mars 2026, de 18 h à 20 h »."""
     start, end = meeting.starts_at, meeting.ends_at
+    if meeting.is_written:
+        return f"jusqu’au {format_long_date(end)} inclus"
     if timezone.localdate(start) == timezone.localdate(end):
         return f"{format_long_date(start)}, de {french_time(start)} à {french_time(end)}"
     return (
@@ -55,6 +57,8 @@ def format_meeting_time(meeting: BaseMeeting) -> str:
 
 def format_meeting_place(meeting: BaseMeeting) -> str:
     """Format a meeting's place: « Salle Garonne », « Salle Garonne, ou à distance » or « À distance »."""
+    if meeting.is_written:
+        return "Consultation écrite"
     if meeting.mode == "remote":
         return "À distance"
     place = meeting.place or "Lieu à préciser"

@@ -38,4 +38,5 @@ from association.governance.votes.models import (
     SecretVote,
     TellerCount,
     VotingCode,
+    WrittenVote,
 )

@@ -11,7 +11,7 @@ from django.utils.text import Truncator
 from association.governance.bodies.models.bodies import Seat
 from association.governance.meetings.models.meetings import AgendaItem
 from association.governance.meetings.models.participants import Participant
-from association.governance.querysets import BallotQuerySet, ResolutionQuerySet
+from association.governance.querysets import BallotQuerySet, ResolutionQuerySet, WrittenVoteQuerySet
 from association.governance.votes.rules.decisions import BallotOutcome
 from association.governance.votes.rules.tallies import BallotBox
 from association.membership.models import College
@@ -196,6 +196,7 @@ class Ballot(models.Model):
     #: one vote may name.
     options = models.JSONField("choix", default=list)
     max_choices = models.PositiveSmallIntegerField("choix par bulletin", default=1)
+    written_vote_count = models.PositiveSmallIntegerField("votes par écrit", default=0)
     quorum = models.TextField("quorum à l’ouverture", blank=True)
     outcome = models.CharField("résultat", max_length=8, choices=BallotOutcome, blank=True)
     #: The result sheet: all the data needed for a recount (result_sheet.py). Empty until the ballot is
@@ -235,6 +236,11 @@ class Ballot(models.Model):
     @property
     def by_hand(self) -> bool:
         return not (self.secret or self.by_phone)
+
+    @property
+    def in_writing(self) -> bool:
+        """Return whether every elector voted in writing, as in a written consultation."""
+        return 0 < self.written_vote_count == sum(box.elector_count for box in self.boxes)
 
     @property
     def by_name(self) -> bool:
@@ -300,6 +306,39 @@ class Elector(models.Model):
         ordering = ["ballot", "id"]
         constraints = [
             models.UniqueConstraint(fields=["ballot", "participant"], name="elector_once_a_ballot")
+        ]
+
+    def __str__(self):
+        return str(self.participant)
+
+
+class WrittenVote(models.Model):
+    """A member's vote on a text before its ballot: in a written consultation, or ahead of a meeting.
+
+    It is copied into the ballot when that opens. No screen shows it to anybody else until then.
+    """
+
+    resolution = models.ForeignKey(
+        Resolution, models.CASCADE, related_name="written_votes", verbose_name="résolution"
+    )
+    participant = models.ForeignKey(
+        Participant, models.CASCADE, related_name="written_votes", verbose_name="membre"
+    )
+    #: The text as the member read it. The vote does not count for another wording.
+    text = models.TextField("texte voté")
+    #: As `Elector.choice`: empty for an abstention.
+    choice = models.JSONField("vote")
+    by_staff = models.BooleanField("saisi par le secrétariat", default=False)
+    cast_at = models.DateTimeField("voté le", auto_now=True)
+
+    objects = WrittenVoteQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "vote par écrit"
+        verbose_name_plural = "votes par écrit"
+        ordering = ["id"]
+        constraints = [
+            models.UniqueConstraint(fields=["resolution", "participant"], name="written_vote_once")
         ]
 
     def __str__(self):

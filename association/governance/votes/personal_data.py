@@ -11,7 +11,15 @@ from association.governance.meetings.personal_data import (
     PROCESSING_PURPOSE,
     get_subject_meetings,
 )
-from association.governance.models import Ballot, Candidate, Interest, Presence, RegisterEntry, VotingCode
+from association.governance.models import (
+    Ballot,
+    Candidate,
+    Interest,
+    Presence,
+    RegisterEntry,
+    VotingCode,
+    WrittenVote,
+)
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
@@ -27,7 +35,7 @@ ARCHIVE_OPTIONS = {
 }
 
 
-def get_resolution_label(row: Candidate | Ballot) -> str:
+def get_resolution_label(row: Candidate | Ballot | WrittenVote) -> str:
     """Return the resolution's label for a data export, which must not quote a confidential text."""
     return row.resolution.name_in_messages
 
@@ -92,6 +100,14 @@ declare_table(
         "Avec un code de vote": "by_code",
         "Choix": "choice",
     },
+)
+declare_table(
+    "governance.WrittenVote",
+    "Votes exprimés par écrit, lors d’une consultation ou avant une séance",
+    **ARCHIVE_OPTIONS,
+    person=("participant__person",),
+    related=("resolution__item",),
+    export_columns={"Vote": get_resolution_label, "Voté le": "cast_at"},
 )
 declare_table(
     "governance.Interest",

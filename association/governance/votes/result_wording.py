@@ -24,9 +24,15 @@ FIGURES_WITHHELD_MESSAGE = "les voix ne sont pas publiées, car leur total rév�
 
 def describe_voting_method(ballot: Ballot) -> str:
     """Describe how a ballot is held, for example « à main levée » or « au scrutin secret »."""
+    if ballot.in_writing:
+        return "par écrit"
+    written = ballot.written_vote_count
+    suffix = f", avec {format_count(written, 'vote')} par correspondance" if written else ""
     if not ballot.secret:
-        return "au vote nominatif" if ballot.by_phone else "à main levée"
-    return "au scrutin secret, par téléphone ou sur papier" if ballot.by_phone else "au scrutin secret"
+        return ("au vote nominatif" if ballot.by_phone else "à main levée") + suffix
+    return (
+        "au scrutin secret, par téléphone ou sur papier" if ballot.by_phone else "au scrutin secret"
+    ) + suffix
 
 
 def describe_ballot(ballot: Ballot, *, names_counters: bool = True) -> str:

@@ -57,6 +57,7 @@ VOTING_RULES = [
     (["election_method", "first_round_absolute", "college_elects_officers"], "election_article"),
     (["withdrawn_count_in_quorum"], "withdrawal_article"),
     (["remote_attendance", "remote_voting"], "remote_article"),
+    (["advance_voting"], "advance_article"),
 ]
 
 

@@ -107,6 +107,13 @@ class RuleSet(models.Model):
     remote_voting = models.BooleanField("vote électronique à distance admis", default=False)
     remote_article = make_article_field(" de la participation à distance")
 
+    advance_voting = models.BooleanField(
+        "vote par correspondance admis",
+        default=False,
+        help_text="Les membres peuvent voter les résolutions avant la séance, depuis leur convocation.",
+    )
+    advance_article = make_article_field(" du vote par correspondance")
+
     speaking_slot = models.BooleanField(
         "temps de parole des associations de patients",
         default=True,

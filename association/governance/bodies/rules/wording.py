@@ -121,6 +121,7 @@ def build_chapters(statutes: Statutes) -> list[StatutesChapter]:
                 _describe_election(rules),
                 _describe_withdrawal(rules),
                 _describe_remote_attendance(rules),
+                _describe_advance_voting(rules),
             ),
         ),
     ]
@@ -345,6 +346,15 @@ def _describe_remote_attendance(rules: RuleSet) -> Clause:
         (False, False): "La participation et le vote ont lieu sur place uniquement.",
     }[rules.remote_attendance, rules.remote_voting]
     return Clause("remote", text, rules.remote_article)
+
+
+def _describe_advance_voting(rules: RuleSet) -> Clause:
+    text = (
+        "Le vote par correspondance avant la séance est autorisé, sauf pour les élections."
+        if rules.advance_voting
+        else "Le vote par correspondance avant la séance n’est pas autorisé."
+    )
+    return Clause("advance", text, rules.advance_article)
 
 
 def format_article_reference(article: str) -> str:

@@ -39,6 +39,8 @@ class Meeting(BaseMeeting):
         MEMBERS = "members", "Des membres de l’instance"
 
     body = models.ForeignKey(Body, models.PROTECT, related_name="meetings", verbose_name="instance")
+    #: The members vote from `convened_at` until `ends_at` and do not meet. Its `day` is the last day to vote.
+    is_written = models.BooleanField("consultation écrite", default=False, editable=False)
     called_by = models.CharField("convoquée par", max_length=10, choices=Caller, default=Caller.PRESIDENT)
     requester_count = models.PositiveSmallIntegerField(
         "nombre de membres demandeurs",
@@ -135,6 +137,11 @@ class Meeting(BaseMeeting):
     def check_in_opens_at(self) -> datetime:
         """Return the time from which people can check in and the meeting can be opened."""
         return self.starts_at - MAX_EARLY_OPENING
+
+    @property
+    def takes_written_votes(self) -> bool:
+        """Return whether it is a written consultation, or the statutes let members vote ahead of it."""
+        return self.is_written or self.rule_set.advance_voting
 
     @property
     def is_second_call(self) -> bool:

@@ -96,6 +96,7 @@ class Answer(models.Model):
         DEPUTY = "deputy", "Mon suppléant vient"
         PROXY = "proxy", "Je donne pouvoir"
         ABSENT = "absent", "Je ne viens pas"
+        VOTED = "voted", "J’ai voté"
 
     class Via(models.TextChoices):
         LINK = "link", "Lien de la convocation"

@@ -66,6 +66,8 @@ class MeetingAction(TextChoices):
     RUN = "run", "Tenir la séance"
     COUNT = "count", "Dépouiller un vote"
     CLOSE = "close", "Lever"
+    VOTE_IN_WRITING = "vote_in_writing", "Voter par écrit"
+    CLOSE_CONSULTATION = "close_consultation", "Clore la consultation"
     CALL_AGAIN = "call_again", "Convoquer une seconde fois"
     DRAFT_MINUTES = "draft_minutes", "Établir le procès-verbal"
     APPROVE_MINUTES = "approve_minutes", "Approuver le procès-verbal"
@@ -91,6 +93,8 @@ ALLOWED_STATES = {
     # After closing, counting is only used to correct a mistyped figure.
     MeetingAction.COUNT: {MeetingState.OPEN, MeetingState.CLOSED, MeetingState.DRAFTED},
     MeetingAction.CLOSE: {MeetingState.OPEN},
+    MeetingAction.VOTE_IN_WRITING: {MeetingState.CONVENED},
+    MeetingAction.CLOSE_CONSULTATION: {MeetingState.CONVENED},
     MeetingAction.CALL_AGAIN: {MeetingState.CLOSED, MeetingState.DRAFTED, MeetingState.APPROVED},
     MeetingAction.DRAFT_MINUTES: {MeetingState.CLOSED, MeetingState.DRAFTED},
     MeetingAction.APPROVE_MINUTES: {MeetingState.DRAFTED},
@@ -101,6 +105,7 @@ TARGET_STATES = {
     MeetingAction.CANCEL: MeetingState.CANCELLED,
     MeetingAction.OPEN: MeetingState.OPEN,
     MeetingAction.CLOSE: MeetingState.CLOSED,
+    MeetingAction.CLOSE_CONSULTATION: MeetingState.CLOSED,
     MeetingAction.DRAFT_MINUTES: MeetingState.DRAFTED,
     MeetingAction.APPROVE_MINUTES: MeetingState.APPROVED,
 }
@@ -120,18 +125,31 @@ ACTIONS_REFUSED_AFTER_MEETING_DAY = frozenset(
     {MeetingAction.ANSWER, MeetingAction.GIVE_PROXY, MeetingAction.CHECK_IN, MeetingAction.REMIND}
 )
 MEETING_DAY_PASSED_MESSAGE = "La date de cette séance est passée."
+#: Actions that need people to meet, or would change the texts that members are voting on.
+ACTIONS_REFUSED_IN_CONSULTATION = ACTIONS_REFUSED_AFTER_MEETING_DAY | {
+    MeetingAction.MOVE,
+    MeetingAction.PREPARE_VOTE,
+    MeetingAction.OPEN,
+    MeetingAction.COUNT,
+    MeetingAction.CALL_AGAIN,
+}
 #: A meeting still open this long after its scheduled end is assumed to have been left open by mistake.
 LEFT_OPEN_AFTER = timedelta(hours=6)
 #: How long before the scheduled start check-in begins and the meeting may be opened.
 MAX_EARLY_OPENING = timedelta(hours=3)
 
 
-def get_action_error(action: MeetingAction, state: str, *, is_day_past: bool = False) -> str | None:
+def get_action_error(
+    action: MeetingAction, state: str, *, is_day_past: bool = False, is_written: bool = False
+) -> str | None:
     """Return the French message that explains why an action is not allowed in a state, or None.
 
     Args:
-        held: The day of the meeting has passed.
+        is_day_past: The day of the meeting has passed.
+        is_written: The meeting is a written consultation.
     """
+    if is_written and action in ACTIONS_REFUSED_IN_CONSULTATION:
+        return "Cette action n’est pas possible dans une consultation écrite."
     if state not in ALLOWED_STATES[action]:
         return WRONG_STATE_MESSAGES[MeetingState(state)]
     if is_day_past and state == MeetingState.CONVENED and action in ACTIONS_REFUSED_AFTER_MEETING_DAY:

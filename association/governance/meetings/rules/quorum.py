@@ -28,7 +28,8 @@ class QuorumRule:
         share: The required share of the voting members, or of their votes if `by_weight`.
         per_college: The share is also required in each college.
         second_call: Only changes the wording of the explanation.
-        in_person: Proxies do not count.
+        in_person: Proxies and votes cast ahead of the meeting do not count.
+        is_consultation: Those counted as present voted in writing. Only changes the explanation.
     """
 
     share: RequiredFraction
@@ -37,6 +38,7 @@ class QuorumRule:
     article: str = ""
     second_call: bool = False
     in_person: bool = False
+    is_consultation: bool = False
 
     def __str__(self) -> str:
         """Return the share in French: « la moitié plus un » for members, « la moitié plus une » for votes."""
@@ -79,6 +81,8 @@ class Quorum:
     by_weight: bool
     #: The number of proxies that do not count, by reason.
     uncounted_proxies: Mapping[UncountedReason, int] = field(default_factory=dict)
+    #: How many of those counted as represented voted ahead of the meeting, in members or in votes.
+    written: int = 0
 
     @property
     def failing(self) -> list[Hashable]:
@@ -97,6 +101,7 @@ def compute_quorum(
     *,
     rule: QuorumRule,
     proxies: ProxyRule,
+    written: Iterable[int] = (),
 ) -> Quorum:
     """Compute the quorum from the members present and the proxies, in linear time.
 
@@ -108,6 +113,7 @@ def compute_quorum(
     Args:
         present: The keys of the members present. Those without a vote are ignored.
         given: The proxies, in the order they were given.
+        written: The keys of the members who voted ahead. Unless present, they count as represented.
     """
     roll = {member.key: member for member in members}
     present = set(present)
@@ -122,7 +128,8 @@ def compute_quorum(
 
     entitled = weighed(member for member in roll.values() if member.has_vote)
     present_by_college = weighed(voters_present)
-    represented_by_college = weighed(roll[proxy.giver] for proxy in counting)
+    written = set() if rule.in_person else {key for key in written if roll[key].has_vote} - present
+    represented_by_college = weighed(roll[key] for key in written | {proxy.giver for proxy in counting})
     colleges = {
         college: QuorumCount(
             present_by_college[college],
@@ -140,6 +147,7 @@ def compute_quorum(
         colleges,
         rule.by_weight,
         Counter(obstacle for _, obstacle in uncounted),
+        weighed(roll[key] for key in written).total(),
     )
 
 
@@ -177,8 +185,12 @@ def _describe_attendance(result: Quorum, rule: QuorumRule) -> str:
     parts = (
         f"{format_count(count.present, f'présent{e}')}, {format_count(count.represented, f'représenté{e}')}"
     )
+    if result.written:
+        parts += f", dont {result.written} par correspondance"
     if rule.in_person:
         parts = "les pouvoirs ne comptent pas"
+    if rule.is_consultation:
+        parts = "votes reçus par écrit"
     if result.by_weight:
         return f"{count.counted} voix sur {count.entitled} ({parts})"
     noun = "membre ayant voix délibérative" if count.entitled == 1 else "membres ayant voix délibérative"

@@ -109,7 +109,9 @@ def make_email_sender(
 
     The attachments and the shared context are built only once.
     """
-    attachments = [] if kind in KINDS_WITHOUT_CALENDAR_FILE else [make_calendar_file(meeting)]
+    attachments = (
+        [] if meeting.is_written or kind in KINDS_WITHOUT_CALENDAR_FILE else [make_calendar_file(meeting)]
+    )
     if kind in KINDS_WITH_PDF:
         attachments.append(make_convocation_attachment(meeting))
     common = get_meeting_email_context(meeting) | context
@@ -127,7 +129,9 @@ def make_email_sender(
                 "link": ConvocationLink(recipient.participant, person).url,
             },
             recipient=person,
-            related_record=recipient.participant if kind in (*KINDS_WITH_PDF, "new_link") else None,
+            related_record=recipient.participant
+            if kind in (*KINDS_WITH_PDF, "new_link", "consultation")
+            else None,
             attachments=attachments,
             key=f"{get_message_key_prefix(meeting)}{kind}:{recipient.participant.pk}:{person.pk}:{occasion}",
         )

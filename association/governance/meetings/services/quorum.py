@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
@@ -33,6 +33,7 @@ from association.governance.models import (
     Presence,
     Proxy,
     QuorumRecord,
+    WrittenVote,
 )
 from association.governance.votes.rules.electorate import remove_voting_rights
 from association.membership.models import College
@@ -54,6 +55,8 @@ class AttendanceSnapshot:
     members: list[RollMember]
     present: set[int]
     given: list[GivenProxy]
+    #: The members who voted ahead of the meeting.
+    written: set[int] = field(default_factory=set)
 
     @property
     def roll(self) -> dict[int, RollMember]:
@@ -93,8 +96,21 @@ def get_attendance_snapshot(meeting: Meeting) -> AttendanceSnapshot:
         members = remove_voting_rights(members, get_withdrawn_participant_ids(meeting.current_item_id))
     presences = Presence.objects.filter(participant__meeting=meeting, left_at=None)
     return AttendanceSnapshot(
-        members, set(presences.values_list("participant", flat=True)), get_active_proxies(meeting)
+        members,
+        set(presences.values_list("participant", flat=True)),
+        get_active_proxies(meeting),
+        _get_written_voter_ids(meeting),
     )
+
+
+def _get_written_voter_ids(meeting: Meeting) -> set[int]:
+    """Return the IDs of the participants who voted in writing, on the current item if it has a vote."""
+    if not meeting.takes_written_votes:
+        return set()
+    votes = WrittenVote.objects.valid().filter(participant__meeting=meeting)
+    if meeting.current_item and meeting.current_item.kind in ItemKind.deciding():
+        votes = votes.filter(resolution__item=meeting.current_item)
+    return set(votes.values_list("participant", flat=True))
 
 
 def get_withdrawn_participant_ids(item: AgendaItem | int) -> set[int]:
@@ -131,7 +147,15 @@ def get_current_quorums(meeting: Meeting, now: AttendanceSnapshot | None = None)
     statuses = []
     for rule in get_applicable_decision_rules(meeting):
         quorum_rule = rule.quorum_rule(second_call=meeting.is_second_call)
-        result = compute_quorum(now.members, now.present, now.given, rule=quorum_rule, proxies=proxies)
+        quorum_rule = replace(quorum_rule, is_consultation=meeting.is_written)
+        result = compute_quorum(
+            now.members,
+            now.written if meeting.is_written else now.present,
+            now.given,
+            rule=quorum_rule,
+            proxies=proxies,
+            written=now.written,
+        )
         statuses.append(_build_quorum_status(meeting, rule, quorum_rule, result))
     return statuses
 
@@ -150,7 +174,7 @@ def get_quorum_forecasts(
     # A member whose proxy has since been declined counts as not having answered, so it may be called.
     givers = {proxy.giver for proxy in snapshot.given}
     answers = {key: kind for key, kind in answers.items() if kind != Answer.Kind.PROXY or key in givers}
-    answers |= dict.fromkeys(coming, Answer.Kind.PRESENT)
+    answers |= dict.fromkeys([*coming, *snapshot.written - givers], Answer.Kind.PRESENT)
     forecasts, proxies = [], meeting.rule_set.proxy_rule
     for rule in get_applicable_decision_rules(meeting):
         quorum_rule = rule.quorum_rule(second_call=meeting.is_second_call)

@@ -27,12 +27,29 @@ from cms.core import merged_records
 from cms.mail.services import queue_email
 
 EMPTY_EVENT_CONTEXT = dict.fromkeys(
-    ("given", "reworded", "ends", "sits", "withdraws_from", "changed_member", "renamed", "called")
+    (
+        "given",
+        "reworded",
+        "ends",
+        "sits",
+        "withdraws_from",
+        "changed_member",
+        "renamed",
+        "called",
+        "voted_in_writing",
+    )
 )
 #: Events that reveal the debates. A former representative is only told that the vote was used.
 CONFIDENTIAL_EVENTS = {"withdraws_from", "called"}
 #: The kinds of e-mail that contain a link for answering the convocation.
-KINDS_WITH_ANSWER_LINK = ("convocation", "reminder", "meeting_changed", "new_link", "deputy_expected")
+KINDS_WITH_ANSWER_LINK = (
+    "convocation",
+    "reminder",
+    "meeting_changed",
+    "new_link",
+    "deputy_expected",
+    "consultation",
+)
 
 
 def hash_participant_name(participant: Participant) -> str:
@@ -62,7 +79,7 @@ def notify_vote_activity(participant: Participant, by: Person | None, occasion: 
         what: One of these: the proxy that is `given`, is `reworded` or `ends`; the name of the person who
             `sits`; the agenda item that the participant `withdraws_from`; the participant whose right to vote
             changed (`changed_member`); the new name of a `renamed` proxy holder; the roll-call answer
-            (`called`), as {resolution, member, answer, corrected}.
+            (`called`), as {resolution, member, answer, corrected}; `voted_in_writing`, as entered by staff.
     """
     insider_ids = _get_insider_ids(participant) if what.keys() & CONFIDENTIAL_EVENTS else None
     for email, person in _get_emails_to_notify(participant, but=by.pk if by else None).items():

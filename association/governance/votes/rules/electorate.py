@@ -31,6 +31,7 @@ def get_electorate(
     proxies: ProxyRule,
     withdrawn: Collection[int] = (),
     colleges: Collection[Hashable] | None = None,
+    written: Collection[int] = (),
 ) -> list[VotingRight]:
     """Return the votes that can be cast in a ballot opened now, in the order of `members`.
 
@@ -39,12 +40,13 @@ def get_electorate(
         given: The proxies that were given.
         withdrawn: The keys of the members who withdrew from the item because of a conflict of interest.
         colleges: The colleges that vote, when a college elects its own representatives. None means all.
+        written: The keys of the members who voted in writing. Their vote prevails over their proxy.
     """
     members_by_key = {member.key: member for member in remove_voting_rights(members, withdrawn)}
     present = set(present)
     valid_proxies, _ = partition_proxies(members_by_key, present, given, proxies)
     casters = {proxy.giver: cast(int, proxy.holder) for proxy in valid_proxies} | {
-        key: key for key in present
+        key: key for key in (*present, *written)
     }
     return [
         VotingRight(member, casters[member.key])

@@ -23,7 +23,7 @@ from association.governance.meetings.services.quorum import (
     record_quorum_locked,
 )
 from association.governance.meetings.services.vote_warnings import notify_of_renamed_holders
-from association.governance.models import Ballot, Elector, Meeting, Presence, Resolution
+from association.governance.models import Ballot, Elector, Meeting, Presence, Resolution, SecretVote
 from association.governance.votes.choices import get_remaining_options
 from association.governance.votes.posts import fit_open_seats
 from association.governance.votes.rules.electorate import get_electorate
@@ -64,6 +64,30 @@ def open_ballot(
     _check_can_open(meeting, current, secret)
     attendance = get_attendance_snapshot(meeting)
     quorum = _require_quorum(meeting, current, attendance)
+    record_quorum_locked(meeting, item=current.item, user=user)
+    return create_ballot_locked(
+        meeting, current, attendance, quorum, secret=secret, by_phone=by_phone, user=user
+    )
+
+
+def create_ballot_locked(
+    meeting: Meeting,
+    current: Resolution,
+    attendance: AttendanceSnapshot,
+    quorum: str,
+    *,
+    secret: bool = False,
+    by_phone: bool = False,
+    user: User | None = None,
+) -> Ballot:
+    """Create a ballot, its electors, and the votes of the absent members who voted in writing.
+
+    The caller must have locked the meeting and checked the quorum, of which `quorum` is the explanation.
+    """
+    written = {}
+    if attendance.written:
+        rows = current.written_votes.valid().exclude(participant__in=attendance.present)
+        written = dict(rows.values_list("participant", "choice"))
     votes = get_electorate(
         attendance.members,
         attendance.present,
@@ -71,6 +95,7 @@ def open_ballot(
         proxies=meeting.rule_set.proxy_rule,
         withdrawn=get_withdrawn_participant_ids(current.item_id),
         colleges=[current.college_id] if current.college_id else None,
+        written=written,
     )
     if not votes:
         college_suffix = f" du collège « {current.college} »" if current.college else ""
@@ -79,7 +104,6 @@ def open_ballot(
     college_names = get_college_names(College.objects.all())
     boxes, box_indexes = group_into_ballot_boxes(votes, college_names, secret=secret)
     notify_of_renamed_holders(meeting)
-    record_quorum_locked(meeting, item=current.item, user=user)
     ballot = Ballot.objects.create(
         resolution=current,
         round=current.ballots.valid().count() + 1,
@@ -89,13 +113,26 @@ def open_ballot(
         box_data=[[box.name, box.vote_weight, box.elector_count] for box in boxes],
         options=options,
         max_choices=max_choices,
+        written_vote_count=sum(vote.member.key in written for vote in votes),
         quorum=quorum,
         opened_by=user,
         opened_at=timezone.now(),
     )
-    Elector.objects.bulk_create(
-        Elector(ballot=ballot, participant_id=vote.member.key, caster_id=vote.caster, box_index=box_index)
+    electors = Elector.objects.bulk_create(
+        Elector(
+            ballot=ballot,
+            participant_id=vote.member.key,
+            caster_id=vote.caster,
+            box_index=box_index,
+            voted=vote.member.key in written,
+            choice=None if secret else written.get(vote.member.key),
+        )
         for vote, box_index in zip(votes, box_indexes, strict=True)
+    )
+    SecretVote.objects.bulk_create(
+        SecretVote(ballot=ballot, box_index=elector.box_index, choice=written[elector.participant_id])
+        for elector in electors
+        if secret and elector.voted
     )
     log_meeting_action(
         meeting, "governance.open_ballot", user, data={"ballot": ballot.pk, "electors": len(votes)}

@@ -15,7 +15,7 @@ from django.utils import timezone
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import log_meeting_action
 from association.governance.meetings.services.officers import get_current_chair, get_vote_counter_name
-from association.governance.models import Ballot, Candidate, Officer, Resolution, TellerCount
+from association.governance.models import Ballot, Candidate, Officer, Participant, Resolution, TellerCount
 from association.governance.votes.choices import get_remaining_options
 from association.governance.votes.posts import count_open_seats, fit_open_seats, group_by_post
 from association.governance.votes.result_sheet import (
@@ -202,11 +202,28 @@ def cast_deciding_vote(*, ballot: Ballot, in_favour: bool, user: User | None = N
     chair = get_chair_with_casting_vote(locked_ballot)
     if in_favour and chair is None:
         raise BusinessRuleError("Personne n’a de voix prépondérante : indiquez d’abord qui préside.")
+    return _break_tie(locked_ballot, in_favour, chair.name if chair else "", user)
+
+
+def count_written_ballot(ballot: Ballot, president: Participant | None, user: User | None) -> Ballot:
+    """Close a ballot of a written consultation. The caller must have locked the meeting.
+
+    A tie is broken by the vote that the president cast. Without one, the text is rejected.
+    """
+    _close_ballot(ballot, [Tally() for _ in ballot.box_data], user)
+    if ballot.outcome != BallotOutcome.TIED:
+        return ballot
+    choice = ballot.electors.filter(participant=president).values_list("choice", flat=True).first()
+    return _break_tie(ballot, choice == [FOR], ballot.resolution.item.meeting.chair if choice else "", user)
+
+
+def _break_tie(locked_ballot: Ballot, in_favour: bool, name: str, user: User | None) -> Ballot:
+    """Store and apply the outcome of a tie. `name` is who has the casting vote, or "" for nobody."""
     locked_ballot.outcome = BallotOutcome.ADOPTED if in_favour else BallotOutcome.REJECTED
-    cast, name = "for" if in_favour else "against", chair.name if chair else ""
+    cast = "for" if in_favour else "against"
     locked_ballot.result_sheet |= {
         "outcome": locked_ballot.outcome,
-        "casting_vote": cast if chair else "nobody",
+        "casting_vote": cast if name else "nobody",
         "chair": name,
     }
     locked_ballot.save(update_fields=["outcome", "result_sheet"])

@@ -1,0 +1,168 @@
+"""Written consultations: a body decides without meeting.
+
+A consultation is a Meeting with `is_written`, so it has the same roll, quorum, ballots, minutes and register.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from datetime import date, time, timedelta
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from association.governance.meetings.rules.meetings import MeetingAction
+from association.governance.meetings.services import agenda_documents, agendas, minutes, quorum
+from association.governance.meetings.services.email_batches import send_emails
+from association.governance.meetings.services.meeting_emails import get_meeting_recipients
+from association.governance.meetings.services.meeting_state import (
+    change_state,
+    is_over,
+    lock_meeting,
+    log_meeting_action,
+)
+from association.governance.meetings.services.officers import get_president
+from association.governance.meetings.services.participants import sync_participants
+from association.governance.models import Body, DecisionRule, ItemKind, Meeting, Participant, QuorumRecord
+from association.governance.votes.result_wording import describe_ballot_result
+from association.governance.votes.services.ballots import create_ballot_locked
+from association.governance.votes.services.counting import count_written_ballot
+from association.governance.votes.services.written_votes import get_texts_to_vote
+from association.meetings.schedule import make_datetime_range
+from cms.core.errors import BusinessRuleError
+
+if TYPE_CHECKING:
+    from django.core.files import File
+
+    from association.meetings.emails import NotificationResult
+    from association.people.models import User
+
+#: The reminder is sent on the morning before the last day, or halfway through a shorter consultation.
+REMINDER_LEAD_TIME = timedelta(hours=39)
+
+
+@transaction.atomic
+def start_consultation(
+    *,
+    body: Body,
+    title: str,
+    texts: Sequence[str],
+    last_day: date,
+    documents: Iterable[tuple[str, File]] = (),
+    note: str = "",
+    regime: str = DecisionRule.Regime.ORDINARY,
+    user: User | None = None,
+) -> NotificationResult:
+    """Create a written consultation and e-mail each member its texts, with a personal link to vote.
+
+    Args:
+        last_day: The last day to vote, included.
+        documents: (title, validated upload) pairs.
+        regime: The kind of decision, which sets the quorum and the majority.
+
+    Raises:
+        BusinessRuleError: The last day has passed, the same consultation is in progress, the body has no rule
+            for this kind of decision, or nobody can vote.
+    """
+    if last_day < timezone.localdate():
+        raise BusinessRuleError("La date limite est déjà passée.")
+    Body.objects.select_for_update(of=("self",)).get(pk=body.pk)  # A double click waits here.
+    if get_open_consultations().filter(body=body, title=title).exists():
+        raise BusinessRuleError(f"La consultation « {title} » est déjà en cours.")
+    meeting = Meeting(body=body, title=title, is_written=True, mode=Meeting.Mode.REMOTE, created_by=user)
+    _set_last_day(meeting, last_day)
+    meeting.rule_set = agendas.get_rule_set_in_force(body, meeting.starts_at)
+    if not meeting.rule_set.decision_rules.filter(regime=regime).exists():
+        raise BusinessRuleError("Les règles de cette instance ne prévoient pas ce type de décision.")
+    meeting.save()
+    item = meeting.items.create(title=title, kind=ItemKind.DECISION, regime=regime)
+    for order, text in enumerate(texts, start=1):
+        item.resolutions.create(text=text, order=order)
+    if not any(participant.has_vote for participant in sync_participants(meeting)):
+        raise BusinessRuleError("Personne n’a voix délibérative dans cette instance.")
+    for document_title, upload in documents:
+        agenda_documents.add_document(item=item, title=document_title, upload=upload, user=user)
+    now = timezone.now()
+    meeting.participants.update(invited_at=now)
+    values = {"convened_at": now, "convocation_note": note.strip()}
+    change_state(meeting, MeetingAction.CONVENE, "governance.start_consultation", user=user, **values)
+    recipients = get_meeting_recipients(meeting)
+    return send_emails(meeting, "consultation", recipients, occasion="first", texts=list(texts), again=False)
+
+
+def get_open_consultations() -> QuerySet[Meeting]:
+    return Meeting.objects.filter(is_written=True, state=Meeting.State.CONVENED)
+
+
+def get_awaited_voters(meeting: Meeting) -> QuerySet[Participant]:
+    """Return the voting members who have not voted in a consultation."""
+    return meeting.participants.voting().filter(written_votes=None).with_names()
+
+
+def process_open_consultations() -> None:
+    """Close the consultations whose last day has ended, and send the reminders that are due."""
+    for meeting in get_open_consultations():
+        lead_time = min(
+            REMINDER_LEAD_TIME, (meeting.ends_at - (meeting.convened_at or meeting.starts_at)) / 2
+        )
+        if is_over(meeting):
+            close_consultation(meeting=meeting)
+        elif not meeting.reminded_on and timezone.now() >= meeting.ends_at - lead_time:
+            _send_reminder(meeting)
+
+
+@transaction.atomic
+def _send_reminder(meeting: Meeting) -> None:
+    meeting = lock_meeting(meeting, MeetingAction.VOTE_IN_WRITING)
+    meeting.reminded_on = timezone.localdate()
+    meeting.save(update_fields=["reminded_on", "updated_at"])
+    recipients = get_meeting_recipients(meeting, get_awaited_voters(meeting))
+    texts = [resolution.text for resolution in get_texts_to_vote(meeting)]
+    result = send_emails(meeting, "consultation", recipients, occasion="reminder", texts=texts, again=True)
+    log_meeting_action(meeting, "governance.remind", None, data={"written": result.queued_count})
+
+
+@transaction.atomic
+def close_consultation(*, meeting: Meeting, user: User | None = None) -> NotificationResult:
+    """Count a consultation, e-mail its results to the members and draft its minutes.
+
+    The members who voted, abstentions included, make the quorum. Without it, no vote is counted.
+
+    Raises:
+        BusinessRuleError: It is not in progress, or a member who has not voted still has time to.
+    """
+    meeting = lock_meeting(meeting, MeetingAction.CLOSE_CONSULTATION)
+    if not is_over(meeting):
+        if get_awaited_voters(meeting).exists():
+            raise BusinessRuleError("Des membres n’ont pas encore voté : attendez la date limite.")
+        _set_last_day(meeting, timezone.localdate())
+    president = get_president(meeting)
+    meeting.chair = president.formal_name[:150] if president else ""
+    meeting.secretary = str(meeting.created_by or "")[:150]
+    meeting.opened_at = meeting.convened_at
+    meeting.save()
+    attendance = quorum.get_attendance_snapshot(meeting)
+    (status,) = quorum.get_current_quorums(meeting, attendance)
+    QuorumRecord.objects.bulk_create(quorum.build_quorum_records(meeting, [status], user=user))
+    presiding = meeting.participants.voting().filter(person=president).first() if president else None
+    results = []
+    for resolution in get_texts_to_vote(meeting) if status.reached else ():
+        ballot = create_ballot_locked(
+            meeting, resolution, attendance, status.explanation, by_phone=True, user=user
+        )
+        results.append(
+            [resolution.text, describe_ballot_result(count_written_ballot(ballot, presiding, user))]
+        )
+    values = {"closed_at": timezone.now(), "without_quorum": not status.reached}
+    change_state(
+        meeting, MeetingAction.CLOSE_CONSULTATION, "governance.close_consultation", user=user, **values
+    )
+    minutes.draft_minutes(meeting=meeting, user=user)
+    recipients = get_meeting_recipients(meeting)
+    return send_emails(meeting, "consultation_result", recipients, occasion="once", results=results)
+
+
+def _set_last_day(meeting: Meeting, day: date) -> None:
+    meeting.starts_at, meeting.ends_at = make_datetime_range(day, time.min, time(23, 59, 59))

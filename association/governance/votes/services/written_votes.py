@@ -1,0 +1,88 @@
+"""Votes cast in writing on the texts of a written consultation, or ahead of a meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+from django.db.models import QuerySet
+
+from association.governance.meetings.rules.meetings import MeetingAction
+from association.governance.meetings.services.meeting_state import (
+    is_action_allowed,
+    is_over,
+    lock_meeting,
+    log_meeting_action,
+)
+from association.governance.meetings.services.vote_warnings import notify_vote_activity
+from association.governance.models import AgendaItem, Answer, Meeting, Participant, Resolution
+from cms.core.errors import BusinessRuleError
+
+if TYPE_CHECKING:
+    from association.people.models import Person, User
+
+
+def is_written_voting_open(meeting: Meeting) -> bool:
+    """Return whether members can vote in writing: until the meeting opens, or its last day ends."""
+    return (
+        is_action_allowed(meeting, MeetingAction.VOTE_IN_WRITING)
+        and not is_over(meeting)
+        and meeting.takes_written_votes
+    )
+
+
+def get_texts_to_vote(meeting: Meeting) -> QuerySet[Resolution]:
+    """Return the texts open to a written vote, in agenda order. Elections and confidential texts are not."""
+    texts = Resolution.objects.filter(
+        item__meeting=meeting, kind=Resolution.Kind.TEXT, state=Resolution.State.PREPARED
+    )
+    texts = texts.exclude(item__audience=AgendaItem.Audience.CONFIDENTIAL).select_related("item")
+    return texts.order_by("-item__regime", "item__order", "order", "pk")
+
+
+@transaction.atomic
+def cast_written_votes(
+    *,
+    participant: Participant,
+    choices: Mapping[Resolution, list[str]],
+    via: str,
+    by: Person | None = None,
+    user: User | None = None,
+) -> None:
+    """Record a member's votes, replacing earlier ones. The member is notified if staff enter them.
+
+    Args:
+        choices: For each of `get_texts_to_vote()`, as the voter read it: [FOR], [AGAINST], or [] to abstain.
+        via: An Answer.Via value.
+        by: The representative who votes, or None for staff.
+
+    Raises:
+        BusinessRuleError: Voting is closed, the member has no vote, the texts have changed, or staff would
+            replace votes that the member cast.
+    """
+    meeting = lock_meeting(participant.meeting)
+    if not is_written_voting_open(meeting):
+        raise BusinessRuleError("Le vote par écrit est clos : ce vote n’est pas enregistré.")
+    participant = meeting.participants.with_names().get(pk=participant.pk)
+    if not participant.has_vote:
+        raise BusinessRuleError(f"{participant} n’a pas voix délibérative.")
+    texts = {text.pk: text.text for text in get_texts_to_vote(meeting)}
+    if not texts or texts != {text.pk: text.text for text in choices}:
+        raise BusinessRuleError("Les textes viennent d’être modifiés : relisez-les, puis votez de nouveau.")
+    by_staff, votes = via == Answer.Via.STAFF, participant.written_votes
+    if by_staff and votes.valid().filter(by_staff=False).exists():
+        raise BusinessRuleError("Ce membre a voté lui-même : lui seul peut modifier son vote.")
+    former = dict(votes.valid().filter(by_staff=by_staff).values_list("resolution", "choice"))
+    if former == {text.pk: choice for text, choice in choices.items()}:
+        return
+    for text, choice in choices.items():
+        votes.update_or_create(
+            resolution=text, defaults={"text": text.text, "choice": choice, "by_staff": by_staff}
+        )
+    if meeting.is_written:
+        participant.answers.create(kind=Answer.Kind.VOTED, via=via, answered_by=user)
+    data = {"participant": participant.pk, "person": by and by.pk}
+    entry = log_meeting_action(meeting, "governance.vote_in_writing", user, data=data)
+    if by_staff:
+        notify_vote_activity(participant, None, f"written{entry.pk}", voted_in_writing=True)
