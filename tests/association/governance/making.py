@@ -112,9 +112,8 @@ def ensure_chair(meeting):
 
 def closed(meeting):
     """Record the patient associations' item, then close the meeting."""
-    opening_and_closing.save_item_notes(
-        item=meeting.items.get(kind="patients"), notes="Personne n’a demandé la parole."
-    )
+    for item in meeting.items.filter(kind="patients"):
+        opening_and_closing.save_item_notes(item=item, notes="Personne n’a demandé la parole.")
     ensure_chair(meeting)
     return opening_and_closing.close_meeting(meeting=meeting)
 

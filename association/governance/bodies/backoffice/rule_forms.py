@@ -172,9 +172,6 @@ class DraftRuleSetForm(forms.ModelForm):
         super().__init__(*args, instance=copy(instance), **kwargs)
         limit_numbers_and_help_texts(self)
         self.colleges = [college for college in colleges if college.in_use]
-        self.is_patient_slot_mandatory = instance.body.kind in Body.Kind.with_patient_slot()
-        if self.is_patient_slot_mandatory:
-            del self.fields["speaking_slot"]
         for college in self.colleges:
             self.fields[f"voices_{college.pk}"] = forms.IntegerField(
                 label=college.name, min_value=0, max_value=MAX_RULE_VALUE, initial=voices[college.pk]
@@ -252,11 +249,6 @@ class DraftRuleSetForm(forms.ModelForm):
         return [row for row in rows if row.cells or row.article]
 
     def _note(self, names: list[str]) -> str:
-        if names == ["speaking_slot"] and self.is_patient_slot_mandatory:
-            return (
-                "Le temps de parole des associations de patients est obligatoire à chaque séance de cette "
-                "instance."
-            )
         if names == ["voices"]:
             voter = "membre" if self.instance.body.is_assembly else "siège"
             return f"Voix de chaque {voter}, par collège. 0 : voix consultative."

@@ -102,12 +102,7 @@ class UsualAgendaView(BaseObjectMixin, ActionView):
         return save_usual_agenda(body=self.object, items=self.form.items(), user=self.request.user)
 
     def get_consequences(self):
-        sentences = [
-            "Ces points sont repris dans chaque nouvelle séance, dont l’ordre du jour reste modifiable."
-        ]
-        if self.object.kind in Body.Kind.with_patient_slot():
-            sentences.append("La parole des associations de patients en fait toujours partie.")
-        return sentences
+        return ["Ces points sont repris dans chaque nouvelle séance, dont l’ordre du jour reste modifiable."]
 
     def get_detail_url(self, record):
         return self.get_back_url()

@@ -25,14 +25,6 @@ class Body(models.Model):
         PATIENTS_COMMITTEE = "patients", "Comité de patients"
         COMMITTEE = "committee", "Autre comité"
 
-        @classmethod
-        def with_patient_slot(cls) -> frozenset[Body.Kind]:
-            """Return the kinds of body that reserve a speaking slot for patients' associations.
-
-            Circular 2007/357 requires the slot at each of their meetings.
-            """
-            return frozenset({cls.ASSEMBLY, cls.BOARD, cls.EXECUTIVE_BOARD})
-
     class Role(models.TextChoices):
         """The role of a body: it decides, executes or advises."""
 

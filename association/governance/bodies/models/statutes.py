@@ -110,7 +110,7 @@ class RuleSet(models.Model):
     speaking_slot = models.BooleanField(
         "temps de parole des associations de patients",
         default=True,
-        help_text="Toujours exigé à l’assemblée, au conseil d’administration et au bureau.",
+        help_text="Cochez pour l’exiger à chaque séance, comme le prévoit la circulaire 2007/357.",
     )
     speaking_article = make_article_field(" du temps de parole")
 

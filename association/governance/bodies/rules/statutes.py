@@ -44,8 +44,6 @@ class Statutes:
         college_weights: The vote weight of each college.
         is_assembly: Whether the body is an assembly of all the member organisations, rather than made of
             seats.
-        has_mandatory_patient_slot: Whether patients' associations have a speaking slot by right, whatever the
-            rule set says (circular 2007/357).
     """
 
     rules: RuleSet
@@ -54,7 +52,6 @@ class Statutes:
     #: The vote weights of the organisation types that override those of the colleges.
     type_weights: Sequence[VoteWeight] = ()
     is_assembly: bool = True
-    has_mandatory_patient_slot: bool = True
 
     def decision(self, regime: str) -> DecisionRule | None:
         """Return the rule for a regime (kind of decision), or None if this version has none."""

@@ -171,15 +171,13 @@ def _describe_callers(rules: RuleSet) -> Clause:
 
 
 def _describe_patient_slot(statutes: Statutes) -> Clause:
-    if statutes.has_mandatory_patient_slot:
+    if statutes.rules.speaking_slot:
         text = (
             "Chaque séance réserve un temps de parole aux associations de patients : il est obligatoire "
             "pour envoyer la convocation."
         )
-    elif statutes.rules.speaking_slot:
-        text = "Chaque séance réserve un temps de parole aux associations de patients."
     else:
-        text = "Aucun temps de parole n’est réservé aux associations de patients."
+        text = "Le temps de parole des associations de patients est facultatif."
     return Clause("speaking", text, statutes.rules.speaking_article)
 
 

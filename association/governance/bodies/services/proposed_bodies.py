@@ -81,7 +81,6 @@ PROPOSED_BODIES = {
         [
             MINUTES_APPROVAL_ITEM,
             ("Préparation du conseil d’administration", ItemKind.DISCUSSION, 30, False),
-            PATIENT_SLOT_ITEM,
             OTHER_BUSINESS_ITEM,
         ],
     ),
@@ -123,7 +122,9 @@ def get_proposed_rules(kind: str) -> tuple[dict, dict[str, dict]]:
     )
     articles = dict.fromkeys(("quorum_article", "majority_article"), ARTICLE_PLACEHOLDER)
     return (
-        dict.fromkeys(ARTICLE_FIELDS, ARTICLE_PLACEHOLDER) | values,
+        dict.fromkeys(ARTICLE_FIELDS, ARTICLE_PLACEHOLDER)
+        | {"speaking_slot": kind == Kind.ASSEMBLY}
+        | values,
         {regime: articles | values for regime, values in decisions.items()},
     )
 

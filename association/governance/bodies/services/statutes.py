@@ -81,7 +81,6 @@ def build_statutes(
         ],
         type_weights=[VoteWeight(group.pk, str(group), number) for group, number in types.items()],
         is_assembly=body.is_assembly,
-        has_mandatory_patient_slot=body.kind in Body.Kind.with_patient_slot(),
     )
 
 

@@ -6,8 +6,9 @@ from typing import TYPE_CHECKING
 
 from django.db import transaction
 
-from association.governance.models import Body, ItemKind, UsualItem
+from association.governance.models import Body, ItemKind, RuleSet, UsualItem
 from cms.core import audit
+from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -26,14 +27,16 @@ def save_usual_agenda(*, body: Body, items: list[dict], user: User | None = None
 
     Raises:
         BusinessRuleError: Nothing changes, or the speaking slot for patients' associations is missing in a
-            body that must have one (circular 2007/357).
+            body whose rules require one.
     """
     body = Body.objects.select_for_update(of=("self",)).get(pk=body.pk)
-    needs_patient_slot = body.kind in Body.Kind.with_patient_slot()
+    needs_patient_slot = (
+        RuleSet.objects.filter(body=body).in_force(today()).filter(speaking_slot=True).exists()
+    )
     if needs_patient_slot and not any(item["kind"] == ItemKind.PATIENTS for item in items):
         raise BusinessRuleError(
             "Les associations de patients ont la parole à chaque séance de cette instance : gardez un "
-            f"point de nature « {ItemKind.PATIENTS.label} »."
+            f"point de nature « {ItemKind.PATIENTS.label} », ou modifiez ses règles."
         )
     before = [{name: getattr(row, name) for name in AGENDA_ITEM_FIELDS} for row in body.usual_items.all()]
     if before == items:

@@ -18,7 +18,6 @@ from association.governance.meetings.convocation_document import format_item_kin
 from association.governance.meetings.rules.meetings import MeetingAction, get_action_error
 from association.governance.meetings.services import agenda_documents, agendas
 from association.governance.meetings.services.agenda_documents import suggest_document_title
-from association.governance.meetings.services.convocation import has_patients_slot
 from association.governance.models import AgendaDocument, AgendaItem, ItemKind, Meeting
 from cms.backoffice.uploaded_documents import clean_uploaded_document
 from cms.core.cleaners import normalize_text
@@ -309,7 +308,7 @@ class EditAgendaView(MeetingActionView):
             "planned": format_agenda_duration(planned),
             "length": format_agenda_duration(length),
             "too_long": format_agenda_duration(planned - length) if planned > length else "",
-            "without_patients": self.editable and has_patients_slot(meeting) and not has_patient_slot,
+            "without_patients": self.editable and meeting.rule_set.speaking_slot and not has_patient_slot,
         }
 
 

@@ -12,7 +12,7 @@ from association.governance.meetings.rules.meetings import MeetingAction, get_co
 from association.governance.meetings.services import convocation, rescheduling
 from association.governance.meetings.services.meeting_emails import get_meeting_recipients
 from association.governance.meetings.services.participants import build_participants, get_roll_differences
-from association.meetings.backoffice import BaseRemindView, MeetingScheduleForm, RecipientListView
+from association.meetings.backoffice import BaseRemindView, RecipientListView
 from association.meetings.schedule import format_long_date, format_meeting_place, format_meeting_time
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 
@@ -48,6 +48,9 @@ class ConveneMeetingView(ParticipantListView):
     success_message = "la séance est convoquée."
     form_class = forms.ConvocationForm
     copies = True
+
+    def get_form_kwargs(self):
+        return super().get_form_kwargs() | {"meeting": self.object}
 
     def form_valid(self, form):
         """Convene, or for « M’envoyer d’abord un exemplaire » send a test copy and show the form again."""
@@ -135,7 +138,7 @@ class RescheduleMeetingView(NotifyParticipantsView):
     slug, label, icon = "deplacer", "Changer la date ou le lieu", "date"
     meeting_action = MeetingAction.MOVE
     service = staticmethod(rescheduling.move_meeting)
-    form_class = MeetingScheduleForm
+    form_class = forms.RescheduleForm
     success_message = "la séance est modifiée."
 
     def get_initial(self):
@@ -146,7 +149,7 @@ class RescheduleMeetingView(NotifyParticipantsView):
         return [
             f"{self.email_count_display} pour annoncer le changement ; l’invitation jointe remplace la "
             "précédente.",
-            "Si le jour change, le délai de convocation court de nouveau (au plus tôt le "
+            "Si le jour change, le délai de convocation court de nouveau (motif à indiquer avant le "
             f"{earliest:%d/%m/%Y}), et les réponses et les pouvoirs sont redemandés. L’émargement et les "
             "codes de vote sont alors à refaire. Il en va de même si la séance passe entièrement sur place "
             "ou à distance.",

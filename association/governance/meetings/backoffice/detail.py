@@ -99,7 +99,7 @@ class MeetingInspectView(RecordInspectView):
         blocked = any(remark.blocking for remark in problems)
         deadline = get_convocation_deadline(self.object.day, self.object.rule_set.notice_days)
         if deadline < timezone.localdate():
-            message = "Il est trop tard pour convoquer cette séance à sa date : la date limite était le"
+            message = "Cette séance sera convoquée en urgence : la date limite de convocation était le"
         elif blocked:
             message = "Cette séance ne peut pas encore être convoquée. Date limite de convocation :"
         elif problems:
@@ -166,6 +166,7 @@ class MeetingInspectView(RecordInspectView):
                 "Déroulement",
                 [
                     "convened_at",
+                    "short_notice_reason",
                     "reminded_on",
                     "answers_reset_at",
                     "opened_at",

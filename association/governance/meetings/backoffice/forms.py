@@ -4,6 +4,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from wagtail.admin.widgets import AdminTimeInput
 
+from association.governance.meetings.services.convocation import needs_short_notice_reason
 from association.governance.models import Body, Meeting
 from association.meetings.backoffice import MeetingScheduleForm
 from association.people.backoffice.fields import OrganisationField, PersonField, validate_not_impostor
@@ -41,7 +42,21 @@ class PlanMeetingForm(MeetingForm):
         self.fields["body"].queryset = Body.objects.in_use()
 
 
+class RescheduleForm(MeetingScheduleForm):
+    short_notice_reason = forms.CharField(
+        label="Motif de l’urgence",
+        max_length=300,
+        required=False,
+        help_text="Seulement si le nouveau jour ne respecte pas le délai de convocation.",
+    )
+
+
 class ConvocationForm(forms.Form):
+    short_notice_reason = forms.CharField(
+        label="Motif de l’urgence",
+        max_length=300,
+        help_text="Il figure sur la convocation et au procès-verbal.",
+    )
     note = forms.CharField(
         label="Message d’accompagnement",
         max_length=1000,
@@ -49,6 +64,11 @@ class ConvocationForm(forms.Form):
         widget=forms.Textarea(attrs={"rows": 3}),
         help_text="Facultatif. Il figure en tête de l’e-mail et sur la convocation.",
     )
+
+    def __init__(self, *args, meeting, **kwargs):
+        super().__init__(*args, **kwargs)
+        if not needs_short_notice_reason(meeting):
+            del self.fields["short_notice_reason"]
 
 
 class InviteGuestForm(forms.Form):

@@ -58,6 +58,8 @@ class Meeting(BaseMeeting):
     convocation_note = models.TextField(
         "message d’accompagnement", max_length=1000, blank=True, editable=False
     )
+    #: Why the convocation was sent with less notice than the statutes ask for. The minutes print it.
+    short_notice_reason = models.CharField("motif de l’urgence", max_length=300, blank=True, editable=False)
     #: For a second call, the earlier meeting that had no quorum.
     first_call = models.ForeignKey(
         "self",

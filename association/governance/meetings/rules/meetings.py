@@ -152,6 +152,7 @@ class ConvocationRules(Protocol):
 
     notice_days: int
     notice_article: str
+    speaking_slot: bool
     speaking_article: str
     president_can_convene: bool
     board_can_convene: bool
@@ -175,19 +176,17 @@ def get_agenda_and_notice_problems(
     sent_on: date,
     rules: ConvocationRules,
     agenda: Sequence[ConvocationItem],
-    has_patients_slot: bool,
 ) -> list[ConvocationProblem]:
     """Return the problems with the agenda and the notice period of a convocation.
 
     Args:
         on: The day of the meeting.
         sent_on: The day the convocation is sent. The notice is the number of whole days between the two.
-        has_patients_slot: The patients' associations are entitled to a speaking slot (circulaire 2007/357).
     """
     problems = []
     if not agenda:
         problems.append(ConvocationProblem("L’ordre du jour est vide.", blocking=True))
-    elif has_patients_slot and not any(item.kind == ItemKind.PATIENTS for item in agenda):
+    elif rules.speaking_slot and not any(item.kind == ItemKind.PATIENTS for item in agenda):
         problems.append(
             ConvocationProblem(
                 "L’ordre du jour ne prévoit pas le temps de parole des associations de patients"
@@ -198,14 +197,15 @@ def get_agenda_and_notice_problems(
             )
         )
     notice = (on - sent_on).days
-    if notice < rules.notice_days:
+    if is_short_notice(on=on, sent_on=sent_on, notice_days=rules.notice_days):
         earliest = sent_on + timedelta(days=rules.notice_days)
         problems.append(
             ConvocationProblem(
                 f"Le délai de convocation est de {format_count(rules.notice_days, 'jour')}"
                 f"{format_article_reference(rules.notice_article)} : il n’en reste que {max(notice, 0)}. "
-                f"La séance peut se tenir au plus tôt le {earliest:%d/%m/%Y}.",
-                blocking=True,
+                f"Reportez la séance au {earliest:%d/%m/%Y}, ou indiquez le motif de l’urgence en "
+                "convoquant.",
+                blocking=False,
             )
         )
     if missing_titles := [
@@ -219,6 +219,11 @@ def get_agenda_and_notice_problems(
 def get_convocation_deadline(on: date, notice_days: int) -> date:
     """Return the last day on which the convocation can be sent for a meeting held `on` a given day."""
     return on - timedelta(days=notice_days)
+
+
+def is_short_notice(*, on: date, sent_on: date, notice_days: int) -> bool:
+    """Return whether a convocation for a meeting held `on` a given day is sent after its deadline."""
+    return sent_on > get_convocation_deadline(on, notice_days)
 
 
 def get_convener_error(

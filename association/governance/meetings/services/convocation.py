@@ -16,6 +16,7 @@ from association.governance.meetings.rules.meetings import (
     MeetingAction,
     get_agenda_and_notice_problems,
     get_convener_error,
+    is_short_notice,
 )
 from association.governance.meetings.services.document_bundles import build_document_bundles
 from association.governance.meetings.services.email_batches import send_emails
@@ -41,11 +42,12 @@ from association.governance.meetings.services.second_call import (
     get_earliest_day_after_first_call,
     get_too_early_message,
 )
-from association.governance.models import Body, ItemKind, Meeting, Participant, Proxy, Resolution
+from association.governance.models import ItemKind, Meeting, Participant, Proxy, Resolution
 from association.meetings.emails import NotificationResult, make_calendar_file
 from association.meetings.services import get_location_errors, record_cancellation, record_reminder
 from association.people.models import Person, User
 from cms.core.errors import BusinessRuleError
+from cms.core.french import format_count
 from cms.mail.services import queue_email
 
 if TYPE_CHECKING:
@@ -77,7 +79,6 @@ def get_convocation_problems(
         sent_on=timezone.localdate(),
         rules=meeting.rule_set,
         agenda=list(meeting.items.with_document_count()),
-        has_patients_slot=has_patients_slot(meeting),
     )
     if meeting.starts_at <= timezone.now():
         problems.append(
@@ -100,37 +101,61 @@ def get_convocation_recipients(meeting: Meeting, roll: list[Participant]) -> lis
     return get_meeting_recipients(meeting, [*roll, *guests])
 
 
-def has_patients_slot(meeting: Meeting) -> bool:
-    """Return whether patients' associations are entitled to speak, as they always are in deciding bodies."""
-    return meeting.body.kind in Body.Kind.with_patient_slot() or meeting.rule_set.speaking_slot
+def needs_short_notice_reason(meeting: Meeting) -> bool:
+    """Return whether a convocation sent today would give less notice than the statutes ask for."""
+    return is_short_notice(
+        on=meeting.day, sent_on=timezone.localdate(), notice_days=meeting.rule_set.notice_days
+    )
+
+
+def clean_short_notice_reason(meeting: Meeting, reason: str) -> str:
+    """Return the reason to record for a convocation sent today, which is empty if the notice is respected.
+
+    Raises:
+        BusinessRuleError: The notice is short and the reason is blank.
+    """
+    if not needs_short_notice_reason(meeting):
+        return ""
+    if not reason.strip():
+        raise BusinessRuleError(
+            f"Le délai de convocation est de {format_count(meeting.rule_set.notice_days, 'jour')} : indiquez "
+            "le motif de l’urgence, qui figurera au procès-verbal."
+        )
+    return reason.strip()
 
 
 @transaction.atomic
-def convene(*, meeting: Meeting, note: str = "", user: User | None = None) -> NotificationResult:
+def convene(
+    *, meeting: Meeting, note: str = "", short_notice_reason: str = "", user: User | None = None
+) -> NotificationResult:
     """Save the roll and e-mail the convocation, once, to each participant and guest.
 
     Args:
         note: A short message included in the convocation.
+        short_notice_reason: Why the meeting is urgent. It is required if the notice is short.
 
     Raises:
         BusinessRuleError: There are blocking problems, or the meeting is not a draft.
     """
     meeting = lock_meeting(meeting, MeetingAction.CONVENE)
     raise_blocking_problems(get_convocation_problems(meeting))
+    reason = clean_short_notice_reason(meeting, short_notice_reason)
     sync_participants(meeting)
     _delete_guests_on_roll(meeting)
     now = timezone.now()
     meeting.participants.update(invited_at=now)
-    values = {"convened_at": now, "convocation_note": note.strip()}
+    values = {"convened_at": now, "convocation_note": note.strip(), "short_notice_reason": reason}
     change_state(meeting, MeetingAction.CONVENE, "governance.convene", user=user, **values)
     result = send_emails(meeting, "convocation", get_meeting_recipients(meeting), occasion="first")
     transaction.on_commit(build_document_bundles.enqueue)
     return result
 
 
-def send_convocation_preview(*, meeting: Meeting, user: User, note: str = "") -> str:
+def send_convocation_preview(
+    *, meeting: Meeting, user: User, note: str = "", short_notice_reason: str = ""
+) -> str:
     """E-mail a preview of the convocation to the user only, and return their e-mail address."""
-    meeting.convocation_note = note.strip()
+    meeting.convocation_note, meeting.short_notice_reason = note.strip(), short_notice_reason
     queue_email(
         kind="governance.convocation_copy",
         to=user.email,

@@ -114,7 +114,8 @@ def save_item_notes(
         raise BusinessRuleError(
             "Quelqu’un vient de modifier cette note : relisez-la, complétez-la, puis enregistrez de nouveau."
         )
-    if not notes and row.kind == ItemKind.PATIENTS and meeting.state != Meeting.State.OPEN:
+    needs_notes = row.kind == ItemKind.PATIENTS and meeting.rule_set.speaking_slot
+    if not notes and needs_notes and meeting.state != Meeting.State.OPEN:
         raise BusinessRuleError(_get_missing_notes_message(row))
     if row.notes != notes:
         former, row.notes = row.notes, notes
@@ -229,7 +230,8 @@ def _check_no_pending_result(meeting: Meeting) -> None:
 
 
 def _check_patients_slot_has_notes(meeting: Meeting) -> None:
-    if item := meeting.items.filter(kind=ItemKind.PATIENTS, notes="").first():
+    item = meeting.items.filter(kind=ItemKind.PATIENTS, notes="").first()
+    if item and meeting.rule_set.speaking_slot:
         raise BusinessRuleError(_get_missing_notes_message(item))
 
 

@@ -10,6 +10,7 @@ from django.utils import timezone
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.agendas import get_rule_set_in_force
 from association.governance.meetings.services.convocation import (
+    clean_short_notice_reason,
     get_convocation_problems,
     get_location_problems,
     raise_blocking_problems,
@@ -31,13 +32,16 @@ if TYPE_CHECKING:
 
 
 @transaction.atomic
-def move_meeting(*, meeting: Meeting, user: User | None = None, **values: object) -> NotificationResult:
+def move_meeting(
+    *, meeting: Meeting, short_notice_reason: str = "", user: User | None = None, **values: object
+) -> NotificationResult:
     """Change the time or place of a convened meeting, and e-mail everybody an updated calendar file.
 
     If the day changes, the notice is checked again and the rule set and roll become those of the new day.
     Answers, proxies and arrivals are reset if the day changes, or if the new mode removes a way of attending.
 
     Args:
+        short_notice_reason: Why the meeting is urgent. It is required if the new day leaves a short notice.
         **values: Any of `starts_at`, `ends_at`, `mode`, `place` and `link`.
 
     Raises:
@@ -54,6 +58,8 @@ def move_meeting(*, meeting: Meeting, user: User | None = None, **values: object
     raise_blocking_problems(
         get_convocation_problems(meeting) if another_day else get_location_problems(meeting)
     )
+    if another_day:
+        meeting.short_notice_reason = clean_short_notice_reason(meeting, short_notice_reason)
     deputies = get_expected_deputies(meeting)
     must_answer_again = another_day or ("mode" in changes and meeting.mode != Meeting.Mode.MIXED)
     if must_answer_again:
