@@ -33,6 +33,7 @@ MEETING_ACTION_LABELS = {
     "governance.name_officers": "Présidence, secrétariat ou assesseurs de la séance",
     "governance.close_meeting": "Séance levée",
     "governance.non_quorum": "Carence constatée",
+    "governance.record_past_meeting": "Séance passée enregistrée",
     "governance.call_again": "Seconde convocation préparée",
     "governance.draft_minutes": "Procès-verbal établi",
     "governance.approve_minutes": "Procès-verbal approuvé",

@@ -244,7 +244,7 @@ class NeedViewSet(RecordViewSet):
         ("Besoin", ["topic", "description", "organisation", "requested_by", "noted_on"]),
         ("Suivi", ["state", "sent_on", "closed_on", "outcome"]),
     ]
-    extra_views = (("envoyer/", SendNeedsView, "send"), ("document/", NeedsPdfView, "paper"))
+    extra_views = (("envoyer/", SendNeedsView, "send"), ("document/", NeedsPdfView, "pdf"))
 
 
 needs = NeedViewSet()

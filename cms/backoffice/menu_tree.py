@@ -38,7 +38,7 @@ SITE = Section(
             "arborescence accueil contenu",
             redirects_to="wagtailadmin_explore",
         ),
-        Screen("Rubriques", "rubrics:index", EDIT_SITE, "créer sections"),
+        Screen("Rubriques", "site_sections:index", EDIT_SITE, "créer sections"),
         Screen("À approuver", "wagtailadmin_reports:workflow_tasks", EDIT_PAGES, "relecture validation"),
         Screen("À relire", "editorial_review", EDIT_PAGES, "pages anciennes révision"),
         Screen("Suivi des pages", "editorial_follow_up", EDIT_PAGES, "brouillons responsable"),

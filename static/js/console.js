@@ -7,7 +7,7 @@ const desk = document.getElementById("console-desk");
 // On a telephone, the focus would open the keyboard over what one reads.
 const hasKeyboard = window.matchMedia("(hover: hover)");
 
-// How far one had read in the agenda, and whether one takes notes in it: it is replaced with the rest.
+// The scroll position of the agenda, and whether the notes have the focus, are restored after a refresh.
 let read = 0;
 let writing = false;
 const notes = () => document.getElementById("st-note-text");

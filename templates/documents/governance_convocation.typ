@@ -19,6 +19,8 @@
   #block(inset: (y: 6pt), strong(data.second_call))
 ]
 
+#if data.urgency != "" { block(above: 14pt)[*Convocation en urgence.* Motif : #data.urgency] }
+
 #if data.note != "" { block(above: 14pt, lines(data.note)) }
 
 == Ordre du jour

@@ -107,7 +107,7 @@ def test_a_contact_is_added_to_an_organisation(enter, records):
 def test_sections_of_new_site_are_created_in_one_step(enter, sound):
     make_site()
     page = enter(Role.COMMUNICATION_OFFICER)
-    page.goto(reverse("rubrics:index"))
+    page.goto(reverse("site_sections:index"))
     sound(page)
     page.get_by_label("Liens utiles").uncheck()
     page.get_by_role("button", name="Créer les rubriques cochées").click()

@@ -174,6 +174,8 @@ class Convocation:
         meeting = self.meeting
         if meeting.state == State.CANCELLED:
             return "warning", "Cette séance est annulée", meeting.cancellation_reason
+        if meeting.is_recorded_afterwards:
+            return "info", "Cette séance a eu lieu", ""
         if meeting.state in State.held():
             quorum_note = " Le quorum n’était pas atteint." if meeting.without_quorum else ""
             return "info", "Cette séance a eu lieu", f"{self._describe_past_attendance()}{quorum_note}"

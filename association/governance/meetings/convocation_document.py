@@ -75,6 +75,7 @@ def _get_convocation_data(meeting: Meeting) -> dict:
         "link": meeting.link,
         "sent_on": timezone.localdate(),
         "second_call": _describe_second_call(meeting),
+        "urgency": meeting.short_notice_reason,
         "note": meeting.convocation_note,
         "agenda": [
             [heading, [_get_item_data(item) for item in rows]]

@@ -154,7 +154,7 @@ class BatchDetailView(RecordInspectView):
 
 
 def render_download_links(batch: ValidationBatch) -> str:
-    url = reverse("validationbatch:paper", args=[batch.pk])
+    url = reverse("validationbatch:pdf", args=[batch.pk])
     kinds = (("pdf", "PDF"), ("xlsx", "Tableur"))
     return format_html_join(" · ", '<a href="{}?format={}">{}</a>', ((url, *kind) for kind in kinds))
 
@@ -188,7 +188,7 @@ class BatchViewSet(RecordViewSet):
         )
     ]
     transitions = (SendBatchView, WrittenAnswerView, WithdrawBatchView)
-    extra_views = (("document/<int:pk>/", BatchDownloadView, "paper"), ("lettre/<int:pk>/", FileView, "file"))
+    extra_views = (("document/<int:pk>/", BatchDownloadView, "pdf"), ("lettre/<int:pk>/", FileView, "file"))
 
 
 validation_batches = BatchViewSet()

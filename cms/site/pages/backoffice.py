@@ -159,7 +159,7 @@ class SiteSectionsView(WagtailAdminTemplateMixin, TemplateView):
         return [page for _, page in self.sections if page and page.get_url(self.request) in menu_urls]
 
     def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": reverse("rubrics:index"), "label": self.page_title}]
+        return [*self.breadcrumbs_items, {"url": reverse("site_sections:index"), "label": self.page_title}]
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
@@ -181,7 +181,7 @@ class SiteSectionsView(WagtailAdminTemplateMixin, TemplateView):
             messages.error(request, str(error))
         else:
             messages.success(request, self.format_success_message(created_pages))
-        return HttpResponseRedirect(reverse("rubrics:index"))
+        return HttpResponseRedirect(reverse("site_sections:index"))
 
     @staticmethod
     def format_success_message(created_pages: list[Page]) -> str:
@@ -192,7 +192,7 @@ class SiteSectionsView(WagtailAdminTemplateMixin, TemplateView):
 
 
 class SiteSectionsViewSet(ViewSet):
-    name = "rubrics"
+    name = "site_sections"
     url_prefix = "rubriques"
     icon = "site"
 

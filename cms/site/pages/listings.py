@@ -47,7 +47,7 @@ class SectionIndexView(IndexView):
         """Return the URL of the form for a new page, or of the screen that creates the missing parent."""
         parent = self.parent_model.objects.first()
         if parent is None:
-            return reverse("rubrics:index")
+            return reverse("site_sections:index")
         if not parent.permissions_for_user(self.request.user).can_add_subpage():
             return None
         options = self.model._meta

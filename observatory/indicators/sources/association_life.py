@@ -76,7 +76,8 @@ def get_held_meetings(year: ReportingYear) -> QuerySet[Meeting]:
 
 
 def count_held_meetings(year: ReportingYear) -> int:
-    return get_held_meetings(year).count()
+    recorded = Meeting.objects.filter(starts_at__date__range=year.period, is_recorded_afterwards=True)
+    return (get_held_meetings(year) | recorded).count()
 
 
 def get_quorum_ratio(year: ReportingYear) -> tuple[int, int]:

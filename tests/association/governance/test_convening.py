@@ -109,7 +109,8 @@ def test_secretary_previews_convocation_with_custom_message(secretary):
         and "E-mail de test, envoyé à vous uniquement" not in message.text
     )
     assert (
-        "Un buffet suit la séance." in read(secretary.get(meeting_action_url(meeting, "paper")).content).words
+        "Un buffet suit la séance."
+        in read(secretary.get(meeting_action_url(meeting, "convocation")).content).words
     )
 
 

@@ -311,12 +311,12 @@ def test_printed_convocation_has_agenda_and_proxy_form_if_allowed(secretary):
     agendas.add_item(
         meeting=meeting, title="Siège social", kind="decision", regime="extraordinary", minutes=20
     )
-    text = read(secretary.get(meeting_action_url(meeting, "paper")).content).words
+    text = read(secretary.get(meeting_action_url(meeting, "convocation")).content).words
     assert "Décisions extraordinaires 1. Siège social – Décision, 20 min" in text
     assert "Je soussigné(e)" in text and "Bon pour pouvoir" in text
     meeting.rule_set.proxy_cap = 0
     meeting.rule_set.save()
-    text = read(secretary.get(meeting_action_url(meeting, "paper")).content).words
+    text = read(secretary.get(meeting_action_url(meeting, "convocation")).content).words
     assert "n’autorisent pas les pouvoirs" in text and "soussigné" not in text
 
 

@@ -23,7 +23,7 @@ def test_out_of_region_rows_can_be_excluded_in_one_click(secretary):
     )
     preview_url = reverse("imports:batch", args=[batch.pk])
     assert "1 ligne hors de votre région" in shown(secretary.get(preview_url))
-    url = reverse("imports:elsewhere", args=[batch.pk])
+    url = reverse("imports:out_of_scope", args=[batch.pk])
     assert "Créer 2 organisations, ignorer 1 ligne exclue" in shown(
         secretary.post(url, {"retenir": "non"}, follow=True)
     )

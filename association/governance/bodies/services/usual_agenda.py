@@ -8,7 +8,6 @@ from django.db import transaction
 
 from association.governance.models import Body, ItemKind, RuleSet, UsualItem
 from cms.core import audit
-from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -30,10 +29,8 @@ def save_usual_agenda(*, body: Body, items: list[dict], user: User | None = None
             body whose rules require one.
     """
     body = Body.objects.select_for_update(of=("self",)).get(pk=body.pk)
-    needs_patient_slot = (
-        RuleSet.objects.filter(body=body).in_force(today()).filter(speaking_slot=True).exists()
-    )
-    if needs_patient_slot and not any(item["kind"] == ItemKind.PATIENTS for item in items):
+    rules = RuleSet.objects.filter(body=body).in_force().first()
+    if rules and rules.speaking_slot and not any(item["kind"] == ItemKind.PATIENTS for item in items):
         raise BusinessRuleError(
             "Les associations de patients ont la parole à chaque séance de cette instance : gardez un "
             f"point de nature « {ItemKind.PATIENTS.label} », ou modifiez ses règles."

@@ -11,7 +11,7 @@ from wagtail.admin.widgets.button import Button
 
 from association.governance.meetings.backoffice import forms
 from association.governance.meetings.rules.meetings import MeetingAction
-from association.governance.meetings.services import agendas, convocation
+from association.governance.meetings.services import agendas, convocation, past_meetings
 from association.governance.meetings.services.meeting_emails import Recipient, get_meeting_recipients
 from association.governance.meetings.services.meeting_state import is_action_allowed
 from association.governance.models import EX_OFFICIO, GUESTS, Body, Meeting
@@ -76,6 +76,7 @@ class PlanMeetingView(ActionView):
     consequences = [
         "La séance reprend l’ordre du jour habituel de l’instance, que vous pourrez modifier.",
         "Aucun e-mail n’est envoyé à cette étape : vous enverrez la convocation ensuite.",
+        "Pour une séance déjà tenue, indiquez sa date : vous joindrez ensuite son procès-verbal signé.",
     ]
 
     def get_initial(self):
@@ -83,7 +84,10 @@ class PlanMeetingView(ActionView):
         return super().get_initial() | ({"body": chosen} if chosen.isdecimal() else {})
 
     def perform(self, data):
-        return agendas.plan_meeting(user=self.request.user, **data)
+        meeting = agendas.plan_meeting(user=self.request.user, **data)
+        if meeting.has_ended:
+            self.success_message = "la séance est créée."
+        return meeting
 
 
 @detail_buttons.register
@@ -107,6 +111,24 @@ class EditMeetingView(MeetingActionView):
 
     def perform(self, data):
         return agendas.update_draft_meeting(meeting=self.object, user=self.request.user, **data)
+
+
+class RecordPastMeetingView(MeetingActionView):
+    slug, label, icon = "enregistrer", "Joindre le procès-verbal signé", "upload"
+    meeting_action = MeetingAction.RECORD_PAST
+    is_primary = True
+    form_class = forms.PastMeetingForm
+    service = staticmethod(past_meetings.record_past_meeting)
+    success_message = "la séance est inscrite au registre."
+    consequences = [
+        "La séance est inscrite au registre avec ce procès-verbal, qui fait foi des présences et des "
+        "décisions. Elle ne sera plus modifiable.",
+        "Les membres de l’instance pourront le lire dans Mon espace. Aucun e-mail n’est envoyé.",
+    ]
+
+    @classmethod
+    def is_possible(cls, meeting):
+        return super().is_possible(meeting) and meeting.has_ended
 
 
 class InviteGuestView(NotifyParticipantsView):

@@ -10,6 +10,7 @@ from django.utils.safestring import mark_safe
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.governance.meetings.backoffice.agenda import format_agenda_duration
+from association.governance.meetings.backoffice.convening import UpdateParticipantsView
 from association.governance.meetings.backoffice.emails import EmailProgressSection
 from association.governance.meetings.backoffice.participants import ParticipantSections
 from association.governance.meetings.convocation_document import format_item_kind, get_agenda_parts
@@ -39,6 +40,17 @@ class MeetingInspectView(RecordInspectView):
     def roll(self):
         return ParticipantSections(self.object, self.request.user)
 
+    @cached_property
+    def roll_differences(self):
+        return get_roll_differences(self.object)
+
+    def get_action_buttons(self):
+        """Offer to update the list of participants only when it is out of date."""
+        buttons = super().get_action_buttons()
+        if self.object.state != State.CONVENED or self.roll_differences:
+            return buttons
+        return [button for button in buttons if button["label"] != UpdateParticipantsView.label]
+
     def get_summary(self):
         meeting = self.object
         return f"{meeting.get_state_display()} · {meeting.body} · {format_meeting_time(meeting)}"
@@ -58,6 +70,7 @@ class MeetingInspectView(RecordInspectView):
                     icon_name="download",
                 )
                 for label, name in downloads
+                if name == "minutes" or not meeting.is_recorded_afterwards
             ]
         buttons = []
         if meeting.state in (State.CONVENED, State.OPEN) and self.request.user.has_perm(
@@ -66,7 +79,7 @@ class MeetingInspectView(RecordInspectView):
             url = reverse("sitting:console", args=[meeting.pk])
             buttons.append(HeaderButton("Tenir la séance", url=url, icon_name="clipboard-list"))
         if meeting.state in (State.DRAFT, State.CONVENED):
-            url = reverse("meeting:paper", args=[meeting.pk])
+            url = reverse("meeting:convocation", args=[meeting.pk])
             buttons.append(HeaderButton("Convocation en PDF", url=url, icon_name="download"))
         if meeting.state == State.CLOSED:
             url = reverse("meeting:minutes", args=[meeting.pk])
@@ -76,6 +89,10 @@ class MeetingInspectView(RecordInspectView):
     def get_notices(self):
         """Return what prevents a draft from being convened or, in other states, the next step."""
         meeting = self.object
+        if meeting.is_recorded_afterwards:
+            return [Notice("Séance enregistrée après coup : son procès-verbal signé fait foi.", "info")]
+        if meeting.state == State.DRAFT and meeting.has_ended:
+            return [Notice("Cette séance est passée : joignez son procès-verbal signé, ou changez sa date.")]
         if meeting.state == State.DRAFT:
             return self.get_draft_notices()
         if meeting.state == State.CONVENED:
@@ -114,14 +131,14 @@ class MeetingInspectView(RecordInspectView):
         ]
 
     def get_convened_notices(self) -> list[Notice]:
-        if self.object.ends_at < timezone.now():
+        if self.object.has_ended:
             return [
                 Notice(
-                    "La date de cette séance est passée et elle n’a pas été ouverte : ouvrez-la ou "
-                    "annulez-la."
+                    "La date de cette séance est passée et elle n’a pas été ouverte : ouvrez-la, joignez son "
+                    "procès-verbal signé ou annulez-la."
                 )
             ]
-        differences = get_roll_differences(self.object)
+        differences = self.roll_differences
         if not differences:
             return []
         new_count, departed_count = len(differences.to_convene), len(differences.no_longer_entitled)
@@ -144,6 +161,10 @@ class MeetingInspectView(RecordInspectView):
         return [Notice(f"{message} Mettez la liste à jour.")]
 
     def get_sections(self):
+        if self.object.is_recorded_afterwards:
+            fields = ["body", ("Date", format_meeting_time), "place", "convened_at", "minutes_approved_on"]
+            agenda = self.agenda()
+            return [self.build_fields_section("Séance", fields), *([agenda] if agenda.rows else [])]
         roll = self.roll
         emails = EmailProgressSection.for_meeting(self.object)
         return [

@@ -47,7 +47,11 @@ class MinutesDocxView(BaseMeetingFileView):
     """The minutes as a Word file for manual correction. The signed upload then replaces the generated PDF."""
 
     def get(self, request, pk):
-        rows = Meeting.objects.exclude(minutes="").select_related("body", "rule_set")
+        rows = (
+            Meeting.objects.exclude(minutes="")
+            .filter(is_recorded_afterwards=False)
+            .select_related("body", "rule_set")
+        )
         return generated_file_response(
             render_minutes_docx(get_object_or_404(rows, pk=pk)), f"proces-verbal-{pk}.docx", DOCX_CONTENT_TYPE
         )

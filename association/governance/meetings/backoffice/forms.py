@@ -101,3 +101,11 @@ class ApproveMinutesForm(forms.Form):
         if upload and not clean_uploaded_document(upload).name.endswith(".pdf"):
             raise ValidationError("Le procès-verbal signé doit être un fichier PDF.")
         return upload
+
+
+class PastMeetingForm(ApproveMinutesForm):
+    field_order = ["signed", "on"]
+
+    signed = forms.FileField(label="Procès-verbal signé", help_text="Au format PDF.")
+    on = DatePickerField("Approuvé ou signé le", initial=today)
+    read_as = None

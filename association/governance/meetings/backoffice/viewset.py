@@ -123,10 +123,10 @@ class MeetingViewSet(RecordViewSet):
     ordering = ("-starts_at", "-pk")
     form_fields = []
     transitions = (
+        actions.RecordPastMeetingView,
         convening.ConveneMeetingView,
         EditAgendaView,
         convening.RemindParticipantsView,
-        ReplaceLinkView,
         PrepareTextView,
         PrepareElectionView,
         minutes.EditAgendaNotesView,
@@ -138,6 +138,7 @@ class MeetingViewSet(RecordViewSet):
         convening.RescheduleMeetingView,
         convening.UpdateParticipantsView,
         actions.InviteGuestView,
+        ReplaceLinkView,
         actions.CancelMeetingView,
     )
     list_display = [
@@ -186,7 +187,7 @@ class MeetingViewSet(RecordViewSet):
                 name="reponse",
             ),
             path("envoi/<int:pk>/", emails.EmailProgressView.as_view(), name="emails"),
-            path("convocation/<int:pk>/", files.ConvocationDownloadView.as_view(), name="paper"),
+            path("convocation/<int:pk>/", files.ConvocationDownloadView.as_view(), name="convocation"),
             path("proces-verbal/<int:pk>/fichier/", files.MinutesDownloadView.as_view(), name="minutes"),
             path("proces-verbal/<int:pk>/word/", files.MinutesDocxView.as_view(), name="minutes_in_word"),
             path("documents/<int:pk>/", files.MeetingDocumentDownloadView.as_view(), name="document"),

@@ -272,12 +272,12 @@ class LiveMeeting:
     def proxies(self) -> dict:
         """Return a summary of the proxies.
 
-        "counted" is the number that count, "aside" lists the others, and "blank" is the number awaiting a
-        holder.
+        "counted" is the number that count, "uncounted" lists the others, and "blank" is the number awaiting
+        a holder.
         """
         uncounted = [proxy for proxy in self.roll.proxies if not proxy.counted]
         blank = sum(proxy.needs_assignment for proxy in uncounted)
-        return {"counted": len(self.roll.proxies) - len(uncounted), "aside": uncounted, "blank": blank}
+        return {"counted": len(self.roll.proxies) - len(uncounted), "uncounted": uncounted, "blank": blank}
 
     def context(self) -> dict:
         meeting = self.meeting

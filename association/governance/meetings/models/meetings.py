@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
+from django.utils import timezone
 
 from association.governance.bodies.models.bodies import Body
 from association.governance.bodies.models.statutes import DecisionRule, RuleSet
@@ -85,6 +86,8 @@ class Meeting(BaseMeeting):
     )
     #: Whether it was closed for lack of a quorum. Its minutes are then a record of non-quorum.
     without_quorum = models.BooleanField("sans quorum", default=False, editable=False)
+    #: Whether it was held without Maillage. Only its signed minutes then say who came and what was decided.
+    is_recorded_afterwards = models.BooleanField("enregistrée après coup", default=False, editable=False)
     #: The chair and the secretary of the meeting, who sign the minutes.
     chair = models.CharField("présidence de séance", max_length=150, blank=True, editable=False)
     secretary = models.CharField("secrétariat de séance", max_length=150, blank=True, editable=False)
@@ -137,6 +140,11 @@ class Meeting(BaseMeeting):
     def check_in_opens_at(self) -> datetime:
         """Return the time from which people can check in and the meeting can be opened."""
         return self.starts_at - MAX_EARLY_OPENING
+
+    @property
+    def has_ended(self) -> bool:
+        """Return whether the scheduled end has passed, whatever the state of the meeting."""
+        return self.ends_at <= timezone.now()
 
     @property
     def is_second_call(self) -> bool:

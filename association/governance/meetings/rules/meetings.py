@@ -1,6 +1,7 @@
 """The state machine of a governance meeting, and the requirements of a convocation.
 
 draft → convened → open → closed → minutes drafted → minutes approved; draft, convened → cancelled.
+A meeting held without Maillage goes from draft or convened straight to minutes approved.
 """
 
 from __future__ import annotations
@@ -69,6 +70,7 @@ class MeetingAction(TextChoices):
     CALL_AGAIN = "call_again", "Convoquer une seconde fois"
     DRAFT_MINUTES = "draft_minutes", "Établir le procès-verbal"
     APPROVE_MINUTES = "approve_minutes", "Approuver le procès-verbal"
+    RECORD_PAST = "record_past", "Enregistrer une séance passée"
 
 
 #: The states in which each action is allowed.
@@ -94,6 +96,7 @@ ALLOWED_STATES = {
     MeetingAction.CALL_AGAIN: {MeetingState.CLOSED, MeetingState.DRAFTED, MeetingState.APPROVED},
     MeetingAction.DRAFT_MINUTES: {MeetingState.CLOSED, MeetingState.DRAFTED},
     MeetingAction.APPROVE_MINUTES: {MeetingState.DRAFTED},
+    MeetingAction.RECORD_PAST: {MeetingState.DRAFT, MeetingState.CONVENED},
 }
 #: The state that each transition leads to. Other actions do not change the state.
 TARGET_STATES = {
@@ -103,6 +106,7 @@ TARGET_STATES = {
     MeetingAction.CLOSE: MeetingState.CLOSED,
     MeetingAction.DRAFT_MINUTES: MeetingState.DRAFTED,
     MeetingAction.APPROVE_MINUTES: MeetingState.APPROVED,
+    MeetingAction.RECORD_PAST: MeetingState.APPROVED,
 }
 #: The error message for an action that the current state does not allow.
 WRONG_STATE_MESSAGES = {

@@ -36,22 +36,23 @@ COPIED_ITEM_FIELDS = ("regime", "order", "title", "kind", "minutes", "expects_do
 def plan_meeting(*, body: Body, user: User | None = None, **values: object) -> Meeting:
     """Create a draft meeting with the usual agenda of its body, without notifying anybody.
 
-    The meeting is tied to the rule set in force on its day.
+    The meeting is tied to the rule set in force on its day. One that is already over, and only remains to be
+    recorded, starts with an empty agenda.
 
     Args:
         **values: Meeting fields, including `title`, `starts_at` and `ends_at` (aware datetimes).
 
     Raises:
-        BusinessRuleError: The body has no rule set in force, the end is before the start, or the day has
-            passed.
+        BusinessRuleError: The body has no rule set in force, or the end is before the start.
     """
     meeting = Meeting(body=body, created_by=user, **values)
-    validate_meeting(meeting)
+    validate_meeting(meeting, allow_past=True)
     meeting.rule_set = get_rule_set_in_force(body, meeting.starts_at)
     meeting.save()
     AgendaItem.objects.bulk_create(
         AgendaItem(meeting=meeting, **{name: getattr(usual, name) for name in COPIED_ITEM_FIELDS})
         for usual in body.usual_items.all()
+        if not meeting.has_ended
     )
     log_meeting_action(meeting, "governance.plan_meeting", user)
     return meeting
@@ -67,7 +68,7 @@ def update_draft_meeting(*, meeting: Meeting, user: User | None = None, **values
     """
     meeting = lock_meeting(meeting, MeetingAction.PREPARE)
     changes = apply_changes(meeting, values)
-    validate_meeting(meeting)
+    validate_meeting(meeting, allow_past=True)
     meeting.rule_set = get_rule_set_in_force(meeting.body, meeting.starts_at)
     meeting.save()
     log_meeting_action(meeting, "governance.change_meeting", user, changes=changes)

@@ -180,11 +180,15 @@ class ResolutionInspectView(RecordInspectView):
         if not ballot.result_sheet:
             return FieldsSection(heading, [*rows, ("Statut", ballot.get_state_display())])
         links = (
-            (reverse("resolution:sheet", args=[ballot.pk]), "Feuille de résultat (PDF)"),
             (reverse("resolution:data", args=[ballot.pk]), "Données du vote"),
             (reverse("resolution:redo"), "Programme de vérification"),
         )
-        link_items = format_html_join("", '<li><a href="{}">{}</a></li>', links)
+        downloads = format_html(
+            '<a href="{}">Feuille de résultat (PDF)</a>'
+            '<details><summary>Recompter hors du site</summary><ul class="bo-links">{}</ul></details>',
+            reverse("resolution:sheet", args=[ballot.pk]),
+            format_html_join("", '<li><a href="{}">{}</a></li>', links),
+        )
         return FieldsSection(
             heading,
             [
@@ -199,7 +203,7 @@ class ResolutionInspectView(RecordInspectView):
                 ("Résultats corrigés", self.corrections(ballot)),
                 ("Calcul", display_value("\n".join(describe_count_steps(ballot.result_sheet)))),
                 ("Quorum", ballot.quorum),
-                ("Vérification du résultat", format_html('<ul class="bo-links">{}</ul>', link_items)),
+                ("Vérification du résultat", downloads),
             ],
         )
 

@@ -38,7 +38,7 @@ class BreakTieView(BallotConsoleView):
         typed = self.request.POST
         return super().get_context_data(**kwargs) | {
             "tied": self.tied,
-            "who": typed.get("candidat", ""),
+            "selected_candidate": typed.get("candidat", ""),
             "because": typed.get("motif", ""),
         }
 

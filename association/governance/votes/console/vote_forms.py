@@ -95,7 +95,7 @@ class ConflictOfInterestView(CurrentItemFormView):
         typed = self.request.POST
         return super().get_context_data(**kwargs) | {
             "lines": lines,
-            "who": typed.get("membre", ""),
+            "selected_member": typed.get("membre", ""),
             "reason": typed.get("raison", ""),
         }
 

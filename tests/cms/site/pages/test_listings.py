@@ -31,7 +31,7 @@ def test_news_list_shows_drafts_then_the_latest_news(officer, site):
 
 
 def test_add_button_leads_to_site_sections_while_there_is_no_agenda(officer, site):
-    assert reverse("rubrics:index") in officer.get(reverse("events:index")).text
+    assert reverse("site_sections:index") in officer.get(reverse("events:index")).text
 
 
 def test_event_search_ignores_accents_and_can_be_sorted_by_date(officer, site):

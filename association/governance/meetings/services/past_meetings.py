@@ -1,0 +1,53 @@
+"""Recording a meeting that was held without Maillage, from its signed minutes."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING
+
+from django.core.files.base import ContentFile, File
+from django.db import transaction
+from django.utils import timezone
+
+from association.governance.meetings.rules.meetings import MeetingAction
+from association.governance.meetings.services.attendance import close_presences
+from association.governance.meetings.services.meeting_state import change_state, lock_meeting
+from association.governance.meetings.services.participants import sync_participants
+from association.governance.models import Meeting, Proxy
+from association.governance.register.services import add_register_entry
+from cms.core.errors import BusinessRuleError
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+
+@transaction.atomic
+def record_past_meeting(*, meeting: Meeting, signed: File, on: date, user: User | None = None) -> Meeting:
+    """Add the signed minutes of a past meeting that was never opened to the register. Nobody is e-mailed.
+
+    The members of that day are put on its roll, which lets them read the minutes in Mon espace.
+
+    Args:
+        signed: The PDF of the signed minutes.
+        on: The day they were approved or signed.
+
+    Raises:
+        BusinessRuleError: The meeting was opened or has not ended, or `on` is before it or in the future.
+    """
+    meeting = lock_meeting(meeting, MeetingAction.RECORD_PAST)
+    now = timezone.now()
+    if not meeting.has_ended:
+        raise BusinessRuleError("Cette séance n’est pas encore terminée.")
+    if not meeting.day <= on <= timezone.localdate():
+        raise BusinessRuleError("Cette date ne peut être ni antérieure à la séance ni dans le futur.")
+    sync_participants(meeting)
+    meeting.participants.filter(invited_at=None).update(invited_at=now)
+    close_presences(meeting, now)
+    Proxy.objects.filter(giver__meeting=meeting).update(instruction="")
+    signed.seek(0)
+    content = signed.read()
+    meeting.minutes.save(f"seance-{meeting.pk}.pdf", ContentFile(content), save=False)
+    values = {"minutes": meeting.minutes, "minutes_approved_on": on, "is_recorded_afterwards": True}
+    change_state(meeting, MeetingAction.RECORD_PAST, "governance.record_past_meeting", user=user, **values)
+    add_register_entry(meeting, content, user=user)
+    return meeting
