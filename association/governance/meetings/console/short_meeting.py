@@ -1,0 +1,204 @@
+"""The page on which a small meeting is held, from the attendance to the minutes."""
+
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.db import transaction
+from django.shortcuts import redirect
+from django.urls import reverse
+
+from association.governance.meetings.console.live_state import LiveMeeting
+from association.governance.meetings.console.officers import CURRENT_USER_VALUE
+from association.governance.meetings.console.pages import SHORT_MEETING_TAB, BaseConsolePageView
+from association.governance.meetings.console.short_meeting_form import (
+    AttendanceRow,
+    ShortMeetingForm,
+    TextRow,
+)
+from association.governance.meetings.services import attendance, minutes, officers, opening_and_closing
+from association.governance.meetings.services.meeting_state import is_left_open, lock_meeting
+from association.governance.models import Meeting, Presence, Resolution
+from association.governance.votes.services import resolutions
+from association.governance.votes.services.show_of_hands import record_show_of_hands
+from cms.core.errors import BusinessRuleError
+from cms.core.primary_keys import get_submitted_record, parse_pk
+
+
+class ShortMeetingView(BaseConsolePageView):
+    """The one-page meeting. Each button saves the whole page, then performs its action, or does neither.
+
+    A button posts "action" as "<name>" or "<name>:<argument>". What is rare (secret ballots, elections,
+    conflicts of interest) is left to the console.
+    """
+
+    page_title = "Tenir la séance"
+    template_name = "backoffice/governance/console/short_meeting.html"
+
+    def get(self, request, *args, **kwargs):
+        sitting = LiveMeeting(self.meeting)
+        return self.render_page(sitting, ShortMeetingForm(sitting=sitting))
+
+    def render_page(self, sitting: LiveMeeting, form: ShortMeetingForm, **context):
+        context |= {"sitting": sitting, "meeting": sitting.meeting, "form": form, "tab": SHORT_MEETING_TAB}
+        return self.render_to_response(self.get_context_data(**context))
+
+    def post(self, request, *args, **kwargs):
+        data, conflicts = request.POST.copy(), []
+        try:
+            with transaction.atomic():
+                self.meeting = lock_meeting(self.meeting)
+                self.form = ShortMeetingForm(data, sitting=LiveMeeting(self.meeting))
+                return redirect(self.save_and_perform(*data.get("action", "").partition(":")[::2]))
+        except minutes.NotesConflictError as error:
+            message, conflicts = str(error), error.items
+            for item in conflicts:
+                data[self.form[f"notes_{item.pk}"].html_initial_name] = item.notes
+        except BusinessRuleError as error:
+            message = str(error)
+        del self.meeting  # It is loaded again, because its changes were rolled back.
+        sitting = LiveMeeting(self.meeting)
+        return self.render_page(
+            sitting, ShortMeetingForm(data, sitting=sitting), error=message, conflicts=conflicts
+        )
+
+    def save_and_perform(self, action: str, argument: str) -> str:
+        """Save the form, perform the action of the button, and return the URL to redirect to."""
+        form, user, path = self.form, self.request.user, self.request.path
+        if not form.is_valid():
+            raise BusinessRuleError("Corrigez les champs signalés ci-dessous.")
+        for row in form.attendance:
+            self.save_attendance(row, is_forced=action == "everybody")
+        self.save_officers(opens=action == "open")
+        self.save_notes()
+        texts = {text.text.name: (text, self.save_text(text)) for row in form.items for text in row.texts}
+        if action in ("adopt", "count"):
+            if argument not in texts:
+                raise BusinessRuleError("Ce texte a déjà été voté ou retiré.")
+            return self.vote(*texts[argument], is_unanimous=action == "adopt")
+        if action == "console":
+            item = get_submitted_record(self.meeting.items.all(), argument, "Ce point n’existe pas.")
+            opening_and_closing.start_agenda_item(item=item, user=user)
+            return reverse("sitting:console", args=[self.meeting.pk])
+        if action == "close":
+            return self.close()
+        if action == "minutes":
+            if not self.user_has_permission("change"):
+                raise PermissionDenied
+            minutes.draft_minutes(meeting=self.meeting, user=user)
+            messages.success(self.request, "Le procès-verbal est établi.")
+            return self.meeting.get_backoffice_url()
+        if action == "open":
+            return f"{path}#quorum"
+        messages.success(self.request, "Les modifications sont enregistrées.")
+        return path
+
+    def save_attendance(self, row: AttendanceRow, *, is_forced: bool) -> None:
+        """Record an arrival or a departure. An arrival on which nothing depends yet is undone instead."""
+        form, user, line = self.form, self.request.user, row.line
+        is_changed = form.is_changed(row.present, row.attendee, row.remote)
+        if not (is_changed or is_forced):
+            return
+        is_present = is_forced or form.get_value(row.present)
+        people = {str(person.pk): person for person, _ in line.possible_attendees}
+        person = people.get(row.attendee and form.get_value(row.attendee), line.expected_attendee)
+        is_remote = form.get_value(row.remote) if row.remote else self.meeting.mode == Meeting.Mode.REMOTE
+        if presence := line.presence:
+            is_same = (presence.person, presence.remote) == (person, is_remote)
+            if is_present and (is_same or not form.is_changed(row.attendee, row.remote)):
+                return
+            if line.pk in attendance.get_undoable_arrivals(self.meeting):
+                attendance.undo_arrival(participant=line.participant, user=user)
+            else:
+                attendance.record_departure(participant=line.participant, user=user)
+        if is_present:
+            attendance.record_arrival(participant=line.participant, person=person, remote=is_remote, user=user)
+
+    def save_officers(self, *, opens: bool) -> None:
+        """Open the meeting with the chosen officers, or replace those of an open meeting."""
+        sitting, data, user = LiveMeeting(self.meeting), self.form.cleaned_data, self.request.user
+        opens = opens and not sitting.is_running
+        if not (opens or sitting.is_running and {"chair", "secretary"} & set(self.form.changed_data)):
+            return
+        chair = self.get_officer(sitting, data.get("chair"), sitting.proposed_chair)
+        secretary = self.get_officer(sitting, data.get("secretary"), sitting.proposed_secretary)
+        roles = {"meeting": self.meeting, "chair": chair, "secretary": secretary, "user": user}
+        if opens:
+            if sitting.is_check_in_open and not sitting.present:
+                raise BusinessRuleError("Cochez d’abord les personnes présentes.")
+            self.meeting = opening_and_closing.open_meeting(**roles)
+        elif chair is None:
+            raise BusinessRuleError(officers.NO_CHAIR_MESSAGE)
+        else:
+            assessors = [officer.presence for officer in sitting.officers["assessor"]]
+            officers.appoint_officers(assessors=assessors, **roles)
+
+    @staticmethod
+    def get_officer(sitting: LiveMeeting, choice: str | None, default_id: int | None) -> Presence | None:
+        """Return the presence of the chosen participant, or by default the one whose id is `default_id`."""
+        if choice == CURRENT_USER_VALUE:
+            return None
+        if not choice:
+            return next((attendee for attendee in sitting.attendees if attendee.pk == default_id), None)
+        line = sitting.roll.get_line(parse_pk(choice))
+        if not (line.presence and line.presence.person):
+            raise BusinessRuleError(
+                f"{line.title} n’est pas parmi les personnes présentes : choisissez quelqu’un d’autre pour "
+                "la présidence ou le secrétariat de séance."
+            )
+        return line.presence
+
+    def save_notes(self) -> None:
+        form = self.form
+        notes = {
+            row.item.pk: (minutes.hash_notes(form.get_displayed_text(row.notes)), form.get_value(row.notes))
+            for row in form.items
+            if form.is_changed(row.notes)
+        }
+        if notes:
+            chair, secretary = self.meeting.get_signers()
+            minutes.save_minutes_notes(
+                meeting=self.meeting, notes=notes, chair=chair, secretary=secretary, user=self.request.user
+            )
+
+    def save_text(self, row: TextRow) -> Resolution | None:
+        """Create, reword or, if it was emptied, withdraw a text. Return its resolution, if it has one."""
+        text, user = self.form.get_value(row.text), self.request.user
+        if not self.form.is_changed(row.text):
+            return row.resolution
+        if row.resolution is None:
+            # The second request of a double click finds the text that the first one created.
+            same = next((other for other in row.item.resolutions.all() if other.text == text), None)
+            return same or resolutions.prepare_resolution(item=row.item, text=text, user=user)
+        if not text:
+            resolutions.withdraw(resolution=row.resolution, user=user)
+            return None
+        if text == row.resolution.text:
+            return row.resolution
+        return resolutions.reword(resolution=row.resolution, text=text, user=user)
+
+    def vote(self, row: TextRow, resolution: Resolution | None, *, is_unanimous: bool) -> str:
+        if resolution is None:
+            raise BusinessRuleError(f"« {row.item} » : saisissez le texte de la décision.")
+        if resolution.text.replace("\r\n", "\n") != self.form.get_value(row.text):
+            raise BusinessRuleError(f"« {row.item} » : le texte a été modifié entre-temps. Rechargez la page.")
+        against, abstentions = self.form.get_value(row.against), self.form.get_value(row.abstentions)
+        if is_unanimous == bool(against or abstentions):
+            raise BusinessRuleError(
+                f"« {row.item} » : un vote unanime n’a ni voix contre ni abstention. Pour un vote partagé, "
+                "saisissez-les, puis cliquez sur « Enregistrer le vote »."
+            )
+        record_show_of_hands(
+            resolution=resolution, against=against or 0, abstentions=abstentions or 0, user=self.request.user
+        )
+        return f"{self.request.path}#point-{row.item.pk}"
+
+    def close(self) -> str:
+        """Close the meeting. Ask first if a decision is left, the quorum is lacking or the end is unknown."""
+        meeting = self.meeting
+        if meeting.state != Meeting.State.OPEN:
+            return self.request.path
+        has_quorum = any(quorum.reached for quorum in LiveMeeting(meeting).quorums)
+        if not has_quorum or is_left_open(meeting) or meeting.items.awaiting_decision().exists():
+            return reverse("sitting:ending", args=[meeting.pk], query={"liste": SHORT_MEETING_TAB})
+        opening_and_closing.close_meeting(meeting=meeting, user=self.request.user)
+        messages.success(self.request, "La séance est levée.")
+        return self.request.path

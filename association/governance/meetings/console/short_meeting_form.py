@@ -1,0 +1,158 @@
+"""The single form of a small meeting: attendance, officers, notes and the texts to vote on."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from django import forms
+from django.db.models import Prefetch, prefetch_related_objects
+
+from association.governance.meetings.console.officers import CURRENT_USER_VALUE
+from association.governance.meetings.rules.meetings import MeetingAction
+from association.governance.meetings.services.meeting_state import is_action_allowed
+from association.governance.models import AgendaItem, Answer, ItemKind, Meeting, Resolution
+from association.governance.votes.console.votes import ResolutionStatus
+from association.governance.votes.count_entry import MAX_VOTE_COUNT
+
+if TYPE_CHECKING:
+    from association.governance.meetings.console.live_state import LiveMeeting
+    from association.governance.meetings.console.participants import ParticipantLine
+
+
+@dataclass(frozen=True)
+class AttendanceRow:
+    """The fields of a participant. `attendee` and `remote` are None where there is nothing to choose."""
+
+    line: ParticipantLine
+    present: forms.BoundField
+    attendee: forms.BoundField | None
+    remote: forms.BoundField | None
+
+
+@dataclass(frozen=True)
+class TextRow:
+    """The fields of a text still to be voted on. `resolution` is None for a new text."""
+
+    item: AgendaItem
+    resolution: Resolution | None
+    text: forms.BoundField
+    against: forms.BoundField
+    abstentions: forms.BoundField
+
+
+@dataclass(frozen=True)
+class ItemRow:
+    """An agenda item. `statuses` holds its elections and the texts that can no longer be edited."""
+
+    item: AgendaItem
+    notes: forms.BoundField | None
+    statuses: list[ResolutionStatus]
+    texts: list[TextRow]
+
+
+class ShortMeetingForm(forms.Form):
+    """The fields that the state of the meeting allows.
+
+    Each field posts back the value that was displayed, so `changed_data` holds only what this user changed.
+    Saving therefore does not undo what others did meanwhile, such as checking in from their own link.
+    """
+
+    def __init__(self, *args, sitting: LiveMeeting, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.meeting = sitting.meeting
+        lines = [line for line in sitting.roll.lines if line.presence or line.expected_attendee]
+        self.attendance = [self._add_attendance(line) for line in lines if sitting.is_check_in_open]
+        if sitting.is_check_in_open:
+            self._add_officers(sitting, lines)
+        resolutions = Resolution.objects.exclude(state=Resolution.State.WITHDRAWN)
+        prefetch_related_objects(
+            sitting.items, "documents", Prefetch("resolutions", resolutions.prefetch_related("ballots"))
+        )
+        self.items = [self._add_item(item) for item in sitting.items]
+
+    def _add(self, name: str, field_class: type[forms.Field], **options) -> forms.BoundField:
+        self.fields[name] = field_class(required=False, show_hidden_initial=True, **options)
+        return self[name]
+
+    def _add_attendance(self, line: ParticipantLine) -> AttendanceRow:
+        presence, attendee, remote = line.presence, None, None
+        present = self._add(f"present_{line.pk}", forms.BooleanField, initial=presence is not None)
+        if len(line.possible_attendees) > 1:
+            attendee = self._add(
+                f"attendee_{line.pk}",
+                forms.ChoiceField,
+                choices=[(person.pk, f"{person}, {role}") for person, role in line.possible_attendees],
+                initial=presence.person_id if presence else line.expected_attendee.pk,
+            )
+        if self.meeting.mode == Meeting.Mode.MIXED:
+            is_remote = presence.remote if presence else line.participant.answer == Answer.Kind.REMOTE
+            remote = self._add(f"remote_{line.pk}", forms.BooleanField, initial=is_remote)
+        return AttendanceRow(line, present, attendee, remote)
+
+    def _add_officers(self, sitting: LiveMeeting, lines: list[ParticipantLine]) -> None:
+        """Add the chair and the secretary. They are chosen by participant, who may not be checked in yet."""
+        names = {line.pk: str(line.presence and line.presence.person or line.title) for line in lines}
+        participant_ids = {line.presence.pk: line.pk for line in lines if line.presence}
+        is_running = sitting.is_running
+        self._add(
+            "chair",
+            forms.ChoiceField,
+            label="Présidence de séance",
+            choices=[
+                ("", "Choisir…" if is_running else "Selon les fonctions des présents"),
+                *((line.pk, names[line.pk]) for line in lines if not line.participant.is_guest),
+            ],
+            initial=participant_ids.get(sitting.proposed_chair) if sitting.chair or not is_running else None,
+        )
+        is_staff = sitting.secretary and sitting.secretary.presence_id is None
+        self._add(
+            "secretary",
+            forms.ChoiceField,
+            label="Secrétariat de séance",
+            choices=[
+                ("", sitting.secretary.name if is_staff else "Selon les fonctions des présents"),
+                (CURRENT_USER_VALUE, "Vous-même"),
+                *names.items(),
+            ],
+            initial=participant_ids.get(sitting.proposed_secretary),
+        )
+
+    def _add_item(self, item: AgendaItem) -> ItemRow:
+        meeting, notes = self.meeting, None
+        if is_action_allowed(meeting, MeetingAction.COUNT) and not meeting.without_quorum:
+            widget = forms.Textarea(attrs={"rows": 2})
+            notes = self._add(f"notes_{item.pk}", forms.CharField, initial=item.notes, widget=widget)
+        statuses = [ResolutionStatus(resolution) for resolution in item.resolutions.all()]
+        if item.kind != ItemKind.DECISION or not is_action_allowed(meeting, MeetingAction.PREPARE_VOTE):
+            return ItemRow(item, notes, statuses, [])
+        unvoted = [status.resolution for status in statuses if not status.ballots]
+        texts = [self._add_text(item, resolution) for resolution in [*unvoted, None]]
+        return ItemRow(item, notes, [status for status in statuses if status.ballots], texts)
+
+    def _add_text(self, item: AgendaItem, resolution: Resolution | None) -> TextRow:
+        key = resolution.pk if resolution else f"new_{item.pk}"
+        text = self._add(
+            f"text_{key}",
+            forms.CharField,
+            initial=resolution.text if resolution else "",
+            max_length=4000,
+            widget=forms.Textarea(attrs={"rows": 2}),
+        )
+        against, abstentions = (
+            self._add(f"{name}_{key}", forms.IntegerField, min_value=0, max_value=MAX_VOTE_COUNT)
+            for name in ("against", "abstentions")
+        )
+        return TextRow(item, resolution, text, against, abstentions)
+
+    def get_value(self, field: forms.BoundField) -> object:
+        """Return the cleaned value of a field, with the line endings that are stored."""
+        value = self.cleaned_data[field.name]
+        return value.replace("\r\n", "\n") if isinstance(value, str) else value
+
+    def get_displayed_text(self, field: forms.BoundField) -> str:
+        """Return the text that a field had when the page was displayed."""
+        return self.data.get(field.html_initial_name, "").replace("\r\n", "\n")
+
+    def is_changed(self, *fields: forms.BoundField | None) -> bool:
+        return any(field.name in self.changed_data for field in fields if field is not None)
