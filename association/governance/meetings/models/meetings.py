@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
+from django.utils import timezone
 
 from association.governance.bodies.models.bodies import Body
 from association.governance.bodies.models.statutes import DecisionRule, RuleSet
@@ -60,6 +61,8 @@ class Meeting(BaseMeeting):
     convocation_note = models.TextField(
         "message d’accompagnement", max_length=1000, blank=True, editable=False
     )
+    #: Why the convocation was sent with less notice than the statutes ask for. The minutes print it.
+    short_notice_reason = models.CharField("motif de l’urgence", max_length=300, blank=True, editable=False)
     #: For a second call, the earlier meeting that had no quorum.
     first_call = models.ForeignKey(
         "self",
@@ -85,6 +88,8 @@ class Meeting(BaseMeeting):
     )
     #: Whether it was closed for lack of a quorum. Its minutes are then a record of non-quorum.
     without_quorum = models.BooleanField("sans quorum", default=False, editable=False)
+    #: Whether it was held without Maillage. Only its signed minutes then say who came and what was decided.
+    is_recorded_afterwards = models.BooleanField("enregistrée après coup", default=False, editable=False)
     #: The chair and the secretary of the meeting, who sign the minutes.
     chair = models.CharField("présidence de séance", max_length=150, blank=True, editable=False)
     secretary = models.CharField("secrétariat de séance", max_length=150, blank=True, editable=False)
@@ -142,6 +147,11 @@ class Meeting(BaseMeeting):
     def takes_written_votes(self) -> bool:
         """Return whether it is a written consultation, or the statutes let members vote ahead of it."""
         return self.is_written or self.rule_set.advance_voting
+
+    @property
+    def has_ended(self) -> bool:
+        """Return whether the scheduled end has passed, whatever the state of the meeting."""
+        return self.ends_at <= timezone.now()
 
     @property
     def is_second_call(self) -> bool:
