@@ -198,7 +198,7 @@ ASSOCIATION = Section(
         "Assemblées et séances",
         "meeting:index",
         "governance.view_meeting",
-        "assemblée générale AG conseil d’administration CA bureau convocation procès-verbal PV",
+        "assemblée générale AG conseil d’administration CA bureau convocation procès-verbal PV consultation écrite",
     ),
     Subject(
         Screen("Décisions", "resolution:index", "governance.view_resolution", "votes résolutions"),

@@ -9,6 +9,7 @@ from django.db.models import Prefetch, QuerySet, prefetch_related_objects
 
 from association.governance.meetings.convocation_document import get_agenda_parts
 from association.governance.models import AgendaDocument, AgendaItem, Candidate, Meeting, Resolution
+from association.governance.votes.result_wording import describe_last_result
 
 
 @dataclass
@@ -24,6 +25,12 @@ class ItemMaterials:
     item: AgendaItem
     documents: list
     texts: list
+
+    @property
+    def results(self) -> list[tuple[str, str]]:
+        """Return each text with its result, which is empty until it is counted."""
+        prefetch_related_objects(self.texts, "ballots")
+        return [(resolution.text, describe_last_result(resolution)) for resolution in self.texts]
 
 
 def get_agenda_materials(

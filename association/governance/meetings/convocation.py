@@ -22,6 +22,7 @@ from association.governance.meetings.rules.meetings import (
 from association.governance.meetings.services.meeting_state import is_action_allowed, is_over
 from association.governance.meetings.services.participants import HolderAndDeputies, get_holders_and_deputies
 from association.governance.models import AgendaItem, Answer, Meeting, Participant, Presence, Proxy
+from association.governance.votes.services.written_votes import is_written_voting_open
 from association.meetings.schedule import format_meeting_place, format_meeting_time
 from cms.core.french import french_time
 
@@ -117,12 +118,17 @@ class Convocation:
     @property
     def is_check_in_open(self) -> bool:
         """Return whether self check-in is open. It opens three hours before the start."""
-        return self.is_upcoming and self.meeting.check_in_opens_at <= timezone.now()
+        is_near = self.meeting.check_in_opens_at <= timezone.now()
+        return self.is_upcoming and is_near and not self.meeting.is_written
+
+    @property
+    def can_vote_in_writing(self) -> bool:
+        return self.participant.has_vote and is_written_voting_open(self.meeting) and self.can_answer
 
     @property
     def choices(self) -> list[AnswerChoice]:
         """Return the answers that the reader can give now. Once the meeting is open, that is only a proxy."""
-        if not self.is_upcoming or not self.can_answer or self.current_presence:
+        if not self.is_upcoming or self.meeting.is_written or not self.can_answer or self.current_presence:
             return []
         others = [option for option in self.representatives.deputies if option != self.person]
         available = get_answer_choices(
@@ -172,6 +178,8 @@ class Convocation:
     def headline(self) -> tuple[str, str, str] | None:
         """Return the banner at the top of the page as (level, title, text), or None."""
         meeting = self.meeting
+        if meeting.is_written:
+            return self._get_consultation_headline()
         if meeting.state == State.CANCELLED:
             return "warning", "Cette séance est annulée", meeting.cancellation_reason
         if meeting.is_recorded_afterwards:
@@ -200,6 +208,25 @@ class Convocation:
         return (
             ("success", "Votre réponse est enregistrée", self.answer_summary) if self.answer_summary else None
         )
+
+    def _get_consultation_headline(self) -> tuple[str, str, str] | None:
+        meeting = self.meeting
+        if meeting.state == State.CANCELLED:
+            return "warning", "Cette consultation est annulée", meeting.cancellation_reason
+        if not self.is_upcoming:
+            note = "Faute de quorum, aucune décision n’est prise." if meeting.without_quorum else ""
+            return "info", "Cette consultation est close", note
+        if not self.participant.has_vote:
+            return (
+                "info",
+                "",
+                "Vous n’avez pas voix délibérative : ces textes vous sont transmis pour information.",
+            )
+        if not self.can_answer:
+            return "info", "", f"C’est à {self.representatives.holder.formal_name} de voter."
+        if self.latest_answer:
+            return "success", "Votre vote est enregistré", "Vous pouvez le modifier jusqu’à la clôture."
+        return None
 
     def _describe_past_attendance(self) -> str:
         """Say who attended a past meeting for the member, or who held its proxy."""

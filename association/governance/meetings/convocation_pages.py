@@ -21,6 +21,8 @@ from association.governance.meetings.convocation import MEETING_DAY_PASSED_MESSA
 from association.governance.meetings.services import answers, arrival_code, attendance, proxies
 from association.governance.meetings.services.document_bundles import get_bundle_path
 from association.governance.models import Meeting
+from association.governance.votes.services.written_votes import cast_written_votes, is_written_voting_open
+from association.governance.votes.written_vote_form import WrittenVoteForm
 from association.meetings.emails import make_calendar_file
 from cms.backoffice.private_files import NO_STORE_HEADERS, stored_file_response
 from cms.backoffice.uploaded_documents import document_response
@@ -70,6 +72,7 @@ class BaseConvocationView(TemplateView):
                 "bundle_url": self.get_page_url("papers")
                 if get_bundle_path(meeting, convocation.audiences)
                 else "",
+                "written_vote": self.get_written_vote_form(convocation),
                 "calendar": self.get_page_url("calendar"),
             }
         )
@@ -87,6 +90,34 @@ class BaseConvocationView(TemplateView):
         ConvocationAnswerForm(data, participant=self.participant).send(
             via=self.via, by=self.person, user=self.user
         )
+
+    def get_written_vote_form(self, convocation: Convocation) -> WrittenVoteForm | None:
+        if not convocation.can_vote_in_writing:
+            return None
+        data = self.request.POST if self.request.POST.get("act") == "vote_in_writing" else None
+        return WrittenVoteForm(data, meeting=self.participant.meeting, voter=self.participant)
+
+    def vote_in_writing(self, data: QueryDict) -> str | None:
+        """Record the reader's written votes. The page of a consultation confirms them in its banner."""
+        meeting = self.participant.meeting
+        form = self.get_written_vote_form(Convocation(self.participant, self.person))
+        if form is None:
+            is_open = is_written_voting_open(meeting)
+            raise BusinessRuleError(
+                "Ce n’est pas à vous de voter." if is_open else "Le vote par écrit est clos."
+            )
+        if not form.is_valid():
+            raise BusinessRuleError(
+                "Il manque un choix, ou un texte vient d’être modifié : votez sur chacun."
+            )
+        cast_written_votes(
+            participant=self.participant,
+            choices=form.get_choices(),
+            via=self.via,
+            by=self.person,
+            user=self.user,
+        )
+        return None if meeting.is_written else "Votre vote par correspondance est enregistré."
 
     def withdraw(self, data: QueryDict) -> str:
         answers.withdraw_deputy(
@@ -156,6 +187,7 @@ class BaseConvocationView(TemplateView):
 
     action_handlers = {
         "answer": answer,
+        "vote_in_writing": vote_in_writing,
         "withdraw": withdraw,
         "decline": decline,
         "arrive": arrive,

@@ -72,7 +72,9 @@ def get_member_tables(year: ReportingYear) -> list[tuple]:
 
 
 def get_held_meetings(year: ReportingYear) -> QuerySet[Meeting]:
-    return Meeting.objects.filter(starts_at__date__range=year.period, closed_at__isnull=False)
+    return Meeting.objects.filter(
+        starts_at__date__range=year.period, closed_at__isnull=False, is_written=False
+    )
 
 
 def count_held_meetings(year: ReportingYear) -> int:

@@ -84,7 +84,9 @@ class EditAgendaNotesView(MeetingActionView):
 
     @classmethod
     def is_possible(cls, meeting):
-        return meeting.state in (State.OPEN, State.CLOSED, State.DRAFTED) and not meeting.without_quorum
+        return meeting.state in (State.OPEN, State.CLOSED, State.DRAFTED) and not (
+            meeting.without_quorum or meeting.is_written
+        )
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {

@@ -18,10 +18,10 @@ from association.governance.meetings.backoffice import actions, convening, email
 from association.governance.meetings.backoffice.actions import MeetingActionView
 from association.governance.meetings.backoffice.agenda import EditAgendaView
 from association.governance.meetings.backoffice.answers import RecordConvocationAnswerView
-from association.governance.meetings.backoffice.detail import MeetingInspectView
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.link_replacement import replace_links
 from association.governance.models import Answer, Body, Meeting, Participant
+from association.governance.votes.backoffice import consultations
 from association.governance.votes.backoffice.actions import PrepareElectionView, PrepareTextView
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.filters import CHECKBOXES, DateFilter, RelatedRecordsFilter
@@ -115,7 +115,8 @@ class MeetingViewSet(RecordViewSet):
     edit_enabled = False
     add_label = "Préparer une séance"
     add_view_class = actions.PlanMeetingView
-    inspect_view_class = MeetingInspectView
+    index_view_class = consultations.MeetingIndexView
+    inspect_view_class = consultations.MeetingOrConsultationView
     inspect_template_name = "backoffice/governance/meetings/detail.html"
     filterset_class = MeetingFilterSet
     search_fields = ("title", "body__name", "body__short_name")
@@ -125,7 +126,9 @@ class MeetingViewSet(RecordViewSet):
     transitions = (
         actions.RecordPastMeetingView,
         convening.ConveneMeetingView,
+        consultations.CloseConsultationView,
         EditAgendaView,
+        consultations.RecordWrittenVoteView,
         convening.RemindParticipantsView,
         PrepareTextView,
         PrepareElectionView,
@@ -148,7 +151,7 @@ class MeetingViewSet(RecordViewSet):
         StatusTagColumn(
             "state",
             label="Statut",
-            accessor="get_state_display",
+            accessor="state_label",
             sort_key="state",
             primary=lambda meeting: meeting.state in (State.CONVENED, State.OPEN),
         ),
@@ -186,6 +189,7 @@ class MeetingViewSet(RecordViewSet):
                 self.construct_view(RecordConvocationAnswerView),
                 name="reponse",
             ),
+            path("consulter/", self.construct_view(consultations.StartConsultationView), name="consult"),
             path("envoi/<int:pk>/", emails.EmailProgressView.as_view(), name="emails"),
             path("convocation/<int:pk>/", files.ConvocationDownloadView.as_view(), name="convocation"),
             path("proces-verbal/<int:pk>/fichier/", files.MinutesDownloadView.as_view(), name="minutes"),

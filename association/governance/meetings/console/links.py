@@ -29,7 +29,7 @@ CONSOLE_BUTTONS = (
 
 @detail_buttons.register
 def get_console_buttons(record: Model, user: User) -> list[Button]:
-    if not isinstance(record, Meeting) or not user.has_perm("governance.run_meeting"):
+    if not isinstance(record, Meeting) or record.is_written or not user.has_perm("governance.run_meeting"):
         return []
     return [
         Button(label, url=_get_url(name, record), icon_name=icon, priority=20 + position)

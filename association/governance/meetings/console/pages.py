@@ -24,7 +24,7 @@ class ConsoleMixin(PermissionCheckedMixin):
     @cached_property
     def meeting(self) -> Meeting:
         meetings = Meeting.objects.select_related("body", "rule_set", "first_call")
-        return get_object_or_404(meetings, pk=self.kwargs["pk"])
+        return get_object_or_404(meetings, pk=self.kwargs["pk"], is_written=False)
 
     @property
     def is_htmx(self) -> bool:

@@ -64,6 +64,8 @@ def is_answer_due(participant: Participant) -> bool:
         or participant.has_given_proxy
     ):
         return False
+    if participant.meeting.is_written:
+        return participant.has_vote and not participant.answer
     return participant.answer in ("", Kind.PROXY) or bool(
         participant.answer == Kind.ABSENT and participant.answer_deputy
     )
@@ -75,6 +77,7 @@ def can_check_in(participant: Participant) -> bool:
     return (
         participant.meeting.state in (State.CONVENED, State.OPEN)
         and is_check_in_open
+        and not participant.meeting.is_written
         and not participant.is_present
     )
 
@@ -89,6 +92,8 @@ def describe_answer(participant: Participant, person: Person) -> str:
     if participant.can_answer:
         kind = Kind.PROXY if participant.has_given_proxy else participant.answer
         return Kind(kind).label if kind else ""
+    if participant.meeting.is_written:
+        return ""
     if is_expected_deputy(participant, person):
         return "Suppléance : votre présence est attendue"
     return (

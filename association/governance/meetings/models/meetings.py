@@ -144,6 +144,12 @@ class Meeting(BaseMeeting):
         return self.starts_at - MAX_EARLY_OPENING
 
     @property
+    def state_label(self) -> str:
+        """Return the label of the state. A consultation is not said to be convened."""
+        is_consulting = self.is_written and self.state == MeetingState.CONVENED
+        return "Consultation en cours" if is_consulting else self.get_state_display()
+
+    @property
     def takes_written_votes(self) -> bool:
         """Return whether it is a written consultation, or the statutes let members vote ahead of it."""
         return self.is_written or self.rule_set.advance_voting

@@ -132,6 +132,7 @@ MEETING_DAY_PASSED_MESSAGE = "La date de cette séance est passée."
 #: Actions that need people to meet, or would change the texts that members are voting on.
 ACTIONS_REFUSED_IN_CONSULTATION = ACTIONS_REFUSED_AFTER_MEETING_DAY | {
     MeetingAction.MOVE,
+    MeetingAction.RECORD_PAST,
     MeetingAction.PREPARE_VOTE,
     MeetingAction.OPEN,
     MeetingAction.COUNT,

@@ -133,7 +133,7 @@ def get_allowed_answers(meeting: Meeting) -> list[Answer.Kind]:
     remote = meeting.mode != Meeting.Mode.ON_SITE and meeting.rule_set.remote_attendance
     on_site = meeting.mode != Meeting.Mode.REMOTE
     allowed = {Kind.REMOTE: remote, Kind.PRESENT: on_site, Kind.PROXY: meeting.rule_set.proxy_cap > 0}
-    return [kind for kind in Kind if allowed.get(kind, True)]
+    return [kind for kind in Kind if allowed.get(kind, kind != Kind.VOTED)]
 
 
 def _check_answer(meeting: Meeting, participant: Participant, kind: str, deputy: Person | None) -> None:

@@ -75,6 +75,10 @@ class EditResolutionTextView(BeforeVoteActionView):
     form_class = forms.ResolutionTextForm
     success_message = "le texte est modifié."
 
+    def get_consequences(self):
+        number = self.object.written_votes.valid().count()
+        return [f"Les votes par correspondance sur ce texte ({number}) ne compteront plus."] if number else []
+
     def get_initial(self):
         return {"text": self.object.text}
 
