@@ -96,7 +96,7 @@ def test_assembly_without_quorum_is_reconvened(secretary, open_page, defects):
 
     secretary.goto(console_url(meeting, "simulator"))
     expect(secretary.get_by_text("Le quorum manquerait")).to_be_visible()
-    expect(secretary.locator("#st-forecast")).to_contain_text("1 présent, 1 représenté")
+    expect(secretary.locator("#st-forecast")).to_contain_text("1 est présent et 1 est représenté")
 
     meeting = move_start_to_now(meeting)
     required = check_in_members(meeting, all_voters, but=[proxy_holder, proxy_giver, latecomer])

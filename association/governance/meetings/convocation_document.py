@@ -35,7 +35,7 @@ def get_meeting_header_data(meeting: Meeting) -> dict[str, str]:
         "title": meeting.title,
         "when": format_meeting_time(meeting),
         "place": format_meeting_place(meeting),
-        "rules": f"Règles, version {rules.version}, en vigueur à partir du {french_date(rules.effective_on)}",
+        "rules": f"Règles en vigueur depuis le {french_date(rules.effective_on)}",
     }
 
 

@@ -1,15 +1,19 @@
 """PDF files of a decision: its extract, and the detailed result of a vote."""
 
 from collections.abc import Collection
+from dataclasses import replace
 
-from association.governance.meetings.convocation_document import get_meeting_header_data
+from association.governance.meetings.minutes_wording import (
+    describe_opening,
+    format_minutes_subject,
+    get_signature_blocks,
+)
 from association.governance.meetings.rules.printed_codes import format_code_in_groups
-from association.governance.votes.models import Ballot, Resolution
+from association.governance.votes.models import Resolution
+from association.governance.votes.resolution_text import get_resolution_blocks
 from association.governance.votes.result_sheet import are_figures_withheld
 from association.governance.votes.result_wording import (
-    describe_ballot,
     describe_count_steps,
-    describe_terms,
     describe_vote_totals,
     rank_options,
     redact_candidate_names,
@@ -17,38 +21,41 @@ from association.governance.votes.result_wording import (
 from association.governance.votes.rules.decisions import BallotOutcome
 from cms.core.french import format_count, french_date
 from cms.documents import pdf
+from cms.documents.blocks import Block, BlockDocument, render_pdf
 
 
 def extract_pdf(resolution: Resolution, hidden: Collection[str] = ()) -> bytes:
     """Render the extract of the minutes that covers one decision.
 
     Args:
-        hidden: Candidate names to redact from the ballot results.
+        hidden: Candidate names to redact.
     """
     meeting = resolution.item.meeting
-    ballots = list(resolution.ballots.exclude(state=Ballot.State.VOID).order_by("pk"))
-    entry = getattr(meeting, "register_entry", None)
-    return pdf.compile(
-        "governance_extract",
-        get_meeting_header_data(meeting)
-        | {
-            "day": french_date(meeting.starts_at),
-            "item": resolution.item.title,
-            "text": resolution.text,
-            "state": resolution.get_state_display(),
-            "terms": describe_terms(resolution),
-            "voters": resolution.voters_display if resolution.is_election else "",
-            "ballots": [
-                redact_candidate_names(hidden, describe_ballot(ballot, names_counters=False))
-                for ballot in ballots
-                if ballot.result_sheet
-            ],
-            "quorum": ballots[-1].quorum if ballots else "",
-            "register": str(entry) if entry else "",
-            "approved": french_date(meeting.minutes_approved_on) if meeting.minutes_approved_on else "",
-            "signatures": meeting.get_signatures(),
-        },
+    approval = "Le procès-verbal de cette séance n’est pas encore approuvé."
+    if meeting.minutes_approved_on:
+        entry = getattr(meeting, "register_entry", None)
+        number = f" et inscrit au registre des délibérations sous le numéro {entry}" if entry else ""
+        approval = f"Le procès-verbal a été approuvé le {french_date(meeting.minutes_approved_on)}{number}."
+    decision = get_resolution_blocks(
+        resolution, resolution.get_kind_display(), "Le quorum est atteint : {}.".format, public=True
     )
+    blocks = [
+        Block("text", describe_opening(meeting)),
+        Block("heading", resolution.item.title),
+        *(_redact_block(block, hidden) for block in decision),
+        Block("text", f"{approval}\nPour extrait certifié conforme."),
+        *get_signature_blocks(meeting, "Date et signature"),
+    ]
+    title = f"Extrait du procès-verbal {format_minutes_subject(meeting)}"
+    return render_pdf(BlockDocument(title, meeting.title, blocks))
+
+
+def _redact_block(block: Block, names: Collection[str]) -> Block:
+    rows = [
+        [redact_candidate_names(names, cell) if isinstance(cell, str) else cell for cell in row]
+        for row in block.rows
+    ]
+    return replace(block, text=redact_candidate_names(names, block.text), rows=rows)
 
 
 def render_result_sheet_pdf(sheet: dict) -> bytes:

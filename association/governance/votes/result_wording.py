@@ -1,7 +1,6 @@
 """French descriptions of the result of a ballot, for screens and documents."""
 
 from collections.abc import Iterable
-from datetime import timedelta
 
 from django.utils.text import capfirst
 
@@ -15,7 +14,7 @@ from association.governance.votes.rules.decisions import (
 )
 from association.governance.votes.rules.majorities import MajorityRule
 from association.governance.votes.rules.tallies import AGAINST, FOR
-from cms.core.french import format_count, format_list, french_date
+from cms.core.french import format_count, format_list
 from cms.privacy.mentions import REDACTED_PLACEHOLDER
 
 #: Displayed instead of the figures when they would reveal a secret vote.
@@ -29,48 +28,6 @@ def describe_voting_method(ballot: Ballot) -> str:
     return "au scrutin secret, par téléphone ou sur papier" if ballot.by_phone else "au scrutin secret"
 
 
-def describe_ballot(ballot: Ballot, *, names_counters: bool = True) -> str:
-    """Describe the method and the count of a ballot, for minutes and extracts.
-
-    Args:
-        names_counters: Name who counted and who broke a tie. False for an extract, which is public.
-    """
-    method = describe_voting_method(ballot)
-    method = f"Tour {ballot.round}, {method}" if ballot.resolution.is_election else capfirst(method)
-    if ballot.state == Ballot.State.VOID:
-        return f"{method} : vote annulé ({ballot.void_reason.rstrip('.')})."
-    if not ballot.result_sheet:
-        return f"{method} : vote en cours."
-    method += _describe_turnout(ballot.result_sheet)
-    decides = ballot.state == Ballot.State.CLOSED and ballot.outcome in (
-        BallotOutcome.ADOPTED,
-        BallotOutcome.REJECTED,
-    )
-    sentences = [
-        f"{method} : {_describe_count(ballot)}."
-        if decides
-        else f"{method}. {describe_ballot_result(ballot)}."
-    ]
-    if names_counters and (paper_count := describe_paper_ballots(ballot)):
-        sentences.append(paper_count)
-    if names_counters and (chair := ballot.result_sheet.get("chair")):
-        sentences.append(f"Voix prépondérante : {chair}.")
-    if dissenters := ballot.result_sheet.get("dissenters"):
-        sentences.append(
-            f"Comptage retenu : celui de {format_list(ballot.result_sheet['assessors'])} ; celui de "
-            f"{format_list(dissenters)} en différait."
-            if names_counters
-            else "Un autre comptage différait de celui qui a été retenu."
-        )
-    if ballot.state == Ballot.State.REDONE:
-        sentences.insert(0, f"Ce vote a été refait et n’est plus valable : {ballot.void_reason.rstrip('.')}.")
-    sentences += [
-        f"Résultats corrigés ({reason.rstrip('.')}) ; résultat initial : {former}."
-        for former, reason in ballot.corrections
-    ]
-    return " ".join(sentences)
-
-
 def describe_paper_ballots(ballot: Ballot) -> str:
     """Say how many paper ballots the result includes and who counted them, or return "" if there are none.
 
@@ -80,12 +37,6 @@ def describe_paper_ballots(ballot: Ballot) -> str:
         return ""
     label = "1 bulletin papier, compté" if number == 1 else f"{number} bulletins papier, comptés"
     return f"{label} par {format_list(ballot.result_sheet['assessors'])}."
-
-
-def _describe_turnout(sheet: dict) -> str:
-    """Return « , 12 votants sur 108 », or "" if everybody voted or the figures are withheld."""
-    voted, electors = (sum(box[key] for box in sheet["urns"]) for key in ("ballots", "electors"))
-    return f", {format_count(voted, 'votant')} sur {electors}" if voted < electors else ""
 
 
 def describe_recorded_votes(ballot: Ballot) -> list[str]:
@@ -114,10 +65,10 @@ def describe_ballot_result(ballot: Ballot) -> str:
     if ballot.resolution.is_election:
         return _describe_election_result(ballot.result_sheet)
     mark = ";" if are_figures_withheld(ballot.result_sheet) else ":"
-    return f"{BallotOutcome(ballot.outcome).label} {mark} {_describe_count(ballot)}"
+    return f"{BallotOutcome(ballot.outcome).label} {mark} {describe_count(ballot)}"
 
 
-def _describe_count(ballot: Ballot) -> str:
+def describe_count(ballot: Ballot) -> str:
     """Describe the count of a vote on a text, and the required majority."""
     if are_figures_withheld(ballot.result_sheet):
         return FIGURES_WITHHELD_MESSAGE
@@ -143,20 +94,6 @@ def describe_last_result(resolution: Resolution) -> str:
     return describe_ballot_result(closed[-1]) if closed else ""
 
 
-def describe_terms(resolution: Resolution) -> list[str]:
-    """Return a sentence for each person proclaimed elected, with their seat or office and their term."""
-    start = french_date(resolution.item.meeting.starts_at)
-    sentences = []
-    for candidate in resolution.candidates.all():
-        if not candidate.elected_to:
-            continue
-        term = f"à partir du {start}, sans date de fin"
-        if candidate.term_end_on:
-            term = f"du {start} au {french_date(candidate.term_end_on - timedelta(days=1))} inclus"
-        sentences.append(f"{candidate.elected_to} : {candidate}, pour un mandat {term}.")
-    return sentences
-
-
 def redact_candidate_names(names: Iterable[str], text: str) -> str:
     """Replace each of the names in a text with « [effacé] »."""
     for name in names:
@@ -164,10 +101,16 @@ def redact_candidate_names(names: Iterable[str], text: str) -> str:
     return text
 
 
+def is_unanimous(sheet: dict) -> bool:
+    """Return whether a text was adopted with every vote cast in its favour."""
+    tally = get_weighted_totals(sheet)
+    return sheet["outcome"] == BallotOutcome.ADOPTED and tally.get_votes(FOR) == tally.ballots
+
+
 def describe_vote_totals(sheet: dict) -> str:
     """Describe the weighted votes: « 102 voix pour, 51 contre » or « 156 voix pour, à l’unanimité »."""
     tally = get_weighted_totals(sheet)
-    if sheet["outcome"] == BallotOutcome.ADOPTED and tally.get_votes(FOR) == tally.ballots:
+    if is_unanimous(sheet):
         return f"{tally.get_votes(FOR)} voix pour, à l’unanimité"
     return ", ".join(
         [
@@ -231,6 +174,13 @@ def _describe_election_result(sheet: dict) -> str:
     if others:
         stood = f"{'non élu' if elected else 'candidat'}{feminine}{'s' if len(others) > 1 else ''}"
         clauses.append(f"{stood} : {format_list(others)}")
+    return " ; ".join([*clauses, *describe_election_details(sheet)])
+
+
+def describe_election_details(sheet: dict) -> list[str]:
+    """Return clauses on the blank votes, the ties, the majority required and the seats left in a round."""
+    names, sitting, clauses = sheet["options"], sheet.get("sitting", {}), []
+    elected = [name for name, _, is_elected in rank_options(sheet) if is_elected]
     if without := _describe_blank_and_void(sheet):
         clauses.append(", ".join(without))
     if tied := sheet["tied"]:
@@ -242,4 +192,4 @@ def _describe_election_result(sheet: dict) -> str:
         clauses.append(f"{format_count(left, 'siège')} {'restent' if left > 1 else 'reste'} à pourvoir")
     if are_figures_withheld(sheet):
         clauses.append(FIGURES_WITHHELD_MESSAGE)
-    return " ; ".join(clauses)
+    return clauses

@@ -129,7 +129,10 @@ def test_console_explains_quorum_reached_then_lost(secretary, meeting):
     assert "Quorum non atteint" in page and "Il en manque 2" in page
     post_check_in(secretary, meeting, "hopitaux 1")
     response_text = post_check_in(secretary, meeting, "liberaux 1")
-    assert "Quorum atteint" in response_text and "2 sur 8 membres ayant voix délibérative" in response_text
+    assert (
+        "Quorum atteint" in response_text
+        and "8 membres ayant voix délibérative, 2 sont présents" in response_text
+    )
     secretary.post(console_url(meeting, "act"), {"ouvrir": "1"}, headers=HTMX)
     left = get_participant(meeting, "Libéraux 1").pk
     page = read(secretary.post(console_url(meeting, "presence"), {"part": left}, headers=HTMX))

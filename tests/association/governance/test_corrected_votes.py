@@ -6,7 +6,7 @@ from zipfile import ZipFile
 import pytest
 from django.utils import timezone
 
-from association.governance.meetings.minutes_word import render_minutes_docx
+from association.governance.meetings.minutes_document import render_minutes_docx
 from association.governance.meetings.services import minutes
 from association.governance.models import ItemKind, Resolution
 from association.governance.votes.redo_result import recount
@@ -53,15 +53,9 @@ def test_mistyped_count_can_be_corrected_until_minutes_are_approved(secretary):
     assert "ne peuvent plus être départagées" in read(secretary.post(correct_url, tie, headers=HTMX))
     secretary.post(correct_url, {"0-against": "2", "motif": "Une main de trop"})
     minutes_text = words_of_minutes(secretary, meeting)
-    assert "Adoptée À main levée : 6 voix pour, 2 contre" in minutes_text.replace("• ", "")
-    assert (
-        "Résultats corrigés (Chiffres inversés) ; résultat initial : Rejetée : 3 voix pour, 5 contre"
-        in minutes_text
-    )
-    assert (
-        "Résultats corrigés (Une main de trop) ; résultat initial : Adoptée : 5 voix pour, 3 contre"
-        in minutes_text
-    )
+    assert "la résolution est adoptée par 6 voix pour, 2 contre" in minutes_text
+    assert "corrigés (Chiffres inversés) ; résultat initial : Rejetée : 3 voix pour, 5 contre" in minutes_text
+    assert "corrigés (Une main de trop) ; résultat initial : Adoptée : 5 voix pour, 3 contre" in minutes_text
     minutes.approve_minutes(
         meeting=meeting, on=timezone.localdate(reload_meeting(meeting).minutes_drafted_at)
     )
@@ -117,7 +111,7 @@ def test_contested_vote_is_held_again_and_last_result_applies(secretary):
     minutes.draft_minutes(meeting=closed(reload_meeting(meeting)))
     extract = read_pdf(secretary.get(f"/admin/resolution/extrait/{first.resolution_id}/").content).words
     for text in (words_of_minutes(secretary, meeting), extract):
-        assert "Adoptée : 5 voix pour, 3 contre" in text and "À main levée : 2 voix pour, 6 contre" in text
+        assert "adoptée par 5 voix pour, 3 contre" in text and "rejetée : 2 voix pour, 6 contre" in text
         assert "Ce vote a été refait et n’est plus valable : Deux membres étaient sortis." in text
 
 

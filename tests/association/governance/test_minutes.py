@@ -7,7 +7,9 @@ from io import BytesIO
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
+from django.utils.text import capfirst
 
+from association.governance.meetings.minutes_wording import format_body_complement
 from association.governance.meetings.services import (
     agendas,
     answers,
@@ -16,7 +18,7 @@ from association.governance.meetings.services import (
     opening_and_closing,
     proxies,
 )
-from association.governance.models import AgendaItem, Meeting
+from association.governance.models import AgendaItem, Body, Meeting
 from association.governance.votes.services import ballots, resolutions
 from association.membership.services import memberships
 from cms.core.models import AuditEntry
@@ -98,8 +100,8 @@ def test_minutes_list_attendees_discussion_and_signatories(secretary):
         "La présidence de séance Alix de Hôpitaux 1",
         "Le secrétariat de séance Paul Petit",
         "Hôpitaux 2 Hôpitaux 1",
-        "Excusé (1) Libéraux 1.",
-        "Absent (1) Libéraux 2.",
+        "Excusé (1) : Libéraux 1.",
+        "Absent (1) : Libéraux 2.",
     ):
         assert expected in text, expected
 
@@ -120,7 +122,7 @@ def test_word_minutes_match_pdf_and_use_built_in_styles(secretary):
     word_text = " ".join([*(element.text for element in document.paragraphs), *cells])
     network = identity.get_current_identity()
     header_and_footer = (
-        f"Page sur {network.name} {network.postal_address} "
+        f"Page sur 1 2 3 4 5 6 7 8 9 {meeting.title} {network.name} {network.postal_address} "
         f"{network.phone} {network.email} {network.legal_details}"
     )
     assert extract_words(read_minutes(secretary, meeting)) <= extract_words(
@@ -129,6 +131,15 @@ def test_word_minutes_match_pdf_and_use_built_in_styles(secretary):
     styles = {element.text: element.style.name for element in document.paragraphs}
     assert styles["Délibérations"] == "Heading 1" and styles["Merci."] == "Normal"
     assert any("La présidence de séance" in cell and "Date et signature" in cell for cell in cells)
+
+
+@pytest.mark.parametrize(
+    "expected",
+    ["du bureau", "de l’assemblée générale", "du comité des usagers", "de la commission RCP", "du COPIL"],
+)
+def test_name_of_body_takes_the_right_article(expected):
+    name = re.sub("^(du |de l’|de la )", "", expected)
+    assert format_body_complement(Body(name=capfirst(name))) == expected
 
 
 def test_console_autosaves_notes(secretary):
@@ -220,7 +231,7 @@ def test_concurrent_edits_do_not_silently_overwrite_each_other(secretary):
 def test_correcting_notes_regenerates_minutes_until_approval(secretary):
     meeting = held()
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    assert "Rien à consigner" in read_minutes(secretary, meeting)
+    assert "Adopté." not in read_minutes(secretary, meeting)
     secretary.post(
         meeting_action_url(meeting, "notes"),
         notes(secretary, meeting, **{"Budget et cotisations": "Adopté."}),
@@ -321,7 +332,7 @@ def test_printed_convocation_has_agenda_and_proxy_form_if_allowed(secretary):
 
 
 def test_board_minutes_omit_irrelevant_content(secretary):
-    """Omit the total of a single college, representatives of individuals, and resolutions never voted on."""
+    """A small body lists its members by name, without a table of colleges or an annex."""
     board = bodies()["board"]
     for name, office in (("Petit", "president"), ("Roux", "")):
         person = factories.person(first_name="Paul", last_name=name)
@@ -338,9 +349,9 @@ def test_board_minutes_omit_irrelevant_content(secretary):
     ballots.cancel_ballot(ballot=cancelled, because="Une page manque.")
     secretary.post(meeting_action_url(closed(reload_meeting(meeting)), "proces-verbal"))
     minutes_text = read_minutes(secretary, meeting)
-    assert "Représentés Ensemble 2 1 0" in minutes_text
-    assert "Membre Présence Paul Petit, présidence" in minutes_text
-    assert "Sans décision • À main levée : vote annulé (Une page manque)." in minutes_text
+    assert "Présent (1) : Paul Petit, présidence. Absent (1) : Paul Roux." in minutes_text
+    assert "Un vote à main levée a été annulé (Une page manque). Aucune décision" in minutes_text
+    assert "Annexe" not in minutes_text and "Collège" not in minutes_text
 
 
 def test_vote_shows_quorum_and_voter_count_only_when_they_differ(secretary):
@@ -354,13 +365,14 @@ def test_vote_shows_quorum_and_voter_count_only_when_they_differ(secretary):
     )
     secretary.post(meeting_action_url(closed(reload_meeting(meeting)), "proces-verbal"))
     text = read_minutes(secretary, meeting)
-    assert "quorum" not in text.split("Informations")[1].split("2. ")[0]
+    assert text.count("Informations") == 1, "It is only on the agenda."
     first, second = text.split("Le siège reste à Toulouse.")[1].split("La cotisation augmente.")
     assert (
-        "quorum" not in first and "Le quorum est atteint : 3 sur 4 membres ayant voix délibérative" in second
+        "quorum" not in first
+        and "Le quorum est atteint : sur 4 membres ayant voix délibérative, 3 sont" in second
     )
-    assert "À main levée : 4 voix pour" in first
-    assert "À main levée, 2 votants sur 3 : 2 voix pour" in second
+    assert "à l’unanimité des votants (4 voix pour)." in first and "Participation" not in first
+    assert "(2 voix pour). Participation : 2 votants sur 3." in second
 
 
 def test_minutes_show_departure_time_of_proxy_holder(secretary):

@@ -1,16 +1,14 @@
 """The minutes say in a sentence whether the quorum was reached."""
 
-import re
 from io import BytesIO
 
 import pytest
 from docx import Document
 
-from association.governance.meetings.minutes_document import render_minutes_pdf
-from association.governance.meetings.minutes_word import render_minutes_docx
+from association.governance.meetings.minutes_document import render_minutes_docx, render_minutes_pdf
 from association.governance.meetings.services import opening_and_closing
 from tests.association.governance.making import assembly, closed, mark_present, opened, reload_meeting
-from tests.association.governance.voting import by_hand, hands, sitting
+from tests.association.governance.voting import by_hand, hands
 from tests.cms.documents.reading import read
 
 pytestmark = pytest.mark.django_db
@@ -35,10 +33,6 @@ def test_minutes_state_quorum_missing_at_opening_then_reached_for_a_vote(reader)
     opening_and_closing.start_agenda_item(item=meeting.items.get(title="Programme de travail"))
     by_hand(reload_meeting(meeting), hands(2))
     text = " ".join(reader(closed(meeting)).split())
-    assert re.search(r"À l’ouverture de la séance \(.+?\), le quorum n’est pas atteint pour les", text)
-    assert "Le quorum n’est pas atteint : 1 sur 8" in text
-    assert "Le quorum est atteint : 2 sur 8" in text
-
-
-def test_minutes_say_that_the_quorum_was_reached_at_the_opening():
-    assert "le quorum est atteint pour les décisions ordinaires : 8 sur 8" in read_pdf(closed(sitting()))
+    assert "À l’ouverture de la séance, le quorum n’est pas atteint" in text
+    assert "Le quorum n’est pas atteint : sur 8 membres ayant voix délibérative, 1 est présent" in text
+    assert "Le quorum est atteint : sur 8 membres ayant voix délibérative, 2 sont présents" in text

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from association.governance.bodies.rules.seats import get_term_end
 from association.governance.bodies.services.mandates import mandates
-from association.governance.meetings.minutes_document import get_minutes_data
+from association.governance.meetings.minutes_document import render_minutes_pdf
 from association.governance.meetings.services import agendas, attendance, convocation, opening_and_closing
 from association.governance.models import Body, Resolution, RuleSet, Seat
 from association.governance.votes.decision_documents import extract_pdf
@@ -203,13 +203,11 @@ def test_extract_and_minutes_name_the_office_and_the_term_as_voted(meeting):
     (new_mandate,) = elections.proclaim(resolution=election)
     mandates.end(row=new_mandate, on=today() + timedelta(days=10), reason="resignation")
     last_day = french_date(get_term_end(today(), 3) - timedelta(days=1))
-    term = f"Bureau, Trésorerie : Noé Dumas, pour un mandat du {french_date(today())} au {last_day} inclus."
+    term = f"Noé Dumas Bureau, Trésorerie Du {french_date(today())} au {last_day} inclus"
     term = " ".join(term.split())
     text = read_pdf(extract_pdf(Resolution.objects.get())).words
     assert term in text and "Le quorum est atteint" in text
-    [(_, items)] = get_minutes_data(reload_meeting(meeting))["items"]
-    [vote] = [vote for item in items for vote in item["votes"]]
-    assert " ".join(vote["ballots"][-1].split()) == term
+    assert term in read_pdf(render_minutes_pdf(reload_meeting(meeting))).words
 
 
 def test_screens_ask_who_votes_and_for_which_post_and_warn_of_a_second_seat(secretary, meeting):

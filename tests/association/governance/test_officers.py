@@ -8,7 +8,7 @@ from association.governance.meetings.minutes_document import render_minutes_pdf
 from association.governance.meetings.services import attendance, convocation, minutes, opening_and_closing
 from association.governance.meetings.services.officers import describe_chairs
 from association.governance.models import Body, Officer, Resolution, Seat
-from association.governance.votes.result_wording import describe_ballot
+from association.governance.votes.resolution_text import describe_ballot_incidents
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.association.governance.making import (
@@ -99,7 +99,7 @@ def test_vice_president_chairs_signs_and_settles_tie_if_president_is_absent(secr
     minutes.draft_minutes(meeting=reload_meeting(meeting))
     text = read_pdf(secretary.get(meeting_action_url(meeting, "minutes")).getvalue()).words
     chair = "Dr Paul Petit (vice-présidence), en l’absence de la présidence (Dr Anne Martin)"
-    assert f"Présidence de séance {chair}" in text and "Assesseur Dr Zoé Adam" in text
+    assert f"présidée par {chair}" in text and "assesseur sont assurées par Dr Zoé Adam" in text
     assert "La présidence de séance Dr Paul Petit" in text and "séance Dr Jean Roux" in text
     extract = secretary.get(f"/admin/resolution/extrait/{Resolution.objects.get().pk}/")
     assert "Dr Paul Petit" in read_pdf(extract.content).words
@@ -143,8 +143,8 @@ def test_temporary_chair_who_settles_tie_is_named_except_to_the_public(secretary
     presides("Petit")
     assert "puis Dr Jean Roux" in describe_chairs(reload_meeting(meeting))
     ballot = Resolution.objects.get().ballots.get()
-    assert "Voix prépondérante : Dr Jean Roux." in describe_ballot(ballot)
-    assert "Roux" not in describe_ballot(ballot, names_counters=False), "the public reads an extract"
+    assert "prépondérante est celle de Dr Jean Roux." in describe_ballot_incidents(ballot)
+    assert "Roux" not in describe_ballot_incidents(ballot, public=True), "the public reads an extract"
 
 
 def arrive(meeting, *names):

@@ -20,7 +20,7 @@ NAMES = {"H": "Hôpitaux", "L": "Libéraux", None: "Sièges de droit"}
 def test_quorum_matches_statutes(room, rule, proxy_rule):
     result = compute_quorum(*room, rule=rule, proxies=proxy_rule)
     assert result.reached == oracle.is_quorate(*room, rule, proxy_rule)
-    explain_quorum(result, rule=rule, version=1, names=dict.fromkeys(result.colleges, "Collège"))
+    explain_quorum(result, rule=rule, names=dict.fromkeys(result.colleges, "Collège"))
 
 
 @given(oracle.rooms(), oracle.quorum_rules, oracle.proxy_rules)
@@ -63,7 +63,7 @@ def test_quorum_of_half_plus_one_is_computed_and_explained():
     half = RequiredFraction(1, 2, strict=True)
     assert [half.get_minimum(number) for number in (156, 157, 2, 1)] == [79, 79, 2, 1]
     present = [f"H{rank}" for rank in range(78)]
-    assert "78 sur 156 membres ayant voix délibérative (78 présents, 0 représenté)" in read(
+    assert "sur 156 membres ayant voix délibérative, 78 sont présents ;" in read(
         meeting(156), present, rule=QuorumRule(half)
     )
     assert "il en faut 79 (au moins la moitié plus un de 156), il en manque 1" in read(
@@ -84,16 +84,16 @@ def meeting(hospitals=0, others=0, **fields):
 
 def read(members, present, proxies=(), rule=QUARTER):
     result = compute_quorum(members, present, proxies, rule=rule, proxies=TWO)
-    return explain_quorum(result, rule=rule, version=3, names=NAMES).replace("\u00a0", " ")
+    return explain_quorum(result, rule=rule, names=NAMES).replace("\u00a0", " ")
 
 
 def test_explanation_figures_add_up():
     present = [f"H{rank}" for rank in range(12)]
     given_to = [("H13", "H0"), ("H14", "H0"), ("H15", "H20"), ("H16", "H20"), ("H17", "H0")]
     assert read(meeting(57), present, [GivenProxy(*pair) for pair in given_to]) == (
-        "14 sur 57 membres ayant voix délibérative (12 présents, 2 représentés) · il en faut 15 (au moins "
-        "un quart de 57), il en manque 1 · 2 pouvoirs non comptés : le mandataire est absent · 1 pouvoir "
-        "non compté : le mandataire a déjà le maximum de pouvoirs · règles, version 3, article 12"
+        "sur 57 membres ayant voix délibérative, 12 sont présents et 2 sont représentés, soit 14 ; il en "
+        "faut 15 (au moins un quart de 57, article 12), il en manque 1 ; 2 pouvoirs non comptés : le "
+        "mandataire est absent ; 1 pouvoir non compté : le mandataire a déjà le maximum de pouvoirs"
     )
 
 
@@ -104,35 +104,34 @@ def test_explanation_figures_add_up():
             meeting(1),
             ["H0"],
             QUARTER,
-            "1 sur 1 membre ayant voix délibérative (1 présent, 0 représenté) · il en faut 1 (au moins un "
-            "quart de 1)",
+            "sur 1 membre ayant voix délibérative, 1 est présent ; il en faut 1 (au moins un "
+            "quart de 1, article 12)",
         ),
         (
             meeting(4, vote_weight=3),
             ["H0"],
             QuorumRule(RequiredFraction(1, 2), by_weight=True),
-            "3 voix sur 12 (3 présentes, 0 représentée)"
-            " · il en faut 6 (au moins la moitié de 12), il en manque 3",
+            "sur 12 voix, 3 sont présentes ; il en faut 6 (au moins la moitié de 12), il en manque 3",
         ),
         (
             meeting(8, 4),
             ["H0", "H1", "H2", "H3"],
             QuorumRule(RequiredFraction(1, 3), per_college=True),
-            "4 sur 12 membres ayant voix délibérative (4 présents, 0 représenté) · il en faut 4 (au moins "
-            "un tiers de 12, et un tiers de chaque collège) · Libéraux : 0 sur 4, il en faut 2",
+            "sur 12 membres ayant voix délibérative, 4 sont présents ; il en faut 4 (au moins "
+            "un tiers de 12, et un tiers de chaque collège) ; Libéraux : 0 sur 4, il en faut 2",
         ),
         (
             meeting(8),
             ["H0"],
             QuorumRule(RequiredFraction(0, 1), second_call=True),
-            "1 sur 8 membres ayant voix délibérative (1 présent, 0 représenté) · sur seconde convocation, "
+            "sur 8 membres ayant voix délibérative, 1 est présent ; sur seconde convocation, "
             "aucun minimum n’est exigé",
         ),
         (
             meeting(8),
             [],
             QuorumRule(RequiredFraction(0, 1), second_call=True),
-            "0 sur 8 membres ayant voix délibérative (0 présent, 0 représenté) · sur seconde convocation, "
+            "sur 8 membres ayant voix délibérative, aucun n’est présent ; sur seconde convocation, "
             "aucun minimum n’est exigé, mais il faut au moins un votant",
         ),
         ([], [], QUARTER, "personne n’a le droit de vote"),
@@ -140,4 +139,4 @@ def test_explanation_figures_add_up():
     ],
 )
 def test_explanation_wording_for_each_kind_of_quorum_rule(members, present, rule, expected):
-    assert read(members, present, rule=rule).startswith(f"{expected} · règles, version 3")
+    assert read(members, present, rule=rule) == expected

@@ -2,7 +2,7 @@
 
 import pytest
 
-from association.governance.meetings.minutes_document import get_minutes_data
+from association.governance.meetings.minutes_attendance import AttendanceSummary
 from association.governance.meetings.services import attendance, convocation, proxies
 from association.governance.meetings.services.participants import build_participants
 from association.governance.meetings.services.quorum import get_current_quorums
@@ -85,7 +85,7 @@ def test_duplicate_roll_entry_loses_its_vote_and_is_not_listed_as_absent(body, c
     attendance.record_arrival(participant=meeting.participants.get(seat__label="Castan"))
     meeting = opened(meeting)
     assert count(meeting) == (1, 0, 3)
-    assert len(get_minutes_data(closed(meeting))["absent"]) == 2
+    assert len(AttendanceSummary(closed(meeting)).away(excused=False)) == 2
 
 
 def test_holder_does_not_also_attend_as_the_deputy_of_another_seat(body, castan):

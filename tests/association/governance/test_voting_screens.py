@@ -9,7 +9,7 @@ from association.governance.meetings.services import attendance
 from association.governance.models import Ballot, ItemKind, Proxy, Resolution
 from association.governance.votes.decision_documents import extract_pdf
 from association.governance.votes.redo_result import recount
-from association.governance.votes.result_wording import describe_ballot
+from association.governance.votes.resolution_text import describe_ballot_incidents
 from association.governance.votes.rules.tallies import FOR
 from association.governance.votes.services import ballots, corrections, counting
 from association.people.models import Person
@@ -223,8 +223,8 @@ def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(secr
     )
     (dissenter,) = ballot.result_sheet["dissenters"]
     assert "équipe du réseau, compte n°" in dissenter
-    assert f"celui de {dissenter} en différait" in describe_ballot(ballot)
-    assert "Un autre comptage différait" in describe_ballot(ballot, names_counters=False)
+    assert "(équipe du réseau) en différait" in describe_ballot_incidents(ballot)
+    assert "Un autre comptage différait" in describe_ballot_incidents(ballot, public=True)
     assert "équipe du réseau" not in read_pdf(extract_pdf(ballot.resolution)).words, "the public reads it"
 
     corrections.repeat_vote(ballot=ballot, because="Une urne oubliée", secret=True)

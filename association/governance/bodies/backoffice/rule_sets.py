@@ -15,8 +15,9 @@ from association.governance.bodies.backoffice.rule_sections import (
 from association.governance.bodies.backoffice.usual_agenda import UsualAgendaView
 from association.governance.bodies.rules.statutes import Statutes, VersionStatus
 from association.governance.bodies.rules.wording import build_chapters, compare_statutes
-from association.governance.bodies.services.proposed_bodies import ARTICLE_PLACEHOLDER, PROPOSED_RULES_NOTE
+from association.governance.bodies.services.proposed_bodies import PROPOSED_RULES_NOTE
 from association.governance.bodies.services.statutes import get_previous_rule_set, load_statutes
+from association.governance.meetings.rules.quorum import ARTICLE_PLACEHOLDER
 from association.governance.models import Body, RuleSet
 from association.membership.models import College
 from cms.backoffice.display import AbsoluteDateColumn, link_to_record

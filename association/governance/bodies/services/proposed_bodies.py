@@ -11,11 +11,11 @@ from datetime import date
 
 from django.db import transaction
 
+from association.governance.meetings.rules.quorum import ARTICLE_PLACEHOLDER
 from association.governance.models import Body, DecisionRule, ItemKind, RuleSet, UsualItem
 from cms.core.errors import BusinessRuleError
 
 Kind, Regime = Body.Kind, DecisionRule.Regime
-ARTICLE_PLACEHOLDER = "à vérifier dans vos statuts"
 #: The `adopted_by` text of each default rule set, shown until the network adopts its own.
 PROPOSED_RULES_NOTE = "Règles proposées à la création du site, à vérifier dans vos statuts"
 

@@ -6,8 +6,7 @@ from django.views.generic import View
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.governance.meetings.convocation_document import render_convocation_pdf
-from association.governance.meetings.minutes_document import render_minutes_pdf
-from association.governance.meetings.minutes_word import render_minutes_docx
+from association.governance.meetings.minutes_document import render_minutes_docx, render_minutes_pdf
 from association.governance.meetings.rules.meetings import MeetingState
 from association.governance.models import AgendaDocument, Meeting
 from cms.backoffice.private_files import NO_STORE_HEADERS, generated_file_response, stored_file_response

@@ -19,6 +19,9 @@ from association.governance.meetings.rules.proxies import (
 )
 from cms.core.french import format_count
 
+#: What the proposed rules cite instead of an article, until the network enters its own statutes.
+ARTICLE_PLACEHOLDER = "à vérifier dans vos statuts"
+
 
 @dataclass(frozen=True)
 class QuorumRule:
@@ -148,14 +151,13 @@ def _get_required_in_college(college: Hashable, entitled: int, rule: QuorumRule)
     return rule.share.get_minimum(entitled) if rule.per_college and college is not None else 0
 
 
-def explain_quorum(result: Quorum, *, rule: QuorumRule, version: int, names: Mapping[Hashable, str]) -> str:
-    """Explain a quorum in French.
+def explain_quorum(result: Quorum, *, rule: QuorumRule, names: Mapping[Hashable, str]) -> str:
+    """Explain a quorum in French, as clauses that follow « Le quorum est atteint : ».
 
-    Example: « 29 voix sur 57 (27 présentes, 2 représentées) · il en faut 15 (au moins un quart de
-    57) · 3 pouvoirs non comptés : le mandataire est absent · règles, version 3, art. 12 ».
+    Example: « sur 57 voix, 27 sont présentes et 2 sont représentées, soit 29 ; il en faut 15 (au moins un
+    quart de 57, art. 12) ; 3 pouvoirs non comptés : le mandataire est absent ».
 
     Args:
-        version: The version of the rule set.
         names: The name of each college.
     """
     clauses = ["personne n’a le droit de vote"]
@@ -168,21 +170,22 @@ def explain_quorum(result: Quorum, *, rule: QuorumRule, version: int, names: Map
         if number := result.uncounted_proxies.get(reason):
             label = "pouvoir non compté" if number == 1 else "pouvoirs non comptés"
             clauses.append(f"{number} {label} : {reason.label}")
-    clauses.append(f"règles, version {version}" + (f", {rule.article}" if rule.article else ""))
-    return " · ".join(clauses)
+    return " ; ".join(clauses)
 
 
 def _describe_attendance(result: Quorum, rule: QuorumRule) -> str:
     count, e = result.whole, "e" if result.by_weight else ""
-    parts = (
-        f"{format_count(count.present, f'présent{e}')}, {format_count(count.represented, f'représenté{e}')}"
-    )
-    if rule.in_person:
-        parts = "les pouvoirs ne comptent pas"
-    if result.by_weight:
-        return f"{count.counted} voix sur {count.entitled} ({parts})"
-    noun = "membre ayant voix délibérative" if count.entitled == 1 else "membres ayant voix délibérative"
-    return f"{count.counted} sur {count.entitled} {noun} ({parts})"
+
+    def state(number: int, participle: str) -> str:
+        if number > 1:
+            return f"{number} sont {participle}{e}s"
+        return f"1 est {participle}{e}" if number else f"aucun{e} n’est {participle}{e}"
+
+    whole = f"{format_count(count.entitled, 'membre')} ayant voix délibérative"
+    text = f"sur {f'{count.entitled} voix' if result.by_weight else whole}, {state(count.present, 'présent')}"
+    if count.represented:
+        text += f" et {state(count.represented, 'représenté')}, soit {count.counted}"
+    return f"{text} (les pouvoirs ne comptent pas)" if rule.in_person else text
 
 
 def _describe_requirement(result: Quorum, rule: QuorumRule) -> str:
@@ -193,4 +196,6 @@ def _describe_requirement(result: Quorum, rule: QuorumRule) -> str:
         return f"{call}aucun minimum n’est exigé{nobody}"
     per_college = f", et {rule} de chaque collège" if rule.per_college else ""
     missing = "" if count.reached else f", il en manque {count.missing}"
-    return f"{call}il en faut {count.required} (au moins {rule} de {count.entitled}{per_college}){missing}"
+    share = f"au moins {rule} de {count.entitled}{per_college}"
+    article = "" if rule.article in ("", ARTICLE_PLACEHOLDER) else f", {rule.article}"
+    return f"{call}il en faut {count.required} ({share}{article}){missing}"

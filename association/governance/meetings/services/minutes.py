@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-import json
 from collections.abc import Mapping
 from datetime import date
 from typing import TYPE_CHECKING
@@ -12,7 +11,7 @@ from django.core.files.base import ContentFile
 from django.db import transaction
 from django.utils import timezone
 
-from association.governance.meetings.minutes_document import get_minutes_data, render_minutes_pdf
+from association.governance.meetings.minutes_document import build_minutes, render_minutes_pdf
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import (
     change_state,
@@ -54,7 +53,7 @@ def hash_notes(text: str) -> str:
 
 def get_minutes_hash(meeting: Meeting) -> str:
     """Return a hash of the current content of the minutes: notes, names and results."""
-    return hash_notes(json.dumps(get_minutes_data(meeting), default=str))
+    return hash_notes(repr(build_minutes(meeting)))
 
 
 @transaction.atomic

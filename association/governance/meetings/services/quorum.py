@@ -251,7 +251,7 @@ def _build_quorum_status(
         rule.regime,
         rule.get_regime_display(),
         result,
-        explain_quorum(result, rule=quorum_rule, version=meeting.rule_set.version, names=names),
+        explain_quorum(result, rule=quorum_rule, names=names),
         [(names[pk], result.colleges[pk]) for pk in sorted(result.colleges, key=order.__getitem__)],
     )
 

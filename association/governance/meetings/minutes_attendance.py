@@ -1,0 +1,194 @@
+"""Who was present, represented, excused or absent at a meeting, as its minutes list them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+
+from association.governance.meetings.convocation_document import format_participant
+from association.governance.meetings.rules.proxies import GivenProxy, RollMember
+from association.governance.meetings.rules.proxy_history import TimedValue, get_proxy_history
+from association.governance.models import EX_OFFICIO, Answer, Meeting, Participant, Presence, Proxy
+from cms.core.french import french_time
+from cms.documents.blocks import Block, make_table
+
+#: An arrival this soon after the opening is not reported as late: attendance is often taken then.
+ROLL_CALL_DURATION = timedelta(minutes=5)
+
+
+class AttendanceSummary:
+    """The members who were present, represented or absent at a meeting, by college."""
+
+    def __init__(self, meeting: Meeting) -> None:
+        self.lines = list(meeting.participants.with_names().with_answer())
+        self.presences = {}
+        for row in Presence.objects.filter(participant__meeting=meeting).select_related("person"):
+            self.presences.setdefault(row.participant_id, []).append(row)
+        self.named = {participant.pk: format_participant(participant) for participant in self.lines}
+        self.opened, self.closed = meeting.opened_at, meeting.closed_at
+        #: By giver: who held each proxy and when, and the proxies that never counted.
+        self.proxy_holders, self.uncounted_proxies = get_proxy_history(
+            {
+                participant.pk: RollMember(
+                    participant.pk, participant.college_id, participant.vote_weight * participant.has_vote
+                )
+                for participant in self.lines
+            },
+            [
+                TimedValue(row.participant_id, row.arrived_at, row.left_at)
+                for rows in self.presences.values()
+                for row in rows
+            ],
+            [
+                TimedValue(
+                    GivenProxy(row.giver_id, row.holder_id), row.assigned_at or row.given_at, row.ended_at
+                )
+                for row in Proxy.objects.filter(giver__meeting=meeting).exclude(holder=None).order_by("pk")
+            ],
+            meeting.rule_set.proxy_rule,
+            opened=self.opened,
+            closed=self.closed,
+        )
+
+    def has_attended(self, participant: Participant) -> bool:
+        return participant.pk in self.presences
+
+    def colleges(self) -> list[list[str | int]]:
+        """Return [college, voting members, present, represented] rows, then a total row.
+
+        With a single college, only the total row is returned.
+        """
+        counts = {}
+        for participant in self.lines:
+            if not participant.has_vote:
+                continue
+            count = counts.setdefault(_get_college_name(participant), [0, 0, 0])
+            count[0] += 1
+            count[1] += self.has_attended(participant)
+            count[2] += participant.pk in self.proxy_holders and not self.has_attended(participant)
+        if not counts:
+            return []
+        rows = [[name, *count] for name, count in counts.items()] if len(counts) > 1 else []
+        return [*rows, ["Ensemble", *map(sum, zip(*counts.values(), strict=True))]]
+
+    def get_name_blocks(self) -> Iterator[Block]:
+        """Yield the attendance of a small body, as one paragraph of names for each situation."""
+        present = []
+        for member, representative, times in map(self._get_attendee_row, self._get_attendees()):
+            present.append(
+                ", ".join(filter(None, [member, representative and f"que supplée {representative}", times]))
+            )
+        yield from _list_names("Présent", present)
+        yield from _list_names("Pouvoir", [f"{giver} à {holder}" for giver, holder in self.proxies()])
+        yield from self._get_other_names()
+
+    def get_annex_blocks(self) -> Iterator[Block]:
+        """Yield the attendance sheet of an assembly, with a table for each college and one of proxies."""
+        yield Block("heading", "Annexe : feuille de présence")
+        rows_by_college = {}
+        for participant in self._get_attendees():
+            rows_by_college.setdefault(_get_college_name(participant), []).append(
+                self._get_attendee_row(participant)
+            )
+        for college, rows in rows_by_college.items():
+            yield Block("subheading", f"{college} ({len(rows)})")
+            yield make_table(["Membre", "Représenté par", "Présence partielle"], rows)
+        if proxies := self.proxies():
+            yield Block("subheading", _format_label("Pouvoir", proxies))
+            yield make_table(["Mandant", "Mandataire"], proxies)
+        yield from self._get_other_names()
+
+    def _get_other_names(self) -> Iterator[Block]:
+        yield from _list_names("Excusé", self.away(excused=True))
+        yield from _list_names("Absent", self.away(excused=False))
+        yield from _list_names("Invité", self.guests())
+
+    def _get_attendees(self) -> list[Participant]:
+        return [member for member in self.lines if self.has_attended(member) and not member.is_guest]
+
+    def _get_attendee_row(self, participant: Participant) -> list[str]:
+        """Return [member, who sat for it, times if it missed a part of the meeting]."""
+        rows = self.presences[participant.pk]
+        people = dict.fromkeys(row.person for row in rows if row.person)
+        if participant.seat_id:  # The seat's holder is already named in the first column.
+            people.pop(participant.person, None)
+        details = [
+            self.named[participant.pk],
+            participant.seat.get_office_display().lower() if participant.seat else "",
+            "" if participant.has_vote else "sans droit de vote",
+            "à distance" if all(row.remote for row in rows) else "",
+        ]
+        return [
+            ", ".join(filter(None, details)),
+            ", ".join(person.formal_name for person in people),
+            ", puis ".join(filter(None, (self._format_period(row.arrived_at, row.left_at) for row in rows))),
+        ]
+
+    def _format_period(self, since: datetime, until: datetime | None) -> str:
+        """Return « à partir de 19 h », « jusqu’à 20 h », both, or "" for the whole meeting."""
+        is_late = self.opened and since > self.opened + ROLL_CALL_DURATION
+        has_left = until and not (self.closed and until >= self.closed)
+        clauses = [
+            is_late and f"à partir de {french_time(since)}",
+            has_left and f"jusqu’à {french_time(until)}",
+        ]
+        return " ".join(filter(None, clauses))
+
+    def guests(self) -> list[str]:
+        return [
+            f"{invitee.person.formal_name}{f' ({invitee.organisation})' if invitee.organisation else ''}"
+            for invitee in self.lines
+            if invitee.is_guest and self.has_attended(invitee)
+        ]
+
+    def proxies(self) -> list[list[str]]:
+        """Return a row per proxy: [giver, who held it and when, or why it never counted]."""
+        rows = []
+        for participant in self.lines:
+            if holders := self.proxy_holders.get(participant.pk):
+                rows.append(
+                    [self.named[participant.pk], ", puis ".join(map(self._format_proxy_holder, holders))]
+                )
+            elif participant.pk in self.uncounted_proxies and not self.has_attended(participant):
+                proxy, obstacle = self.uncounted_proxies[participant.pk]
+                text = f"{self.named[proxy.holder]}, non compté : {obstacle.label}"
+                rows.append([self.named[participant.pk], text])
+        return rows
+
+    def _format_proxy_holder(self, period: TimedValue) -> str:
+        """Return a holder's name, with times if needed: « CHU de Toulouse jusqu’à 19 h 30 »."""
+        since = "" if period.since == self.opened else f" à partir de {french_time(period.since)}"
+        until = "" if period.until == self.closed else f" jusqu’à {french_time(period.until)}"
+        return f"{self.named[period.value]}{since}{until}"
+
+    def away(self, *, excused: bool) -> list[str]:
+        """Return the names of the members who were neither present nor represented.
+
+        Args:
+            excused: True for those who answered that they would not attend, False for the others.
+        """
+        attendee_ids = {row.person_id for rows in self.presences.values() for row in rows if row.person_id}
+        return [
+            self.named[participant.pk]
+            for participant in self.lines
+            if not (
+                participant.is_guest or self.has_attended(participant) or participant.pk in self.proxy_holders
+            )
+            and not (
+                participant.seat_id and participant.person_id in attendee_ids
+            )  # They attended for another seat.
+            and (participant.answer in (Answer.Kind.ABSENT, Answer.Kind.PROXY)) == excused
+        ]
+
+
+def _get_college_name(participant: Participant) -> str:
+    return participant.college.name if participant.college else EX_OFFICIO
+
+
+def _list_names(label: str, names: list[str]) -> Iterator[Block]:
+    if names:
+        yield Block("text", f"{' ; '.join(names)}.", lead=f"{_format_label(label, names)} :")
+
+
+def _format_label(label: str, rows: list) -> str:
+    return f"{label}{'s' if len(rows) > 1 else ''} ({len(rows)})"

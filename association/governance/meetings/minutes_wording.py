@@ -1,0 +1,61 @@
+"""The sentences that the minutes of a meeting share with their extracts."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from association.meetings.schedule import format_long_date
+from cms.core.french import french_date, french_time
+from cms.documents.blocks import Block
+
+if TYPE_CHECKING:
+    from association.governance.models import Body, Meeting
+
+#: The endings of feminine names of bodies: commission, conférence, cellule, chambre, plénière…
+FEMININE_ENDINGS = ("ion", "ence", "ance", "ule", "bre", "ère", "ée")
+CALLERS = {
+    "president": "sur convocation de la présidence",
+    "board": "sur convocation du conseil d’administration",
+    "members": "à la demande de membres, sur convocation",
+}
+
+
+def format_body_complement(body: Body) -> str:
+    """Return a body's name after « de »: « du bureau », « de l’assemblée générale », « de la commission »."""
+    name = body.name if body.name[:2].isupper() else body.name[0].lower() + body.name[1:]
+    noun = name.split()[0].lower()
+    if noun[0] in "aeéiou":
+        return f"de l’{name}"
+    return f"de la {name}" if noun.endswith(FEMININE_ENDINGS) else f"du {name}"
+
+
+def format_minutes_subject(meeting: Meeting) -> str:
+    """Return the end of the title: « du bureau du 12 mars 2026 »."""
+    return f"{format_body_complement(meeting.body)} du {french_date(meeting.starts_at)}"
+
+
+def describe_opening(meeting: Meeting) -> str:
+    """Say who met, when, where and on whose convocation."""
+    room = f"en présentiel ({meeting.place})" if meeting.place else "en présentiel"
+    place = {"on_site": room, "remote": "à distance"}.get(meeting.mode, f"{room} et à distance")
+    start = meeting.starts_at
+    if meeting.opened_at and french_date(meeting.opened_at) == french_date(start):
+        start = meeting.opened_at  # Otherwise the meeting was recorded after its day.
+    sentence = (
+        f"Le {format_long_date(start)} à {french_time(start)}, les membres "
+        f"{format_body_complement(meeting.body)} se sont réunis {place}"
+    )
+    if meeting.convened_at:
+        sentence += f", {CALLERS[meeting.called_by]} envoyée le {french_date(meeting.convened_at)}"
+    if meeting.first_call:
+        sentence += (
+            ". Il s’agit d’une seconde convocation, le quorum n’ayant pas été atteint le "
+            f"{french_date(meeting.first_call.starts_at)}"
+        )
+    return f"{sentence}."
+
+
+def get_signature_blocks(meeting: Meeting, note: str) -> list[Block]:
+    """Return the signature boxes, each with a note such as « Date et signature », or nothing if nobody signs."""
+    rows = [(role, name, note) for role, name in meeting.get_signatures()]
+    return [Block("signatures", rows=rows)] if rows else []

@@ -1,0 +1,149 @@
+"""The text of a resolution or of an election, and of its results, in the minutes and their extracts."""
+
+import re
+from collections.abc import Callable, Iterator
+from datetime import timedelta
+
+from django.utils.text import capfirst
+
+from association.governance.votes.models import Ballot, Resolution
+from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
+from association.governance.votes.result_wording import (
+    FIGURES_WITHHELD_MESSAGE,
+    describe_count,
+    describe_election_details,
+    describe_paper_ballots,
+    describe_recorded_votes,
+    describe_voting_method,
+    is_unanimous,
+    rank_options,
+)
+from association.governance.votes.rules.decisions import BallotOutcome
+from cms.core.french import format_count, format_list, french_date
+from cms.documents.blocks import Block, make_table
+
+ROUND_NAMES = {1: "Premier tour", 2: "Deuxième tour", 3: "Troisième tour"}
+#: The result sheet identifies the account of a staff member who counted. The minutes only name them.
+ACCOUNT_NUMBER_PATTERN = re.compile(r", compte n°\s\d+")
+
+
+def get_resolution_blocks(
+    resolution: Resolution, label: str, describe_quorum: Callable[[str], str], *, public: bool = False
+) -> Iterator[Block]:
+    """Yield a resolution's text and the result of each ballot. Prefetch `ballots` and `candidates`.
+
+    Args:
+        label: The words above the text, such as « Résolution n° 2 ».
+        describe_quorum: Turns a ballot's quorum into the sentence that precedes it, or into "".
+        public: Leave out cancelled ballots and the names of those who counted, voted or broke a tie.
+    """
+    text = resolution.text
+    if resolution.is_election:
+        text = capfirst(re.sub(rf"^{label}\s:\s", "", text))
+    if resolution.college_id:
+        text += f"\nSeul le collège « {resolution.college} » prend part au vote."
+    yield Block("quote", text, lead=label)
+    for ballot in resolution.ballots.all():
+        if ballot.result_sheet and ballot.state != Ballot.State.VOID:
+            if quorum := describe_quorum(ballot.quorum):
+                yield Block("text", quorum)
+            yield from _get_round_blocks(ballot) if resolution.is_election else [_get_result_block(ballot)]
+            if notes := describe_ballot_incidents(ballot, public=public):
+                yield Block("text", notes)
+            if not public and (votes := describe_recorded_votes(ballot)):
+                yield Block("text", "\n".join(votes))
+        elif ballot.state == Ballot.State.VOID and not public:
+            reason = ballot.void_reason.rstrip(".")
+            yield Block("text", f"Un vote {describe_voting_method(ballot)} a été annulé ({reason}).")
+    if resolution.state == Resolution.State.PROCLAIMED:
+        yield from _get_proclamation_blocks(resolution)
+    elif resolution.state == Resolution.State.WITHDRAWN:
+        yield Block("text", "Ce texte est retiré.")
+    elif resolution.state == Resolution.State.PREPARED:
+        yield Block(
+            "text",
+            "Aucun élu n’est proclamé."
+            if resolution.is_election
+            else "Aucune décision n’est prise sur ce texte.",
+        )
+
+
+def _get_result_block(ballot: Ballot) -> Block:
+    """Return the result of a vote on a text as a sentence, in bold unless the vote was held again."""
+    sheet = ballot.result_sheet
+    outcome = {BallotOutcome.ADOPTED: "est adoptée", BallotOutcome.REJECTED: "est rejetée"}.get(
+        ballot.outcome, "n’est pas départagée"
+    )
+    voted, electors = _count_voters(sheet)
+    if are_figures_withheld(sheet):
+        outcome += f" ; {FIGURES_WITHHELD_MESSAGE}"
+    elif is_unanimous(sheet):
+        outcome += f" à l’unanimité des votants ({get_weighted_totals(sheet).ballots} voix pour)"
+    else:
+        outcome += f"{' par' if ballot.outcome == BallotOutcome.ADOPTED else ' :'} {describe_count(ballot)}"
+    sentence = f"Mise aux voix {describe_voting_method(ballot)}, la résolution {outcome}."
+    turnout = f"Participation : {format_count(voted, 'votant')} sur {electors}." if voted < electors else ""
+    if ballot.state == Ballot.State.REDONE:
+        return Block("text", f"{sentence} {turnout}")
+    return Block("text", turnout, lead=sentence)
+
+
+def _count_voters(sheet: dict) -> tuple[int, int]:
+    """Return how many members voted and how many could, or zeros if the figures are withheld."""
+    return sum(box["ballots"] for box in sheet["urns"]), sum(box["electors"] for box in sheet["urns"])
+
+
+def _get_round_blocks(ballot: Ballot) -> Iterator[Block]:
+    """Yield a round of an election: how it was held, then a table with every candidate's votes."""
+    sheet, withheld = ballot.result_sheet, are_figures_withheld(ballot.result_sheet)
+    voted, electors = _count_voters(sheet)
+    clauses = [] if withheld else [f"{format_count(voted, 'votant')} sur {electors}"]
+    details = " ; ".join([*clauses, *describe_election_details(sheet)])
+    name = ROUND_NAMES.get(ballot.round, f"Tour {ballot.round}")
+    yield Block("text", f"{name}, {describe_voting_method(ballot)} : {details}.")
+    names, is_list = sheet["options"], "method" in sheet
+    seated = {names[key]: format_list(people) for key, people in sheet.get("sitting", {}).items() if people}
+    reasons = {names[key]: f" ({reason})" for key, reason in sheet.get("chosen", [])}
+    rows = []
+    for label, votes, is_elected in rank_options(sheet):
+        result = f"Élue : {seated[label]}" if label in seated else "Élue" if is_list else "Élu(e)"
+        result = result + reasons.get(label, "") if is_elected else "Non élue" if is_list else "Non élu(e)"
+        rows.append([capfirst(label) if is_list else label, "" if withheld else votes, result])
+    yield make_table(["Candidature", "Voix", "Résultat"], rows)
+
+
+def describe_ballot_incidents(ballot: Ballot, *, public: bool = False) -> str:
+    """Say who counted a ballot and who broke a tie, and whether it was corrected or held again."""
+    sheet, sentences = ballot.result_sheet, []
+    if not public and (paper_count := describe_paper_ballots(ballot)):
+        sentences.append(f"Dépouillement : {paper_count}")
+    if not public and (chair := sheet.get("chair")):
+        sentences.append(f"La voix prépondérante est celle de {chair}.")
+    if dissenters := sheet.get("dissenters"):
+        sentences.append(
+            "Un autre comptage différait de celui qui a été retenu."
+            if public
+            else f"Le comptage retenu est celui de {format_list(sheet['assessors'])} ; celui de "
+            f"{format_list(dissenters)} en différait."
+        )
+    sentences += [
+        f"Les résultats ont été corrigés ({reason.rstrip('.')}) ; résultat initial : {former}."
+        for former, reason in ballot.corrections
+    ]
+    if ballot.state == Ballot.State.REDONE:
+        sentences.append(f"Ce vote a été refait et n’est plus valable : {ballot.void_reason.rstrip('.')}.")
+    return ACCOUNT_NUMBER_PATTERN.sub("", " ".join(sentences))
+
+
+def _get_proclamation_blocks(resolution: Resolution) -> Iterator[Block]:
+    """Yield the table of the people proclaimed elected, with their seat or office and their term."""
+    start, rows = french_date(resolution.item.meeting.starts_at), []
+    for candidate in resolution.candidates.all():
+        if candidate.elected_to:
+            term = f"À partir du {start}, sans date de fin"
+            if candidate.term_end_on:
+                term = f"Du {start} au {french_date(candidate.term_end_on - timedelta(days=1))} inclus"
+            rows.append([str(candidate), candidate.elected_to, term])
+    if rows:
+        yield Block("text", lead="Sont proclamés élus :" if len(rows) > 1 else "Est proclamé(e) élu(e) :")
+        yield make_table(["Nom", "Siège ou fonction", "Mandat"], rows)
