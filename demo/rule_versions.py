@@ -34,6 +34,7 @@ RULES = {
         "proxies_article": "art. 22",
         "casting_article": "art. 23",
         "remote_attendance": True,
+        "speaking_slot": True,
         "weights_article": "art. 19",
     },
     Kind.EXECUTIVE_BOARD: SHARED_RULES

@@ -180,6 +180,7 @@ def recount_results(page, folder, number):
     detail_urls = [link.get_attribute("href") for link in page.locator("td.title a[href*=inspect]").all()]
     for index, detail_url in enumerate(dict.fromkeys(detail_urls)):
         page.goto(detail_url)
+        page.get_by_text("Recompter hors du site").click()
         data = download_file(page, "Données du vote", folder / f"{index}.json")
         program = download_file(page, "Programme de vérification", folder / "redo_result.py")
         recount = subprocess.run([sys.executable, "-I", program, data], capture_output=True, text=True)

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.governance.meetings.services import agenda_documents, agendas, convocation
-from association.governance.models import AgendaDocument, AgendaItem, Body, Meeting, Resolution
+from association.governance.models import AgendaDocument, AgendaItem, Body, Meeting, Resolution, RuleSet
 from association.governance.votes.services import resolutions
 from association.privacy.services.purge import purge
 from cms.core.errors import BusinessRuleError
@@ -58,8 +58,11 @@ def upload_documents(client, meeting, *names, content=PDF):
     )
 
 
-def test_board_agenda_without_patient_associations_item_is_refused(secretary, board):
+def test_patients_slot_is_required_only_where_the_rules_say_so(secretary, board):
+    assert [rules.body.kind for rules in RuleSet.objects.filter(speaking_slot=True)] == [Body.Kind.ASSEMBLY]
     post_agenda_action(secretary, board, "remove", item=board.items.get(kind="patients").pk)
+    assert "temps de parole" not in shown(secretary.get(meeting_action_url(board, "convoquer")))
+    RuleSet.objects.update(speaking_slot=True)
     page = shown(secretary.get(meeting_action_url(board, "convoquer")))
     rule = "le temps de parole des associations de patients (à vérifier dans vos statuts)"
     assert f"L’ordre du jour ne prévoit pas {rule}" in page
@@ -94,7 +97,7 @@ def test_new_meeting_has_default_agenda_and_detail_page_lists_what_is_missing(se
     meeting = Meeting.objects.get()
     assert timezone.localtime(meeting.starts_at).hour == 18
     assert "Parole des associations de patients" in page
-    assert "Il est trop tard pour convoquer cette séance à sa date" in page
+    assert "Cette séance sera convoquée en urgence" in page
     assert "Indiquez le lieu de la séance" in page
     assert "Le délai de convocation est de 8 jours" in page
     assert "Personne ne siège" in page

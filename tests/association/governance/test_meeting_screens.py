@@ -19,6 +19,7 @@ from tests.association.governance.making import (
     bodies,
     create_draft_meeting,
     get_participant,
+    member,
     opened,
 )
 from tests.association.governance.screens import buttons, meeting_action_url
@@ -107,11 +108,12 @@ def test_each_state_offers_its_own_actions(secretary):
     assert buttons(secretary, meeting) == [
         "Ordre du jour",
         "Relancer",
-        "Remplacer un lien de convocation",
         "Préparer une résolution",
         "Préparer une élection",
         "Changer la date ou le lieu",
-        "Mettre la liste à jour",
         "Ajouter un invité",
+        "Remplacer un lien de convocation",
         "Annuler la séance",
     ]
+    member(get_participant(meeting, "Hôpitaux 1").college, "Hôpital Sud")
+    assert "Mettre la liste à jour" in buttons(secretary, meeting)

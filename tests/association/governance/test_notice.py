@@ -11,33 +11,36 @@ from association.governance.meetings.rules.meetings import (
     get_convener_error,
     get_earliest_second_call,
 )
-from association.governance.meetings.services import attendance, convocation, proxies
+from association.governance.meetings.services import attendance, convocation, proxies, rescheduling
 from association.governance.models import AgendaItem, RuleSet
 from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
 from tests.association.governance.making import (
     assembly,
     create_draft_meeting,
     get_participant,
     reload_meeting,
 )
+from tests.association.governance.screens import meeting_action_url
+from tests.cms.backoffice.forms import shown
+from tests.cms.documents.reading import read
 
 DAY = date(2026, 6, 30)
 AGENDA = [AgendaItem(kind="patients")]
 
 
-def blocking(*, sent_on, notice_days, on=DAY):
+def get_warnings(*, sent_on, notice_days, on=DAY):
     rules = RuleSet(notice_days=notice_days, notice_article="article 15")
-    remarks = get_agenda_and_notice_problems(
-        on=on, sent_on=sent_on, rules=rules, agenda=AGENDA, has_patients_slot=True
-    )
-    return [remark.text.replace("\u00a0", " ") for remark in remarks if remark.blocking]
+    remarks = get_agenda_and_notice_problems(on=on, sent_on=sent_on, rules=rules, agenda=AGENDA)
+    assert not any(remark.blocking for remark in remarks)
+    return [remark.text.replace("\u00a0", " ") for remark in remarks]
 
 
-def test_notice_of_fifteen_days_is_accepted_and_fourteen_is_refused():
-    assert blocking(sent_on=date(2026, 6, 15), notice_days=15) == []
-    assert blocking(sent_on=date(2026, 6, 16), notice_days=15) == [
+def test_notice_of_fifteen_days_is_accepted_and_fourteen_gives_a_warning():
+    assert get_warnings(sent_on=date(2026, 6, 15), notice_days=15) == []
+    assert get_warnings(sent_on=date(2026, 6, 16), notice_days=15) == [
         "Le délai de convocation est de 15 jours (article 15) : il n’en reste que 14. "
-        "La séance peut se tenir au plus tôt le 01/07/2026."
+        "Reportez la séance au 01/07/2026, ou indiquez le motif de l’urgence en convoquant."
     ]
 
 
@@ -45,9 +48,11 @@ def test_notice_of_fifteen_days_is_accepted_and_fourteen_is_refused():
 def test_suggested_second_call_date_is_earliest_valid_date(ahead, notice_days, days):
     sent_on = DAY + timedelta(days=ahead)
     earliest = get_earliest_second_call(DAY, days=days, sent_on=sent_on, notice_days=notice_days)
-    assert blocking(on=earliest, sent_on=sent_on, notice_days=notice_days) == []
+    assert get_warnings(on=earliest, sent_on=sent_on, notice_days=notice_days) == []
     day_before = earliest - timedelta(days=1)
-    assert (day_before - DAY).days < days or blocking(on=day_before, sent_on=sent_on, notice_days=notice_days)
+    assert (day_before - DAY).days < days or get_warnings(
+        on=day_before, sent_on=sent_on, notice_days=notice_days
+    )
 
 
 def test_a_quarter_of_the_members_may_call_a_meeting_and_one_less_may_not():
@@ -57,6 +62,30 @@ def test_a_quarter_of_the_members_may_call_a_meeting_and_one_less_may_not():
     assert get_error(15, RuleSet()) is None
     assert "15 sur 57" in get_error(14, RuleSet())
     assert "n’autorisent pas les membres" in get_error(57, RuleSet(callers_numerator=0))
+
+
+@pytest.mark.django_db
+def test_short_notice_needs_a_reason_which_the_convocation_gives(secretary):
+    meeting = assembly(per_college=1, convened=False, in_days=2)
+    with pytest.raises(BusinessRuleError, match="indiquez le motif de l’urgence"):
+        convocation.convene(meeting=meeting, short_notice_reason=" ")
+    url, reason = meeting_action_url(meeting, "convoquer"), "Réponse attendue par l’ARS"
+    assert "Motif de l’urgence" in shown(secretary.get(url))
+    secretary.post(url, {"short_notice_reason": reason})
+    assert reload_meeting(meeting).short_notice_reason == reason
+    assert reason in Message.objects.first().text
+    assert reason in read(secretary.get(meeting_action_url(meeting, "convocation")).content).words
+    in_time = create_draft_meeting(meeting.body)
+    assert "Motif de l’urgence" not in shown(secretary.get(meeting_action_url(in_time, "convoquer")))
+
+
+@pytest.mark.django_db
+def test_moved_meeting_keeps_a_reason_only_while_its_notice_is_short():
+    meeting = assembly(per_college=1)
+    for days, recorded in ((-25, "Audit"), (5, "")):
+        times = {name: getattr(meeting, name) + timedelta(days=days) for name in ("starts_at", "ends_at")}
+        rescheduling.move_meeting(meeting=meeting, short_notice_reason="Audit", **times)
+        assert reload_meeting(meeting).short_notice_reason == recorded
 
 
 @pytest.mark.django_db

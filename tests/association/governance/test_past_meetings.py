@@ -1,0 +1,52 @@
+"""Meetings held without Maillage and recorded afterwards from their signed minutes."""
+
+from datetime import timedelta
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.utils import timezone
+
+from association.governance.meetings.backoffice.member_attendance import get_participations
+from association.governance.meetings.espace.my_meetings import get_past_participations
+from association.governance.meetings.services.past_meetings import record_past_meeting
+from association.governance.models import RegisterEntry
+from association.governance.register.services import verify_register
+from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
+from tests.association.governance.coming_in import create_account_for
+from tests.association.governance.making import assembly, get_participant
+from tests.association.governance.screens import buttons, get_meeting_detail, meeting_action_url
+from tests.cms.backoffice.forms import shown
+
+pytestmark = pytest.mark.django_db
+PDF = b"%PDF-1.7\n%%EOF"
+
+
+def test_past_meeting_enters_the_register_with_its_signed_minutes(secretary):
+    meeting = assembly(per_college=1, convened=False, in_days=-2)
+    assert not meeting.items.exists()
+    assert buttons(secretary, meeting)[0] == "Joindre le procès-verbal signé"
+    url, data = meeting_action_url(meeting, "enregistrer"), {"on": f"{timezone.localdate():%d/%m/%Y}"}
+    assert "obligatoire" in shown(secretary.post(url, data))
+    for _ in range(2):
+        secretary.post(url, data | {"signed": SimpleUploadedFile("pv.pdf", PDF)})
+    assert RegisterEntry.objects.get().meeting == meeting and verify_register(meeting.body) is None
+    assert secretary.get(meeting_action_url(meeting, "minutes")).getvalue() == PDF
+    page = get_meeting_detail(secretary, meeting)
+    assert "enregistrée après coup" in page and "Word" not in page
+    assert not Message.objects.exists()
+
+    participant = get_participant(meeting, "Hôpitaux 1")
+    assert not get_participations(participant.organisation_id).exists(), "nobody is counted as absent"
+    assert list(get_past_participations(create_account_for(participant.person))) == [participant]
+
+
+@pytest.mark.parametrize(
+    ("in_days", "days_ago", "message"),
+    [(2, 0, "pas encore terminée"), (-2, 4, "antérieure à la séance"), (-2, -1, "dans le futur")],
+)
+def test_impossible_dates_are_refused(in_days, days_ago, message):
+    meeting = assembly(per_college=1, convened=False, in_days=in_days)
+    on = timezone.localdate() - timedelta(days=days_ago)
+    with pytest.raises(BusinessRuleError, match=message):
+        record_past_meeting(meeting=meeting, signed=SimpleUploadedFile("pv.pdf", PDF), on=on)
