@@ -36,8 +36,8 @@ from cms.documents.word import render_docx
 UNANNOUNCED_VOTE_NOTE = "L’ordre du jour n’annonçait pas de décision sur ce point."
 CONFIDENTIAL_NOTE = "Point confidentiel : les débats ne sont pas reproduits dans ce procès-verbal."
 NO_QUORUM_NOTE = (
-    "Faute de quorum, les membres n’ont pas pu délibérer et aucune décision n’a été prise. Une seconde séance "
-    "peut être convoquée sur le même ordre du jour."
+    "Faute de quorum, les membres n’ont pas pu délibérer et aucune décision n’a été prise. Une seconde "
+    "séance peut être convoquée sur le même ordre du jour."
 )
 
 
@@ -61,7 +61,12 @@ def build_minutes(meeting: Meeting) -> BlockDocument:
     attendance, records = AttendanceSummary(meeting), list(meeting.quorum_records.all())
     parts = get_agenda_parts(meeting)
     blocks = [
-        Block("text", f"{describe_opening(meeting)}\n{_describe_officers(meeting)}"),
+        Block(
+            "text",
+            "\n".join(
+                [describe_opening(meeting), _describe_short_notice(meeting), _describe_officers(meeting)]
+            ),
+        ),
         Block("heading", "Présences et quorum"),
         *(_get_college_blocks(attendance) if meeting.body.is_assembly else attendance.get_name_blocks()),
         *(Block("text", sentence) for sentence in _describe_quorum_counts(records)),
@@ -75,6 +80,12 @@ def build_minutes(meeting: Meeting) -> BlockDocument:
         blocks += attendance.get_annex_blocks()
     kind = "Procès-verbal de carence" if meeting.without_quorum else "Procès-verbal"
     return BlockDocument(f"{kind} {format_minutes_subject(meeting)}", meeting.title, blocks)
+
+
+def _describe_short_notice(meeting: Meeting) -> str:
+    if not (reason := meeting.short_notice_reason.rstrip(".")):
+        return ""
+    return f"La séance a été convoquée en urgence, dans un délai réduit, pour le motif suivant : {reason}."
 
 
 def _describe_officers(meeting: Meeting) -> str:
@@ -130,7 +141,7 @@ def _get_closing_blocks(meeting: Meeting) -> Iterator[Block]:
     if meeting.minutes_approved_on:
         sentences.append(f"Procès-verbal approuvé le {french_date(meeting.minutes_approved_on)}.")
     yield Block("heading", "Clôture")
-    yield Block("text", " ".join(sentences))
+    yield Block("text", "\n".join(sentences))
     yield from get_signature_blocks(meeting, "Date et signature")
 
 

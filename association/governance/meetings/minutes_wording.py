@@ -56,6 +56,6 @@ def describe_opening(meeting: Meeting) -> str:
 
 
 def get_signature_blocks(meeting: Meeting, note: str) -> list[Block]:
-    """Return the signature boxes, each with a note such as « Date et signature », or nothing if nobody signs."""
+    """Return the signature boxes, each with the note, or nothing if nobody signs."""
     rows = [(role, name, note) for role, name in meeting.get_signatures()]
     return [Block("signatures", rows=rows)] if rows else []

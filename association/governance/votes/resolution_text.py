@@ -55,6 +55,11 @@ def get_resolution_blocks(
         elif ballot.state == Ballot.State.VOID and not public:
             reason = ballot.void_reason.rstrip(".")
             yield Block("text", f"Un vote {describe_voting_method(ballot)} a été annulé ({reason}).")
+    yield from _get_conclusion_blocks(resolution)
+
+
+def _get_conclusion_blocks(resolution: Resolution) -> Iterator[Block]:
+    """Yield what the results do not say: who is proclaimed elected, or that nothing was decided."""
     if resolution.state == Resolution.State.PROCLAIMED:
         yield from _get_proclamation_blocks(resolution)
     elif resolution.state == Resolution.State.WITHDRAWN:

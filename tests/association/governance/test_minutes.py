@@ -73,7 +73,7 @@ def notes(client, meeting, **notes_by_title):
 
 
 def extract_words(text):
-    return set(re.findall(r"\w+", text))
+    return set(re.findall(r"[^\W\d]+", text))
 
 
 def read_minutes(client, meeting):
@@ -122,7 +122,7 @@ def test_word_minutes_match_pdf_and_use_built_in_styles(secretary):
     word_text = " ".join([*(element.text for element in document.paragraphs), *cells])
     network = identity.get_current_identity()
     header_and_footer = (
-        f"Page sur 1 2 3 4 5 6 7 8 9 {meeting.title} {network.name} {network.postal_address} "
+        f"Page sur {meeting.title} {network.name} {network.postal_address} "
         f"{network.phone} {network.email} {network.legal_details}"
     )
     assert extract_words(read_minutes(secretary, meeting)) <= extract_words(

@@ -257,7 +257,7 @@ def test_assessor_enters_second_count_from_their_phone(secretary):
     assert "Adoptée : 5 voix pour, 3 contre" in result_text
     ballot.refresh_from_db()
     screens = other_phone.get("/espace/instances/voter/"), secretary.get(console_url(meeting, "projector"))
-    for text in (*map(read, screens), describe_ballot(ballot)):
+    for text in (*map(read, screens), describe_ballot_incidents(ballot)):
         assert "(Libéraux 1)" in text.partition("8 bulletins papier, comptés par")[2]
 
 
