@@ -62,6 +62,7 @@ urlpatterns = [
     path("reunions/", include("association.groups.answer_page")),
     path("vote/", include("association.governance.votes.voting_code_page")),
     path("seances/", include("association.governance.meetings.convocation_link")),
+    path("seances/", include("association.governance.meetings.approval_pages")),
     path("adherer/", include("association.membership.joining.public.urls")),
     path("annuaires/", include("care.urls")),
     path("espace/besoins/", include("care.coverage.espace")),

@@ -11,7 +11,6 @@ from django.db.models import F
 from django.utils import timezone
 from django.utils.text import slugify
 
-from association.governance.bodies.services.proposed_bodies import MINUTES_APPROVAL_ITEM
 from association.governance.meetings.models.participants import Participant, Presence
 from association.governance.meetings.services import agendas
 from association.governance.meetings.services.participants import build_participants
@@ -29,8 +28,6 @@ from demo.votes_ahead import prepare
 from demo.writing import apply_typography
 
 Kind, State = Body.Kind, Meeting.State
-#: The title of the item to which the previous minutes are attached.
-LAST_MINUTES = MINUTES_APPROVAL_ITEM[0]
 TO_READ = "À lire avant la séance."
 WARNING = "Démonstration : ce document est inventé."
 BEGINNING, YEARLY = "Assemblée générale extraordinaire", "Assemblée générale annuelle"
@@ -103,6 +100,8 @@ def postpone_missed_assemblies():
 def _create_imminent_assembly(body, secretary, silent):
     """Create an extraordinary assembly where check-in has started and one college lacks its quorum."""
     meeting = _plan(body, BEGINNING, soon(), 2, secretary)
+    for document in AgendaDocument.objects.filter(item__meeting=meeting):
+        document.file.delete()
     meeting.items.exclude(kind=ItemKind.PATIENTS).delete()
     AgendaItem.objects.create(
         meeting=meeting,
@@ -187,14 +186,9 @@ def _convene(meeting, days, rate, silent):
 
 
 def _attach_documents(meeting):
-    """Attach a document to each item that expects one, using the actual previous minutes where relevant."""
-    before = meeting.body.meetings.exclude(minutes="").order_by("starts_at").last()
-    for item in meeting.items.filter(expects_documents=True):
-        if item.title == LAST_MINUTES:
-            with before.minutes.open() as file:
-                title, content = f"Procès-verbal : {before}", file.read()
-        else:
-            title, points = AGENDA_ATTACHMENTS.get(item.title, (item.title, (TO_READ,)))
-            content = render_demo_pdf(title, "Document de séance", WARNING, ("En bref", "", points))
+    """Attach a document to each item that still expects one."""
+    for item in meeting.items.filter(expects_documents=True, documents=None):
+        title, points = AGENDA_ATTACHMENTS.get(item.title, (item.title, (TO_READ,)))
+        content = render_demo_pdf(title, "Document de séance", WARNING, ("En bref", "", points))
         attachment = AgendaDocument(item=item, title=apply_typography(title), uploaded_by=meeting.created_by)
         attachment.file.save(f"{slugify(title)[:60]}.pdf", ContentFile(content))

@@ -35,6 +35,13 @@ MEETING_ACTION_LABELS = {
     "governance.non_quorum": "Carence constatée",
     "governance.call_again": "Seconde convocation préparée",
     "governance.draft_minutes": "Procès-verbal établi",
+    "governance.request_agenda_approval": "Ordre du jour soumis à la présidence",
+    "governance.approve_agenda": "Ordre du jour validé par la présidence",
+    "governance.request_minutes_approval": "Signature du procès-verbal demandée",
+    "governance.request_changes": "Modification demandée par la présidence",
+    "governance.sign_minutes": "Procès-verbal signé",
+    "governance.withdraw_signature": "Signature retirée après modification du procès-verbal",
+    "governance.send_minutes": "Procès-verbal envoyé aux membres",
     "governance.approve_minutes": "Procès-verbal approuvé",
 }
 ATTENDANCE_ACTION_LABELS = {

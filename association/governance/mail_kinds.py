@@ -28,5 +28,8 @@ kinds.register(
 )
 kinds.register("governance.seat_changed", "Changement des mandats d’un siège", is_security_warning=True)
 kinds.register("governance.candidate_withdrawn", "Candidature retirée", is_security_warning=True)
+kinds.register("governance.minutes", "Procès-verbal d’une séance d’instance")
+kinds.register("governance.approval_request", "Ordre du jour à valider ou procès-verbal à signer")
+kinds.register("governance.approval_answer", "Réponse de la présidence")
 kinds.register("governance.convocation_copy", "Convocation envoyée en test")
 kinds.register("governance.seats_digest", "Récapitulatif hebdomadaire des sièges à suivre")

@@ -202,6 +202,7 @@ registry.register_relations(
         watched=("person",),
         **PARTICIPANT_OPTIONS,
     ),
+    MergeRelation("governance.Approval", "person", watched=("person",)),
     MergeRelation("governance.Answer", "deputy", watched=("deputy",)),
     MergeRelation(
         "governance.Candidate",

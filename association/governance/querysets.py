@@ -267,6 +267,10 @@ class ResolutionQuerySet(models.QuerySet):
         """Keep the resolutions whose vote is complete: adopted, rejected or proclaimed."""
         return self.filter(state__in=["adopted", "rejected", "proclaimed"])
 
+    def to_carry_out(self) -> Self:
+        """Keep the adopted decisions that have a due date and are not carried out yet."""
+        return self.filter(state__in=["adopted", "proclaimed"], done_on=None, due_on__isnull=False)
+
     def public(self) -> Self:
         """Keep the decisions on public items, in approved minutes, of bodies that publish them."""
         body = "item__meeting__body"

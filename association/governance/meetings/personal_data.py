@@ -77,6 +77,20 @@ declare_table(
     },
 )
 declare_table(
+    "governance.Approval",
+    "Ordres du jour validés et procès-verbaux signés par la personne",
+    **MINUTES_RETENTION_POLICY,
+    person=("person",),
+    account=("requested_by",),
+    texts=("name", "comment"),
+    export_columns={
+        "Séance": "meeting",
+        "Objet": "subject",
+        "Validé ou signé le": "approved_at",
+        "Modification demandée": "comment",
+    },
+)
+declare_table(
     "governance.AgendaItem",
     "Points d’un ordre du jour, ou d’un procès-verbal, qui citent la personne",
     **MINUTES_RETENTION_POLICY,

@@ -75,6 +75,7 @@ class EntryInspectView(RecordInspectView):
                     "body",
                     ("Séance", lambda row: link_to_record(row.meeting)),
                     ("Approuvé le", lambda row: row.meeting.minutes_approved_on),
+                    ("Signature", lambda row: row.meeting.signature and row.meeting.signature.statement),
                     "entered_at",
                     "seal",
                 ],

@@ -10,6 +10,7 @@ from django.utils.safestring import mark_safe
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.governance.meetings.backoffice.agenda import format_agenda_duration
+from association.governance.meetings.backoffice.approvals import get_approval_notices
 from association.governance.meetings.backoffice.emails import EmailProgressSection
 from association.governance.meetings.backoffice.participants import ParticipantSections
 from association.governance.meetings.convocation_document import format_item_kind, get_agenda_parts
@@ -74,6 +75,9 @@ class MeetingInspectView(RecordInspectView):
         return buttons
 
     def get_notices(self):
+        return [*self.get_state_notices(), *get_approval_notices(self.object)]
+
+    def get_state_notices(self) -> list[Notice]:
         """Return what prevents a draft from being convened or, in other states, the next step."""
         meeting = self.object
         if meeting.state == State.DRAFT:
@@ -174,6 +178,7 @@ class MeetingInspectView(RecordInspectView):
                     ("Secrétariat de séance", lambda row: row.get_signers()[1]),
                     ("Assesseurs", lambda meeting: ", ".join(describe_assessors(meeting))),
                     "minutes_drafted_at",
+                    "minutes_sent_at",
                     "minutes_approved_on",
                 ],
             ),

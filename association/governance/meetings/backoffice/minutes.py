@@ -100,6 +100,8 @@ class EditAgendaNotesView(MeetingActionView):
         sentences = ["Ces textes sont repris dans le procès-verbal. N’indiquez aucune donnée de patient."]
         if self.object.state == State.DRAFTED:
             sentences.append("Le procès-verbal est déjà établi : il sera mis à jour avec vos modifications.")
+        if self.object.signature:
+            sentences.append("Il est signé : si vous le modifiez, il faudra le faire signer de nouveau.")
         return sentences
 
     def get_context_data(self, **kwargs):
@@ -157,7 +159,7 @@ class BaseGenerateMinutesView(MeetingActionView):
 
 class GenerateMinutesView(BaseGenerateMinutesView):
     slug, label = "proces-verbal", "Établir le procès-verbal"
-    success_message = "le procès-verbal est établi. Téléchargez-le pour le faire signer."
+    success_message = "le procès-verbal est établi. Vous pouvez le faire signer."
     consequences = [
         "Le PDF généré contient les présents et les pouvoirs par collège, le quorum, les délibérations et "
         "deux cadres de signature.",

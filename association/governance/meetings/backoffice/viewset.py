@@ -14,7 +14,7 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column, StatusTagColumn
 from wagtail.admin.widgets import AdminDateInput
 
-from association.governance.meetings.backoffice import actions, convening, emails, files, minutes
+from association.governance.meetings.backoffice import actions, approvals, convening, emails, files, minutes
 from association.governance.meetings.backoffice.actions import MeetingActionView
 from association.governance.meetings.backoffice.agenda import EditAgendaView
 from association.governance.meetings.backoffice.answers import RecordConvocationAnswerView
@@ -133,7 +133,10 @@ class MeetingViewSet(RecordViewSet):
         minutes.GenerateMinutesView,
         minutes.RecordNonQuorumView,
         minutes.ApproveMinutesView,
+        approvals.RequestSignatureView,
+        approvals.SendMinutesView,
         minutes.SecondCallView,
+        approvals.RequestAgendaApprovalView,
         actions.EditMeetingView,
         convening.RescheduleMeetingView,
         convening.UpdateParticipantsView,

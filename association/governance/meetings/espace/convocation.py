@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 
+from association.governance.meetings.approval_pages import minutes_response
 from association.governance.meetings.convocation import Convocation
 from association.governance.meetings.convocation_pages import (
     BaseCalendarView,
@@ -19,14 +20,11 @@ from association.governance.meetings.convocation_pages import (
     BaseMergedDocumentsView,
 )
 from association.governance.meetings.espace.my_meetings import get_participations
-from association.governance.meetings.minutes_document import render_minutes_pdf
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import is_action_allowed
 from association.governance.models import AgendaItem, Answer, Meeting, Participant
 from association.governance.votes.services import interests
 from association.people.espace.pages import PersonalAreaMixin
-from cms.backoffice.private_files import generated_file_response
-from cms.backoffice.uploaded_documents import document_response
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
 from cms.core.primary_keys import parse_pk
@@ -122,14 +120,9 @@ class ConvocationCalendarView(MemberAreaConvocationMixin, BaseCalendarView):
 
 
 class MinutesDownloadView(MemberAreaConvocationMixin, TemplateView):
-    """The download of the minutes, which are marked as a draft until they are approved."""
+    """The download of the minutes, which are marked as a draft until they are signed or approved."""
 
     def get(self, request, *args, **kwargs):
         if not self.minutes:
             raise Http404
-        meeting = self.participant.meeting
-        day = meeting.day
-        name = f"proces-verbal-{meeting.body.slug}-{day:%Y-%m-%d}"
-        if meeting.minutes_approved_on:
-            return document_response(self.minutes, name)
-        return generated_file_response(render_minutes_pdf(meeting, draft=True), f"projet-de-{name}.pdf")
+        return minutes_response(self.participant.meeting)

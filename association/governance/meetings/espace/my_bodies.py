@@ -10,6 +10,7 @@ from association.governance.meetings.espace.my_meetings import (
     get_upcoming_participations,
     is_answer_due,
 )
+from association.governance.meetings.services.approvals import get_decisions_to_carry_out
 from association.governance.models import Mandate
 from association.meetings.schedule import format_meeting_place, format_meeting_time
 from association.membership.representatives.models import Representative
@@ -47,5 +48,6 @@ class MyBodiesView(PersonalAreaMixin, TemplateView):
             ),
             "mandates": mandates.order_by("-start_on", "pk"),
             "represented": represented.order_by("-start_on", "pk"),
+            "decisions": get_decisions_to_carry_out(self.person),
             "today": today(),
         }

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
+from django.utils.functional import cached_property
 
 from association.governance.bodies.models.bodies import Body
 from association.governance.bodies.models.statutes import DecisionRule, RuleSet
@@ -92,6 +93,7 @@ class Meeting(BaseMeeting):
     minutes_drafted_at = models.DateTimeField(
         "procès-verbal établi le", null=True, blank=True, editable=False
     )
+    minutes_sent_at = models.DateTimeField("procès-verbal envoyé le", null=True, blank=True, editable=False)
     minutes_approved_on = models.DateField("procès-verbal approuvé le", null=True, blank=True, editable=False)
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
 
@@ -154,6 +156,11 @@ class Meeting(BaseMeeting):
         """Return [role, name] for each signature box of the minutes and extracts. A box always has a name."""
         roles = ("La présidence de séance", "Le secrétariat de séance")
         return [[role, name] for role, name in zip(roles, self.get_signers(), strict=True) if name]
+
+    @cached_property
+    def signature(self):
+        """Return the Approval that holds the chair's electronic signature of the minutes, or None."""
+        return self.approvals.filter(subject="minutes", approved_at__isnull=False).first()
 
     def get_backoffice_url(self) -> str:
         return reverse("meeting:inspect", args=[self.pk])
@@ -239,6 +246,10 @@ class AgendaDocument(SoftDeletable):
     item = models.ForeignKey(AgendaItem, models.CASCADE, related_name="documents", verbose_name="point")
     title = models.CharField("titre", max_length=150)
     file = models.FileField("fichier", upload_to="governance/papers/", storage=private_storage)
+    #: The earlier meeting whose minutes this document copies, if it was attached automatically.
+    minutes_of = models.ForeignKey(
+        Meeting, models.SET_NULL, null=True, blank=True, editable=False, related_name="+"
+    )
     uploaded_by = account_field(verbose_name=None)
     uploaded_at = models.DateTimeField("joint le", auto_now_add=True)
 

@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
+from association.governance.meetings.services.minutes_distribution import attach_pending_minutes
 from association.governance.models import (
     AgendaDocument,
     AgendaItem,
@@ -53,6 +54,7 @@ def plan_meeting(*, body: Body, user: User | None = None, **values: object) -> M
         AgendaItem(meeting=meeting, **{name: getattr(usual, name) for name in COPIED_ITEM_FIELDS})
         for usual in body.usual_items.all()
     )
+    attach_pending_minutes(meeting)
     log_meeting_action(meeting, "governance.plan_meeting", user)
     return meeting
 

@@ -68,7 +68,7 @@ def process_email_batch(key: int) -> None:
         return
     write = make_email_sender(batch.meeting, batch.kind, occasion=batch.occasion, **batch.context)
     for position, keys in enumerate(batch.recipients[batch.queued_count :], start=batch.queued_count + 1):
-        if pair := load_participant_and_person(*keys):
+        if pair := load_participant_and_person(keys[0], keys[1], batch.kind):
             write(Recipient(*pair))
         EmailBatch.objects.filter(pk=key).update(queued_count=position, last_progress_at=timezone.now())
     EmailBatch.objects.filter(pk=key).update(recipients=[])

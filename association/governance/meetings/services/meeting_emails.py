@@ -20,13 +20,13 @@ from association.governance.models import Answer, Meeting, Participant
 from association.meetings.emails import get_email_context, make_calendar_file
 from association.people.models import Person
 from cms.core import merged_records
-from cms.links.tokens import RevocableLink
+from cms.links.tokens import PersonalLink, RevocableLink
 from cms.mail.models import Message, State
 from cms.mail.services import queue_email
 
 #: E-mails sent without a calendar file, because they change who attends or votes and not the meeting.
 KINDS_WITHOUT_CALENDAR_FILE = (
-    "deputy_released", "deputy_away", "proxy_refused", "proxy_taken_back", "new_link"
+    "deputy_released", "deputy_away", "proxy_refused", "proxy_taken_back", "new_link", "minutes"
 )  # fmt: skip
 #: E-mails that have the convocation attached as a PDF.
 KINDS_WITH_PDF = ("convocation", "meeting_changed")
@@ -93,13 +93,30 @@ class ConvocationLink(RevocableLink[Participant]):
         return not is_over(self.target.meeting)
 
 
-def load_participant_and_person(participant_id: int, person_id: int) -> tuple[Participant, Person] | None:
-    """Load a participant and a person, or return None if their convocation link would no longer be valid."""
+class MinutesLink(PersonalLink[Participant]):
+    """The personal link with which a member's representative downloads the minutes of a meeting."""
+
+    purpose = "governance.minutes"
+    url_name = "governance_minutes"
+    max_age = timedelta(days=366)
+
+    @classmethod
+    def get_queryset(cls) -> QuerySet[Participant]:
+        return ConvocationLink.get_queryset().filter(is_guest=False)
+
+    def get_allowed_recipients(self) -> QuerySet[Person]:
+        return get_representatives(self.target)
+
+
+def load_participant_and_person(
+    participant_id: int, person_id: int, kind: str
+) -> tuple[Participant, Person] | None:
+    """Load a participant and a person, or return None if an e-mail of this kind is no longer for them."""
     participant = ConvocationLink.get_target(participant_id)
     person = merged_records.get_record_or_successor(Person.objects.not_erased(), person_id)
     if participant is None or person is None or not can_represent(participant, person):
         return None
-    return None if is_over(participant.meeting) else (participant, person)
+    return None if kind != "minutes" and is_over(participant.meeting) else (participant, person)
 
 
 def make_email_sender(
@@ -113,6 +130,7 @@ def make_email_sender(
     if kind in KINDS_WITH_PDF:
         attachments.append(make_convocation_attachment(meeting))
     common = get_meeting_email_context(meeting) | context
+    link_class = MinutesLink if kind == "minutes" else ConvocationLink
 
     def write_to(recipient: Recipient) -> None:
         person = cast(Person, recipient.person)
@@ -124,7 +142,7 @@ def make_email_sender(
             | {
                 "person": person,
                 "participant": recipient.participant,
-                "link": ConvocationLink(recipient.participant, person).url,
+                "link": link_class(recipient.participant, person).url,
             },
             recipient=person,
             related_record=recipient.participant if kind in (*KINDS_WITH_PDF, "new_link") else None,
@@ -143,7 +161,7 @@ def get_meeting_messages(meeting: Meeting) -> QuerySet[Message]:
         created_at__gte=meeting.created_at,
         key__startswith=get_message_key_prefix(meeting),
     )
-    if meeting.state in Meeting.State.ended():  # No e-mail is sent about a meeting after it has ended.
+    if meeting.state in Meeting.State.ended():  # Sending the minutes also updates the meeting.
         messages = messages.filter(created_at__lte=meeting.updated_at + timedelta(days=1))
     return messages.defer("text", "html").order_by("-created_at", "-pk")
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping
+from copy import copy
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -20,6 +21,7 @@ from association.governance.meetings.services.meeting_state import (
     lock_meeting,
     log_meeting_action,
 )
+from association.governance.meetings.services.minutes_distribution import attach_to_next_meeting
 from association.governance.meetings.services.officers import get_chair_names
 from association.governance.meetings.services.opening_and_closing import save_item_notes
 from association.governance.models import AgendaItem, Meeting
@@ -53,8 +55,15 @@ def hash_notes(text: str) -> str:
 
 
 def get_minutes_hash(meeting: Meeting) -> str:
-    """Return a hash of the current content of the minutes: notes, names and results."""
-    return hash_notes(json.dumps(get_minutes_data(meeting), default=str))
+    """Return a hash of the current content of the minutes: notes, names and results, but no signature."""
+    unsigned = copy(meeting)
+    unsigned.signature = None
+    return hash_notes(json.dumps(get_minutes_data(unsigned), default=str))
+
+
+def has_outdated_signature(meeting: Meeting) -> bool:
+    """Return whether the minutes have changed since the chair signed them electronically."""
+    return meeting.signature is not None and meeting.signature.content_hash != get_minutes_hash(meeting)
 
 
 @transaction.atomic
@@ -105,13 +114,20 @@ def save_minutes_notes(
 def draft_minutes(*, meeting: Meeting, user: User | None = None) -> Meeting:
     """Generate, or regenerate, the PDF minutes of a closed meeting or its record of non-quorum.
 
+    They are attached to the next meeting. A signature of a different text is withdrawn.
+
     Raises:
         BusinessRuleError: The meeting is not closed, or its minutes are approved.
     """
     meeting = lock_meeting(meeting, MeetingAction.DRAFT_MINUTES)
     meeting.minutes_drafted_at = timezone.now()
     meeting.chair, meeting.secretary = meeting.get_signers()
+    if has_outdated_signature(meeting):
+        meeting.approvals.filter(pk=meeting.signature.pk).update(approved_at=None, name="")
+        meeting.signature = None
+        log_meeting_action(meeting, "governance.withdraw_signature", user)
     _replace_minutes_file(meeting, render_minutes_pdf(meeting))
+    attach_to_next_meeting(meeting)
     return change_state(
         meeting,
         MeetingAction.DRAFT_MINUTES,
@@ -154,8 +170,15 @@ def approve_minutes(
         raise BusinessRuleError(
             "La date d’approbation ne peut être ni antérieure à la séance ni dans le futur."
         )
+    if not signed and has_outdated_signature(meeting):
+        raise BusinessRuleError(
+            "Le procès-verbal a changé depuis sa signature : faites-le signer de nouveau, ou joignez un "
+            "exemplaire signé."
+        )
     meeting.minutes_approved_on = on
     if signed:
+        meeting.approvals.filter(subject="minutes").delete()  # A signature covers only the generated file.
+        meeting.signature = None
         signed.seek(0)
     content = signed.read() if signed else render_minutes_pdf(meeting)
     _replace_minutes_file(meeting, content)

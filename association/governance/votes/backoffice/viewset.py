@@ -51,7 +51,7 @@ class ResolutionFilterSet(WagtailFilterSet):
     def filter_follow(self, queryset, name, value):
         if value == "done":
             return queryset.filter(done_on__isnull=False)
-        waiting = queryset.filter(state__in=PASSED_STATES, done_on=None, due_on__isnull=False)
+        waiting = queryset.to_carry_out()
         return waiting.filter(due_on__lt=today()) if value == "late" else waiting
 
 

@@ -1,0 +1,233 @@
+"""Services that ask the president to approve an agenda or sign the minutes, and record the answer."""
+
+from __future__ import annotations
+
+import json
+from datetime import timedelta
+from typing import cast
+
+from django.conf import settings
+from django.db import transaction
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+
+from association.governance.bodies.signatories import SIGNING_BODY_KINDS
+from association.governance.meetings.rules.meetings import MeetingAction
+from association.governance.meetings.services import minutes
+from association.governance.meetings.services.meeting_emails import get_meeting_email_context
+from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
+from association.governance.meetings.services.minutes_distribution import send_minutes
+from association.governance.meetings.services.officers import get_possible_chairs
+from association.governance.models import Approval, Body, Mandate, Meeting, Officer, Resolution, Seat
+from association.people.models import Person, User
+from cms.core.errors import BusinessRuleError
+from cms.links.tokens import PersonalLink
+from cms.mail.services import queue_email
+
+Subject = Approval.Subject
+#: Each subject can be approved in the states that allow this action.
+SUBJECT_ACTIONS: dict[str, MeetingAction] = {
+    Subject.AGENDA: MeetingAction.PREPARE,
+    Subject.MINUTES: MeetingAction.APPROVE_MINUTES,
+}
+
+
+class ApprovalLink(PersonalLink[Approval]):
+    """The link with which the president reads and approves an agenda, or reads and signs the minutes."""
+
+    purpose = "governance.approval"
+    url_name = "governance_approval"
+    max_age = timedelta(days=90)
+
+    @classmethod
+    def get_queryset(cls) -> QuerySet[Approval]:
+        return Approval.objects.select_related("person", "meeting__body", "meeting__rule_set")
+
+    def get_recipient(self) -> Person:
+        return self.target.person
+
+
+def get_pending_approvals() -> QuerySet[Approval]:
+    """Return the requests that can still be approved."""
+    is_current = Q(subject=Subject.AGENDA, meeting__state=Meeting.State.DRAFT) | Q(
+        subject=Subject.MINUTES, meeting__state=Meeting.State.DRAFTED
+    )
+    return ApprovalLink.get_queryset().filter(is_current, approved_at=None)
+
+
+def _get_presidencies() -> QuerySet[Mandate]:
+    return Mandate.objects.active().filter(
+        kind=Mandate.Kind.HOLDER, seat__office=Seat.Office.PRESIDENT, seat__body__in_use=True
+    )
+
+
+def get_president(body: Body) -> Person | None:
+    """Return today's president of a body or, if it has none, as with an assembly, that of the network."""
+    mandates = _get_presidencies().select_related("person")
+    mandate = (
+        mandates.filter(seat__body=body).first()
+        or mandates.filter(seat__body__kind__in=SIGNING_BODY_KINDS).first()
+    )
+    return mandate.person if mandate else None
+
+
+def get_approver(meeting: Meeting, subject: str) -> Person | None:
+    """Return the president for an agenda. For the minutes, return the chair that they name."""
+    president = get_president(meeting.body)
+    chair = meeting.get_signers()[0]
+    if subject == Subject.AGENDA or not chair:
+        return president
+    presences = get_possible_chairs(meeting)
+    if chaired := presences.filter(roles__role=Officer.Role.CHAIR, roles__name=chair).last():
+        return chaired.person
+    people = [*(presence.person for presence in presences), president]
+    return next((person for person in people if person and person.formal_name == chair), None)
+
+
+def get_decisions_to_carry_out(person: Person) -> QuerySet[Resolution]:
+    """Return the pending decisions of the bodies that a person presides over, most urgent first.
+
+    The president of the network also follows the assembly, the board and the executive board. Confidential
+    decisions are left out, because they are read only in meetings.
+    """
+    presidencies = _get_presidencies().filter(person=person)
+    presided = Q(item__meeting__body__in=presidencies.values("seat__body"))
+    if presidencies.filter(seat__body__kind__in=SIGNING_BODY_KINDS).exists():
+        presided |= Q(item__meeting__body__kind__in=[Body.Kind.ASSEMBLY, *SIGNING_BODY_KINDS])
+    decisions = Resolution.objects.to_carry_out().filter(presided).exclude(item__audience="confidential")
+    return decisions.select_related("owner", "item__meeting__body").order_by("due_on", "pk")
+
+
+def get_content_hash(meeting: Meeting, subject: str) -> str:
+    """Return a hash of the minutes, or of the date, place, items and resolutions of the agenda."""
+    if subject == Subject.MINUTES:
+        return minutes.get_minutes_hash(meeting)
+    resolutions = Resolution.objects.filter(item__meeting=meeting).exclude(state=Resolution.State.WITHDRAWN)
+    content = [
+        meeting.starts_at.timestamp(),
+        meeting.place,
+        list(meeting.items.values_list("title", "kind", "regime")),
+        list(resolutions.order_by("pk").values_list("text")),
+    ]
+    return minutes.hash_notes(json.dumps(content))
+
+
+def is_up_to_date(approval: Approval) -> bool:
+    """Return whether an approval was given, and the content has not changed since."""
+    return bool(approval.approved_at) and approval.content_hash == get_content_hash(
+        approval.meeting, approval.subject
+    )
+
+
+@transaction.atomic
+def request_approval(*, meeting: Meeting, subject: str, user: User | None = None) -> Approval:
+    """E-mail the president a link to approve the agenda, or the chair a link to sign the minutes.
+
+    Asking again the same day sends nothing more, unless the content has changed or the person has answered.
+
+    Raises:
+        BusinessRuleError: Nobody can be e-mailed, the content is already approved, or the state of the
+            meeting does not allow it.
+    """
+    meeting = lock_meeting(meeting, SUBJECT_ACTIONS[subject])
+    person = get_approver(meeting, subject)
+    if person is None:
+        raise BusinessRuleError(
+            "Personne n’assure la présidence : attribuez ce siège, ou indiquez qui a présidé la séance."
+        )
+    if not person.preferred_email:
+        raise BusinessRuleError(f"{person} n’a pas d’adresse e-mail : complétez sa fiche.")
+    former = meeting.approvals.filter(subject=subject).first()
+    if former and is_up_to_date(former):
+        raise BusinessRuleError(f"{former.statement} : il n’a pas changé depuis.")
+    is_repeated = former and not (former.comment or former.approved_at)
+    values = {"person": person, "requested_by": user, "approved_at": None, "comment": "", "name": ""}
+    values["requested_at"] = former.requested_at if former and is_repeated else timezone.now()
+    approval, _ = meeting.approvals.update_or_create(subject=subject, defaults=values)
+    if approval.is_signature and former and former.approved_at:
+        minutes.draft_minutes(meeting=meeting, user=user)  # The PDF still bears the former signature.
+    occasion = f"{approval.requested_at.timestamp()}:{timezone.localdate()}"
+    queue_email(
+        kind="governance.approval_request",
+        to=person.preferred_email,
+        template="governance/approval_request",
+        context=get_meeting_email_context(meeting)
+        | {"approval": approval, "person": person, "link": ApprovalLink(approval).url},
+        recipient=person,
+        key=f"approval:{approval.pk}:{person.pk}:{occasion}:{get_content_hash(meeting, subject)}",
+    )
+    log_meeting_action(meeting, f"governance.request_{subject}_approval", user)
+    return approval
+
+
+@transaction.atomic
+def approve(*, approval: Approval, read_as: str, user: User | None = None) -> None:
+    """Approve the agenda or sign the minutes, and notify whoever asked. A second call does nothing.
+
+    Signed minutes are generated again with the signature, and sent to the members unless they already were.
+
+    Args:
+        read_as: The `get_content_hash()` of what the person read.
+
+    Raises:
+        BusinessRuleError: The content has changed since `read_as`, or the person no longer presides.
+    """
+    approval = _lock_approval(approval)
+    if approval.approved_at:
+        return
+    meeting = approval.meeting
+    if read_as != get_content_hash(meeting, approval.subject):
+        raise BusinessRuleError("Ce texte vient d’être modifié. Relisez-le ci-dessous avant de confirmer.")
+    approval.approved_at, approval.name = timezone.now(), approval.person.formal_name[:150]
+    approval.content_hash, approval.comment = read_as, ""
+    approval.save()
+    log_meeting_action(
+        meeting, "governance.sign_minutes" if approval.is_signature else "governance.approve_agenda", user
+    )
+    if approval.is_signature:
+        meeting = minutes.draft_minutes(meeting=meeting, user=user)
+        if meeting.minutes_sent_at is None:
+            send_minutes(meeting=meeting, user=user)
+    _notify_requester(approval)
+
+
+@transaction.atomic
+def request_changes(*, approval: Approval, comment: str, user: User | None = None) -> None:
+    """Record the changes that the person asks for, and e-mail them to whoever asked for the approval.
+
+    Raises:
+        BusinessRuleError: The comment is empty, the content is approved, or the person no longer presides.
+    """
+    approval = _lock_approval(approval)
+    if approval.approved_at:
+        raise BusinessRuleError("Votre accord est déjà enregistré : écrivez au secrétariat.")
+    if not comment:
+        raise BusinessRuleError("Indiquez ce qu’il faut modifier.")
+    if comment != approval.comment:
+        approval.comment = comment
+        approval.save(update_fields=["comment"])
+        log_meeting_action(approval.meeting, "governance.request_changes", user)
+        _notify_requester(approval)
+
+
+def _lock_approval(approval: Approval) -> Approval:
+    """Lock the meeting and reload the request, which must still be addressed to the person who presides."""
+    meeting = lock_meeting(approval.meeting, SUBJECT_ACTIONS[approval.subject])
+    current = meeting.approvals.get(pk=approval.pk)
+    if not approval.person == current.person == get_approver(meeting, current.subject):
+        raise BusinessRuleError(
+            "Une autre personne assure désormais la présidence : c’est à elle de répondre."
+        )
+    return current
+
+
+def _notify_requester(approval: Approval) -> None:
+    requester = cast(User | None, approval.requested_by)
+    if requester and requester.is_active:
+        queue_email(
+            kind="governance.approval_answer",
+            to=requester.email,
+            template="governance/approval_answer",
+            context=get_meeting_email_context(approval.meeting)
+            | {"approval": approval, "page": settings.SITE_URL + approval.meeting.get_backoffice_url()},
+        )

@@ -1,0 +1,94 @@
+"""Services that e-mail the minutes to the members, and attach them to the meeting that will approve them."""
+
+from __future__ import annotations
+
+import re
+from functools import partial
+from typing import TYPE_CHECKING
+from uuid import uuid4
+
+from django.core.files.base import ContentFile
+from django.db import transaction
+from django.utils import timezone
+
+from association.governance.meetings.services.email_batches import send_emails
+from association.governance.meetings.services.meeting_emails import Recipient, get_meeting_recipients
+from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
+from association.governance.models import AgendaDocument, AgendaItem, Meeting
+from cms.core.errors import BusinessRuleError
+from cms.core.french import french_date
+
+if TYPE_CHECKING:
+    from association.meetings.emails import NotificationResult
+    from association.people.models import User
+
+
+State = Meeting.State
+#: Matches the title of the agenda item under which earlier minutes are approved.
+APPROVAL_TITLE_PATTERN = re.compile(r"(approbation|adoption).*\b(proc[eè]s.verba|pv\b)", re.IGNORECASE)
+
+
+def get_minutes_recipients(meeting: Meeting) -> list[Recipient]:
+    """Return the members who were convened, whether or not they attended. Guests do not get the minutes."""
+    members = meeting.participants.with_names().filter(is_guest=False).exclude(invited_at=None)
+    return get_meeting_recipients(meeting, members)
+
+
+@transaction.atomic
+def send_minutes(*, meeting: Meeting, user: User | None = None) -> NotificationResult:
+    """E-mail each member, once, a personal link that always opens the latest version of the minutes.
+
+    Raises:
+        BusinessRuleError: The minutes are not generated yet, or were already sent.
+    """
+    meeting = lock_meeting(meeting)
+    if not meeting.minutes:
+        raise BusinessRuleError("Établissez d’abord le procès-verbal.")
+    if meeting.minutes_sent_at:
+        raise BusinessRuleError("Le procès-verbal a déjà été envoyé.")
+    meeting.minutes_sent_at = timezone.now()
+    meeting.save(update_fields=["minutes_sent_at", "updated_at"])
+    log_meeting_action(meeting, "governance.send_minutes", user)
+    return send_emails(meeting, "minutes", get_minutes_recipients(meeting), occasion="once")
+
+
+def attach_pending_minutes(meeting: Meeting) -> None:
+    """Attach to a new meeting the minutes that it will be the first to be able to approve."""
+    for held in Meeting.objects.filter(body=meeting.body_id, state=State.DRAFTED).order_by("starts_at"):
+        item = _find_approval_item(held)
+        if item and item.meeting_id == meeting.pk:
+            _attach(held, item)
+
+
+def attach_to_next_meeting(held: Meeting) -> None:
+    """Attach newly generated minutes to the next meeting, or replace the version that it already has.
+
+    The caller must have locked `held`.
+    """
+    if item := _find_approval_item(held):
+        _attach(held, item)
+
+
+def _find_approval_item(held: Meeting) -> AgendaItem | None:
+    """Return the first item that approves minutes among the upcoming meetings of the same body."""
+    items = AgendaItem.objects.filter(
+        meeting__body=held.body_id,
+        meeting__state__in=(State.DRAFT, State.CONVENED),
+        meeting__starts_at__gt=held.starts_at,
+    ).order_by("meeting__starts_at", "order")
+    return next((item for item in items if APPROVAL_TITLE_PATTERN.search(item.title)), None)
+
+
+def _attach(held: Meeting, item: AgendaItem) -> None:
+    """Copy the minutes into a document of the item. A document that staff removed stays removed."""
+    try:
+        with held.minutes.open("rb") as file:
+            content = ContentFile(file.read())
+    except (FileNotFoundError, ValueError):  # The file is missing from the storage, or the field is empty.
+        return
+    document = AgendaDocument.with_removed.filter(item=item, minutes_of=held).first() or AgendaDocument(
+        item=item, minutes_of=held, title=f"Procès-verbal du {french_date(held.day)}"
+    )
+    if document.file:
+        transaction.on_commit(partial(document.file.storage.delete, document.file.name))
+    document.file.save(f"{uuid4().hex}.pdf", content)
