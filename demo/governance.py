@@ -1,9 +1,14 @@
 """The governing bodies: the three default ones and two advisory bodies."""
 
+from django.db.models import F
+from django.utils import timezone
+
 from association.governance.bodies.services.proposed_bodies import create_default_bodies
-from association.governance.models import Body
+from association.governance.meetings.services.approvals import get_approver, get_president
+from association.governance.models import Body, Meeting
 from demo import board, bureau, councils, rule_versions, sittings, sittings_ahead
 from demo.calendar import FOUNDING
+from demo.persons import PRESIDENT, open_account
 from demo.writing import apply_typography
 
 Kind = Body.Kind
@@ -40,6 +45,20 @@ def make(colleges, posts, secretary):
     councils.make(bodies, colleges, posts)
     sittings.make(bodies, secretary)
     sittings_ahead.make(bodies, secretary)
+    _create_president_account(bodies[Kind.BOARD], secretary)
+
+
+def _create_president_account(board, secretary):
+    """Give the president an account, with an agenda to approve and minutes to sign. No e-mail is sent."""
+    president = get_president(board)
+    open_account(president, PRESIDENT, secretary.password)
+    for state, subject in ((Meeting.State.DRAFT, "agenda"), (Meeting.State.DRAFTED, "minutes")):
+        for meeting in Meeting.objects.filter(state=state):
+            if get_approver(meeting, subject) == president:
+                meeting.approvals.create(
+                    subject=subject, person=president, requested_by=secretary, requested_at=timezone.now()
+                )
+    Meeting.objects.filter(state=Meeting.State.APPROVED).update(minutes_sent_at=F("minutes_drafted_at"))
 
 
 def _bodies():

@@ -76,9 +76,11 @@ TWICE = [(3, "order"), (57, "accents"), (101, "email"), (160, "email"), (222, "o
 #: The people who have an account: (e-mail address, rank). Rank 0 represents the first member.
 PULMONOLOGIST = 190
 ACCOUNTS = [("representant@demo.invalid", 0), ("medecin@demo.invalid", PULMONOLOGIST)]
+PRESIDENT = "presidence@demo.invalid"
 #: The accounts printed after loading: (purpose, e-mail address).
 SIGN_INS = [
     ("Mon espace, d’un représentant d’adhérent, convoqué à l’assemblée", "representant@demo.invalid"),
+    ("Mon espace, de la présidence", PRESIDENT),
     ("Mon espace, d’un professionnel", "medecin@demo.invalid"),
     ("Mon espace, d’une secrétaire de 3C", "secretariat-3c@demo.invalid"),
 ]
@@ -243,20 +245,21 @@ def _build_duplicate(post, way):
 def open_accounts(posts):
     """Create the accounts of ACCOUNTS and return them by e-mail address."""
     password = make_password(DEMO_PASSWORD)  # All accounts share one hash, because hashing is slow.
-    accounts = {}
-    for email, rank in ACCOUNTS:
-        person = posts[rank].person
-        user = User.objects.create(
-            email=email, password=password, first_name=person.first_name, last_name=person.last_name
-        )
-        EmailAddress.objects.create(user=user, email=email, verified=True, primary=True)
-        person.emails.update(preferred=False)
-        PersonEmail.objects.create(
-            person=person, address=email, preferred=True, verified_at=timezone.now(), source=SOURCE
-        )
-        Person.objects.filter(pk=person.pk).update(user=user)
-        accounts[email] = user
-    return accounts
+    return {email: open_account(posts[rank].person, email, password) for email, rank in ACCOUNTS}
+
+
+def open_account(person, email, password):
+    """Give a person an account with this address, which becomes their preferred one, and a hashed password."""
+    user = User.objects.create(
+        email=email, password=password, first_name=person.first_name, last_name=person.last_name
+    )
+    EmailAddress.objects.create(user=user, email=email, verified=True, primary=True)
+    person.emails.update(preferred=False)
+    PersonEmail.objects.create(
+        person=person, address=email, preferred=True, verified_at=timezone.now(), source=SOURCE
+    )
+    Person.objects.filter(pk=person.pk).update(user=user)
+    return user
 
 
 def _gender(first_name, rank):

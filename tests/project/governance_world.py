@@ -7,8 +7,9 @@ from django.core.files.base import ContentFile
 from association.governance.bodies.services.proposed_bodies import create_default_bodies
 from association.governance.bodies.services.statutes import draft_rules
 from association.governance.meetings.models.participants import Participant, Proxy
+from association.governance.meetings.services.approvals import ApprovalLink
 from association.governance.meetings.services.document_bundles import build_document_bundles
-from association.governance.meetings.services.meeting_emails import ConvocationLink
+from association.governance.meetings.services.meeting_emails import ConvocationLink, MinutesLink
 from association.governance.models import Body, Mandate, Meeting, RegisterEntry, RuleSet
 from association.governance.register.services import add_register_entry
 from association.governance.votes.models import Ballot, Resolution
@@ -32,6 +33,8 @@ def build(canary):
     for state in State:
         meeting(board, state)
     assembly()
+    for state, subject in ((State.DRAFT, "agenda"), (State.DRAFTED, "minutes")):
+        at(state).approvals.create(subject=subject, person=convened().person, requested_at=factories.now())
     votes(at(State.OPEN))
     register(at(State.APPROVED), canary)
 
@@ -186,6 +189,15 @@ def link():
     return ConvocationLink(participant, participant.person).token
 
 
+def approval_token(state=State.DRAFT):
+    return ApprovalLink(at(state).approvals.get()).token
+
+
+def minutes_token():
+    participant = first_line(State.DRAFTED)
+    return MinutesLink(participant, participant.person).token
+
+
 def get_document(state, audience="body"):
     return at(state).items.get(audience=audience).documents.get()
 
@@ -205,6 +217,10 @@ def held_mandate():
 #: Maps (URL prefix, parameter) to a value, for tests/project/addresses.py.
 URL_PARAMETERS = {
     ("/seances/", "token"): link,
+    ("/seances/presidence/", "token"): approval_token,
+    ("/seances/presidence/", "pk"): lambda: get_document(State.DRAFT).pk,
+    ("/seances/presidence/<str:token>/proces-verbal/", "token"): lambda: approval_token(State.DRAFTED),
+    ("/seances/proces-verbal/", "token"): minutes_token,
     ("/vote/recus/", "token"): lambda: ReceiptsLink(Ballot.objects.filter(state="closed").first()).token,
     ("/seances/", "pk"): lambda: get_document(State.CONVENED).pk,
     # Admin URLs use draft or open meetings, which can still be changed.
@@ -225,6 +241,8 @@ URL_PARAMETERS = {
     ("/admin/meeting/proces-verbal/", "pk"): lambda: at(State.CLOSED).pk,
     ("/admin/meeting/seconde/", "pk"): lambda: at(State.CLOSED).pk,
     ("/admin/meeting/approuver/", "pk"): lambda: at(State.DRAFTED).pk,
+    ("/admin/meeting/faire-signer/", "pk"): lambda: at(State.DRAFTED).pk,
+    ("/admin/meeting/envoyer/", "pk"): lambda: at(State.DRAFTED).pk,
     ("/admin/meeting/documents/", "pk"): lambda: get_document(State.DRAFT).pk,
     # Decisions: one being voted on, and the downloads of those already decided.
     ("/admin/resolution/", "pk"): lambda: Resolution.objects.get(kind="election").pk,

@@ -73,6 +73,8 @@ def get_sent_links():
     return {
         "governance_convocation": convocation,
         "governance_calendar": convocation,
+        "governance_approval": (governance_world.approval_token(), convened.person),
+        "governance_minutes": (governance_world.minutes_token(), convened.person),
         "meeting_answer": (MeetingAnswerLink(invitee).token, invitee.person),
         "sign_texts": (SignatureLink(signing_link).token, representative_person),
         "confirm_organisation": (
@@ -117,7 +119,7 @@ def get_sent_links():
 ELSEWHERE = {
     "governance_paper", "governance_papers", "governance_receipts", "confirm_application",
     "withdraw_application", "espace_email_prove", "wagtailadmin_password_reset_confirm", "care_correct",
-    "care_withdraw", "sentinel_hand_over",
+    "care_withdraw", "sentinel_hand_over", "governance_approval_document", "governance_approval_minutes",
 }  # fmt: skip
 
 

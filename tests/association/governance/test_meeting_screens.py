@@ -99,6 +99,7 @@ def test_each_state_offers_its_own_actions(secretary):
         "Ordre du jour",
         "Préparer une résolution",
         "Préparer une élection",
+        "Faire valider l’ordre du jour",
         "Modifier la séance",
         "Ajouter un invité",
         "Annuler la séance",

@@ -231,7 +231,7 @@ def test_correcting_notes_regenerates_minutes_until_approval(secretary):
     assert "ni dans le futur" in shown(refused)
     secretary.post(meeting_action_url(meeting, "approuver"), {"on": f"{timezone.localdate():%d/%m/%Y}"})
     assert "Procès-verbal approuvé le" in read_minutes(secretary, meeting)
-    assert buttons(secretary, meeting) == []
+    assert buttons(secretary, meeting) == ["Envoyer le procès-verbal"]
     assert "n’est pas possible" in shown(secretary.get(meeting_action_url(meeting, "notes"), follow=True))
 
 

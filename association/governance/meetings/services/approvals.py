@@ -8,7 +8,7 @@ from typing import cast
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, Q, QuerySet
 from django.utils import timezone
 
 from association.governance.bodies.signatories import SIGNING_BODY_KINDS
@@ -92,8 +92,10 @@ def get_decisions_to_carry_out(person: Person) -> QuerySet[Resolution]:
     """
     presidencies = _get_presidencies().filter(person=person)
     presided = Q(item__meeting__body__in=presidencies.values("seat__body"))
-    if presidencies.filter(seat__body__kind__in=SIGNING_BODY_KINDS).exists():
-        presided |= Q(item__meeting__body__kind__in=[Body.Kind.ASSEMBLY, *SIGNING_BODY_KINDS])
+    presided |= Q(
+        Exists(presidencies.filter(seat__body__kind__in=SIGNING_BODY_KINDS)),
+        item__meeting__body__kind__in=[Body.Kind.ASSEMBLY, *SIGNING_BODY_KINDS],
+    )
     decisions = Resolution.objects.to_carry_out().filter(presided).exclude(item__audience="confidential")
     return decisions.select_related("owner", "item__meeting__body").order_by("due_on", "pk")
 
@@ -137,6 +139,8 @@ def request_approval(*, meeting: Meeting, subject: str, user: User | None = None
         )
     if not person.preferred_email:
         raise BusinessRuleError(f"{person} n’a pas d’adresse e-mail : complétez sa fiche.")
+    if minutes.has_outdated_signature(meeting):
+        meeting = minutes.draft_minutes(meeting=meeting, user=user)  # This withdraws the signature.
     former = meeting.approvals.filter(subject=subject).first()
     if former and is_up_to_date(former):
         raise BusinessRuleError(f"{former.statement} : il n’a pas changé depuis.")
@@ -144,8 +148,6 @@ def request_approval(*, meeting: Meeting, subject: str, user: User | None = None
     values = {"person": person, "requested_by": user, "approved_at": None, "comment": "", "name": ""}
     values["requested_at"] = former.requested_at if former and is_repeated else timezone.now()
     approval, _ = meeting.approvals.update_or_create(subject=subject, defaults=values)
-    if approval.is_signature and former and former.approved_at:
-        minutes.draft_minutes(meeting=meeting, user=user)  # The PDF still bears the former signature.
     occasion = f"{approval.requested_at.timestamp()}:{timezone.localdate()}"
     queue_email(
         kind="governance.approval_request",

@@ -123,7 +123,7 @@ def draft_minutes(*, meeting: Meeting, user: User | None = None) -> Meeting:
     meeting.minutes_drafted_at = timezone.now()
     meeting.chair, meeting.secretary = meeting.get_signers()
     if has_outdated_signature(meeting):
-        meeting.approvals.filter(pk=meeting.signature.pk).update(approved_at=None, name="")
+        meeting.approvals.filter(pk=meeting.signature.pk).delete()
         meeting.signature = None
         log_meeting_action(meeting, "governance.withdraw_signature", user)
     _replace_minutes_file(meeting, render_minutes_pdf(meeting))

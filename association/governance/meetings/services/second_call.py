@@ -106,5 +106,7 @@ def _get_delay_days(meeting: Meeting, items: Iterable[AgendaItem]) -> int:
 def _copy_document(document: AgendaDocument, item: AgendaItem, user: User | None) -> None:
     """Copy a document with its own file, so that deleting one does not affect the other."""
     with document.file.open("rb") as content:
-        copy = AgendaDocument(item=item, title=document.title, uploaded_by=user)
+        copy = AgendaDocument(
+            item=item, title=document.title, minutes_of=document.minutes_of, uploaded_by=user
+        )
         copy.file.save(PurePath(document.file.name).name, File(content))

@@ -1,0 +1,179 @@
+"""The president's approvals, the electronic signature, and the distribution of the minutes."""
+
+from datetime import timedelta
+
+import pytest
+import time_machine
+from django.core.files.base import ContentFile
+from django.test import Client
+from django.urls import reverse
+from django.utils import timezone
+
+from association.governance.meetings.services import (
+    agenda_documents,
+    agendas,
+    approvals,
+    attendance,
+    convocation,
+    email_batches,
+    minutes,
+    minutes_distribution,
+    opening_and_closing,
+)
+from association.governance.models import AgendaDocument, EmailBatch, Mandate
+from association.governance.register.services import verify_register
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
+from tests import factories
+from tests.association.governance.coming_in import create_account_for, link
+from tests.association.governance.making import (
+    bodies,
+    create_draft_meeting,
+    mandate,
+    move_start_to_now,
+    opened,
+    reload_meeting,
+    seat,
+)
+from tests.association.governance.screens import get_meeting_detail, meeting_action_url
+from tests.cms.backoffice.forms import shown
+from tests.cms.documents.reading import read
+
+pytestmark = pytest.mark.django_db
+PRESIDENT, MEMBER = "petit@exemple.invalid", "roux@exemple.invalid"
+
+
+def create_board_meeting():
+    """Create a draft meeting of a board made of Anne Petit, its president, and Anne Roux."""
+    board = bodies()["board"]
+    for name, office, email in (("Petit", "president", PRESIDENT), ("Roux", "", MEMBER)):
+        person = factories.person(first_name="Anne", last_name=name, email=email)
+        mandate(seat(board, f"Siège de {name}", office=office), person)
+    return create_draft_meeting(board)
+
+
+def hold(meeting, chair="Petit"):
+    """Hold the meeting with one attendee, who chairs it, and generate its minutes."""
+    convocation.convene(meeting=meeting)
+    meeting = move_start_to_now(meeting)
+    attendance.record_arrival(participant=meeting.participants.get(person__last_name=chair))
+    meeting = opened(meeting)
+    meeting.items.update(notes="Aucune remarque.")
+    return minutes.draft_minutes(meeting=opening_and_closing.close_meeting(meeting=meeting))
+
+
+def sign(meeting):
+    approval = approvals.request_approval(meeting=meeting, subject="minutes")
+    approvals.approve(approval=approval, read_as=minutes.get_minutes_hash(reload_meeting(meeting)))
+    return reload_meeting(meeting)
+
+
+def get_emails(kind):
+    return Message.objects.filter(kind=f"governance.{kind}").order_by("pk")
+
+
+def test_president_asks_for_changes_then_approves_agenda(secretary):
+    meeting, phone = create_board_meeting(), Client()
+    for _ in range(2):
+        secretary.post(meeting_action_url(meeting, "faire-valider"))
+    assert get_emails("approval_request").count() == 1
+    path = link(PRESIDENT)
+    former_hash = phone.get(path).context["read_as"]
+    phone.post(path, {"comment": "Ajoutez le bail."})
+    assert "Ajoutez le bail." in get_emails("approval_answer").get().text
+    assert "Ajoutez le bail." in get_meeting_detail(secretary, meeting)
+
+    agendas.add_item(meeting=meeting, title="Bail", kind="decision")
+    page = phone.post(path, {"read_as": former_hash}, follow=True)
+    assert "vient d’être modifié" in shown(page)
+    for _ in range(2):
+        phone.post(path, {"read_as": page.context["read_as"]})
+    assert get_emails("approval_answer").count() == 2
+    assert "Ordre du jour validé par Anne Petit" in get_meeting_detail(secretary, meeting)
+    agendas.add_item(meeting=meeting, title="Divers")
+    assert "mais modifié depuis" in get_meeting_detail(secretary, meeting)
+
+
+def test_former_president_cannot_approve():
+    approval = approvals.request_approval(meeting=create_board_meeting(), subject="agenda")
+    Mandate.objects.filter(person=approval.person).update(end_on=today())
+    with pytest.raises(BusinessRuleError, match="désormais la présidence"):
+        approvals.approve(approval=approval, read_as=approvals.get_content_hash(approval.meeting, "agenda"))
+
+
+def test_signature_of_chair_is_printed_and_sealed_in_register():
+    meeting = sign(hold(create_board_meeting(), chair="Roux"))
+    assert get_emails("approval_request").get().address == MEMBER
+    assert {email.address for email in get_emails("minutes")} == {PRESIDENT, MEMBER}
+    meeting = minutes.approve_minutes(meeting=meeting, on=today())
+    assert "Signé électroniquement par Anne Roux" in read(meeting.minutes.open().read()).words
+    assert meeting.register_entry.record["signature"]["name"] == "Anne Roux"
+    assert verify_register(meeting.body) is None
+
+
+def test_signature_does_not_cover_changed_minutes():
+    meeting = sign(hold(create_board_meeting()))
+    assert minutes.draft_minutes(meeting=meeting).signature
+    meeting.items.update(notes="Un autre texte.")
+    with pytest.raises(BusinessRuleError, match="depuis sa signature"):
+        minutes.approve_minutes(meeting=meeting, on=today())
+    meeting = minutes.draft_minutes(meeting=meeting)
+    assert "électroniquement" not in read(meeting.minutes.open().read()).words
+    assert sign(meeting).signature and get_emails("minutes").count() == 2
+
+
+def test_signature_does_not_cover_uploaded_minutes():
+    meeting = sign(hold(create_board_meeting()))
+    meeting = minutes.approve_minutes(meeting=meeting, on=today(), signed=ContentFile(b"%PDF-1.7"))
+    assert "signature" not in meeting.register_entry.record
+
+
+def test_members_but_not_guests_get_minutes_once_by_link(client, monkeypatch):
+    meeting = create_board_meeting()
+    convocation.invite_guest(meeting=meeting, person=factories.person(email="invite@exemple.invalid"))
+    meeting = hold(meeting)
+    monkeypatch.setattr(email_batches, "MAX_INLINE_EMAILS", 0)
+    with time_machine.travel(timezone.now() + timedelta(days=8)):
+        assert minutes_distribution.send_minutes(meeting=meeting).queued_count == 2
+        email_batches.process_email_batch.call(EmailBatch.objects.get().pk)
+        assert "Projet de procès-verbal" in read(client.get(link(MEMBER)).getvalue()).words
+        with pytest.raises(BusinessRuleError, match="déjà été envoyé"):
+            minutes_distribution.send_minutes(meeting=meeting)
+
+
+@pytest.mark.parametrize("is_planned_first", [True, False])
+def test_latest_minutes_are_attached_to_next_meeting_only(is_planned_first):
+    meeting = create_board_meeting()
+    if not is_planned_first:
+        hold(meeting)
+    following, _ = (create_draft_meeting(meeting.body, in_days=days) for days in (60, 90))
+    if is_planned_first:
+        hold(meeting)
+    meeting.items.update(notes="Un autre texte.")
+    minutes.draft_minutes(meeting=meeting)
+    document = AgendaDocument.objects.get()
+    assert document.item == following.items.get(title__startswith="Approbation")
+    assert "Un autre texte." in read(document.file.open().read()).words
+    agenda_documents.remove_document(document=document)
+    minutes.draft_minutes(meeting=meeting)
+    assert not AgendaDocument.objects.exists()
+
+
+def test_president_finds_requests_and_pending_decisions_in_personal_area(client):
+    meeting = create_board_meeting()
+    approval = approvals.request_approval(meeting=meeting, subject="agenda")
+    for text, audience, done_on in (
+        ("Signer le bail.", "body", None),
+        ("Acheter un écran.", "body", today()),
+        ("Recruter.", "confidential", None),
+    ):
+        meeting.items.create(title="Décision", audience=audience).resolutions.create(
+            text=text, state="adopted", due_on=today() - timedelta(days=1), done_on=done_on
+        )
+    client.force_login(create_account_for(approval.person))
+    assert "Ordre du jour à valider" in shown(client.get(reverse("espace_home")))
+    page = client.get(reverse("espace_governance"))
+    assert [decision.text for decision in page.context["decisions"]] == ["Signer le bail."]
+    assert "En retard" in shown(page)
+    assert not approvals.get_decisions_to_carry_out(Mandate.objects.get(seat__office="").person)
