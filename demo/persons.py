@@ -249,7 +249,7 @@ def open_accounts(posts):
 
 
 def open_account(person, email, password):
-    """Give a person an account with this address, which becomes their preferred one, and a hashed password."""
+    """Create the account of a person, whose preferred address it becomes. The password is already hashed."""
     user = User.objects.create(
         email=email, password=password, first_name=person.first_name, last_name=person.last_name
     )
