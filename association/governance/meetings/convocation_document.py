@@ -35,7 +35,7 @@ def get_meeting_header_data(meeting: Meeting) -> dict[str, str]:
         "title": meeting.title,
         "when": format_meeting_time(meeting),
         "place": format_meeting_place(meeting),
-        "rules": f"Règles, version {rules.version}, en vigueur à partir du {french_date(rules.effective_on)}",
+        "rules": f"Règles en vigueur depuis le {french_date(rules.effective_on)}",
     }
 
 
@@ -75,6 +75,7 @@ def _get_convocation_data(meeting: Meeting) -> dict:
         "link": meeting.link,
         "sent_on": timezone.localdate(),
         "second_call": _describe_second_call(meeting),
+        "urgency": meeting.short_notice_reason,
         "note": meeting.convocation_note,
         "agenda": [
             [heading, [_get_item_data(item) for item in rows]]

@@ -6,8 +6,7 @@ from django.views.generic import View
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.governance.meetings.convocation_document import render_convocation_pdf
-from association.governance.meetings.minutes_document import render_minutes_pdf
-from association.governance.meetings.minutes_word import render_minutes_docx
+from association.governance.meetings.minutes_document import render_minutes_docx, render_minutes_pdf
 from association.governance.meetings.rules.meetings import MeetingState
 from association.governance.models import AgendaDocument, Meeting
 from cms.backoffice.private_files import NO_STORE_HEADERS, generated_file_response, stored_file_response
@@ -47,7 +46,11 @@ class MinutesDocxView(BaseMeetingFileView):
     """The minutes as a Word file for manual correction. The signed upload then replaces the generated PDF."""
 
     def get(self, request, pk):
-        rows = Meeting.objects.exclude(minutes="").select_related("body", "rule_set")
+        rows = (
+            Meeting.objects.exclude(minutes="")
+            .filter(is_recorded_afterwards=False)
+            .select_related("body", "rule_set")
+        )
         return generated_file_response(
             render_minutes_docx(get_object_or_404(rows, pk=pk)), f"proces-verbal-{pk}.docx", DOCX_CONTENT_TYPE
         )

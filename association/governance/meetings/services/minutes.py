@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-import json
 from collections.abc import Mapping
 from copy import copy
 from datetime import date
@@ -13,7 +12,7 @@ from django.core.files.base import ContentFile
 from django.db import transaction
 from django.utils import timezone
 
-from association.governance.meetings.minutes_document import get_minutes_data, render_minutes_pdf
+from association.governance.meetings.minutes_document import build_minutes, render_minutes_pdf
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import (
     change_state,
@@ -58,7 +57,7 @@ def get_minutes_hash(meeting: Meeting) -> str:
     """Return a hash of the current content of the minutes: notes, names and results, but no signature."""
     unsigned = copy(meeting)
     unsigned.signature = None
-    return hash_notes(json.dumps(get_minutes_data(unsigned), default=str))
+    return hash_notes(repr(build_minutes(unsigned)))
 
 
 def has_outdated_signature(meeting: Meeting) -> bool:
