@@ -11,7 +11,7 @@ from django.utils.text import capfirst, slugify
 from django.views.generic import TemplateView
 
 from association.governance.meetings.agenda_materials import get_agenda_materials, get_readable_documents
-from association.governance.meetings.minutes_document import render_minutes_pdf
+from association.governance.meetings.minutes_document import build_minutes, render_minutes_pdf
 from association.governance.meetings.services import approvals
 from association.governance.meetings.services.meeting_emails import MinutesLink
 from association.governance.models import AgendaItem, Meeting
@@ -88,6 +88,7 @@ class ApprovalView(BaseApprovalView):
             "decisions": approvals.get_decisions_to_carry_out(approval.person),
         }
         if approval.is_signature:
+            context["minutes"] = build_minutes(meeting)
             context["minutes_url"] = reverse("governance_approval_minutes", args=[self.kwargs["token"]])
         else:
             context["bundle_url"] = ""

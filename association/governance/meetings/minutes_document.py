@@ -131,7 +131,7 @@ def _get_closing_blocks(meeting: Meeting) -> Iterator[Block]:
         sentences.append(f"Procès-verbal approuvé le {french_date(meeting.minutes_approved_on)}.")
     yield Block("heading", "Clôture")
     yield Block("text", " ".join(sentences))
-    yield from get_signature_blocks(meeting, "Date et signature")
+    yield from get_signature_blocks(meeting, "Date et signature", meeting.signature)
 
 
 class ProceedingsWriter:

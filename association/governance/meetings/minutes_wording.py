@@ -9,7 +9,7 @@ from cms.core.french import french_date, french_time
 from cms.documents.blocks import Block
 
 if TYPE_CHECKING:
-    from association.governance.models import Body, Meeting
+    from association.governance.models import Approval, Body, Meeting
 
 #: The endings of feminine names of bodies: commission, conférence, cellule, chambre, plénière…
 FEMININE_ENDINGS = ("ion", "ence", "ance", "ule", "bre", "ère", "ée")
@@ -55,7 +55,14 @@ def describe_opening(meeting: Meeting) -> str:
     return f"{sentence}."
 
 
-def get_signature_blocks(meeting: Meeting, note: str) -> list[Block]:
-    """Return the signature boxes, each with a note such as « Date et signature », or nothing if nobody signs."""
+def get_signature_blocks(meeting: Meeting, note: str, signature: Approval | None = None) -> list[Block]:
+    """Return the signature boxes, each with a note such as « Date et signature », or none if nobody signs.
+
+    Args:
+        signature: The chair's electronic signature, which fills the first box.
+    """
     rows = [(role, name, note) for role, name in meeting.get_signatures()]
+    if signature:
+        others = rows[1:] if meeting.get_signers()[0] else rows
+        rows = [("La présidence de séance", signature.name, signature.statement), *others]
     return [Block("signatures", rows=rows)] if rows else []

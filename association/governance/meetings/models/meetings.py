@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
-from django.utils.functional import cached_property
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from association.governance.bodies.models.bodies import Body
 from association.governance.bodies.models.statutes import DecisionRule, RuleSet
