@@ -117,13 +117,20 @@ def test_items_can_be_added_edited_moved_and_removed(secretary, board):
     assert "Champ requis" in shown(refused)
     assert get_item_titles(board) == default_agenda
     post_agenda_action(secretary, board, "add", **typed("new", "Budget"))
-    assert get_item_titles(board) == [*default_agenda, "Budget"]
+    assert get_item_titles(board) == [*default_agenda[:-1], "Budget", "Questions diverses"]
     item = board.items.get(title="Budget")
     first = board.items.first()
     post_agenda_action(secretary, board, "add", item=first.pk, **typed(f"after-{first.pk}", "Urgence"))
-    assert get_item_titles(board) == [default_agenda[0], "Urgence", *default_agenda[1:], "Budget"]
+    assert get_item_titles(board) == [
+        default_agenda[0],
+        "Urgence",
+        *default_agenda[1:-1],
+        "Budget",
+        default_agenda[-1],
+    ]
     post_agenda_action(secretary, board, "remove", item=board.items.get(title="Urgence").pk)
-    post_agenda_action(secretary, board, "up", item=item.pk)
+    for direction in ("down", "up"):
+        post_agenda_action(secretary, board, direction, item=item.pk)
     assert get_item_titles(board) == [*default_agenda[:-1], "Budget", default_agenda[-1]]
     post_agenda_action(secretary, board, "change", item=item.pk, **typed(f"item-{item.pk}", "Budget 2027"))
     post_agenda_action(secretary, board, "down", item=item.pk)

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from django import forms
+from django.db import transaction
 from django.db.models import Count, Prefetch, QuerySet
 from django.shortcuts import redirect
 from django.utils.functional import cached_property
@@ -18,7 +20,8 @@ from association.governance.meetings.convocation_document import format_item_kin
 from association.governance.meetings.rules.meetings import MeetingAction, get_action_error
 from association.governance.meetings.services import agenda_documents, agendas
 from association.governance.meetings.services.agenda_documents import suggest_document_title
-from association.governance.models import AgendaDocument, AgendaItem, ItemKind, Meeting
+from association.governance.models import AgendaDocument, AgendaItem, ItemKind, Meeting, Resolution
+from association.governance.votes.services import resolutions
 from cms.backoffice.uploaded_documents import clean_uploaded_document
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
@@ -45,6 +48,28 @@ class AgendaItemForm(forms.ModelForm):
         self.fields["regime"].help_text = ""
         if len(parts) < 2:
             del self.fields["regime"]
+
+
+class NewAgendaItemForm(AgendaItemForm):
+    """The form to add an item, with the text to vote on if it is a decision."""
+
+    field_order = ["title", "text"]
+
+    text = forms.CharField(
+        label="Texte de la décision",
+        max_length=4000,
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 2}),
+        help_text="Facultatif. Avec un texte, le point est annoncé comme une décision.",
+    )
+
+    def clean(self):
+        data = super().clean()
+        if data.get("text"):
+            if data.get("kind") in (ItemKind.ELECTION, ItemKind.PATIENTS):
+                self.add_error("text", "Un point de cette nature n’a pas de texte à voter.")
+            data["kind"] = ItemKind.DECISION
+        return data
 
 
 class MultipleFileInput(forms.FileInput):
@@ -151,15 +176,25 @@ class EditAgendaView(MeetingActionView):
             return self.render_to_response(self.get_context_data())
         return redirect(f"{request.path}#{anchor}")
 
+    @transaction.atomic
     def add(self) -> str | None:
-        """Add an item after the one named in the request, or at the end."""
+        """Add an item after the one named in the request, or else last before « Questions diverses »."""
         after = self.get_posted_item() if "item" in self.request.POST else None
-        form = AgendaItemForm(
+        form = NewAgendaItemForm(
             self.request.POST, prefix=f"after-{after.pk}" if after else "new", parts=self.regimes
         )
         if not form.is_valid():
             return self.redisplay(form)
-        item = agendas.add_item(meeting=self.object, after=after, user=self.request.user, **form.cleaned_data)
+        text, user = form.cleaned_data.pop("text").replace("\r\n", "\n"), self.request.user
+        if after is None:
+            items = self.object.items.filter(regime=form.instance.regime)
+            pairs = pairwise(items)
+            after = next(
+                (item for item, following in pairs if following.kind == ItemKind.OTHER_BUSINESS), None
+            )
+        item = agendas.add_item(meeting=self.object, after=after, user=user, **form.cleaned_data)
+        if text:
+            resolutions.prepare_resolution(item=item, text=text, user=user)
         return f"point-{item.pk}"
 
     def add_patient_slot(self) -> str:
@@ -258,7 +293,9 @@ class EditAgendaView(MeetingActionView):
         rows_by_regime, begins = {}, self.object.starts_at
         removed_documents = AgendaDocument.with_removed.exclude(removed_at=None)
         items = self.object.items.prefetch_related(
-            "documents", Prefetch("documents", removed_documents, to_attr="removed_documents")
+            "documents",
+            Prefetch("documents", removed_documents, to_attr="removed_documents"),
+            Prefetch("resolutions", Resolution.objects.exclude(state=Resolution.State.WITHDRAWN)),
         )
         for item in items:
             rows = rows_by_regime.setdefault(item.get_regime_display(), [])
@@ -278,7 +315,7 @@ class EditAgendaView(MeetingActionView):
                 instance=item, prefix=change, parts=self.regimes
             )
             same_part = {"regime": item.regime}
-            insert_form = self.invalid_forms.get(follow) or AgendaItemForm(
+            insert_form = self.invalid_forms.get(follow) or NewAgendaItemForm(
                 initial=same_part, prefix=follow, parts=self.regimes
             )
         documents_form = self.invalid_forms.get(join) or AgendaDocumentsForm(prefix=join)
@@ -304,7 +341,7 @@ class EditAgendaView(MeetingActionView):
             "editable": self.editable,
             "rule_error": self.rule_error,
             "removed": self.removed.annotate(document_count=Count("documents")) if self.editable else [],
-            "new": self.invalid_forms.get("new") or AgendaItemForm(prefix="new", parts=self.regimes),
+            "new": self.invalid_forms.get("new") or NewAgendaItemForm(prefix="new", parts=self.regimes),
             "planned": format_agenda_duration(planned),
             "length": format_agenda_duration(length),
             "too_long": format_agenda_duration(planned - length) if planned > length else "",

@@ -76,7 +76,7 @@ class MeetingInspectView(RecordInspectView):
         if meeting.state in (State.CONVENED, State.OPEN) and self.request.user.has_perm(
             "governance.run_meeting"
         ):
-            url = reverse("sitting:console", args=[meeting.pk])
+            url = meeting.get_run_url()
             buttons.append(HeaderButton("Tenir la séance", url=url, icon_name="clipboard-list"))
         if meeting.state in (State.DRAFT, State.CONVENED):
             url = reverse("meeting:convocation", args=[meeting.pk])

@@ -69,7 +69,7 @@ def _get_console_links(meeting: Meeting) -> list[tuple[str, str]]:
         label = f"Encore ouverte depuis {french_date(meeting.opened_at, 'l j F')} : séance à lever"
     elif is_over(meeting):
         label = "Non ouverte : séance à tenir ou à annuler"
-    return [(label, reverse("sitting:console", args=[meeting.pk]))]
+    return [(label, meeting.get_run_url())]
 
 
 def _get_task_links(meeting: Meeting) -> list[tuple[str, str]]:

@@ -1,7 +1,7 @@
 """The meeting console page, the part of it that refreshes every few seconds, and the participant search."""
 
 from django.http import HttpResponse, QueryDict
-from django.shortcuts import get_object_or_404
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
@@ -13,6 +13,8 @@ from cms.core.primary_keys import parse_pk
 
 #: With more results than this, typing another word is faster than reading the list.
 MAX_SEARCH_RESULTS = 8
+#: The value of `?liste=` with which a console form opened from the one-page meeting returns to that page.
+SHORT_MEETING_TAB = "une-page"
 
 
 class ConsoleMixin(PermissionCheckedMixin):
@@ -82,6 +84,11 @@ class ConsoleView(BaseConsolePageView):
     page_title = "Tenir la séance"
     template_name = "backoffice/governance/console/console.html"
     search_results = None
+
+    def get(self, request, *args, **kwargs):
+        if self.selected_tab == SHORT_MEETING_TAB:
+            return redirect("sitting:short", self.meeting.pk)
+        return super().get(request, *args, **kwargs)
 
     def get_context_data(self, **kwargs):
         sitting = LiveMeeting(self.meeting, self.selected_tab)

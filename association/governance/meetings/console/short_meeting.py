@@ -110,7 +110,9 @@ class ShortMeetingView(BaseConsolePageView):
             else:
                 attendance.record_departure(participant=line.participant, user=user)
         if is_present:
-            attendance.record_arrival(participant=line.participant, person=person, remote=is_remote, user=user)
+            attendance.record_arrival(
+                participant=line.participant, person=person, remote=is_remote, user=user
+            )
 
     def save_officers(self, *, opens: bool) -> None:
         """Open the meeting with the chosen officers, or replace those of an open meeting."""
@@ -141,7 +143,7 @@ class ShortMeetingView(BaseConsolePageView):
         line = sitting.roll.get_line(parse_pk(choice))
         if not (line.presence and line.presence.person):
             raise BusinessRuleError(
-                f"{line.title} n’est pas parmi les personnes présentes : choisissez quelqu’un d’autre pour "
+                f"{line.title} n’est pas parmi les personnes présentes : choisissez quelqu’un d’autre pour "
                 "la présidence ou le secrétariat de séance."
             )
         return line.presence
@@ -177,14 +179,16 @@ class ShortMeetingView(BaseConsolePageView):
 
     def vote(self, row: TextRow, resolution: Resolution | None, *, is_unanimous: bool) -> str:
         if resolution is None:
-            raise BusinessRuleError(f"« {row.item} » : saisissez le texte de la décision.")
+            raise BusinessRuleError(f"« {row.item} » : saisissez le texte de la décision.")
         if resolution.text.replace("\r\n", "\n") != self.form.get_value(row.text):
-            raise BusinessRuleError(f"« {row.item} » : le texte a été modifié entre-temps. Rechargez la page.")
+            raise BusinessRuleError(
+                f"« {row.item} » : le texte a été modifié entre-temps. Rechargez la page."
+            )
         against, abstentions = self.form.get_value(row.against), self.form.get_value(row.abstentions)
         if is_unanimous == bool(against or abstentions):
             raise BusinessRuleError(
-                f"« {row.item} » : un vote unanime n’a ni voix contre ni abstention. Pour un vote partagé, "
-                "saisissez-les, puis cliquez sur « Enregistrer le vote »."
+                f"« {row.item} » : un vote unanime n’a ni voix contre ni abstention. Pour un vote partagé, "
+                "saisissez-les, puis cliquez sur « Enregistrer le vote »."
             )
         record_show_of_hands(
             resolution=resolution, against=against or 0, abstentions=abstentions or 0, user=self.request.user

@@ -12,6 +12,7 @@ from association.governance.meetings.console import (
     pages,
     projector,
     proxy_transfer,
+    short_meeting,
     simulator,
 )
 from association.governance.models import Meeting
@@ -26,6 +27,7 @@ from association.governance.votes.console import (
 
 CONSOLE_ROUTES = {
     "console": ("", pages.ConsoleView),
+    "short": ("une-page/", short_meeting.ShortMeetingView),
     "live": ("direct/", pages.ConsoleRefreshView),
     "search": ("recherche/", pages.ParticipantSearchView),
     "presence": ("presences/", actions.RecordPresenceView),

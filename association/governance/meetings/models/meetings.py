@@ -168,6 +168,10 @@ class Meeting(BaseMeeting):
     def get_backoffice_url(self) -> str:
         return reverse("meeting:inspect", args=[self.pk])
 
+    def get_run_url(self) -> str:
+        """Return the URL of « Tenir la séance »: the console for an assembly, one page for other bodies."""
+        return reverse("sitting:console" if self.body.is_assembly else "sitting:short", args=[self.pk])
+
 
 #: Descending regime codes give the order ordinary, extraordinary, dissolution.
 AGENDA_ORDERING = ("-regime", "order", "id")

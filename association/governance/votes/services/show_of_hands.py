@@ -33,7 +33,7 @@ def record_show_of_hands(
     box, *other_boxes = ballot.boxes
     if other_boxes:
         raise BusinessRuleError(
-            "Les membres n’ont pas tous le même nombre de voix : comptez-les avec « Autre mode de vote »."
+            "Les membres n’ont pas tous le même nombre de voix : comptez-les avec « Autre mode de vote »."
         )
     in_favour = max(box.elector_count - against - abstentions, 0)
     tally = Tally(in_favour + against + abstentions, abstentions, 0, {FOR: in_favour, AGAINST: against})

@@ -1,0 +1,133 @@
+"""The page on which a small meeting is held."""
+
+import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+
+from association.governance.meetings.services import agendas, attendance, convocation, opening_and_closing
+from association.governance.models import Ballot, Body, Presence, Resolution, Seat
+from tests import factories
+from tests.association.governance.making import (
+    bodies,
+    create_draft_meeting,
+    mandate,
+    move_start_to_now,
+    reload_meeting,
+    seat,
+)
+from tests.association.governance.sitting import console_url, read
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def meeting():
+    """A convened meeting of an executive board of four, whose only decision is « Budget »."""
+    board = bodies()[Body.Kind.EXECUTIVE_BOARD]
+    for number, name in enumerate(["Martin", "Petit", "Roux", "Vidal"]):
+        office = "" if number else Seat.Office.PRESIDENT
+        mandate(seat(board, f"Siège {number}", office=office), factories.person(last_name=name))
+    board.usual_items.all().delete()
+    draft = create_draft_meeting(board)
+    agendas.add_item(meeting=draft, title="Budget", kind="decision")
+    convocation.convene(meeting=draft)
+    return move_start_to_now(draft)
+
+
+@pytest.fixture
+def load(secretary, meeting):
+    """Return load(), which displays the page and returns press(action, **typed) to submit that page."""
+    url = console_url(meeting, "short")
+
+    def load_page():
+        data = {}
+        for field in secretary.get(url).context["form"]:
+            data[field.name] = data[field.html_initial_name] = field.value() or ""
+        return lambda action, **typed: secretary.post(url, data | typed | {"action": action}, follow=True)
+
+    return load_page
+
+
+@pytest.fixture
+def item(meeting, load):
+    """The item of the meeting, once it is open with everybody present."""
+    load()("everybody")
+    load()("open")
+    return meeting.items.get()
+
+
+def vote(press, item, action="adopt", **counts):
+    typed = {
+        f"{name}_new_{item.pk}": value for name, value in ({"text": "Le budget est voté."} | counts).items()
+    }
+    return read(press(f"{action}:text_new_{item.pk}", **typed))
+
+
+def get_tick(meeting, name):
+    return f"present_{meeting.participants.get(person__last_name=name).pk}"
+
+
+def test_opening_needs_attendees_and_a_chair_among_them(meeting, load):
+    assert "Cochez d’abord" in read(load()("open"))
+    assert "qui préside" in read(load()("open", **{get_tick(meeting, "Petit"): "on"}))
+    assert not Presence.objects.exists()
+    load()("open", **{get_tick(meeting, name): "on" for name in ("Martin", "Petit")})
+    assert "Martin" in reload_meeting(meeting).get_signers()[0]
+
+
+def test_stale_page_keeps_an_arrival_recorded_meanwhile(meeting, load):
+    press = load()
+    attendance.record_arrival(participant=meeting.participants.first())
+    press("save")
+    assert Presence.objects.filter(left_at=None).count() == 1
+
+
+def test_unticking_undoes_an_arrival_before_the_opening_and_is_a_departure_after(meeting, load):
+    load()("everybody")
+    load()("open", **{get_tick(meeting, "Vidal"): ""})
+    load()("save", **{get_tick(meeting, "Roux"): ""})
+    assert (Presence.objects.count(), Presence.objects.filter(left_at=None).count()) == (3, 2)
+
+
+def test_double_click_adopts_a_text_once(item, load):
+    press = load()
+    vote(press, item)
+    assert "déjà été voté" in vote(press, item)
+    assert Resolution.objects.get().state == "adopted" and Ballot.objects.get().electors.count() == 4
+
+
+def test_divided_vote_counts_the_others_in_favour(item, load):
+    assert "un vote unanime n’a ni voix contre" in vote(load(), item, against=1)
+    assert "Le budget est voté." in vote(load(), item, "count", against=5), "the text is still in its field"
+    assert not Resolution.objects.exists()
+    assert "2 voix pour, 1 contre" in vote(load(), item, "count", against=1, abstentions=1)
+
+
+def test_vote_without_quorum_is_refused(meeting, item, load):
+    load()("save", **{get_tick(meeting, name): "" for name in ("Petit", "Roux", "Vidal")})
+    assert "le quorum n’est pas atteint" in vote(load(), item)
+
+
+def test_conflicting_notes_show_both_texts(item, load):
+    press = load()
+    opening_and_closing.save_item_notes(item=item, notes="Sa version.")
+    page = read(press("save", **{f"notes_{item.pk}": "Ma version."}))
+    assert "Sa version." in page and "Ma version." in page
+
+
+def test_closing_with_a_decision_left_asks_first_then_returns_to_the_page(secretary, meeting, item, load):
+    response = load()("close")
+    assert "n’ont pas été votés" in read(response)
+    response = secretary.post(response.redirect_chain[-1][0], {"lever": "1"}, follow=True)
+    assert response.request["PATH_INFO"] == console_url(meeting, "short")
+    assert reload_meeting(meeting).state == "closed"
+
+
+def test_query_count_does_not_grow_with_decisions(secretary, meeting, item, load):
+    counts = []
+    for text in ("Un.", "Deux."):
+        vote(load(), item, text=text)
+        with CaptureQueriesContext(connection) as queries:
+            secretary.get(console_url(meeting, "short"))
+        counts.append(len(queries))
+    assert counts[0] == counts[1]

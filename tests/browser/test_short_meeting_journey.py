@@ -1,0 +1,94 @@
+"""A 20-minute meeting of the executive board, from preparing it to its minutes, with the clicks counted."""
+
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from playwright.sync_api import expect
+
+from association.governance.models import Body, Meeting, Seat
+from cms.backoffice.roles import Role
+from tests import factories
+from tests.association.governance.making import bodies, mandate, move_start_to_now, seat
+from tests.browser.test_mixed_evening import assert_pdf_lines, get_docx_lines
+
+pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+
+MAX_CLICKS = 20
+MEMBERS = [
+    ("Anne", "Martin", Seat.Office.PRESIDENT),
+    ("Marc", "Petit", Seat.Office.SECRETARY),
+    ("Léa", "Roux", Seat.Office.TREASURER),
+    ("Paul", "Vidal", ""),
+    ("Inès", "Faure", ""),
+]
+DECISIONS = {
+    "Recrutement": "Le bureau autorise le recrutement d’une chargée de mission.",
+    "Journée régionale": "Le bureau retient le devis du centre de congrès.",
+    "Convention avec l’ARS": "Le bureau autorise la présidente à signer l’avenant.",
+}
+MINUTES = []
+
+
+def test_bureau_is_prepared_held_and_minuted_in_twenty_clicks(signed_in, staff, sound):
+    board = bodies()[Body.Kind.EXECUTIVE_BOARD]
+    for first_name, last_name, office in MEMBERS:
+        person = factories.person(
+            first_name=first_name, last_name=last_name, email=f"{last_name}@essais.invalid"
+        )
+        mandate(seat(board, office.label if office else f"Siège {last_name[0]}", office=office), person)
+    page, clicks = signed_in(staff(Role.GOVERNANCE_SECRETARY), unfolded=False), []
+
+    def click(name, role="button", within=page):
+        clicks.append(name)
+        with page.expect_event("load"):
+            within.get_by_role(role, name=name, exact=True).first.click()
+
+    page.goto(reverse("meeting:index"))
+    click("Préparer une séance", "link")
+    page.locator("#id_body").select_option(label="Bureau")
+    clicks += ["the list of bodies", "Bureau"]
+    tomorrow = timezone.localdate() + timedelta(days=1)
+    typed = {"on": f"{tomorrow:%d/%m/%Y}", "begins": "12:00", "ends": "12:20", "title": "Bureau de rentrée"}
+    for name, value in (typed | {"place": "Salle Garonne"}).items():
+        page.locator(f"#id_{name}").fill(value)
+    click("Préparer une séance")
+    for title, text in DECISIONS.items():
+        page.locator("#id_new-title").fill(title)
+        page.locator("#id_new-text").fill(text)
+        click("Ajouter")
+    page.screenshot(path="/tmp/short_0.png", full_page=True)  # TMP
+    click("Convoquer", "link")
+    page.get_by_label("Motif de l’urgence").fill("L’avenant doit être signé cette semaine.")
+    click("Convoquer")
+
+    meeting = move_start_to_now(Meeting.objects.get())
+    click("Tenir la séance", "link")
+    click("Tous présents")
+    page.screenshot(path="/tmp/short_1.png")  # TMP
+    click("Ouvrir la séance")
+    expect(page.get_by_text("Quorum atteint")).to_be_visible()
+    approval = page.get_by_role("region", name="Approbation du procès-verbal")
+    approval.get_by_label("Texte de la décision").first.fill("Le procès-verbal précédent est approuvé.")
+    click("Adopté à l’unanimité", within=approval)
+    sound(page, fits=True)
+    for w, h in ((390, 2600), (1280, 2000)):  # TMP
+        page.set_viewport_size({"width": w, "height": h})  # TMP
+        page.screenshot(path=f"/tmp/short_{w}.png")  # TMP
+    preparation = page.get_by_role("region", name="Préparation du conseil")
+    preparation.get_by_label("Résumé des débats").fill("Le conseil se réunira en mars.")
+    for title in DECISIONS:
+        click("Adopté à l’unanimité", within=page.get_by_role("region", name=title))
+    click("Lever la séance")
+    click("Établir le procès-verbal")
+    assert len(clicks) <= MAX_CLICKS, clicks
+
+    pdf, docx = (
+        page.request.get(reverse(f"meeting:{name}", args=[meeting.pk])).body()
+        for name in ("minutes", "minutes_in_word")
+    )
+    Path("/tmp/short_lines").write_text(repr((len(clicks), get_docx_lines(docx))))  # TMP
+    assert get_docx_lines(docx) == MINUTES
+    assert_pdf_lines(pdf, MINUTES)
