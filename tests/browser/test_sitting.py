@@ -7,9 +7,10 @@ from association.governance.meetings.models.participants import Presence
 from association.governance.meetings.services import attendance
 from association.governance.meetings.services.badge_codes import make_badge_code
 from cms.backoffice.roles import Role
-from tests.association.governance.making import assembly, create_deputy, get_participant, move_start_to_now
+from tests.association.governance.making import assembly, create_deputy, get_participant, move_start_to_now, opened
 from tests.association.governance.sitting import console_url
 from tests.browser.conftest import NARROW
+from tests.browser.console_and_telephones import open_agenda_item, write_resolution
 
 SECRETARY = Role.GOVERNANCE_SECRETARY
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -83,3 +84,21 @@ def test_sitting_screens_are_accessible(enter, meeting, sound):
     for name in ("console", "simulator", "projector"):
         page.goto(console_url(meeting, name))
         sound(page)
+
+
+def test_item_in_hand_takes_the_main_column(enter, meeting, sound):
+    for name in ("Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"):
+        attendance.record_arrival(participant=get_participant(meeting, name))
+    opened(meeting)
+    page = enter(SECRETARY)
+    page.set_viewport_size({"width": 1280, "height": 800})
+    page.goto(console_url(meeting))
+    open_agenda_item(page, "Rapport moral")
+    write_resolution(page, "Le rapport moral est approuvé.")
+    item, agenda = (page.get_by_role("region", name=name) for name in ("Rapport moral", "Ordre du jour"))
+    assert item.bounding_box()["width"] > agenda.bounding_box()["width"]
+    expect(agenda).to_be_in_viewport()
+    with page.expect_response("**/note/"):
+        item.get_by_label("Résumé des débats").fill("Aucune question.")
+    assert meeting.items.get(title="Rapport moral").notes == "Aucune question."
+    sound(page)
