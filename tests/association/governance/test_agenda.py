@@ -93,8 +93,10 @@ def test_new_meeting_has_default_agenda_and_detail_page_lists_what_is_missing(se
         "called_by": "president",
         "requester_count": 0,
     }
-    page = shown(secretary.post(url, data, follow=True))
+    response = secretary.post(url, data)
     meeting = Meeting.objects.get()
+    assert response.url == meeting_action_url(meeting, "ordre-du-jour")
+    page = shown(secretary.get(meeting.get_backoffice_url()))
     assert timezone.localtime(meeting.starts_at).hour == 18
     assert "Parole des associations de patients" in page
     assert "Cette séance sera convoquée en urgence" in page

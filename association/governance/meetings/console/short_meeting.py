@@ -37,9 +37,9 @@ class ShortMeetingView(BaseConsolePageView):
         sitting = LiveMeeting(self.meeting)
         return self.render_page(sitting, ShortMeetingForm(sitting=sitting))
 
-    def render_page(self, sitting: LiveMeeting, form: ShortMeetingForm, **context):
-        context |= {"sitting": sitting, "meeting": sitting.meeting, "form": form, "tab": SHORT_MEETING_TAB}
-        return self.render_to_response(self.get_context_data(**context))
+    def render_page(self, sitting: LiveMeeting, form: ShortMeetingForm, error="", conflicts=()):
+        context = {"sitting": sitting, "meeting": sitting.meeting, "form": form, "tab": SHORT_MEETING_TAB}
+        return self.render_to_response(self.get_context_data(error=error, conflicts=conflicts, **context))
 
     def post(self, request, *args, **kwargs):
         data, conflicts = request.POST.copy(), []
