@@ -93,8 +93,10 @@ def test_new_meeting_has_default_agenda_and_detail_page_lists_what_is_missing(se
         "called_by": "president",
         "requester_count": 0,
     }
-    page = shown(secretary.post(url, data, follow=True))
+    response = secretary.post(url, data)
     meeting = Meeting.objects.get()
+    assert response.url == meeting_action_url(meeting, "ordre-du-jour")
+    page = shown(secretary.get(meeting.get_backoffice_url()))
     assert timezone.localtime(meeting.starts_at).hour == 18
     assert "Parole des associations de patients" in page
     assert "Cette séance sera convoquée en urgence" in page
@@ -117,13 +119,20 @@ def test_items_can_be_added_edited_moved_and_removed(secretary, board):
     assert "Champ requis" in shown(refused)
     assert get_item_titles(board) == default_agenda
     post_agenda_action(secretary, board, "add", **typed("new", "Budget"))
-    assert get_item_titles(board) == [*default_agenda, "Budget"]
+    assert get_item_titles(board) == [*default_agenda[:-1], "Budget", "Questions diverses"]
     item = board.items.get(title="Budget")
     first = board.items.first()
     post_agenda_action(secretary, board, "add", item=first.pk, **typed(f"after-{first.pk}", "Urgence"))
-    assert get_item_titles(board) == [default_agenda[0], "Urgence", *default_agenda[1:], "Budget"]
+    assert get_item_titles(board) == [
+        default_agenda[0],
+        "Urgence",
+        *default_agenda[1:-1],
+        "Budget",
+        default_agenda[-1],
+    ]
     post_agenda_action(secretary, board, "remove", item=board.items.get(title="Urgence").pk)
-    post_agenda_action(secretary, board, "up", item=item.pk)
+    for direction in ("down", "up"):
+        post_agenda_action(secretary, board, direction, item=item.pk)
     assert get_item_titles(board) == [*default_agenda[:-1], "Budget", default_agenda[-1]]
     post_agenda_action(secretary, board, "change", item=item.pk, **typed(f"item-{item.pk}", "Budget 2027"))
     post_agenda_action(secretary, board, "down", item=item.pk)

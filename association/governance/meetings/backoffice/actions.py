@@ -89,6 +89,10 @@ class PlanMeetingView(ActionView):
             self.success_message = "la séance est créée."
         return meeting
 
+    def get_detail_url(self, record):
+        """Go on to the agenda, unless the meeting has already been held."""
+        return reverse("meeting:inspect" if record.has_ended else "meeting:ordre-du-jour", args=[record.pk])
+
 
 @detail_buttons.register
 def get_plan_meeting_buttons(record: Model, user: User) -> list[Button]:
