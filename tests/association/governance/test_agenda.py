@@ -7,6 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
+from association.governance.meetings.console import live_state
 from association.governance.meetings.services import agenda_documents, agendas, convocation
 from association.governance.models import AgendaDocument, AgendaItem, Body, Meeting, Resolution, RuleSet
 from association.governance.votes.services import resolutions
@@ -24,6 +25,7 @@ from tests.association.governance.making import (
     seat,
 )
 from tests.association.governance.screens import get_meeting_detail, meeting_action_url
+from tests.association.governance.sitting import console_url
 from tests.cms.backoffice.forms import shown
 
 pytestmark = pytest.mark.django_db
@@ -77,6 +79,18 @@ def test_patients_slot_is_required_only_where_the_rules_say_so(secretary, board)
         secretary.post(meeting_action_url(board, "convoquer"), follow=True)
     )
     assert Message.objects.get().address == "anne@nord.invalid"
+
+
+def test_small_body_is_not_offered_the_tools_of_an_assembly(secretary, board, monkeypatch):
+    convocation.convene(meeting=board)
+    url, tools = console_url(board), ("Badges", "Codes de vote", "Écran de la salle", "Simulateur")
+    console = secretary.get(url)
+    for page in (get_meeting_detail(secretary, board), shown(console)):
+        assert "Feuille d’émargement" in page and not any(tool in page for tool in tools)
+    assert "Hôpitaux" not in [tab.label for tab in console.context["sitting"].tabs()]
+    monkeypatch.setattr(live_state, "MAX_SMALL_MEETING_SIZE", 0)
+    page = shown(secretary.get(url))
+    assert all(tool in page for tool in tools)
 
 
 def test_new_meeting_has_default_agenda_and_detail_page_lists_what_is_missing(secretary):

@@ -16,7 +16,6 @@ from cms.mail.models import Message
 from tests.association.governance.coming_in import create_account_for
 from tests.association.governance.making import assembly, get_participant
 from tests.association.governance.screens import buttons, get_meeting_detail, meeting_action_url
-from tests.cms.backoffice.forms import shown
 
 pytestmark = pytest.mark.django_db
 PDF = b"%PDF-1.7\n%%EOF"
@@ -27,7 +26,7 @@ def test_past_meeting_enters_the_register_with_its_signed_minutes(secretary):
     assert not meeting.items.exists()
     assert buttons(secretary, meeting)[0] == "Joindre le procès-verbal signé"
     url, data = meeting_action_url(meeting, "enregistrer"), {"on": f"{timezone.localdate():%d/%m/%Y}"}
-    assert "obligatoire" in shown(secretary.post(url, data))
+    assert list(secretary.post(url, data).context["form"].errors) == ["signed"]
     for _ in range(2):
         secretary.post(url, data | {"signed": SimpleUploadedFile("pv.pdf", PDF)})
     assert RegisterEntry.objects.get().meeting == meeting and verify_register(meeting.body) is None

@@ -1,4 +1,7 @@
-"""The buttons on a meeting's detail page that lead to the console's tools."""
+"""The buttons on a meeting's detail page that lead to the console's tools.
+
+Only an assembly has them all. Another large body finds them in its console.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +37,7 @@ def get_console_buttons(record: Model, user: User) -> list[Button]:
     return [
         Button(label, url=_get_url(name, record), icon_name=icon, priority=20 + position)
         for position, (name, label, icon, states) in enumerate(CONSOLE_BUTTONS)
-        if record.state in states
+        if record.state in states and (name == "sheet" or record.body.is_assembly)
     ]
 
 

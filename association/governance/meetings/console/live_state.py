@@ -28,6 +28,8 @@ from cms.core.primary_keys import parse_pk
 AWAITED, PRESENT, PROXIES = "attendus", "presents", "pouvoirs"
 #: The console shows only this many recent quorum records. The others are in the minutes.
 MAX_QUORUM_RECORDS = 4
+#: A meeting of up to this many people is held around a table.
+MAX_SMALL_MEETING_SIZE = 25
 
 
 @dataclass(frozen=True)
@@ -83,6 +85,11 @@ class LiveMeeting:
     @cached_property
     def roll(self) -> rolls.ParticipantList:
         return rolls.load_participants(self.meeting)
+
+    @property
+    def is_large(self) -> bool:
+        """Return whether the meeting has a use for badges, printed codes, a room screen and college tabs."""
+        return self.meeting.body.is_assembly or len(self.roll.lines) > MAX_SMALL_MEETING_SIZE
 
     @cached_property
     def opens_at(self) -> datetime:
@@ -245,6 +252,7 @@ class LiveMeeting:
             *(
                 (str(position), college.short_name, f"{college.present}/{len(college.lines)}")
                 for position, college in enumerate(self.colleges, start=1)
+                if self.is_large
             ),
             (PROXIES, "Pouvoirs", len(self.roll.proxies)),
         ]
