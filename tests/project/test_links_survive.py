@@ -73,6 +73,7 @@ def get_sent_links():
     return {
         "governance_convocation": convocation,
         "governance_calendar": convocation,
+        "governance_link_vote": convocation,
         "meeting_answer": (MeetingAnswerLink(invitee).token, invitee.person),
         "sign_texts": (SignatureLink(signing_link).token, representative_person),
         "confirm_organisation": (

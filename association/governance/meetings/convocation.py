@@ -101,6 +101,16 @@ class Convocation:
         return self.current_presence is not None and self.current_presence.person in (None, self.person)
 
     @property
+    def can_vote_by_phone(self) -> bool:
+        """Return whether the reader is attending with a vote, from a place where the statutes allow voting."""
+        return (
+            self.is_upcoming
+            and self.participant.has_vote
+            and self.is_attending
+            and (self.meeting.rule_set.remote_voting or not self.current_presence.remote)
+        )
+
+    @property
     def is_past(self) -> bool:
         """Return whether the day of the meeting is over, whether or not it was held."""
         return is_over(self.meeting)

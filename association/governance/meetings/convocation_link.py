@@ -14,6 +14,7 @@ from association.governance.meetings.convocation_pages import (
 )
 from association.governance.meetings.services.meeting_emails import ConvocationLink
 from association.governance.models import Answer
+from association.governance.votes.voting_link_page import VotingLinkPage
 from cms.links.views import PersonalLinkMixin
 
 if TYPE_CHECKING:
@@ -40,7 +41,10 @@ class ConvocationView(ConvocationLinkMixin, BaseConvocationView):
     template_name = "governance/convocation.html"
 
     def get_context_data(self, **kwargs):
-        return super().get_context_data(**kwargs) | {"person": self.person}
+        return super().get_context_data(**kwargs) | {
+            "person": self.person,
+            "vote_url": self.get_page_url("link_vote"),
+        }
 
 
 class ConvocationDocumentView(ConvocationLinkMixin, BaseDocumentView):
@@ -57,6 +61,7 @@ class ConvocationCalendarView(ConvocationLinkMixin, BaseCalendarView):
 
 urlpatterns = [
     path("<str:token>/", ConvocationView.as_view(), name="governance_convocation"),
+    path("<str:token>/voter/", VotingLinkPage.as_view(), name="governance_link_vote"),
     path("<str:token>/documents/", MergedDocumentsView.as_view(), name="governance_papers"),
     path("<str:token>/documents/<int:pk>/", ConvocationDocumentView.as_view(), name="governance_paper"),
     path("<str:token>/rendez-vous/", ConvocationCalendarView.as_view(), name="governance_calendar"),

@@ -1,4 +1,4 @@
-"""The base view of the voting page, used in « Mon espace » and with a voting code."""
+"""The base view of the voting page, used with a personal link, a voting code or an account."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ from association.governance.models import AgendaItem, Ballot, Elector, Proxy
 from association.governance.votes.choices import get_remaining_options
 from association.governance.votes.receipts import ReceiptsLink, read_receipts_cookie, set_receipts_cookie
 from association.governance.votes.result_wording import describe_ballot_result, describe_paper_ballots
+from association.governance.votes.rules.secrecy import get_secrecy_warning
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import voting
 from cms.core.errors import BusinessRuleError
@@ -43,6 +44,10 @@ class OpenBallot:
     waiting: list = field(default_factory=list)
     cast: list = field(default_factory=list)
 
+    @property
+    def secrecy_warning(self) -> str:
+        return get_secrecy_warning(self.ballot.boxes) if self.ballot.secret else ""
+
     def describe_choice(self, choice: list[str] | None) -> str:
         """Return the labels of the chosen options, « Abstention » for none, or "" for a secret vote."""
         if choice is None:
@@ -53,7 +58,7 @@ class OpenBallot:
 class VotingPage(TemplateView):
     """The base view for voting by phone.
 
-    Subclasses identify the user and provide `casters`, a queryset of the participants they attend for now.
+    Subclasses identify the user and provide `casters`, the participants they attend for now.
     """
 
     refused = ""

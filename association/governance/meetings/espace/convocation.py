@@ -22,7 +22,7 @@ from association.governance.meetings.espace.my_meetings import get_participation
 from association.governance.meetings.minutes_document import render_minutes_pdf
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import is_action_allowed
-from association.governance.models import AgendaItem, Answer, Meeting, Participant
+from association.governance.models import AgendaItem, Answer, Participant
 from association.governance.votes.services import interests
 from association.people.espace.pages import PersonalAreaMixin
 from cms.backoffice.private_files import generated_file_response
@@ -33,9 +33,6 @@ from cms.core.primary_keys import parse_pk
 
 if TYPE_CHECKING:
     from django.db.models.fields.files import FieldFile
-
-
-State = Meeting.State
 
 
 class MemberAreaConvocationMixin(PersonalAreaMixin):
@@ -64,19 +61,9 @@ class ConvocationView(MemberAreaConvocationMixin, BaseConvocationView):
         return super().get_context_data(**kwargs) | {
             "page_title": self.participant.meeting.title,
             "minutes": self.get_page_url("minutes") if self.minutes else "",
-            "votes_here": self.can_vote_now,
+            "vote_url": reverse("espace_governance_vote"),
             "interested": self.get_declarable_items(),
         }
-
-    @property
-    def can_vote_now(self) -> bool:
-        """Return whether the reader is attending an open meeting with the right to vote."""
-        participant = self.participant
-        return (
-            participant.meeting.state == State.OPEN
-            and Convocation(participant, self.person).is_attending
-            and participant.has_vote
-        )
 
     def get_declarable_items(self) -> Iterable[AgendaItem]:
         """Return the decision items for which the reader can still declare a conflict of interest."""

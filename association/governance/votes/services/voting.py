@@ -57,7 +57,7 @@ def cast_phone_vote(
 
     Raises:
         BusinessRuleError: The ballot is closed, the secret vote is already cast, the choice is invalid, the
-            voter has left, a voting code would replace a vote cast from an account, or the voter is remote
+            voter has left, a voting code would replace a vote cast without one, or the voter is remote
             and the statutes forbid remote voting.
     """
     elector_ids = set(electors)
@@ -66,7 +66,13 @@ def cast_phone_vote(
     locked_electors = list(_with_presence(rows).order_by("pk"))
     if not locked_electors or len(locked_electors) != len(elector_ids):
         is_open = Ballot.objects.filter(pk=ballot.pk, state=Ballot.State.OPEN).exists()
-        raise BusinessRuleError("Indiquez au nom de qui vous votez." if is_open else BALLOT_CLOSED_MESSAGE)
+        if not is_open:
+            raise BusinessRuleError(BALLOT_CLOSED_MESSAGE)
+        raise BusinessRuleError(
+            "Indiquez au nom de qui vous votez."
+            if casters
+            else "Votre présence à la séance n’est pas enregistrée : signalez-la pour voter."
+        )
     current_ballot = locked_electors[0].ballot
     keys = {elector.pk: make_secret_vote_key(idempotency_token, elector.pk) for elector in locked_electors}
     receipts = [make_vote_receipt(key) for key in keys.values()] if current_ballot.secret else []
@@ -82,7 +88,7 @@ def cast_phone_vote(
         elector.voted and not (elector.by_code or elector.by_roll_call) for elector in locked_electors
     ):
         raise BusinessRuleError(
-            "Ce vote a été exprimé depuis Mon espace : il ne peut pas être modifié avec un code."
+            "Ce vote a été exprimé par le membre lui-même : il ne peut pas être modifié avec un code."
         )
     options = _clean_choice(current_ballot, choice)
     _check_presence(current_ballot, locked_electors)
