@@ -2,7 +2,7 @@
 
     make bench-vote        (python -m benchmarks.bench_vote; PostgreSQL)
 
-BENCH_VOTERS (200), each with a session of their own, read the real page of « Mon espace » and send its form
+BENCH_VOTERS (200), who are not signed in, read the voting page of their personal link and send its form
 through gunicorn as in production (gunicorn.conf.py), 16 at once, while the console asks what is new.
 Then one in ten sends the same form again, as a telephone that had no answer; the ballot is closed, and its
 result compared with the votes accepted, choice by choice. In the same round the same clients post the same
@@ -30,7 +30,7 @@ RESUBMIT_INTERVAL = 10
 #: The polling interval in seconds, as in templates/backoffice/governance/console/console.html.
 POLL_SECONDS = 0.2 if SMOKE else 4
 ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 5))
-PAGE, BARE = "/espace/instances/voter/", "/vue-nue/"
+BARE = "/vue-nue/"
 CHOICES = ("for", "against", "for", "blanc")
 
 
@@ -38,12 +38,14 @@ def benchmark():
     with databases.scratch_database() as environment:
         from django.core.management import call_command
 
+        from association.governance.votes.voting_link_page import VotingLink
+
         call_command("sync_roles", verbosity=0)
         call_command("load_reference", verbosity=0)
         meeting = voters.assembly(VOTERS)
-        people = meeting.participants.select_related("person__user")
+        people = meeting.participants.select_related("person")
         phones = [
-            voters.Browser(voter.person.user, choix=CHOICES[rank % len(CHOICES)])
+            voters.Browser(VotingLink(voter, voter.person).path, choix=CHOICES[rank % len(CHOICES)])
             for rank, voter in enumerate(people)
         ]
         console = voters.signed_in(voters.secretary())
@@ -71,12 +73,12 @@ def one_round(port, meeting, phones):
     def vote(phone):
         """(whether it was taken, milliseconds)."""
         start = time.perf_counter()
-        taken = phone.sends(port, PAGE).headers["Location"] == PAGE
+        taken = phone.sends(port, phone.path).headers["Location"] == phone.path
         return taken, (time.perf_counter() - start) * 1000
 
     text = resolutions.prepare_resolution(item=meeting.current_item, text="Le budget est adopté.")
     ballot = ballots.open_ballot(resolution=text, secret=True, by_phone=True)
-    map_concurrently(lambda phone: phone.opens(port, PAGE), phones)
+    map_concurrently(lambda phone: phone.opens(port), phones)
     _, bare = map_concurrently(lambda phone: phone.sends(port, BARE), phones)
     answers, spent = map_concurrently(vote, phones)
     map_concurrently(vote, phones[::RESUBMIT_INTERVAL])

@@ -1,4 +1,4 @@
-"""Benchmark data: an open general assembly and its signed-in voters."""
+"""Benchmark data: an open general assembly and its voters."""
 
 import re
 from datetime import date, timedelta
@@ -45,7 +45,11 @@ def assembly(number):
     meeting, colleges = open_assembly(COLLEGES)
     lines = Participant.objects.bulk_create(
         Participant(
-            meeting=meeting, organisation=organisation, person=person, college=colleges[rank % COLLEGES]
+            meeting=meeting,
+            organisation=organisation,
+            person=person,
+            college=colleges[rank % COLLEGES],
+            invited_at=timezone.now(),
         )
         for rank, (organisation, person) in enumerate(represented(number))
     )
@@ -106,21 +110,18 @@ def signed_in(account):
 
 
 class Browser:
-    """A signed-in HTTP client that loads a form and submits it with the given `answers`."""
+    """An HTTP client without a session that loads the form at `path` and submits it with the `answers`."""
 
-    def __init__(self, account, **answers):
-        self.session, self.answers = signed_in(account), answers
+    def __init__(self, path, **answers):
+        self.path, self.answers = path, answers
 
-    def opens(self, port, path):
-        """Load a page and store its form fields and CSRF cookie."""
-        answer, page = send_request(port, "GET", path, {"Cookie": self.session})
+    def opens(self, port):
+        """Load the page and store its form fields and CSRF cookie."""
+        answer, page = send_request(port, "GET", self.path, {})
         csrf_cookie = re.search(r"csrftoken=[^;]+", "; ".join(answer.headers.get_all("Set-Cookie", ())))[0]
         fields = re.findall(r'name="(csrfmiddlewaretoken|scrutin|envoi|pour)" value="(\w+)"', page)
         self.form = urlencode([*fields, *self.answers.items()])
-        self.headers = {
-            "Cookie": f"{self.session}; {csrf_cookie}",
-            "Content-Type": "application/x-www-form-urlencoded",
-        }
+        self.headers = {"Cookie": csrf_cookie, "Content-Type": "application/x-www-form-urlencoded"}
 
     def sends(self, port, path):
         """Post the stored form to the path and return the response."""

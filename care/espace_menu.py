@@ -4,8 +4,8 @@ from django.db.models import Exists, OuterRef, Q
 from django.http import HttpRequest
 from django.urls import reverse
 
-from association.membership.espace_menu import is_representative
-from association.membership.models import Representative
+from association.membership.espace_menu import get_represented_ids, is_representative
+from association.organisations.models import Organisation
 from association.people.espace.registry import (
     EspacePanel,
     Section,
@@ -24,17 +24,13 @@ from care.models import DirectoryContact, TumorBoard
 @cached_per_request
 def can_manage_boards(request: HttpRequest) -> bool:
     """Return whether the user manages tumour boards, or may add some as a contact or a 3C representative."""
-    same_person = {"person": OuterRef("pk")}
+    # This does not nest TumorBoard.objects.visible_to(), which is slow to build, in a query of every page.
+    organisation_ids = get_represented_ids(request)
     is_manager = (
-        Q(Exists(DirectoryContact.objects.active().filter(**same_person)))
-        | Q(
-            Exists(
-                Representative.objects.authorised().filter(
-                    **same_person, organisation__type__code=CENTRE_TYPE_CODE
-                )
-            )
-        )
-        | Q(Exists(TumorBoard.objects.visible_to(request.user)))
+        Exists(DirectoryContact.objects.active().filter(person=OuterRef("pk")))
+        | Exists(Organisation.objects.filter(pk__in=organisation_ids, type__code=CENTRE_TYPE_CODE))
+        | Exists(TumorBoard.objects.held_by(organisation_ids))
+        | Exists(TumorBoard.objects.filter(coordinator=OuterRef("pk"))) & Q(departed_on=None)
     )
     return Person.objects.filter(is_manager, user=request.user).exists()
 

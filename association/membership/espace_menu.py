@@ -17,9 +17,13 @@ from association.people.espace.registry import (
 
 
 @cached_per_request
+def get_represented_ids(request: HttpRequest) -> list[int]:
+    """Return the IDs of the organisations that the signed-in user represents today."""
+    return [row["organisation"] for row in Organisation.objects.get_represented_ids(request.user)]
+
+
 def is_representative(request: HttpRequest) -> bool:
-    """Return whether the signed-in user represents an organisation today."""
-    return Organisation.objects.represented_by(request.user).exists()
+    return bool(get_represented_ids(request))
 
 
 @register_espace_panel(order=40)

@@ -48,15 +48,22 @@ class OrganisationQuerySet(models.QuerySet):
             | Q(cancer_status=status.AUTHORISED) & ~Exists(licences.filter(organisation=OuterRef("pk")))
         )
 
+    def get_represented_ids(self, user: AbstractUser, on: date | None = None) -> models.QuerySet:
+        """Return a subquery of the IDs of the organisations that a user represents on a date.
+
+        Embed this rather than represented_by(): Django copies a subquery at each level of nesting, which
+        takes longer than running it.
+        """
+        representatives = self.model._meta.get_field("representatives").related_model.objects
+        return representatives.authorised(on).filter(person__user=user).order_by().values("organisation")
+
     def represented_by(self, user: AbstractUser, on: date | None = None) -> Self:
         """Return the organisations that a user represents on a date, as main or deputy representative."""
-        representatives = self.model._meta.get_field("representatives").related_model.objects
-        mandates = representatives.authorised(on).filter(person__user=user, organisation=OuterRef("pk"))
-        return self.filter(Exists(mandates))
+        return self.filter(pk__in=self.get_represented_ids(user, on))
 
     def visible_to(self, user: AbstractUser, on: date | None = None) -> Self:
         """Return what a representative sees in Mon espace: their organisations and their open sites."""
-        represented_ids = self.model.objects.represented_by(user, on).order_by().values("pk")
+        represented_ids = self.get_represented_ids(user, on)
         return self.filter(Q(pk__in=represented_ids) | Q(parent__in=represented_ids, closed_on=None))
 
     def without_map_position(self) -> Self:

@@ -22,8 +22,8 @@ def get_managed_organisation_ids(user: User) -> QuerySet[Organisation, dict[str,
     as_contact = Organisation.objects.filter(
         is_current, directory_contacts__person__user=user, directory_contacts__person__departed_on=None
     )
-    as_representative = Organisation.objects.represented_by(user)
-    condition = Q(pk__in=as_contact.values("pk")) | Q(pk__in=as_representative.values("pk"))
+    as_representative = Organisation.objects.get_represented_ids(user)
+    condition = Q(pk__in=as_contact.values("pk")) | Q(pk__in=as_representative)
     return Organisation.objects.filter(condition).order_by().values("pk")
 
 

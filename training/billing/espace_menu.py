@@ -17,6 +17,6 @@ register_entry(
     "Devis et conventions",
     "espace_billing_documents",
     Section.ORGANISATION,
-    order=44,
+    order=46,
     shown=has_billing_documents,
 )

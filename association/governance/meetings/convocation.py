@@ -102,7 +102,7 @@ class Convocation:
 
     @property
     def can_vote_by_phone(self) -> bool:
-        """Return whether the reader is attending with a vote, from a place where the statutes allow voting."""
+        """Return whether the reader is attending with a vote, on site unless remote voting is allowed."""
         return (
             self.is_upcoming
             and self.participant.has_vote

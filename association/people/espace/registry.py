@@ -18,7 +18,8 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
 from enum import Enum
-from functools import wraps
+from functools import cache, cached_property, wraps
+from itertools import islice
 from typing import Any
 
 from django.http import HttpRequest
@@ -66,7 +67,7 @@ class EspaceMenuEntry:
     order: int
     shown: Callable
 
-    @property
+    @cached_property
     def url(self) -> str:
         return reverse(self.url_name)
 
@@ -80,10 +81,10 @@ def cached_per_request(function: Callable[[HttpRequest], Any]) -> Callable[[Http
 
     @wraps(function)
     def answer(request):
-        cache = request.__dict__.setdefault("_space_answers", {})
-        if function not in cache:
-            cache[function] = function(request)
-        return cache[function]
+        answers = request.__dict__.setdefault("_space_answers", {})
+        if function not in answers:
+            answers[function] = function(request)
+        return answers[function]
 
     return answer
 
@@ -114,25 +115,28 @@ def get_navigation(request: HttpRequest) -> tuple[list[MenuLink], list[MenuLink]
     """Return the user's menu, and the tabs of the current section.
 
     A section leads to its first visible entry. If it has only one, it takes that entry's label and has no
-    tabs.
+    tabs. Each `shown` may cost a query, so outside the current section only two visible entries are sought.
     """
-    entries = [
-        entry
-        for entry in sorted(_entries, key=lambda entry: entry.order)
-        if is_url_available(entry.url_name) and entry.shown(request)
-    ]
-    current = max((entry.url for entry in entries if request.path.startswith(entry.url)), key=len, default="")
+    entries = sorted(
+        (entry for entry in _entries if is_url_available(entry.url_name)), key=lambda entry: entry.order
+    )
+    is_shown = cache(lambda entry: entry.shown(request))
+    current = max(
+        (entry for entry in entries if request.path.startswith(entry.url) and is_shown(entry)),
+        key=lambda entry: len(entry.url),
+        default=None,
+    )
     menu, tabs = [], []
     for section in Section:
+        is_current = current is not None and current.section == section
+        visible = (entry for entry in entries if entry.section == section and is_shown(entry))
         links = [
-            MenuLink(entry.label, entry.url, entry.url == current)
-            for entry in entries
-            if entry.section == section
+            MenuLink(entry.label, entry.url, entry == current)
+            for entry in islice(visible, None if is_current else 2)
         ]
         if len(links) <= 1:
             menu += links
             continue
-        is_current = any(link.is_current for link in links)
         menu.append(MenuLink(section.value, links[0].url, is_current))
         if is_current:
             tabs = links

@@ -5,12 +5,15 @@ import re
 import pytest
 from django.test import Client
 
-from association.governance.models import SecretVote, VotingCode
+from association.governance.meetings.services import attendance
+from association.governance.meetings.services.link_replacement import replace_links
+from association.governance.models import Participant, Presence, RuleSet, SecretVote, VotingCode
 from association.governance.votes.receipts import make_vote_receipt
 from association.governance.votes.services import ballots, counting, voting_codes
+from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
-from tests.association.governance.coming_in import create_account_for
-from tests.association.governance.making import get_participant
+from tests.association.governance.coming_in import create_account_for, get_convocation_link
+from tests.association.governance.making import create_deputy, get_participant
 from tests.association.governance.sitting import console_url, read
 from tests.association.governance.voting import resolution, sitting
 
@@ -69,6 +72,57 @@ def test_secret_vote_has_verifiable_receipt_and_counts_once():
     receipts_text = read(Client().get(receipts_url))
     assert receipt in receipts_text and "2 en tout" in receipts_text and "Hôpitaux" not in receipts_text
     assert Client().get("/vote/recus/damaged/").status_code == 404
+
+
+def test_link_votes_only_while_its_recipient_attends(client):
+    meeting = sitting()
+    member, link = get_participant(meeting, "Hôpitaux 1"), get_convocation_link(meeting, "Hôpitaux 1")
+    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    page = f"{link}voter/"
+    assert f'href="{page}"' in client.get(link).text
+    form = vote_form_data(client, "for", page)
+    other_elector = ballot.electors.exclude(participant=member).first()
+    assert "au nom de qui" in read(client.post(page, form | {"pour": other_elector.pk}))
+    attendance.record_departure(participant=member)
+    assert "présence à la séance n’est pas enregistrée" in read(client.post(page, form))
+    attendance.record_arrival(participant=member, person=create_deputy(member.organisation))
+    assert "présence à la séance n’est pas enregistrée" in read(client.post(page, form))
+    assert page not in client.get(link).text
+    assert not ballot.electors.filter(voted=True).exists()
+    attendance.record_departure(participant=member)
+    attendance.record_arrival(participant=member)
+    assert "Votre vote est enregistré" in read(client.post(page, form, follow=True))
+    replace_links(meeting=meeting, participant=member)
+    assert client.post(page, form | {"choix": "against"}).status_code == 404
+    assert ballot.electors.get(voted=True).choice == ["for"]
+
+
+@pytest.mark.parametrize(
+    ("remote_voting", "by_phone", "error"),
+    [
+        (False, True, "Personne ne pourrait voter"),
+        (False, False, "Personne ne pourrait voter"),
+        (True, False, "choisissez le vote par téléphone"),
+    ],
+)
+def test_vote_that_nobody_could_cast_is_not_opened(remote_voting, by_phone, error):
+    text = resolution(sitting())
+    RuleSet.objects.update(remote_attendance=True, remote_voting=remote_voting)
+    Presence.objects.update(remote=True)
+    with pytest.raises(BusinessRuleError, match=error):
+        ballots.open_ballot(resolution=text, secret=True, by_phone=by_phone)
+    assert ballots.open_ballot(resolution=text, by_phone=True).by_name, "a roll call remains possible"
+
+
+def test_limits_of_a_secret_vote_are_stated_before_it_opens(secretary):
+    meeting = sitting()
+    member = get_participant(meeting, "Hôpitaux 1")
+    RuleSet.objects.update(remote_attendance=True)
+    member.presences.update(remote=True)
+    Participant.objects.filter(pk=member.pk).update(vote_weight=2)
+    page = read(secretary.get(console_url(meeting, "open_vote"), {"texte": resolution(meeting).pk}))
+    assert "1 votant ne pourrait pas prendre part à un vote secret" in page
+    assert "si la minorité réunit au moins 4 voix" in page
 
 
 def test_codes_are_printed_in_two_clicks_for_those_without_an_account(secretary):

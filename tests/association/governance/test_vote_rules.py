@@ -1,6 +1,6 @@
 """Tests of counting, majority, election and secrecy rules against a brute-force oracle."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from itertools import combinations, product
 
 import pytest
@@ -204,8 +204,23 @@ def test_vote_weights_reveal_no_individual_vote(counted_tally):
     """The exception is a weight whose voters, or all but one, made the same choice: nothing can hide it."""
     near_unanimous = {weight for weight, counts in counted_tally if max(counts) >= sum(counts) - 1}
     assert vote_oracle.known_weights(counted_tally, get_published_figures) <= near_unanimous
-    if min(sum(counts) for _, counts in counted_tally) < MIN_VOTERS_FOR_SECRECY:
-        assert get_published_figures(counted_tally) == [], "whatever was voted"
+
+
+@pytest.mark.parametrize("people", [{1: 6, 2: 1}, {1: 9, 3: 2}, {2: 9, 4: 1, 6: 1}])
+def test_totals_with_rare_weights_are_published_only_if_they_hide_each_vote(people):
+    """Every possible vote is tried: each voter has several choices that give the published totals."""
+    choices_by_figures = defaultdict(lambda: defaultdict(set))
+    splits = [
+        [(weight, split) for split in product(range(number + 1), repeat=3) if sum(split) == number]
+        for weight, number in people.items()
+    ]
+    for counted_tally in product(*splits):
+        if figures := get_published_figures(counted_tally):
+            for weight, counts in counted_tally:
+                choices = {choice for choice, number in enumerate(counts) if number}
+                choices_by_figures[repr(figures)][weight] |= choices
+    assert choices_by_figures
+    assert all(len(choices) > 1 for known in choices_by_figures.values() for choices in known.values())
 
 
 @given(oracle.rooms(), oracle.proxy_rules, st.booleans())

@@ -107,7 +107,7 @@ def test_members_vote_in_secret_from_their_telephones(secretary):
     assert "Le vote par téléphone est rouvert" in read(
         secretary.post(console_url(meeting, "votes"), {"rouvrir": ballot.pk}, headers=HTMX)
     )
-    assert "Votez depuis votre téléphone : testserver/vote" in read(
+    assert "Votez depuis le lien de votre convocation, ou sur testserver/vote" in read(
         secretary.get(console_url(meeting, "projector"))
     )
     secretary.post(console_url(meeting, "votes"), {"clore": ballot.pk}, headers=HTMX)
@@ -153,11 +153,11 @@ def test_only_present_representatives_can_vote():
     """A person cannot vote if they never arrived, have left, or represent another member."""
     meeting = sitting(colleges=["Hôpitaux"], present=["Hôpitaux 1", "Hôpitaux 2", "Hôpitaux 3"])
     absent_phone = signed_in(meeting, "Hôpitaux 4")
-    assert "signalez d’abord votre présence" in read(absent_phone.get("/espace/instances/voter/"))
+    assert "dès que votre présence" in read(absent_phone.get("/espace/instances/voter/"))
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
     phone = signed_in(meeting, "Hôpitaux 1")
-    assert "signalez d’abord votre présence" in read(phone.get("/espace/instances/voter/"))
+    assert "dès que votre présence" in read(phone.get("/espace/instances/voter/"))
     elector = ballot.electors.get(participant=get_participant(meeting, "Hôpitaux 1"))
     stranger = signed_in(meeting, "Hôpitaux 2")
     data = {"scrutin": ballot.pk, "choix": "for", "pour": elector.pk}

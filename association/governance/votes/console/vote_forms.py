@@ -9,7 +9,6 @@ from association.governance.meetings.rules.printed_codes import format_code_in_g
 from association.governance.meetings.services.officers import get_other_eligible_assessors
 from association.governance.models import AgendaItem, Ballot, ItemKind, Participant, Resolution
 from association.governance.votes.result_wording import describe_ballot_result
-from association.governance.votes.rules.secrecy import get_secrecy_warning
 from association.governance.votes.services import ballots, corrections, interests, resolutions, voting_codes
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
@@ -150,6 +149,7 @@ class OpenBallotView(ConsoleFormView):
         rules = self.meeting.rule_set
         must_be_secret = self.subject.is_election and rules.has_secret_elections
         return super().get_context_data(**kwargs) | {
+            "preview": ballots.preview_ballot(self.meeting, self.subject),
             "resolution": self.subject,
             "must_be_secret": must_be_secret,
             "assessors": get_other_eligible_assessors(self.meeting, besides=self.request.user),
@@ -177,7 +177,7 @@ class OpenBallotView(ConsoleFormView):
         else:
             self.next_form = reverse("sitting:count", args=[self.meeting.pk], query={"scrutin": ballot.pk})
             message += ". Comptez les voix, puis saisissez les résultats."
-        return f"{message} {get_secrecy_warning(ballot.boxes)}".strip() if secret else message
+        return message
 
 
 class IssueVotingCodeView(ConsoleFormView):

@@ -46,20 +46,26 @@ def group_into_ballot_boxes(
 
 
 def get_secrecy_warning(boxes: Sequence[BallotBox]) -> str:
-    """Return the French warning to give before a secret ballot in which too few electors share a weight.
+    """Return the French warning to give before a secret ballot whose figures may not be published.
 
-    Returns an empty string if no warning is needed.
+    Returns an empty string if all the electors have the same weight.
     """
-    rare_weights = _get_rare_weights(_count_by_weight((box.vote_weight, box.elector_count) for box in boxes))
-    if not rare_weights:
+    people = _count_by_weight((box.vote_weight, box.elector_count) for box in boxes)
+    if len(people) < 2:
         return ""
+    rare_weights = _get_rare_weights(people)
+    if not rare_weights:
+        return "Le décompte des voix sera publié, sauf si une faible participation risque de révéler un vote."
     if 2 * max(rare_weights) > sum(box.vote_weight * box.elector_count for box in boxes):
         return "Un membre a plus de voix que tous les autres ensemble : le résultat révélera son vote."
     numbers = format_list([str(weight) for weight in rare_weights])
-    return (
-        f"Seul le résultat sera publié, sans les voix : trop peu de membres en ont {numbers}, et leur total "
-        "révélerait leur vote."
-    )
+    reason = f"trop peu de membres en ont {numbers}, et leur total révélerait leur vote"
+    if minority := _get_safe_minority(people):
+        return (
+            f"Le décompte ne sera publié que si la minorité réunit au moins {minority} voix. Sinon, seul le "
+            f"résultat sera publié, sans les voix : {reason}."
+        )
+    return f"Seul le résultat sera publié, sans les voix : {reason}."
 
 
 def get_publishable_tallies(
@@ -67,20 +73,22 @@ def get_publishable_tallies(
 ) -> list[tuple[BallotBox, Tally]]:
     """Return the figures of a secret ballot that may be shown: per ballot box if possible, else in total.
 
-    The list is empty if there are several weights and fewer than MIN_VOTERS_FOR_SECRECY people of one weight
-    voted: the total would reveal their votes, for example by being odd, or too small to include them. This
-    test ignores how people voted, because withholding the figures for some results only would reveal the
-    votes too.
+    The list is empty if the total could reveal a vote. That requires several weights, one of which has fewer
+    than MIN_VOTERS_FOR_SECRECY voters: the total could be odd, or too small to include them. It is published
+    all the same if the two leading choices are large enough to hide anybody (see _get_safe_minority()).
     """
-    if _get_rare_weights(
-        _count_by_weight(
-            (box.vote_weight, box_tally.ballots) for box, box_tally in zip(boxes, tallies, strict=True)
-        )
-    ):
-        return []
+    ballots, votes = sum_tallies(boxes, tallies)
+    people = _count_by_weight(
+        (box.vote_weight, box_tally.ballots) for box, box_tally in zip(boxes, tallies, strict=True)
+    )
+    if _get_rare_weights(people):
+        minority = _get_safe_minority(people)
+        first, second, *_ = sorted([votes.blank, votes.void, *votes.votes.values()], reverse=True)
+        # Where a ballot names several candidates, the first may be near unanimity whatever the second.
+        if minority is None or min(second, votes.ballots - first) < minority:
+            return []
     if len(boxes) == 1 or can_publish_per_ballot_box(tallies):
         return list(zip(boxes, tallies, strict=True))
-    ballots, votes = sum_tallies(boxes, tallies)
     weights = {box.vote_weight for box in boxes}
     if len(weights) == 1:
         return [
@@ -113,6 +121,20 @@ def _get_rare_weights(people: Mapping[int, int]) -> list[int]:
         if len(people) > 1
         else []
     )
+
+
+def _get_safe_minority(people: Counter[int]) -> int | None:
+    """Return the weighted votes that a second choice needs for the totals to hide everybody, or None.
+
+    Any voter can then be exchanged with several of the lightest ones, which must be numerous and add up to
+    every other weight. The minimum exceeds the two heaviest voters together: neither learns the other's vote
+    from the totals, nor from their being withheld, since a smaller minority could still include both.
+    """
+    weights = sorted(people.elements())
+    lightest, heaviest = weights[0], weights[-1]
+    if any(weight % lightest for weight in weights) or people[lightest] * lightest < 3 * heaviest:
+        return None
+    return heaviest + weights[-2] + lightest
 
 
 def can_publish_per_ballot_box(tallies: Iterable[Tally]) -> bool:

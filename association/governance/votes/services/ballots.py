@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Collection
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -26,9 +27,9 @@ from association.governance.meetings.services.vote_warnings import notify_of_ren
 from association.governance.models import Ballot, Elector, Meeting, Presence, Resolution
 from association.governance.votes.choices import get_remaining_options
 from association.governance.votes.posts import fit_open_seats
-from association.governance.votes.rules.electorate import get_electorate
+from association.governance.votes.rules.electorate import VotingRight, get_electorate
 from association.governance.votes.rules.seat_allocation import ElectionMethod
-from association.governance.votes.rules.secrecy import group_into_ballot_boxes
+from association.governance.votes.rules.secrecy import get_secrecy_warning, group_into_ballot_boxes
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services.results import apply_result
 from association.membership.models import College
@@ -57,24 +58,20 @@ def open_ballot(
     Raises:
         BusinessRuleError: The item is not the current one, the meeting has no chair, the resolution is being
             voted on or has a result, the statutes require a secret ballot, a conflict of interest awaits the
-            chair's decision, or there is no quorum, no elector or no valid candidate.
+            chair's decision, or there is no quorum, no elector or no valid candidate. Or nobody could vote
+            by this method, because all attend remotely.
     """
     meeting = lock_meeting(resolution.item.meeting, MeetingAction.RUN)
     current = Resolution.objects.select_related("item", "college").get(pk=resolution.pk)
     _check_can_open(meeting, current, secret)
     attendance = get_attendance_snapshot(meeting)
     quorum = _require_quorum(meeting, current, attendance)
-    votes = get_electorate(
-        attendance.members,
-        attendance.present,
-        attendance.given,
-        proxies=meeting.rule_set.proxy_rule,
-        withdrawn=get_withdrawn_participant_ids(current.item_id),
-        colleges=[current.college_id] if current.college_id else None,
-    )
+    votes = _get_voting_rights(meeting, current, attendance)
     if not votes:
         college_suffix = f" du collège « {current.college} »" if current.college else ""
         raise BusinessRuleError(f"Aucun membre{college_suffix} ne peut voter en ce moment.")
+    if secret or by_phone:
+        _check_can_be_cast(meeting, current, votes, secret=secret, by_phone=by_phone)
     options, max_choices = _get_options(current)
     college_names = get_college_names(College.objects.all())
     boxes, box_indexes = group_into_ballot_boxes(votes, college_names, secret=secret)
@@ -101,6 +98,72 @@ def open_ballot(
         meeting, "governance.open_ballot", user, data={"ballot": ballot.pk, "electors": len(votes)}
     )
     return ballot
+
+
+@dataclass(frozen=True)
+class BallotPreview:
+    """What the chair should know before choosing how a resolution is voted on.
+
+    Attributes:
+        remote_votes: The number of votes that would be cast by somebody who attends remotely.
+        is_all_remote: Whether nobody would vote in the room.
+        secrecy_warning: What a secret ballot might not publish, in French.
+    """
+
+    remote_votes: int
+    is_all_remote: bool
+    secrecy_warning: str
+
+
+def preview_ballot(meeting: Meeting, resolution: Resolution) -> BallotPreview:
+    """Describe the ballot that would be opened now, without writing anything."""
+    votes = _get_voting_rights(meeting, resolution, get_attendance_snapshot(meeting))
+    boxes, _ = group_into_ballot_boxes(votes, defaultdict(str), secret=True)
+    remote_votes = _count_remote_votes(meeting, votes)
+    return BallotPreview(remote_votes, 0 < len(votes) == remote_votes, get_secrecy_warning(boxes))
+
+
+def _get_voting_rights(
+    meeting: Meeting, resolution: Resolution, attendance: AttendanceSnapshot
+) -> list[VotingRight]:
+    return get_electorate(
+        attendance.members,
+        attendance.present,
+        attendance.given,
+        proxies=meeting.rule_set.proxy_rule,
+        withdrawn=get_withdrawn_participant_ids(resolution.item_id),
+        colleges=[resolution.college_id] if resolution.college_id else None,
+    )
+
+
+def _count_remote_votes(meeting: Meeting, votes: list[VotingRight]) -> int:
+    if not meeting.rule_set.remote_attendance:
+        return 0
+    presences = Presence.objects.filter(participant__meeting=meeting, left_at=None, remote=True)
+    remote_ids = set(presences.values_list("participant", flat=True))
+    return sum(vote.caster in remote_ids for vote in votes)
+
+
+def _check_can_be_cast(
+    meeting: Meeting, resolution: Resolution, votes: list[VotingRight], *, secret: bool, by_phone: bool
+) -> None:
+    """Refuse a paper or phone ballot in which nobody could vote, because all the voters attend remotely.
+
+    A recorded vote on a text is always possible: its answers can be taken by roll call.
+    """
+    rules, has_roll_call = meeting.rule_set, not (secret or resolution.is_election)
+    if (
+        has_roll_call
+        or (by_phone and rules.remote_voting)
+        or _count_remote_votes(meeting, votes) < len(votes)
+    ):
+        return
+    if rules.remote_voting:
+        raise BusinessRuleError("Tous les votants sont à distance : choisissez le vote par téléphone.")
+    raise BusinessRuleError(
+        "Personne ne pourrait voter : tous les votants sont à distance, et les statuts n’autorisent pas le "
+        f"vote électronique à distance{format_article_reference(rules.remote_article)}."
+    )
 
 
 @transaction.atomic
