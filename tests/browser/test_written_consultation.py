@@ -4,10 +4,12 @@ import pytest
 from django.urls import reverse
 from playwright.sync_api import expect
 
+from association.governance.meetings.minutes_document import render_minutes_docx
 from association.governance.models import Meeting
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests.association.governance.coming_in import link
+from tests.association.governance.minutes_lines import assert_pdf_lines, get_docx_lines
 from tests.association.governance.test_written_votes import TEXT, create_bureau
 from tests.browser.conftest import NARROW
 from tests.public_site import make_site
@@ -65,3 +67,7 @@ def test_bureau_decides_in_writing(enter, open_page, sound):
     assert "à l’unanimité" in Message.objects.filter(kind="governance.consultation_result").first().text
     meeting = Meeting.objects.get()
     assert meeting.register_entry.record["decisions"] == [[TEXT, "adopted"], [SECOND_TEXT, "rejected"]]
+    lines = get_docx_lines(render_minutes_docx(meeting))
+    open("/tmp/wt/written_lines.txt", "w").write("\n".join(lines))  # SHOT
+    with meeting.minutes.open() as minutes:
+        assert_pdf_lines(minutes.read(), lines)

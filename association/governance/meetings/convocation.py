@@ -187,9 +187,10 @@ class Convocation:
     @property
     def headline(self) -> tuple[str, str, str] | None:
         """Return the banner at the top of the page as (level, title, text), or None."""
+        return self._get_consultation_headline() if self.meeting.is_written else self._get_meeting_headline()
+
+    def _get_meeting_headline(self) -> tuple[str, str, str] | None:
         meeting = self.meeting
-        if meeting.is_written:
-            return self._get_consultation_headline()
         if meeting.state == State.CANCELLED:
             return "warning", "Cette séance est annulée", meeting.cancellation_reason
         if meeting.is_recorded_afterwards:

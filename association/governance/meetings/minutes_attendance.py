@@ -8,7 +8,15 @@ from datetime import datetime, timedelta
 from association.governance.meetings.convocation_document import format_participant
 from association.governance.meetings.rules.proxies import GivenProxy, RollMember
 from association.governance.meetings.rules.proxy_history import TimedValue, get_proxy_history
-from association.governance.models import EX_OFFICIO, Answer, Meeting, Participant, Presence, Proxy
+from association.governance.models import (
+    EX_OFFICIO,
+    Answer,
+    Meeting,
+    Participant,
+    Presence,
+    Proxy,
+    WrittenVote,
+)
 from cms.core.french import french_time
 from cms.documents.blocks import Block, make_table
 
@@ -25,6 +33,10 @@ class AttendanceSummary:
         for row in Presence.objects.filter(participant__meeting=meeting).select_related("person"):
             self.presences.setdefault(row.participant_id, []).append(row)
         self.named = {participant.pk: format_participant(participant) for participant in self.lines}
+        self.written_voter_ids = set()
+        if meeting.takes_written_votes:
+            votes = WrittenVote.objects.valid().filter(participant__meeting=meeting)
+            self.written_voter_ids = set(votes.values_list("participant", flat=True)) - self.presences.keys()
         self.opened, self.closed = meeting.opened_at, meeting.closed_at
         #: By giver: who held each proxy and when, and the proxies that never counted.
         self.proxy_holders, self.uncounted_proxies = get_proxy_history(
@@ -53,6 +65,20 @@ class AttendanceSummary:
     def has_attended(self, participant: Participant) -> bool:
         return participant.pk in self.presences
 
+    def _is_represented(self, participant: Participant) -> bool:
+        return participant.pk in self.proxy_holders or participant.pk in self.written_voter_ids
+
+    def get_consultation_blocks(self) -> Iterator[Block]:
+        """Yield the names of those who voted in a written consultation, then of the other voting members."""
+        yield from _list_names("Votant", self._get_written_voters())
+        silent = [member for member in self.lines if member.has_vote and not self._is_represented(member)]
+        if silent:
+            names = " ; ".join(self.named[member.pk] for member in silent)
+            yield Block("text", f"{names}.", lead=f"Sans réponse ({len(silent)}) :")
+
+    def _get_written_voters(self) -> list[str]:
+        return [name for pk, name in self.named.items() if pk in self.written_voter_ids]
+
     def colleges(self) -> list[list[str | int]]:
         """Return [college, voting members, present, represented] rows, then a total row.
 
@@ -65,7 +91,7 @@ class AttendanceSummary:
             count = counts.setdefault(_get_college_name(participant), [0, 0, 0])
             count[0] += 1
             count[1] += self.has_attended(participant)
-            count[2] += participant.pk in self.proxy_holders and not self.has_attended(participant)
+            count[2] += self._is_represented(participant) and not self.has_attended(participant)
         if not counts:
             return []
         rows = [[name, *count] for name, count in counts.items()] if len(counts) > 1 else []
@@ -99,6 +125,8 @@ class AttendanceSummary:
         yield from self._get_other_names()
 
     def _get_other_names(self) -> Iterator[Block]:
+        if names := self._get_written_voters():
+            yield Block("text", f"{' ; '.join(names)}.", lead=f"Vote par correspondance ({len(names)}) :")
         yield from _list_names("Excusé", self.away(excused=True))
         yield from _list_names("Absent", self.away(excused=False))
         yield from _list_names("Invité", self.guests())
@@ -172,7 +200,7 @@ class AttendanceSummary:
             self.named[participant.pk]
             for participant in self.lines
             if not (
-                participant.is_guest or self.has_attended(participant) or participant.pk in self.proxy_holders
+                participant.is_guest or self.has_attended(participant) or self._is_represented(participant)
             )
             and not (
                 participant.seat_id and participant.person_id in attendee_ids

@@ -59,6 +59,12 @@ def render_minutes_docx(meeting: Meeting) -> bytes:
 def build_minutes(meeting: Meeting) -> BlockDocument:
     """Write the minutes of a meeting, in a constant number of queries."""
     attendance, records = AttendanceSummary(meeting), list(meeting.quorum_records.all())
+    kind = "Procès-verbal de carence" if meeting.without_quorum else "Procès-verbal"
+    title = f"{kind} {format_minutes_subject(meeting)}"
+    if meeting.is_written:
+        return BlockDocument(
+            title, meeting.title, list(_get_consultation_blocks(meeting, attendance, records[0]))
+        )
     parts = get_agenda_parts(meeting)
     blocks = [
         Block(
@@ -78,8 +84,24 @@ def build_minutes(meeting: Meeting) -> BlockDocument:
     blocks += _get_closing_blocks(meeting)
     if meeting.body.is_assembly:
         blocks += attendance.get_annex_blocks()
-    kind = "Procès-verbal de carence" if meeting.without_quorum else "Procès-verbal"
-    return BlockDocument(f"{kind} {format_minutes_subject(meeting)}", meeting.title, blocks)
+    return BlockDocument(title, meeting.title, blocks)
+
+
+def _get_consultation_blocks(
+    meeting: Meeting, attendance: AttendanceSummary, quorum: QuorumRecord
+) -> Iterator[Block]:
+    """Yield the minutes of a written consultation, which has one agenda item and one quorum count."""
+    yield Block("text", describe_opening(meeting))
+    if titles := [f"« {document} »" for document in meeting.items.get().documents.all()]:
+        yield Block("text", f"Les membres ont eu accès aux documents suivants : {format_list(titles)}.")
+    yield Block("heading", "Participation et quorum")
+    yield from attendance.get_consultation_blocks()
+    yield Block("text", f"Le {_state_quorum(quorum.explanation, reached=quorum.reached)}")
+    yield Block("heading", "Résolutions")
+    (resolutions,) = _get_resolutions_by_item(meeting).values()
+    for number, resolution in enumerate(resolutions, start=1):
+        yield from get_resolution_blocks(resolution, f"Résolution n° {number}", lambda explanation: "")
+    yield from _get_closing_blocks(meeting)
 
 
 def _describe_short_notice(meeting: Meeting) -> str:
@@ -133,8 +155,8 @@ def _state_quorum(explanation: str, *, reached: bool) -> str:
 
 
 def _get_closing_blocks(meeting: Meeting) -> Iterator[Block]:
-    sentences = [NO_QUORUM_NOTE] if meeting.without_quorum else []
-    if closed_at := meeting.closed_at:
+    sentences = [NO_QUORUM_NOTE] if meeting.without_quorum and not meeting.is_written else []
+    if (closed_at := meeting.closed_at) and not meeting.is_written:
         day = f" le {french_date(closed_at)}" if timezone.localdate(closed_at) > meeting.day else ""
         sentences.append(f"La séance est levée à {french_time(closed_at)}{day}.")
     sentences.append("De tout ce qui précède, il a été dressé le présent procès-verbal.")

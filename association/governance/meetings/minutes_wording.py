@@ -31,11 +31,17 @@ def format_body_complement(body: Body) -> str:
 
 def format_minutes_subject(meeting: Meeting) -> str:
     """Return the end of the title: « du bureau du 12 mars 2026 »."""
-    return f"{format_body_complement(meeting.body)} du {french_date(meeting.starts_at)}"
+    kind = "de la consultation écrite " if meeting.is_written else ""
+    return f"{kind}{format_body_complement(meeting.body)} du {french_date(meeting.starts_at)}"
 
 
 def describe_opening(meeting: Meeting) -> str:
     """Say who met, when, where and on whose convocation."""
+    if meeting.is_written:
+        return (
+            f"Les membres {format_body_complement(meeting.body)} ont été consultés par écrit, par un e-mail "
+            f"envoyé le {french_date(meeting.convened_at)}. Le vote a été clos le {format_long_date(meeting.day)}."
+        )
     room = f"en présentiel ({meeting.place})" if meeting.place else "en présentiel"
     place = {"on_site": room, "remote": "à distance"}.get(meeting.mode, f"{room} et à distance")
     start = meeting.starts_at
@@ -65,4 +71,6 @@ def get_signature_blocks(meeting: Meeting, note: str, signature: Approval | None
     if signature:
         others = rows[1:] if meeting.get_signers()[0] else rows
         rows = [("La présidence de séance", signature.name, signature.statement), *others]
+    if meeting.is_written:
+        rows = [(role.removesuffix(" de séance"), *others) for role, *others in rows]
     return [Block("signatures", rows=rows)] if rows else []

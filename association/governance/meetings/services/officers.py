@@ -69,14 +69,6 @@ def _get_offices(meeting: Meeting) -> dict[int, Seat.Office]:
     return {person: Seat.Office(office) for person, office in held}
 
 
-def get_president(meeting: Meeting) -> Person | None:
-    """Return who presides over the body on the day of a meeting, or None."""
-    presidents = [
-        person for person, office in _get_offices(meeting).items() if office == Seat.Office.PRESIDENT
-    ]
-    return Person.objects.filter(pk__in=presidents).first()
-
-
 def get_current_chair(meeting: Meeting) -> Officer | None:
     """Return the current chair, or None if nobody was appointed or they have left."""
     chairs = meeting.officers.filter(role=Role.CHAIR, until=None, presence__left_at=None)

@@ -15,6 +15,7 @@ from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import agenda_documents, agendas, minutes, quorum
+from association.governance.meetings.services.approvals import get_president
 from association.governance.meetings.services.email_batches import send_emails
 from association.governance.meetings.services.meeting_emails import get_meeting_recipients
 from association.governance.meetings.services.meeting_state import (
@@ -23,7 +24,6 @@ from association.governance.meetings.services.meeting_state import (
     lock_meeting,
     log_meeting_action,
 )
-from association.governance.meetings.services.officers import get_president
 from association.governance.meetings.services.participants import sync_participants
 from association.governance.models import Body, DecisionRule, ItemKind, Meeting, Participant, QuorumRecord
 from association.governance.votes.result_wording import describe_ballot_result
@@ -138,7 +138,7 @@ def close_consultation(*, meeting: Meeting, user: User | None = None) -> Notific
         if get_awaited_voters(meeting).exists():
             raise BusinessRuleError("Des membres n’ont pas encore voté : attendez la date limite.")
         _set_last_day(meeting, timezone.localdate())
-    president = get_president(meeting)
+    president = get_president(meeting.body)
     meeting.chair = president.formal_name[:150] if president else ""
     meeting.secretary = str(meeting.created_by or "")[:150]
     meeting.opened_at = meeting.convened_at

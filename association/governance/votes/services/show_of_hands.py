@@ -30,11 +30,11 @@ def record_show_of_hands(
     ballot = ballots.open_ballot(resolution=resolution, user=user)
     if not (against or abstentions):
         return counting.adopt_unanimously(ballot=ballot, user=user)
-    box, *other_boxes = ballot.boxes
+    remaining, *other_boxes = counting.count_remaining_electors(ballot)
     if other_boxes:
         raise BusinessRuleError(
             "Les membres n’ont pas tous le même nombre de voix : comptez-les avec « Autre mode de vote »."
         )
-    in_favour = max(box.elector_count - against - abstentions, 0)
+    in_favour = max(remaining - against - abstentions, 0)
     tally = Tally(in_favour + against + abstentions, abstentions, 0, {FOR: in_favour, AGAINST: against})
     return counting.enter_count(ballot=ballot, tallies=[tally], user=user)
