@@ -4,17 +4,19 @@ One assembly is about to start and people are arriving, so its console can be tr
 assembly is in a month and has half of its replies. A board meeting is still being prepared.
 """
 
-from datetime import timedelta
+from datetime import time, timedelta
 
 from django.core.files.base import ContentFile
 from django.db.models import F
 from django.utils import timezone
 from django.utils.text import slugify
 
-from association.governance.meetings.models.participants import Participant, Presence
+from association.governance.meetings.models.participants import Answer, Participant, Presence
 from association.governance.meetings.services import agendas
 from association.governance.meetings.services.participants import build_participants
 from association.governance.models import AgendaDocument, AgendaItem, Body, DecisionRule, ItemKind, Meeting
+from association.governance.votes.rules.tallies import FOR
+from association.meetings.schedule import make_datetime_range
 from association.membership.models import College
 from association.people.models import Person
 from cms.core.french import french_date
@@ -75,12 +77,13 @@ def yearly():
 
 
 def make(bodies, secretary):
-    """Create the three meetings without sending any e-mail."""
+    """Create the three meetings and a written consultation without sending any e-mail."""
     accounts = [email for email, _ in ACCOUNTS]
     silent = set(Person.objects.filter(user__email__in=accounts).values_list("pk", flat=True))
     _create_imminent_assembly(bodies[Kind.ASSEMBLY], secretary, silent)
     _yearly(bodies[Kind.ASSEMBLY], secretary, silent)
     _in_preparation(bodies[Kind.BOARD], secretary)
+    _create_consultation(bodies[Kind.EXECUTIVE_BOARD], secretary, silent)
 
 
 def postpone_missed_assemblies():
@@ -152,6 +155,32 @@ def _in_preparation(board, secretary):
     title = f"Conseil d’administration du {french_date(starts_at)}"
     meeting = _plan(board, title, starts_at, 3, secretary)
     meeting.items.filter(kind=ItemKind.PATIENTS).delete()
+
+
+def _create_consultation(body, secretary, silent):
+    """Create a written consultation in which half of the members have voted."""
+    now = timezone.now()
+    starts_at, ends_at = make_datetime_range(timezone.localdate() + timedelta(days=6), time.min, time(23, 59))
+    meeting = Meeting.objects.create(
+        body=body,
+        title="Renouvellement du bail des locaux",
+        is_written=True,
+        mode=Meeting.Mode.REMOTE,
+        state=State.CONVENED,
+        starts_at=starts_at,
+        ends_at=ends_at,
+        convened_at=now,
+        rule_set=agendas.get_rule_set_in_force(body, starts_at),
+        created_by=secretary,
+    )
+    resolution = meeting.items.create(title=meeting.title, kind=ItemKind.DECISION).resolutions.create(
+        text="Le bureau autorise la présidence à renouveler le bail des locaux pour trois ans."
+    )
+    Participant.objects.bulk_create(build_participants(meeting))
+    meeting.participants.update(invited_at=now)
+    for participant in list(meeting.participants.voting().exclude(person__in=silent))[1::2]:
+        participant.written_votes.create(resolution=resolution, text=resolution.text, choice=[FOR])
+        participant.answers.create(kind=Answer.Kind.VOTED, via=Answer.Via.LINK)
 
 
 def _publish(meeting):

@@ -22,6 +22,31 @@ VOTES = {
     "castan": ("Pour", "Contre"),
     "durand": ("Pour", "Abstention"),
 }
+MINUTES = """\
+Procès-verbal de la consultation écrite du bureau du 12 mars 2026
+Les membres du bureau ont été consultés par écrit, par un e-mail \
+envoyé le 12 mars 2026. Le vote a été clos le 12 mars 2026.
+Les membres ont eu accès aux documents suivants : « Projet de bail ».
+Participation et quorum
+Votants (4) : Alix Aubert ; Alix Blanc ; Alix Castan ; Alix Durand.
+Le quorum est atteint : sur 4 membres ayant voix délibérative, 4 ont pris part au vote ; \
+il en faut 2 (au moins la moitié de 4).
+Résolutions
+Résolution n° 1
+Le bureau autorise la signature du bail.
+Mise aux voix par écrit, la résolution est adoptée à l’unanimité des votants (4 voix pour).
+Pour (4) : Alix Aubert, Alix Blanc, Alix Castan, Alix Durand.
+Résolution n° 2
+Le bureau accepte le devis du déménagement.
+Mise aux voix par écrit, la résolution est rejetée : 1 voix pour, 2 contre, 1 abstention ; \
+il en fallait 2 (plus de la moitié de 3).
+Pour (1) : Alix Aubert.
+Contre (2) : Alix Blanc, Alix Castan.
+Abstention (1) : Alix Durand.
+Clôture
+De tout ce qui précède, il a été dressé le présent procès-verbal.
+Procès-verbal approuvé le 12 mars 2026.
+"""
 
 
 def test_bureau_decides_in_writing(enter, open_page, sound):
@@ -33,7 +58,6 @@ def test_bureau_decides_in_writing(enter, open_page, sound):
     office.locator("#id_body").select_option(str(body.pk))
     office.get_by_label("Objet").fill("Nouveaux locaux")
     office.locator("#id_text_1").fill(TEXT)
-    office.screenshot(path="/tmp/wt/written_1.png")  # SHOT
     office.get_by_text("Ajouter d’autres résolutions").click()
     office.locator("#id_text_2").fill(SECOND_TEXT)
     office.locator("#id_documents").set_input_files(
@@ -43,7 +67,6 @@ def test_bureau_decides_in_writing(enter, open_page, sound):
     office.get_by_role("button", name="Envoyer la consultation").click()
     expect(office.get_by_text("Le quorum n’est pas encore atteint")).to_be_visible()
     expect(office.get_by_role("link", name="Clore la consultation")).to_have_count(0)
-    office.screenshot(path="/tmp/wt/written_2.png")  # SHOT
 
     phone = open_page(NARROW)
     for name, choices in VOTES.items():
@@ -54,7 +77,6 @@ def test_bureau_decides_in_writing(enter, open_page, sound):
         phone.get_by_role("button", name="Voter", exact=True).click()
         expect(phone.get_by_text("Votre vote est enregistré")).to_be_visible()
     sound(phone, fits=True)
-    phone.screenshot(path="/tmp/wt/written_3.png", full_page=True)  # SHOT
 
     office.reload()
     for label in ("Clore la consultation", "Approuver le procès-verbal"):
@@ -68,6 +90,7 @@ def test_bureau_decides_in_writing(enter, open_page, sound):
     meeting = Meeting.objects.get()
     assert meeting.register_entry.record["decisions"] == [[TEXT, "adopted"], [SECOND_TEXT, "rejected"]]
     lines = get_docx_lines(render_minutes_docx(meeting))
-    open("/tmp/wt/written_lines.txt", "w").write("\n".join(lines))  # SHOT
+    assert lines[:-1] == MINUTES.splitlines()
+    assert lines[-1].startswith("La présidence | Alix Aubert | Date et signature | Le secrétariat")
     with meeting.minutes.open() as minutes:
         assert_pdf_lines(minutes.read(), lines)

@@ -40,7 +40,8 @@ def describe_opening(meeting: Meeting) -> str:
     if meeting.is_written:
         return (
             f"Les membres {format_body_complement(meeting.body)} ont été consultés par écrit, par un e-mail "
-            f"envoyé le {french_date(meeting.convened_at)}. Le vote a été clos le {format_long_date(meeting.day)}."
+            f"envoyé le {french_date(meeting.convened_at)}. "
+            f"Le vote a été clos le {french_date(meeting.day)}."
         )
     room = f"en présentiel ({meeting.place})" if meeting.place else "en présentiel"
     place = {"on_site": room, "remote": "à distance"}.get(meeting.mode, f"{room} et à distance")
