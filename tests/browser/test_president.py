@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from association.governance.meetings.services.approvals import request_approval
 from cms.core.dated import today
 from tests.association.governance.coming_in import link
+from tests.association.governance.making import create_draft_meeting
 from tests.association.governance.test_president import PRESIDENT, create_board_meeting, hold
 from tests.browser.conftest import NARROW
 from tests.public_site import make_site
@@ -23,7 +24,10 @@ def test_president_approves_agenda_and_signs_minutes_from_emails(open_page, soun
     page.get_by_role("button", name="Valider l’ordre du jour").click()
     expect(page.get_by_text("Validé par Anne Petit")).to_be_visible()
 
-    hold(meeting).items.first().resolutions.create(text="Le bail est signé.", state="adopted", due_on=today())
+    hold(meeting)
+    create_draft_meeting(meeting.body).items.first().resolutions.create(
+        text="Le bail est signé.", state="adopted", due_on=today()
+    )
     request_approval(meeting=meeting, subject="minutes")
     page.goto(link(PRESIDENT))
     expect(page.get_by_role("region", name="Décisions à exécuter")).to_contain_text("Le bail est signé.")

@@ -69,6 +69,11 @@ def sign(meeting):
     return reload_meeting(meeting)
 
 
+def read_pdf(file):
+    with file.open("rb"):
+        return read(file.read()).words
+
+
 def get_emails(kind):
     return Message.objects.filter(kind=f"governance.{kind}").order_by("pk")
 
@@ -107,7 +112,7 @@ def test_signature_of_chair_is_printed_and_sealed_in_register():
     assert get_emails("approval_request").get().address == MEMBER
     assert {email.address for email in get_emails("minutes")} == {PRESIDENT, MEMBER}
     meeting = minutes.approve_minutes(meeting=meeting, on=today())
-    assert "Signé électroniquement par Anne Roux" in read(meeting.minutes.open().read()).words
+    assert "Signé électroniquement par Anne Roux" in read_pdf(meeting.minutes)
     assert meeting.register_entry.record["signature"]["name"] == "Anne Roux"
     assert verify_register(meeting.body) is None
 
@@ -119,7 +124,7 @@ def test_signature_does_not_cover_changed_minutes():
     with pytest.raises(BusinessRuleError, match="depuis sa signature"):
         minutes.approve_minutes(meeting=meeting, on=today())
     meeting = minutes.draft_minutes(meeting=meeting)
-    assert "électroniquement" not in read(meeting.minutes.open().read()).words
+    assert "électroniquement" not in read_pdf(meeting.minutes)
     assert sign(meeting).signature and get_emails("minutes").count() == 2
 
 
@@ -154,7 +159,7 @@ def test_latest_minutes_are_attached_to_next_meeting_only(is_planned_first):
     minutes.draft_minutes(meeting=meeting)
     document = AgendaDocument.objects.get()
     assert document.item == following.items.get(title__startswith="Approbation")
-    assert "Un autre texte." in read(document.file.open().read()).words
+    assert "Un autre texte." in read_pdf(document.file)
     agenda_documents.remove_document(document=document)
     minutes.draft_minutes(meeting=meeting)
     assert not AgendaDocument.objects.exists()
