@@ -117,6 +117,13 @@ def test_signature_of_chair_is_printed_and_sealed_in_register():
     assert verify_register(meeting.body) is None
 
 
+def test_chair_reads_minutes_on_page_and_as_pdf(client):
+    approvals.request_approval(meeting=hold(create_board_meeting()), subject="minutes")
+    page = client.get(link(PRESIDENT))
+    assert "Aucune remarque." in shown(page)
+    assert "Aucune remarque." in read(client.get(page.context["minutes_url"]).getvalue()).words
+
+
 def test_signature_does_not_cover_changed_minutes():
     meeting = sign(hold(create_board_meeting()))
     assert minutes.draft_minutes(meeting=meeting).signature
