@@ -1,7 +1,13 @@
 // A document made of blocks, such as minutes and their extracts: cms/documents/blocks.py.
 #import "letterhead.typ": data, letter, line-colour, lines, soft
 
+// A date in the title is not split between two lines.
+#show heading: title => {
+  show regex("du \d+(er)? \S+ \d{4}"): box
+  title
+}
 #show: letter.with(title: data.title, reference: data.reference)
+#show heading.where(level: 3): it => block(above: 16pt, below: 9pt, sticky: true, text(size: 11pt, it.body))
 
 #let signature(role, name, note) = block(width: 100%, height: 28mm, inset: 8pt, radius: 3pt, stroke: 0.5pt + line-colour)[
   *#role* \

@@ -1,14 +1,10 @@
 """Browser test of an assembly with ordinary and extraordinary decisions and many incidents."""
 
-import re
-from datetime import timedelta
-from io import BytesIO
 from pathlib import Path
 
 import pytest
 from playwright.sync_api import expect
 
-from association.governance.bodies.rules.seats import get_term_end
 from association.governance.meetings.services import (
     agendas,
     answers,
@@ -20,9 +16,6 @@ from association.governance.models import Body, ItemKind, Seat
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import interests, resolutions
 from cms.backoffice.roles import Role
-from cms.core.dated import today
-from cms.core.french import french_date
-from cms.mail import identity
 from tests import factories
 from tests.association.governance.coming_in import create_account_for
 from tests.association.governance.making import (
@@ -33,6 +26,7 @@ from tests.association.governance.making import (
     reload_meeting,
     seat,
 )
+from tests.association.governance.minutes_lines import assert_pdf_lines, get_docx_lines
 from tests.association.governance.screens import meeting_action_url
 from tests.association.governance.sitting import console_url
 from tests.association.governance.voting import votes
@@ -47,7 +41,6 @@ from tests.browser.console_and_telephones import (
     open_agenda_item,
     open_vote,
 )
-from tests.cms.documents.reading import read
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 BUDGET, ELECTION, STATUTES = "Budget et cotisations", "Renouvellement du conseil", "Modification des statuts"
@@ -133,42 +126,6 @@ def test_minutes_record_every_incident_of_assembly(meeting, enter, signed_in):
         == minutes
     )
     assert_pdf_lines(secretary.request.get(meeting_action_url(meeting, "minutes")).body(), minutes)
-
-
-def get_docx_lines(content):
-    """Return the lines of a Word document, with cells separated by bars."""
-    from docx import Document
-
-    lines = []
-    for block in Document(BytesIO(content)).iter_inner_content():
-        rows = getattr(block, "rows", None)
-        lines += ["\t".join(cell.text for cell in row.cells) for row in rows] if rows else [block.text]
-    return [normalise_dates(line).replace("\n", " | ").replace("\t", " | ") for line in lines if line]
-
-
-def assert_pdf_lines(content, lines):
-    """Assert that a PDF contains exactly these lines, apart from page headers and footers."""
-    name = identity.get_current_identity().name
-    text = re.sub(rf"{name} · .*? Page \d sur \d", "", normalise_dates(read(content).text))
-    title, reference, *others = lines
-    remaining = strip_separators(text)
-    for expected in map(strip_separators, (name, reference, title, *others)):
-        assert remaining.startswith(expected), f"{expected}, and not {remaining[:80]}"
-        remaining = remaining.removeprefix(expected)
-    assert not remaining
-
-
-def normalise_dates(text):
-    """Replace today's date and all times with 12 March 2026 at 19:00."""
-    last_day = get_term_end(today(), 3) - timedelta(days=1)
-    text = text.replace(french_date(last_day), "11 mars 2029")
-    text = text.replace(french_date(today()), "12 mars 2026").replace("\u00a0", " ")
-    return re.sub(r"\b\d+ h\b( \d+)?", "19 h", text)
-
-
-def strip_separators(text):
-    """Remove spaces, bullets and bars, because PDF text has no reliable line or column breaks."""
-    return re.sub(r"[\s•|]", "", text)
 
 
 def withdraw_proxy_at_check_in(page, meeting):

@@ -86,7 +86,10 @@ def _get_result_block(ballot: Ballot) -> Block:
         outcome += f" à l’unanimité des votants ({get_weighted_totals(sheet).ballots} voix pour)"
     else:
         outcome += f"{' par' if ballot.outcome == BallotOutcome.ADOPTED else ' :'} {describe_count(ballot)}"
-    sentence = f"Mise aux voix {describe_voting_method(ballot)}, la résolution {outcome}."
+    method = describe_voting_method(ballot)
+    sentence = (
+        f"{'Soumise' if method.startswith('au ') else 'Mise aux voix'} {method}, la résolution {outcome}."
+    )
     turnout = f"Participation : {format_count(voted, 'votant')} sur {electors}." if voted < electors else ""
     if ballot.state == Ballot.State.REDONE:
         return Block("text", f"{sentence} {turnout}")

@@ -25,13 +25,13 @@ def get_docx_lines(content):
             lines.append(
                 f"{next(numbers)}. {block.text}" if block.style.name == "List Number" else block.text
             )
-    return [normalise_dates(line).replace("\n", " | ").replace("\t", " | ") for line in lines if line]
+    return [normalise_dates(line).replace("\n", " | ").strip().replace("\t", " | ") for line in lines if line]
 
 
 def assert_pdf_lines(content, lines):
     """Assert that a PDF contains exactly these lines, apart from page headers and footers."""
     name = identity.get_current_identity().name
-    text = re.sub(rf"{name} · .*? Page \d sur \d", "", normalise_dates(read(content).text))
+    text = re.sub(rf"{name} · .*? Page \d sur \d", "", normalise_dates(read(content).words))
     remaining = strip_separators(text)
     remaining = remaining[remaining.index(strip_separators(lines[0])) :]
     for expected in map(strip_separators, lines):
@@ -42,10 +42,11 @@ def assert_pdf_lines(content, lines):
 
 def normalise_dates(text):
     """Replace today's date and all times with 12 March 2026 at 19:00."""
+    text = text.replace("\u00a0", " ")
     last_day = get_term_end(today(), 3) - timedelta(days=1)
     text = text.replace(french_date(last_day), "11 mars 2029")
     text = text.replace(format_long_date(today()), "jeudi 12 mars 2026")
-    text = text.replace(french_date(today()), "12 mars 2026").replace("\u00a0", " ")
+    text = text.replace(french_date(today()), "12 mars 2026")
     return re.sub(r"\b\d+ h\b( \d+)?", "19 h", text)
 
 
