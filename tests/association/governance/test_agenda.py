@@ -7,6 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
+from association.governance.meetings.console import live_state
 from association.governance.meetings.services import agenda_documents, agendas, convocation
 from association.governance.models import AgendaDocument, AgendaItem, Body, Meeting, Resolution, RuleSet
 from association.governance.votes.services import resolutions
@@ -24,6 +25,7 @@ from tests.association.governance.making import (
     seat,
 )
 from tests.association.governance.screens import get_meeting_detail, meeting_action_url
+from tests.association.governance.sitting import console_url
 from tests.cms.backoffice.forms import shown
 
 pytestmark = pytest.mark.django_db
@@ -79,6 +81,18 @@ def test_patients_slot_is_required_only_where_the_rules_say_so(secretary, board)
     assert Message.objects.get().address == "anne@nord.invalid"
 
 
+def test_small_body_is_not_offered_the_tools_of_an_assembly(secretary, board, monkeypatch):
+    convocation.convene(meeting=board)
+    url, tools = console_url(board), ("Badges", "Codes de vote", "Écran de la salle", "Simulateur")
+    console = secretary.get(url)
+    for page in (get_meeting_detail(secretary, board), shown(console)):
+        assert "Feuille d’émargement" in page and not any(tool in page for tool in tools)
+    assert "Hôpitaux" not in [tab.label for tab in console.context["sitting"].tabs()]
+    monkeypatch.setattr(live_state, "MAX_SMALL_MEETING_SIZE", 0)
+    page = shown(secretary.get(url))
+    assert all(tool in page for tool in tools)
+
+
 def test_new_meeting_has_default_agenda_and_detail_page_lists_what_is_missing(secretary):
     body = bodies()[Body.Kind.BOARD]
     url = reverse("meeting:add")
@@ -93,8 +107,10 @@ def test_new_meeting_has_default_agenda_and_detail_page_lists_what_is_missing(se
         "called_by": "president",
         "requester_count": 0,
     }
-    page = shown(secretary.post(url, data, follow=True))
+    response = secretary.post(url, data)
     meeting = Meeting.objects.get()
+    assert response.url == meeting_action_url(meeting, "ordre-du-jour")
+    page = shown(secretary.get(meeting.get_backoffice_url()))
     assert timezone.localtime(meeting.starts_at).hour == 18
     assert "Parole des associations de patients" in page
     assert "Cette séance sera convoquée en urgence" in page
@@ -117,13 +133,20 @@ def test_items_can_be_added_edited_moved_and_removed(secretary, board):
     assert "Champ requis" in shown(refused)
     assert get_item_titles(board) == default_agenda
     post_agenda_action(secretary, board, "add", **typed("new", "Budget"))
-    assert get_item_titles(board) == [*default_agenda, "Budget"]
+    assert get_item_titles(board) == [*default_agenda[:-1], "Budget", "Questions diverses"]
     item = board.items.get(title="Budget")
     first = board.items.first()
     post_agenda_action(secretary, board, "add", item=first.pk, **typed(f"after-{first.pk}", "Urgence"))
-    assert get_item_titles(board) == [default_agenda[0], "Urgence", *default_agenda[1:], "Budget"]
+    assert get_item_titles(board) == [
+        default_agenda[0],
+        "Urgence",
+        *default_agenda[1:-1],
+        "Budget",
+        default_agenda[-1],
+    ]
     post_agenda_action(secretary, board, "remove", item=board.items.get(title="Urgence").pk)
-    post_agenda_action(secretary, board, "up", item=item.pk)
+    for direction in ("down", "up"):
+        post_agenda_action(secretary, board, direction, item=item.pk)
     assert get_item_titles(board) == [*default_agenda[:-1], "Budget", default_agenda[-1]]
     post_agenda_action(secretary, board, "change", item=item.pk, **typed(f"item-{item.pk}", "Budget 2027"))
     post_agenda_action(secretary, board, "down", item=item.pk)

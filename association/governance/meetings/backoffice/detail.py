@@ -10,6 +10,7 @@ from django.utils.safestring import mark_safe
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.governance.meetings.backoffice.agenda import format_agenda_duration
+from association.governance.meetings.backoffice.approvals import get_approval_notices
 from association.governance.meetings.backoffice.convening import UpdateParticipantsView
 from association.governance.meetings.backoffice.emails import EmailProgressSection
 from association.governance.meetings.backoffice.participants import ParticipantSections
@@ -76,7 +77,7 @@ class MeetingInspectView(RecordInspectView):
         if meeting.state in (State.CONVENED, State.OPEN) and self.request.user.has_perm(
             "governance.run_meeting"
         ):
-            url = reverse("sitting:console", args=[meeting.pk])
+            url = meeting.get_run_url()
             buttons.append(HeaderButton("Tenir la séance", url=url, icon_name="clipboard-list"))
         if meeting.state in (State.DRAFT, State.CONVENED):
             url = reverse("meeting:convocation", args=[meeting.pk])
@@ -87,6 +88,9 @@ class MeetingInspectView(RecordInspectView):
         return buttons
 
     def get_notices(self):
+        return [*self.get_state_notices(), *get_approval_notices(self.object)]
+
+    def get_state_notices(self) -> list[Notice]:
         """Return what prevents a draft from being convened or, in other states, the next step."""
         meeting = self.object
         if meeting.is_recorded_afterwards:
@@ -196,6 +200,7 @@ class MeetingInspectView(RecordInspectView):
                     ("Secrétariat de séance", lambda row: row.get_signers()[1]),
                     ("Assesseurs", lambda meeting: ", ".join(describe_assessors(meeting))),
                     "minutes_drafted_at",
+                    "minutes_sent_at",
                     "minutes_approved_on",
                 ],
             ),

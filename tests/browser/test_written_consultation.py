@@ -1,0 +1,67 @@
+"""Browser test of a written consultation, from its e-mail to the register."""
+
+import pytest
+from django.urls import reverse
+from playwright.sync_api import expect
+
+from association.governance.models import Meeting
+from cms.backoffice.roles import Role
+from cms.mail.models import Message
+from tests.association.governance.coming_in import link
+from tests.association.governance.test_written_votes import TEXT, create_bureau
+from tests.browser.conftest import NARROW
+from tests.public_site import make_site
+
+pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+SECOND_TEXT = "Le bureau accepte le devis du déménagement."
+VOTES = {
+    "aubert": ("Pour", "Pour"),
+    "blanc": ("Pour", "Contre"),
+    "castan": ("Pour", "Contre"),
+    "durand": ("Pour", "Abstention"),
+}
+
+
+def test_bureau_decides_in_writing(enter, open_page, sound):
+    make_site()
+    body = create_bureau()
+    office = enter(Role.GOVERNANCE_SECRETARY)
+    office.goto(reverse("meeting:index"))
+    office.get_by_role("link", name="Consulter par écrit").click()
+    office.locator("#id_body").select_option(str(body.pk))
+    office.get_by_label("Objet").fill("Nouveaux locaux")
+    office.locator("#id_text_1").fill(TEXT)
+    office.screenshot(path="/tmp/wt/written_1.png")  # SHOT
+    office.get_by_text("Ajouter d’autres résolutions").click()
+    office.locator("#id_text_2").fill(SECOND_TEXT)
+    office.locator("#id_documents").set_input_files(
+        {"name": "projet_de_bail.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.7\n%%EOF"}
+    )
+    sound(office)
+    office.get_by_role("button", name="Envoyer la consultation").click()
+    expect(office.get_by_text("Le quorum n’est pas encore atteint")).to_be_visible()
+    expect(office.get_by_role("link", name="Clore la consultation")).to_have_count(0)
+    office.screenshot(path="/tmp/wt/written_2.png")  # SHOT
+
+    phone = open_page(NARROW)
+    for name, choices in VOTES.items():
+        phone.goto(link(f"{name}@bureau.invalid"))
+        expect(phone.get_by_role("link", name="Projet de bail")).to_be_visible()
+        for fieldset, choice in zip(phone.locator(".written-vote").all(), choices, strict=True):
+            fieldset.get_by_label(choice).check()
+        phone.get_by_role("button", name="Voter", exact=True).click()
+        expect(phone.get_by_text("Votre vote est enregistré")).to_be_visible()
+    sound(phone, fits=True)
+    phone.screenshot(path="/tmp/wt/written_3.png", full_page=True)  # SHOT
+
+    office.reload()
+    for label in ("Clore la consultation", "Approuver le procès-verbal"):
+        office.get_by_role("link", name=label).click()
+        office.get_by_role("button", name=label).click()
+    expect(office.get_by_text("le procès-verbal est approuvé")).to_be_visible()
+    sound(office)
+    phone.reload()
+    expect(phone.get_by_text("Rejetée : 1 voix pour, 2 contre, 1 abstention")).to_be_visible()
+    assert "à l’unanimité" in Message.objects.filter(kind="governance.consultation_result").first().text
+    meeting = Meeting.objects.get()
+    assert meeting.register_entry.record["decisions"] == [[TEXT, "adopted"], [SECOND_TEXT, "rejected"]]
