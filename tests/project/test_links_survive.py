@@ -75,6 +75,7 @@ def get_sent_links():
         "governance_calendar": convocation,
         "governance_approval": (governance_world.approval_token(), convened.person),
         "governance_minutes": (governance_world.minutes_token(), convened.person),
+        "governance_link_vote": convocation,
         "meeting_answer": (MeetingAnswerLink(invitee).token, invitee.person),
         "sign_texts": (SignatureLink(signing_link).token, representative_person),
         "confirm_organisation": (

@@ -102,6 +102,16 @@ class Convocation:
         return self.current_presence is not None and self.current_presence.person in (None, self.person)
 
     @property
+    def can_vote_by_phone(self) -> bool:
+        """Return whether the reader is attending with a vote, on site unless remote voting is allowed."""
+        return (
+            self.is_upcoming
+            and self.participant.has_vote
+            and self.is_attending
+            and (self.meeting.rule_set.remote_voting or not self.current_presence.remote)
+        )
+
+    @property
     def is_past(self) -> bool:
         """Return whether the day of the meeting is over, whether or not it was held."""
         return is_over(self.meeting)
@@ -177,9 +187,10 @@ class Convocation:
     @property
     def headline(self) -> tuple[str, str, str] | None:
         """Return the banner at the top of the page as (level, title, text), or None."""
+        return self._get_consultation_headline() if self.meeting.is_written else self._get_meeting_headline()
+
+    def _get_meeting_headline(self) -> tuple[str, str, str] | None:
         meeting = self.meeting
-        if meeting.is_written:
-            return self._get_consultation_headline()
         if meeting.state == State.CANCELLED:
             return "warning", "Cette séance est annulée", meeting.cancellation_reason
         if meeting.is_recorded_afterwards:
