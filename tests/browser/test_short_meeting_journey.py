@@ -1,7 +1,6 @@
 """A 20-minute meeting of the executive board, from preparing it to its minutes, with the clicks counted."""
 
 from datetime import timedelta
-from pathlib import Path
 
 import pytest
 from django.urls import reverse
@@ -29,7 +28,51 @@ DECISIONS = {
     "Journée régionale": "Le bureau retient le devis du centre de congrès.",
     "Convention avec l’ARS": "Le bureau autorise la présidente à signer l’avenant.",
 }
-MINUTES = []
+ADOPTED = "Mise aux voix à main levée, la résolution est adoptée à l’unanimité des votants (5 voix pour)."
+MINUTES = [
+    "Procès-verbal du bureau du 12 mars 2026",
+    "Le jeudi 12 mars 2026 à 19 h, les membres du bureau se sont réunis en présentiel (Salle Garonne), "
+    "sur convocation de la présidence envoyée le 12 mars 2026.",
+    "La séance a été convoquée en urgence, dans un délai réduit, pour le motif suivant : L’avenant doit "
+    "être signé cette semaine.",
+    "La séance est présidée par Anne Martin. Le secrétariat de séance est assuré par Marc Petit.",
+    "Présences et quorum",
+    "Présents (5) : Anne Martin, présidence ; Marc Petit, secrétariat ; Léa Roux, trésorerie ; Paul Vidal"
+    " ; Inès Faure.",
+    "À l’ouverture de la séance, le quorum est atteint : sur 5 membres ayant voix délibérative, 5 sont "
+    "présents ; il en faut 3 (au moins la moitié de 5).",
+    "Ordre du jour",
+    "1. Approbation du procès-verbal de la séance précédente",
+    "2. Préparation du conseil d’administration",
+    "3. Recrutement",
+    "4. Journée régionale",
+    "5. Convention avec l’ARS",
+    "6. Questions diverses",
+    "Délibérations",
+    "1. Approbation du procès-verbal de la séance précédente",
+    "Résolution n° 1",
+    "Le procès-verbal précédent est approuvé.",
+    ADOPTED,
+    "2. Préparation du conseil d’administration",
+    "Le conseil se réunira en mars.",
+    "3. Recrutement",
+    "Résolution n° 2",
+    "Le bureau autorise le recrutement d’une chargée de mission.",
+    ADOPTED,
+    "4. Journée régionale",
+    "Résolution n° 3",
+    "Le bureau retient le devis du centre de congrès.",
+    ADOPTED,
+    "5. Convention avec l’ARS",
+    "Résolution n° 4",
+    "Le bureau autorise la présidente à signer l’avenant.",
+    ADOPTED,
+    "Clôture",
+    "La séance est levée à 19 h.",
+    "De tout ce qui précède, il a été dressé le présent procès-verbal.",
+    "La présidence de séance | Anne Martin | Date et signature | Le secrétariat de séance | Marc Petit | "
+    "Date et signature",
+]
 
 
 def test_bureau_is_prepared_held_and_minuted_in_twenty_clicks(signed_in, staff, sound):
@@ -60,7 +103,6 @@ def test_bureau_is_prepared_held_and_minuted_in_twenty_clicks(signed_in, staff, 
         page.locator("#id_new-title").fill(title)
         page.locator("#id_new-text").fill(text)
         click("Ajouter")
-    page.screenshot(path="/tmp/short_0.png", full_page=True)  # TMP
     click("Convoquer", "link")
     page.get_by_label("Motif de l’urgence").fill("L’avenant doit être signé cette semaine.")
     click("Convoquer")
@@ -68,16 +110,12 @@ def test_bureau_is_prepared_held_and_minuted_in_twenty_clicks(signed_in, staff, 
     meeting = move_start_to_now(Meeting.objects.get())
     click("Tenir la séance", "link")
     click("Tous présents")
-    page.screenshot(path="/tmp/short_1.png")  # TMP
     click("Ouvrir la séance")
     expect(page.get_by_text("Quorum atteint")).to_be_visible()
     approval = page.get_by_role("region", name="Approbation du procès-verbal")
     approval.get_by_label("Texte de la décision").first.fill("Le procès-verbal précédent est approuvé.")
     click("Adopté à l’unanimité", within=approval)
     sound(page, fits=True)
-    for w, h in ((390, 2600), (1280, 2000)):  # TMP
-        page.set_viewport_size({"width": w, "height": h})  # TMP
-        page.screenshot(path=f"/tmp/short_{w}.png")  # TMP
     preparation = page.get_by_role("region", name="Préparation du conseil")
     preparation.get_by_label("Résumé des débats").fill("Le conseil se réunira en mars.")
     for title in DECISIONS:
@@ -90,6 +128,5 @@ def test_bureau_is_prepared_held_and_minuted_in_twenty_clicks(signed_in, staff, 
         page.request.get(reverse(f"meeting:{name}", args=[meeting.pk])).body()
         for name in ("minutes", "minutes_in_word")
     )
-    Path("/tmp/short_lines").write_text(repr((len(clicks), get_docx_lines(docx))))  # TMP
     assert get_docx_lines(docx) == MINUTES
     assert_pdf_lines(pdf, MINUTES)
