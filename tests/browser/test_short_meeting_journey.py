@@ -12,7 +12,7 @@ from association.governance.models import Body, Meeting, Seat
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.association.governance.making import bodies, mandate, move_start_to_now, seat
-from tests.browser.test_mixed_evening import assert_pdf_lines, get_docx_lines
+from tests.association.governance.minutes_lines import assert_pdf_lines, get_docx_lines
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
@@ -51,9 +51,10 @@ def test_bureau_is_prepared_held_and_minuted_in_twenty_clicks(signed_in, staff, 
     page.locator("#id_body").select_option(label="Bureau")
     clicks += ["the list of bodies", "Bureau"]
     tomorrow = timezone.localdate() + timedelta(days=1)
-    typed = {"on": f"{tomorrow:%d/%m/%Y}", "begins": "12:00", "ends": "12:20", "title": "Bureau de rentrée"}
+    typed = {"title": "Bureau de rentrée", "on": f"{tomorrow:%d/%m/%Y}", "begins": "12:00", "ends": "12:20"}
     for name, value in (typed | {"place": "Salle Garonne"}).items():
         page.locator(f"#id_{name}").fill(value)
+        page.keyboard.press("Tab")  # This closes the date picker.
     click("Préparer une séance")
     for title, text in DECISIONS.items():
         page.locator("#id_new-title").fill(title)

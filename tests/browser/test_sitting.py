@@ -7,7 +7,13 @@ from association.governance.meetings.models.participants import Presence
 from association.governance.meetings.services import attendance
 from association.governance.meetings.services.badge_codes import make_badge_code
 from cms.backoffice.roles import Role
-from tests.association.governance.making import assembly, create_deputy, get_participant, move_start_to_now, opened
+from tests.association.governance.making import (
+    assembly,
+    create_deputy,
+    get_participant,
+    move_start_to_now,
+    opened,
+)
 from tests.association.governance.sitting import console_url
 from tests.browser.conftest import NARROW
 from tests.browser.console_and_telephones import open_agenda_item, write_resolution
