@@ -36,8 +36,8 @@ from cms.documents.word import render_docx
 UNANNOUNCED_VOTE_NOTE = "L’ordre du jour n’annonçait pas de décision sur ce point."
 CONFIDENTIAL_NOTE = "Point confidentiel : les débats ne sont pas reproduits dans ce procès-verbal."
 NO_QUORUM_NOTE = (
-    "Faute de quorum, les membres n’ont pas pu délibérer et aucune décision n’a été prise. Une seconde séance "
-    "peut être convoquée sur le même ordre du jour."
+    "Faute de quorum, les membres n’ont pas pu délibérer et aucune décision n’a été prise. Une seconde "
+    "séance peut être convoquée sur le même ordre du jour."
 )
 
 
@@ -59,9 +59,20 @@ def render_minutes_docx(meeting: Meeting) -> bytes:
 def build_minutes(meeting: Meeting) -> BlockDocument:
     """Write the minutes of a meeting, in a constant number of queries."""
     attendance, records = AttendanceSummary(meeting), list(meeting.quorum_records.all())
+    kind = "Procès-verbal de carence" if meeting.without_quorum else "Procès-verbal"
+    title = f"{kind} {format_minutes_subject(meeting)}"
+    if meeting.is_written:
+        return BlockDocument(
+            title, meeting.title, list(_get_consultation_blocks(meeting, attendance, records[0]))
+        )
     parts = get_agenda_parts(meeting)
     blocks = [
-        Block("text", f"{describe_opening(meeting)}\n{_describe_officers(meeting)}"),
+        Block(
+            "text",
+            "\n".join(
+                [describe_opening(meeting), _describe_short_notice(meeting), _describe_officers(meeting)]
+            ),
+        ),
         Block("heading", "Présences et quorum"),
         *(_get_college_blocks(attendance) if meeting.body.is_assembly else attendance.get_name_blocks()),
         *(Block("text", sentence) for sentence in _describe_quorum_counts(records)),
@@ -73,8 +84,30 @@ def build_minutes(meeting: Meeting) -> BlockDocument:
     blocks += _get_closing_blocks(meeting)
     if meeting.body.is_assembly:
         blocks += attendance.get_annex_blocks()
-    kind = "Procès-verbal de carence" if meeting.without_quorum else "Procès-verbal"
-    return BlockDocument(f"{kind} {format_minutes_subject(meeting)}", meeting.title, blocks)
+    return BlockDocument(title, meeting.title, blocks)
+
+
+def _get_consultation_blocks(
+    meeting: Meeting, attendance: AttendanceSummary, quorum: QuorumRecord
+) -> Iterator[Block]:
+    """Yield the minutes of a written consultation, which has one agenda item and one quorum count."""
+    yield Block("text", describe_opening(meeting))
+    if titles := [f"« {document} »" for document in meeting.items.get().documents.all()]:
+        yield Block("text", f"Les membres ont eu accès aux documents suivants : {format_list(titles)}.")
+    yield Block("heading", "Participation et quorum")
+    yield from attendance.get_consultation_blocks()
+    yield Block("text", f"Le {_state_quorum(quorum.explanation, reached=quorum.reached)}")
+    yield Block("heading", "Résolutions")
+    (resolutions,) = _get_resolutions_by_item(meeting).values()
+    for number, resolution in enumerate(resolutions, start=1):
+        yield from get_resolution_blocks(resolution, f"Résolution n° {number}", lambda explanation: "")
+    yield from _get_closing_blocks(meeting)
+
+
+def _describe_short_notice(meeting: Meeting) -> str:
+    if not (reason := meeting.short_notice_reason.rstrip(".")):
+        return ""
+    return f"La séance a été convoquée en urgence, dans un délai réduit, pour le motif suivant : {reason}."
 
 
 def _describe_officers(meeting: Meeting) -> str:
@@ -122,15 +155,15 @@ def _state_quorum(explanation: str, *, reached: bool) -> str:
 
 
 def _get_closing_blocks(meeting: Meeting) -> Iterator[Block]:
-    sentences = [NO_QUORUM_NOTE] if meeting.without_quorum else []
-    if closed_at := meeting.closed_at:
+    sentences = [NO_QUORUM_NOTE] if meeting.without_quorum and not meeting.is_written else []
+    if (closed_at := meeting.closed_at) and not meeting.is_written:
         day = f" le {french_date(closed_at)}" if timezone.localdate(closed_at) > meeting.day else ""
         sentences.append(f"La séance est levée à {french_time(closed_at)}{day}.")
     sentences.append("De tout ce qui précède, il a été dressé le présent procès-verbal.")
     if meeting.minutes_approved_on:
         sentences.append(f"Procès-verbal approuvé le {french_date(meeting.minutes_approved_on)}.")
     yield Block("heading", "Clôture")
-    yield Block("text", " ".join(sentences))
+    yield Block("text", "\n".join(sentences))
     yield from get_signature_blocks(meeting, "Date et signature", meeting.signature)
 
 

@@ -39,4 +39,5 @@ from association.governance.votes.models import (
     SecretVote,
     TellerCount,
     VotingCode,
+    WrittenVote,
 )

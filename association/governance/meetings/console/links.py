@@ -1,4 +1,7 @@
-"""The buttons on a meeting's detail page that lead to the console's tools."""
+"""The buttons on a meeting's detail page that lead to the console's tools.
+
+Only an assembly has them all. Another large body finds them in its console.
+"""
 
 from __future__ import annotations
 
@@ -29,12 +32,12 @@ CONSOLE_BUTTONS = (
 
 @detail_buttons.register
 def get_console_buttons(record: Model, user: User) -> list[Button]:
-    if not isinstance(record, Meeting) or not user.has_perm("governance.run_meeting"):
+    if not isinstance(record, Meeting) or record.is_written or not user.has_perm("governance.run_meeting"):
         return []
     return [
         Button(label, url=_get_url(name, record), icon_name=icon, priority=20 + position)
         for position, (name, label, icon, states) in enumerate(CONSOLE_BUTTONS)
-        if record.state in states
+        if record.state in states and (name == "sheet" or record.body.is_assembly)
     ]
 
 

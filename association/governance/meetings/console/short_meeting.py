@@ -37,9 +37,9 @@ class ShortMeetingView(BaseConsolePageView):
         sitting = LiveMeeting(self.meeting)
         return self.render_page(sitting, ShortMeetingForm(sitting=sitting))
 
-    def render_page(self, sitting: LiveMeeting, form: ShortMeetingForm, **context):
-        context |= {"sitting": sitting, "meeting": sitting.meeting, "form": form, "tab": SHORT_MEETING_TAB}
-        return self.render_to_response(self.get_context_data(**context))
+    def render_page(self, sitting: LiveMeeting, form: ShortMeetingForm, error="", conflicts=()):
+        context = {"sitting": sitting, "meeting": sitting.meeting, "form": form, "tab": SHORT_MEETING_TAB}
+        return self.render_to_response(self.get_context_data(error=error, conflicts=conflicts, **context))
 
     def post(self, request, *args, **kwargs):
         data, conflicts = request.POST.copy(), []
@@ -141,7 +141,7 @@ class ShortMeetingView(BaseConsolePageView):
         line = sitting.roll.get_line(parse_pk(choice))
         if not (line.presence and line.presence.person):
             raise BusinessRuleError(
-                f"{line.title} n’est pas parmi les personnes présentes : choisissez quelqu’un d’autre pour "
+                f"{line.title} n’est pas parmi les personnes présentes : choisissez quelqu’un d’autre pour "
                 "la présidence ou le secrétariat de séance."
             )
         return line.presence
@@ -177,14 +177,14 @@ class ShortMeetingView(BaseConsolePageView):
 
     def vote(self, row: TextRow, resolution: Resolution | None, *, is_unanimous: bool) -> str:
         if resolution is None:
-            raise BusinessRuleError(f"« {row.item} » : saisissez le texte de la décision.")
+            raise BusinessRuleError(f"« {row.item} » : saisissez le texte de la décision.")
         if resolution.text.replace("\r\n", "\n") != self.form.get_value(row.text):
-            raise BusinessRuleError(f"« {row.item} » : le texte a été modifié entre-temps. Rechargez la page.")
+            raise BusinessRuleError(f"« {row.item} » : le texte a été modifié entre-temps. Rechargez la page.")
         against, abstentions = self.form.get_value(row.against), self.form.get_value(row.abstentions)
         if is_unanimous == bool(against or abstentions):
             raise BusinessRuleError(
-                f"« {row.item} » : un vote unanime n’a ni voix contre ni abstention. Pour un vote partagé, "
-                "saisissez-les, puis cliquez sur « Enregistrer le vote »."
+                f"« {row.item} » : un vote unanime n’a ni voix contre ni abstention. Pour un vote partagé, "
+                "saisissez-les, puis cliquez sur « Enregistrer le vote »."
             )
         record_show_of_hands(
             resolution=resolution, against=against or 0, abstentions=abstentions or 0, user=self.request.user

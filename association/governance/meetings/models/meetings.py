@@ -41,6 +41,8 @@ class Meeting(BaseMeeting):
         MEMBERS = "members", "Des membres de l’instance"
 
     body = models.ForeignKey(Body, models.PROTECT, related_name="meetings", verbose_name="instance")
+    #: The members vote from `convened_at` until `ends_at` and do not meet. Its `day` is the last day to vote.
+    is_written = models.BooleanField("consultation écrite", default=False, editable=False)
     called_by = models.CharField("convoquée par", max_length=10, choices=Caller, default=Caller.PRESIDENT)
     requester_count = models.PositiveSmallIntegerField(
         "nombre de membres demandeurs",
@@ -144,6 +146,17 @@ class Meeting(BaseMeeting):
         return self.starts_at - MAX_EARLY_OPENING
 
     @property
+    def state_label(self) -> str:
+        """Return the label of the state. A consultation is not said to be convened."""
+        is_consulting = self.is_written and self.state == MeetingState.CONVENED
+        return "Consultation en cours" if is_consulting else self.get_state_display()
+
+    @property
+    def takes_written_votes(self) -> bool:
+        """Return whether it is a written consultation, or the statutes let members vote ahead of it."""
+        return self.is_written or self.rule_set.advance_voting
+
+    @property
     def has_ended(self) -> bool:
         """Return whether the scheduled end has passed, whatever the state of the meeting."""
         return self.ends_at <= timezone.now()
@@ -174,6 +187,10 @@ class Meeting(BaseMeeting):
 
     def get_backoffice_url(self) -> str:
         return reverse("meeting:inspect", args=[self.pk])
+
+    def get_run_url(self) -> str:
+        """Return the URL of « Tenir la séance »: the console for an assembly, one page for other bodies."""
+        return reverse("sitting:console" if self.body.is_assembly else "sitting:short", args=[self.pk])
 
 
 #: Descending regime codes give the order ordinary, extraordinary, dissolution.
