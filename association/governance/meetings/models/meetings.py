@@ -41,6 +41,8 @@ class Meeting(BaseMeeting):
         MEMBERS = "members", "Des membres de l’instance"
 
     body = models.ForeignKey(Body, models.PROTECT, related_name="meetings", verbose_name="instance")
+    #: The members vote from `convened_at` until `ends_at` and do not meet. Its `day` is the last day to vote.
+    is_written = models.BooleanField("consultation écrite", default=False, editable=False)
     called_by = models.CharField("convoquée par", max_length=10, choices=Caller, default=Caller.PRESIDENT)
     requester_count = models.PositiveSmallIntegerField(
         "nombre de membres demandeurs",
@@ -142,6 +144,17 @@ class Meeting(BaseMeeting):
     def check_in_opens_at(self) -> datetime:
         """Return the time from which people can check in and the meeting can be opened."""
         return self.starts_at - MAX_EARLY_OPENING
+
+    @property
+    def state_label(self) -> str:
+        """Return the label of the state. A consultation is not said to be convened."""
+        is_consulting = self.is_written and self.state == MeetingState.CONVENED
+        return "Consultation en cours" if is_consulting else self.get_state_display()
+
+    @property
+    def takes_written_votes(self) -> bool:
+        """Return whether it is a written consultation, or the statutes let members vote ahead of it."""
+        return self.is_written or self.rule_set.advance_voting
 
     @property
     def has_ended(self) -> bool:

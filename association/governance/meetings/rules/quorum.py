@@ -31,7 +31,8 @@ class QuorumRule:
         share: The required share of the voting members, or of their votes if `by_weight`.
         per_college: The share is also required in each college.
         second_call: Only changes the wording of the explanation.
-        in_person: Proxies do not count.
+        in_person: Proxies and votes cast ahead of the meeting do not count.
+        is_consultation: Those counted as present voted in writing. Only changes the explanation.
     """
 
     share: RequiredFraction
@@ -40,6 +41,7 @@ class QuorumRule:
     article: str = ""
     second_call: bool = False
     in_person: bool = False
+    is_consultation: bool = False
 
     def __str__(self) -> str:
         """Return the share in French: « la moitié plus un » for members, « la moitié plus une » for votes."""
@@ -82,6 +84,8 @@ class Quorum:
     by_weight: bool
     #: The number of proxies that do not count, by reason.
     uncounted_proxies: Mapping[UncountedReason, int] = field(default_factory=dict)
+    #: How many of those counted as represented voted ahead of the meeting, in members or in votes.
+    written: int = 0
 
     @property
     def failing(self) -> list[Hashable]:
@@ -100,6 +104,7 @@ def compute_quorum(
     *,
     rule: QuorumRule,
     proxies: ProxyRule,
+    written: Iterable[int] = (),
 ) -> Quorum:
     """Compute the quorum from the members present and the proxies, in linear time.
 
@@ -111,6 +116,7 @@ def compute_quorum(
     Args:
         present: The keys of the members present. Those without a vote are ignored.
         given: The proxies, in the order they were given.
+        written: The keys of the members who voted ahead. Unless present, they count as represented.
     """
     roll = {member.key: member for member in members}
     present = set(present)
@@ -125,7 +131,8 @@ def compute_quorum(
 
     entitled = weighed(member for member in roll.values() if member.has_vote)
     present_by_college = weighed(voters_present)
-    represented_by_college = weighed(roll[proxy.giver] for proxy in counting)
+    written = set() if rule.in_person else {key for key in written if roll[key].has_vote} - present
+    represented_by_college = weighed(roll[key] for key in written | {proxy.giver for proxy in counting})
     colleges = {
         college: QuorumCount(
             present_by_college[college],
@@ -143,6 +150,7 @@ def compute_quorum(
         colleges,
         rule.by_weight,
         Counter(obstacle for _, obstacle in uncounted),
+        weighed(roll[key] for key in written).total(),
     )
 
 
@@ -182,9 +190,13 @@ def _describe_attendance(result: Quorum, rule: QuorumRule) -> str:
         return f"1 est {participle}{e}" if number else f"aucun{e} n’est {participle}{e}"
 
     whole = f"{format_count(count.entitled, 'membre')} ayant voix délibérative"
-    text = f"sur {f'{count.entitled} voix' if result.by_weight else whole}, {state(count.present, 'présent')}"
+    base = f"sur {f'{count.entitled} voix' if result.by_weight else whole}"
+    if rule.is_consultation:
+        return f"{base}, {count.present} {'ont' if count.present > 1 else 'a'} pris part au vote"
+    text = f"{base}, {state(count.present, 'présent')}"
     if count.represented:
-        text += f" et {state(count.represented, 'représenté')}, soit {count.counted}"
+        written = f" (dont {result.written} par correspondance)" if result.written else ""
+        text += f" et {state(count.represented, 'représenté')}{written}, soit {count.counted}"
     return f"{text} (les pouvoirs ne comptent pas)" if rule.in_person else text
 
 
