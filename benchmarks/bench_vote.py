@@ -12,6 +12,7 @@ ballot each:
     lost, double         votes accepted and not counted, votes counted and not accepted, of all the rounds
     votes_per_s, p95_ms  the votes alone, until they are recorded; not the pages around them
     ratio_to_bare_post   votes a second over bare posts a second (goal: 0.4 at least)
+    ratio_to_link_post   the same over posts to a view that only verifies the link, which takes three queries
 """
 
 import os
@@ -63,6 +64,7 @@ def measure(port, meeting, phones, console):
         "lost": sum(result["lost"] for result in rounds),
         "double": sum(result["double"] for result in rounds),
         "ratio_to_bare_post": round(medians["votes_per_s"] / medians["bare_posts_per_s"], 2),
+        "ratio_to_link_post": round(medians["votes_per_s"] / medians["link_posts_per_s"], 2),
     }
 
 
@@ -80,6 +82,7 @@ def one_round(port, meeting, phones):
     ballot = ballots.open_ballot(resolution=text, secret=True, by_phone=True)
     map_concurrently(lambda phone: phone.opens(port), phones)
     _, bare = map_concurrently(lambda phone: phone.sends(port, BARE), phones)
+    _, verifying = map_concurrently(lambda phone: phone.sends(port, f"/lien-nu{phone.path}"), phones)
     answers, spent = map_concurrently(vote, phones)
     map_concurrently(vote, phones[::RESUBMIT_INTERVAL])
     sent = zip(phones, answers, strict=True)
@@ -94,6 +97,7 @@ def one_round(port, meeting, phones):
         "votes_per_s": round(len(phones) / spent, 1),
         "p95_ms": round(statistics.quantiles((took for _, took in answers), n=20)[-1], 1),
         "bare_posts_per_s": round(len(phones) / bare, 1),
+        "link_posts_per_s": round(len(phones) / verifying, 1),
     }
 
 
