@@ -192,7 +192,8 @@ def _describe_attendance(result: Quorum, rule: QuorumRule) -> str:
     whole = f"{format_count(count.entitled, 'membre')} ayant voix délibérative"
     base = f"sur {f'{count.entitled} voix' if result.by_weight else whole}"
     if rule.is_consultation:
-        return f"{base}, {count.present} {'ont' if count.present > 1 else 'a'} pris part au vote"
+        subject = {0: f"aucun{e} n’a", 1: "1 a"}.get(count.present, f"{count.present} ont")
+        return f"{base}, {subject} pris part au vote"
     text = f"{base}, {state(count.present, 'présent')}"
     if count.represented:
         written = f" (dont {result.written} par correspondance)" if result.written else ""

@@ -26,7 +26,7 @@ from cms.backoffice import detail_buttons
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.mail.undelivered import add_undelivered_tag
 from cms.backoffice.transitions import ActionView
-from cms.backoffice.views.inspection import Notice, TableSection
+from cms.backoffice.views.inspection import SUMMARY_TAB, Notice, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.core.dated import today
 
@@ -227,6 +227,5 @@ class MeetingOrConsultationView(MeetingInspectView):
             for participant in self.roll.lines
             if participant.pk in labels or (self.object.is_written and participant.has_vote)
         ]
-        return TableSection(
-            "Votes par écrit", ["Membre", "Vote"], rows, "Aucun vote reçu.", tab="Participants"
-        )
+        tab = SUMMARY_TAB if self.object.is_written else "Participants"
+        return TableSection("Votes par écrit", ["Membre", "Vote"], rows, "Aucun vote reçu.", tab=tab)
