@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django import forms
 from django.contrib import messages
+from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import path, reverse
@@ -88,6 +89,7 @@ class ApprovalView(BaseApprovalView):
             "decisions": approvals.get_decisions_to_carry_out(approval.person),
         }
         if approval.is_signature:
+            prefetch_related_objects([meeting], "officers")
             context["minutes"] = build_minutes(meeting)
             context["minutes_url"] = reverse("governance_approval_minutes", args=[self.kwargs["token"]])
         else:

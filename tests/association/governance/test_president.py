@@ -107,9 +107,10 @@ def test_former_president_cannot_approve():
         approvals.approve(approval=approval, read_as=approvals.get_content_hash(approval.meeting, "agenda"))
 
 
-def test_signature_of_chair_is_printed_and_sealed_in_register():
+def test_signature_of_chair_is_printed_and_sealed_in_register(secretary):
     meeting = sign(hold(create_board_meeting(), chair="Roux"))
     assert get_emails("approval_request").get().address == MEMBER
+    assert "signé électroniquement par Anne Roux" in get_meeting_detail(secretary, meeting)
     assert {email.address for email in get_emails("minutes")} == {PRESIDENT, MEMBER}
     meeting = minutes.approve_minutes(meeting=meeting, on=today())
     assert "Signé électroniquement par Anne Roux" in read_pdf(meeting.minutes)

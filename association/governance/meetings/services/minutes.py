@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from django.core.files.base import ContentFile
 from django.db import transaction
+from django.db.models import prefetch_related_objects
 from django.utils import timezone
 
 from association.governance.meetings.minutes_document import build_minutes, render_minutes_pdf
@@ -57,6 +58,7 @@ def get_minutes_hash(meeting: Meeting) -> str:
     """Return a hash of the current content of the minutes: notes, names and results, but no signature."""
     unsigned = copy(meeting)
     unsigned.signature = None
+    prefetch_related_objects([unsigned], "officers")
     return hash_notes(repr(build_minutes(unsigned)))
 
 
