@@ -46,7 +46,7 @@ def get_day_and_times(meeting: BaseMeeting) -> tuple[date, time, time]:
 def format_meeting_time(meeting: BaseMeeting) -> str:
     """Format the date and times of a meeting in French: « jeudi 12 mars 2026, de 18 h à 20 h »."""
     start, end = meeting.starts_at, meeting.ends_at
-    if meeting.is_written:
+    if getattr(meeting, "is_written", False):  # Training sessions and events are formatted here too.
         return f"jusqu’au {format_long_date(end)} inclus"
     if timezone.localdate(start) == timezone.localdate(end):
         return f"{format_long_date(start)}, de {french_time(start)} à {french_time(end)}"
