@@ -185,7 +185,8 @@ class ResolutionInspectView(RecordInspectView):
         )
         downloads = format_html(
             '<a href="{}">Feuille de résultat (PDF)</a>'
-            '<details><summary>Recompter hors du site</summary><ul class="bo-links">{}</ul></details>',
+            '<details class="bo-recount"><summary>Recompter hors du site</summary>'
+            '<ul class="bo-links">{}</ul></details>',
             reverse("resolution:sheet", args=[ballot.pk]),
             format_html_join("", '<li><a href="{}">{}</a></li>', links),
         )
