@@ -38,7 +38,7 @@ SITE = Section(
             "arborescence accueil contenu",
             redirects_to="wagtailadmin_explore",
         ),
-        Screen("Rubriques", "rubrics:index", EDIT_SITE, "créer sections"),
+        Screen("Rubriques", "site_sections:index", EDIT_SITE, "créer sections"),
         Screen("À approuver", "wagtailadmin_reports:workflow_tasks", EDIT_PAGES, "relecture validation"),
         Screen("À relire", "editorial_review", EDIT_PAGES, "pages anciennes révision"),
         Screen("Suivi des pages", "editorial_follow_up", EDIT_PAGES, "brouillons responsable"),
@@ -198,7 +198,8 @@ ASSOCIATION = Section(
         "Assemblées et séances",
         "meeting:index",
         "governance.view_meeting",
-        "assemblée générale AG conseil d’administration CA bureau convocation procès-verbal PV",
+        "assemblée générale AG conseil d’administration CA bureau convocation procès-verbal PV "
+        "consultation écrite",
     ),
     Subject(
         Screen("Décisions", "resolution:index", "governance.view_resolution", "votes résolutions"),

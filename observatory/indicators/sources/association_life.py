@@ -72,11 +72,14 @@ def get_member_tables(year: ReportingYear) -> list[tuple]:
 
 
 def get_held_meetings(year: ReportingYear) -> QuerySet[Meeting]:
-    return Meeting.objects.filter(starts_at__date__range=year.period, closed_at__isnull=False)
+    return Meeting.objects.filter(
+        starts_at__date__range=year.period, closed_at__isnull=False, is_written=False
+    )
 
 
 def count_held_meetings(year: ReportingYear) -> int:
-    return get_held_meetings(year).count()
+    recorded = Meeting.objects.filter(starts_at__date__range=year.period, is_recorded_afterwards=True)
+    return (get_held_meetings(year) | recorded).count()
 
 
 def get_quorum_ratio(year: ReportingYear) -> tuple[int, int]:

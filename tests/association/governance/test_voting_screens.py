@@ -9,7 +9,7 @@ from association.governance.meetings.services import attendance
 from association.governance.models import Ballot, ItemKind, Proxy, Resolution
 from association.governance.votes.decision_documents import extract_pdf
 from association.governance.votes.redo_result import recount
-from association.governance.votes.result_wording import describe_ballot
+from association.governance.votes.resolution_text import describe_ballot_incidents
 from association.governance.votes.rules.tallies import FOR
 from association.governance.votes.services import ballots, corrections, counting
 from association.people.models import Person
@@ -107,7 +107,7 @@ def test_members_vote_in_secret_from_their_telephones(secretary):
     assert "Le vote par téléphone est rouvert" in read(
         secretary.post(console_url(meeting, "votes"), {"rouvrir": ballot.pk}, headers=HTMX)
     )
-    assert "Votez depuis votre téléphone : testserver/vote" in read(
+    assert "Votez depuis le lien de votre convocation, ou sur testserver/vote" in read(
         secretary.get(console_url(meeting, "projector"))
     )
     secretary.post(console_url(meeting, "votes"), {"clore": ballot.pk}, headers=HTMX)
@@ -153,11 +153,11 @@ def test_only_present_representatives_can_vote():
     """A person cannot vote if they never arrived, have left, or represent another member."""
     meeting = sitting(colleges=["Hôpitaux"], present=["Hôpitaux 1", "Hôpitaux 2", "Hôpitaux 3"])
     absent_phone = signed_in(meeting, "Hôpitaux 4")
-    assert "signalez d’abord votre présence" in read(absent_phone.get("/espace/instances/voter/"))
+    assert "dès que votre présence" in read(absent_phone.get("/espace/instances/voter/"))
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
     phone = signed_in(meeting, "Hôpitaux 1")
-    assert "signalez d’abord votre présence" in read(phone.get("/espace/instances/voter/"))
+    assert "dès que votre présence" in read(phone.get("/espace/instances/voter/"))
     elector = ballot.electors.get(participant=get_participant(meeting, "Hôpitaux 1"))
     stranger = signed_in(meeting, "Hôpitaux 2")
     data = {"scrutin": ballot.pk, "choix": "for", "pour": elector.pk}
@@ -223,8 +223,8 @@ def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(secr
     )
     (dissenter,) = ballot.result_sheet["dissenters"]
     assert "équipe du réseau, compte n°" in dissenter
-    assert f"celui de {dissenter} en différait" in describe_ballot(ballot)
-    assert "Un autre comptage différait" in describe_ballot(ballot, names_counters=False)
+    assert "(équipe du réseau) en différait" in describe_ballot_incidents(ballot)
+    assert "Un autre comptage différait" in describe_ballot_incidents(ballot, public=True)
     assert "équipe du réseau" not in read_pdf(extract_pdf(ballot.resolution)).words, "the public reads it"
 
     corrections.repeat_vote(ballot=ballot, because="Une urne oubliée", secret=True)
@@ -257,7 +257,7 @@ def test_assessor_enters_second_count_from_their_phone(secretary):
     assert "Adoptée : 5 voix pour, 3 contre" in result_text
     ballot.refresh_from_db()
     screens = other_phone.get("/espace/instances/voter/"), secretary.get(console_url(meeting, "projector"))
-    for text in (*map(read, screens), describe_ballot(ballot)):
+    for text in (*map(read, screens), describe_ballot_incidents(ballot)):
         assert "(Libéraux 1)" in text.partition("8 bulletins papier, comptés par")[2]
 
 

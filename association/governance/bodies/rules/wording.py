@@ -121,6 +121,7 @@ def build_chapters(statutes: Statutes) -> list[StatutesChapter]:
                 _describe_election(rules),
                 _describe_withdrawal(rules),
                 _describe_remote_attendance(rules),
+                _describe_advance_voting(rules),
             ),
         ),
     ]
@@ -171,15 +172,13 @@ def _describe_callers(rules: RuleSet) -> Clause:
 
 
 def _describe_patient_slot(statutes: Statutes) -> Clause:
-    if statutes.has_mandatory_patient_slot:
+    if statutes.rules.speaking_slot:
         text = (
             "Chaque séance réserve un temps de parole aux associations de patients : il est obligatoire "
             "pour envoyer la convocation."
         )
-    elif statutes.rules.speaking_slot:
-        text = "Chaque séance réserve un temps de parole aux associations de patients."
     else:
-        text = "Aucun temps de parole n’est réservé aux associations de patients."
+        text = "Le temps de parole des associations de patients est facultatif."
     return Clause("speaking", text, statutes.rules.speaking_article)
 
 
@@ -345,6 +344,15 @@ def _describe_remote_attendance(rules: RuleSet) -> Clause:
         (False, False): "La participation et le vote ont lieu sur place uniquement.",
     }[rules.remote_attendance, rules.remote_voting]
     return Clause("remote", text, rules.remote_article)
+
+
+def _describe_advance_voting(rules: RuleSet) -> Clause:
+    text = (
+        "Le vote par correspondance avant la séance est autorisé, sauf pour les élections."
+        if rules.advance_voting
+        else "Le vote par correspondance avant la séance n’est pas autorisé."
+    )
+    return Clause("advance", text, rules.advance_article)
 
 
 def format_article_reference(article: str) -> str:

@@ -84,7 +84,9 @@ class EditAgendaNotesView(MeetingActionView):
 
     @classmethod
     def is_possible(cls, meeting):
-        return meeting.state in (State.OPEN, State.CLOSED, State.DRAFTED) and not meeting.without_quorum
+        return meeting.state in (State.OPEN, State.CLOSED, State.DRAFTED) and not (
+            meeting.without_quorum or meeting.is_written
+        )
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {
@@ -100,6 +102,8 @@ class EditAgendaNotesView(MeetingActionView):
         sentences = ["Ces textes sont repris dans le procès-verbal. N’indiquez aucune donnée de patient."]
         if self.object.state == State.DRAFTED:
             sentences.append("Le procès-verbal est déjà établi : il sera mis à jour avec vos modifications.")
+        if self.object.signature:
+            sentences.append("Il est signé : si vous le modifiez, il faudra le faire signer de nouveau.")
         return sentences
 
     def get_context_data(self, **kwargs):
@@ -157,7 +161,7 @@ class BaseGenerateMinutesView(MeetingActionView):
 
 class GenerateMinutesView(BaseGenerateMinutesView):
     slug, label = "proces-verbal", "Établir le procès-verbal"
-    success_message = "le procès-verbal est établi. Téléchargez-le pour le faire signer."
+    success_message = "le procès-verbal est établi. Vous pouvez le faire signer."
     consequences = [
         "Le PDF généré contient les présents et les pouvoirs par collège, le quorum, les délibérations et "
         "deux cadres de signature.",

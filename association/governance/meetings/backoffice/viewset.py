@@ -14,14 +14,14 @@ from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column, StatusTagColumn
 from wagtail.admin.widgets import AdminDateInput
 
-from association.governance.meetings.backoffice import actions, convening, emails, files, minutes
+from association.governance.meetings.backoffice import actions, approvals, convening, emails, files, minutes
 from association.governance.meetings.backoffice.actions import MeetingActionView
 from association.governance.meetings.backoffice.agenda import EditAgendaView
 from association.governance.meetings.backoffice.answers import RecordConvocationAnswerView
-from association.governance.meetings.backoffice.detail import MeetingInspectView
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.link_replacement import replace_links
 from association.governance.models import Answer, Body, Meeting, Participant
+from association.governance.votes.backoffice import consultations
 from association.governance.votes.backoffice.actions import PrepareElectionView, PrepareTextView
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.filters import CHECKBOXES, DateFilter, RelatedRecordsFilter
@@ -115,7 +115,8 @@ class MeetingViewSet(RecordViewSet):
     edit_enabled = False
     add_label = "Préparer une séance"
     add_view_class = actions.PlanMeetingView
-    inspect_view_class = MeetingInspectView
+    index_view_class = consultations.MeetingIndexView
+    inspect_view_class = consultations.MeetingOrConsultationView
     inspect_template_name = "backoffice/governance/meetings/detail.html"
     filterset_class = MeetingFilterSet
     search_fields = ("title", "body__name", "body__short_name")
@@ -123,21 +124,27 @@ class MeetingViewSet(RecordViewSet):
     ordering = ("-starts_at", "-pk")
     form_fields = []
     transitions = (
+        actions.RecordPastMeetingView,
         convening.ConveneMeetingView,
+        consultations.CloseConsultationView,
         EditAgendaView,
+        consultations.RecordWrittenVoteView,
         convening.RemindParticipantsView,
-        ReplaceLinkView,
         PrepareTextView,
         PrepareElectionView,
         minutes.EditAgendaNotesView,
         minutes.GenerateMinutesView,
         minutes.RecordNonQuorumView,
         minutes.ApproveMinutesView,
+        approvals.RequestSignatureView,
+        approvals.SendMinutesView,
         minutes.SecondCallView,
+        approvals.RequestAgendaApprovalView,
         actions.EditMeetingView,
         convening.RescheduleMeetingView,
         convening.UpdateParticipantsView,
         actions.InviteGuestView,
+        ReplaceLinkView,
         actions.CancelMeetingView,
     )
     list_display = [
@@ -147,7 +154,7 @@ class MeetingViewSet(RecordViewSet):
         StatusTagColumn(
             "state",
             label="Statut",
-            accessor="get_state_display",
+            accessor="state_label",
             sort_key="state",
             primary=lambda meeting: meeting.state in (State.CONVENED, State.OPEN),
         ),
@@ -185,8 +192,9 @@ class MeetingViewSet(RecordViewSet):
                 self.construct_view(RecordConvocationAnswerView),
                 name="reponse",
             ),
+            path("consulter/", self.construct_view(consultations.StartConsultationView), name="consult"),
             path("envoi/<int:pk>/", emails.EmailProgressView.as_view(), name="emails"),
-            path("convocation/<int:pk>/", files.ConvocationDownloadView.as_view(), name="paper"),
+            path("convocation/<int:pk>/", files.ConvocationDownloadView.as_view(), name="convocation"),
             path("proces-verbal/<int:pk>/fichier/", files.MinutesDownloadView.as_view(), name="minutes"),
             path("proces-verbal/<int:pk>/word/", files.MinutesDocxView.as_view(), name="minutes_in_word"),
             path("documents/<int:pk>/", files.MeetingDocumentDownloadView.as_view(), name="document"),

@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
+from django.utils import timezone
+from django.utils.functional import cached_property
 
 from association.governance.bodies.models.bodies import Body
 from association.governance.bodies.models.statutes import DecisionRule, RuleSet
@@ -39,6 +41,8 @@ class Meeting(BaseMeeting):
         MEMBERS = "members", "Des membres de l’instance"
 
     body = models.ForeignKey(Body, models.PROTECT, related_name="meetings", verbose_name="instance")
+    #: The members vote from `convened_at` until `ends_at` and do not meet. Its `day` is the last day to vote.
+    is_written = models.BooleanField("consultation écrite", default=False, editable=False)
     called_by = models.CharField("convoquée par", max_length=10, choices=Caller, default=Caller.PRESIDENT)
     requester_count = models.PositiveSmallIntegerField(
         "nombre de membres demandeurs",
@@ -58,6 +62,8 @@ class Meeting(BaseMeeting):
     convocation_note = models.TextField(
         "message d’accompagnement", max_length=1000, blank=True, editable=False
     )
+    #: Why the convocation was sent with less notice than the statutes ask for. The minutes print it.
+    short_notice_reason = models.CharField("motif de l’urgence", max_length=300, blank=True, editable=False)
     #: For a second call, the earlier meeting that had no quorum.
     first_call = models.ForeignKey(
         "self",
@@ -83,6 +89,8 @@ class Meeting(BaseMeeting):
     )
     #: Whether it was closed for lack of a quorum. Its minutes are then a record of non-quorum.
     without_quorum = models.BooleanField("sans quorum", default=False, editable=False)
+    #: Whether it was held without Maillage. Only its signed minutes then say who came and what was decided.
+    is_recorded_afterwards = models.BooleanField("enregistrée après coup", default=False, editable=False)
     #: The chair and the secretary of the meeting, who sign the minutes.
     chair = models.CharField("présidence de séance", max_length=150, blank=True, editable=False)
     secretary = models.CharField("secrétariat de séance", max_length=150, blank=True, editable=False)
@@ -92,6 +100,7 @@ class Meeting(BaseMeeting):
     minutes_drafted_at = models.DateTimeField(
         "procès-verbal établi le", null=True, blank=True, editable=False
     )
+    minutes_sent_at = models.DateTimeField("procès-verbal envoyé le", null=True, blank=True, editable=False)
     minutes_approved_on = models.DateField("procès-verbal approuvé le", null=True, blank=True, editable=False)
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
 
@@ -137,6 +146,22 @@ class Meeting(BaseMeeting):
         return self.starts_at - MAX_EARLY_OPENING
 
     @property
+    def state_label(self) -> str:
+        """Return the label of the state. A consultation is not said to be convened."""
+        is_consulting = self.is_written and self.state == MeetingState.CONVENED
+        return "Consultation en cours" if is_consulting else self.get_state_display()
+
+    @property
+    def takes_written_votes(self) -> bool:
+        """Return whether it is a written consultation, or the statutes let members vote ahead of it."""
+        return self.is_written or self.rule_set.advance_voting
+
+    @property
+    def has_ended(self) -> bool:
+        """Return whether the scheduled end has passed, whatever the state of the meeting."""
+        return self.ends_at <= timezone.now()
+
+    @property
     def is_second_call(self) -> bool:
         return self.first_call_id is not None
 
@@ -155,8 +180,17 @@ class Meeting(BaseMeeting):
         roles = ("La présidence de séance", "Le secrétariat de séance")
         return [[role, name] for role, name in zip(roles, self.get_signers(), strict=True) if name]
 
+    @cached_property
+    def signature(self):
+        """Return the Approval that holds the chair's electronic signature of the minutes, or None."""
+        return self.approvals.filter(subject="minutes", approved_at__isnull=False).first()
+
     def get_backoffice_url(self) -> str:
         return reverse("meeting:inspect", args=[self.pk])
+
+    def get_run_url(self) -> str:
+        """Return the URL of « Tenir la séance »: the console for an assembly, one page for other bodies."""
+        return reverse("sitting:console" if self.body.is_assembly else "sitting:short", args=[self.pk])
 
 
 #: Descending regime codes give the order ordinary, extraordinary, dissolution.
@@ -239,6 +273,10 @@ class AgendaDocument(SoftDeletable):
     item = models.ForeignKey(AgendaItem, models.CASCADE, related_name="documents", verbose_name="point")
     title = models.CharField("titre", max_length=150)
     file = models.FileField("fichier", upload_to="governance/papers/", storage=private_storage)
+    #: The earlier meeting whose minutes this document copies, if it was attached automatically.
+    minutes_of = models.ForeignKey(
+        Meeting, models.SET_NULL, null=True, blank=True, editable=False, related_name="+"
+    )
     uploaded_by = account_field(verbose_name=None)
     uploaded_at = models.DateTimeField("joint le", auto_now_add=True)
 

@@ -19,6 +19,9 @@ from association.governance.meetings.rules.proxies import (
 )
 from cms.core.french import format_count
 
+#: What the proposed rules cite instead of an article, until the network enters its own statutes.
+ARTICLE_PLACEHOLDER = "à vérifier dans vos statuts"
+
 
 @dataclass(frozen=True)
 class QuorumRule:
@@ -28,7 +31,8 @@ class QuorumRule:
         share: The required share of the voting members, or of their votes if `by_weight`.
         per_college: The share is also required in each college.
         second_call: Only changes the wording of the explanation.
-        in_person: Proxies do not count.
+        in_person: Proxies and votes cast ahead of the meeting do not count.
+        is_consultation: Those counted as present voted in writing. Only changes the explanation.
     """
 
     share: RequiredFraction
@@ -37,6 +41,7 @@ class QuorumRule:
     article: str = ""
     second_call: bool = False
     in_person: bool = False
+    is_consultation: bool = False
 
     def __str__(self) -> str:
         """Return the share in French: « la moitié plus un » for members, « la moitié plus une » for votes."""
@@ -79,6 +84,8 @@ class Quorum:
     by_weight: bool
     #: The number of proxies that do not count, by reason.
     uncounted_proxies: Mapping[UncountedReason, int] = field(default_factory=dict)
+    #: How many of those counted as represented voted ahead of the meeting, in members or in votes.
+    written: int = 0
 
     @property
     def failing(self) -> list[Hashable]:
@@ -97,6 +104,7 @@ def compute_quorum(
     *,
     rule: QuorumRule,
     proxies: ProxyRule,
+    written: Iterable[int] = (),
 ) -> Quorum:
     """Compute the quorum from the members present and the proxies, in linear time.
 
@@ -108,6 +116,7 @@ def compute_quorum(
     Args:
         present: The keys of the members present. Those without a vote are ignored.
         given: The proxies, in the order they were given.
+        written: The keys of the members who voted ahead. Unless present, they count as represented.
     """
     roll = {member.key: member for member in members}
     present = set(present)
@@ -122,7 +131,8 @@ def compute_quorum(
 
     entitled = weighed(member for member in roll.values() if member.has_vote)
     present_by_college = weighed(voters_present)
-    represented_by_college = weighed(roll[proxy.giver] for proxy in counting)
+    written = set() if rule.in_person else {key for key in written if roll[key].has_vote} - present
+    represented_by_college = weighed(roll[key] for key in written | {proxy.giver for proxy in counting})
     colleges = {
         college: QuorumCount(
             present_by_college[college],
@@ -140,6 +150,7 @@ def compute_quorum(
         colleges,
         rule.by_weight,
         Counter(obstacle for _, obstacle in uncounted),
+        weighed(roll[key] for key in written).total(),
     )
 
 
@@ -148,14 +159,13 @@ def _get_required_in_college(college: Hashable, entitled: int, rule: QuorumRule)
     return rule.share.get_minimum(entitled) if rule.per_college and college is not None else 0
 
 
-def explain_quorum(result: Quorum, *, rule: QuorumRule, version: int, names: Mapping[Hashable, str]) -> str:
-    """Explain a quorum in French.
+def explain_quorum(result: Quorum, *, rule: QuorumRule, names: Mapping[Hashable, str]) -> str:
+    """Explain a quorum in French, as clauses that follow « Le quorum est atteint : ».
 
-    Example: « 29 voix sur 57 (27 présentes, 2 représentées) · il en faut 15 (au moins un quart de
-    57) · 3 pouvoirs non comptés : le mandataire est absent · règles, version 3, art. 12 ».
+    Example: « sur 57 voix, 27 sont présentes et 2 sont représentées, soit 29 ; il en faut 15 (au moins un
+    quart de 57, art. 12) ; 3 pouvoirs non comptés : le mandataire est absent ».
 
     Args:
-        version: The version of the rule set.
         names: The name of each college.
     """
     clauses = ["personne n’a le droit de vote"]
@@ -168,21 +178,27 @@ def explain_quorum(result: Quorum, *, rule: QuorumRule, version: int, names: Map
         if number := result.uncounted_proxies.get(reason):
             label = "pouvoir non compté" if number == 1 else "pouvoirs non comptés"
             clauses.append(f"{number} {label} : {reason.label}")
-    clauses.append(f"règles, version {version}" + (f", {rule.article}" if rule.article else ""))
-    return " · ".join(clauses)
+    return " ; ".join(clauses)
 
 
 def _describe_attendance(result: Quorum, rule: QuorumRule) -> str:
     count, e = result.whole, "e" if result.by_weight else ""
-    parts = (
-        f"{format_count(count.present, f'présent{e}')}, {format_count(count.represented, f'représenté{e}')}"
-    )
-    if rule.in_person:
-        parts = "les pouvoirs ne comptent pas"
-    if result.by_weight:
-        return f"{count.counted} voix sur {count.entitled} ({parts})"
-    noun = "membre ayant voix délibérative" if count.entitled == 1 else "membres ayant voix délibérative"
-    return f"{count.counted} sur {count.entitled} {noun} ({parts})"
+
+    def state(number: int, participle: str) -> str:
+        if number > 1:
+            return f"{number} sont {participle}{e}s"
+        return f"1 est {participle}{e}" if number else f"aucun{e} n’est {participle}{e}"
+
+    whole = f"{format_count(count.entitled, 'membre')} ayant voix délibérative"
+    base = f"sur {f'{count.entitled} voix' if result.by_weight else whole}"
+    if rule.is_consultation:
+        subject = {0: f"aucun{e} n’a", 1: "1 a"}.get(count.present, f"{count.present} ont")
+        return f"{base}, {subject} pris part au vote"
+    text = f"{base}, {state(count.present, 'présent')}"
+    if count.represented:
+        written = f" (dont {result.written} par correspondance)" if result.written else ""
+        text += f" et {state(count.represented, 'représenté')}{written}, soit {count.counted}"
+    return f"{text} (les pouvoirs ne comptent pas)" if rule.in_person else text
 
 
 def _describe_requirement(result: Quorum, rule: QuorumRule) -> str:
@@ -193,4 +209,6 @@ def _describe_requirement(result: Quorum, rule: QuorumRule) -> str:
         return f"{call}aucun minimum n’est exigé{nobody}"
     per_college = f", et {rule} de chaque collège" if rule.per_college else ""
     missing = "" if count.reached else f", il en manque {count.missing}"
-    return f"{call}il en faut {count.required} (au moins {rule} de {count.entitled}{per_college}){missing}"
+    share = f"au moins {rule} de {count.entitled}{per_college}"
+    article = "" if rule.article in ("", ARTICLE_PLACEHOLDER) else f", {rule.article}"
+    return f"{call}il en faut {count.required} ({share}{article}){missing}"
