@@ -193,7 +193,7 @@ def test_recused_member_cannot_vote_or_use_proxies():
 def test_vote_requires_quorum_and_current_item():
     meeting = sitting(present=["Hôpitaux 1"])
     pending_resolution = resolution(meeting)
-    with pytest.raises(BusinessRuleError, match="quorum n’est pas atteint.*1 sur 8"):
+    with pytest.raises(BusinessRuleError, match="quorum n’est pas atteint.*sur 8 membres.*1 est présent"):
         ballots.open_ballot(resolution=pending_resolution)
     attendance.record_arrival(participant=get_participant(meeting, "Hôpitaux 2"))
     last_item = meeting.items.last()

@@ -87,7 +87,7 @@ def test_dashboard_shows_urgent_tasks(secretary):
 
 def test_meeting_is_created_from_body_detail_page(secretary, staff):
     body = bodies()["board"]
-    (button,) = get_detail_buttons(body, staff(Role.GOVERNANCE_SECRETARY))
+    button, _ = sorted(get_detail_buttons(body, staff(Role.GOVERNANCE_SECRETARY)))
     assert button.label == "Préparer une séance"
     assert secretary.get(button.url).context["form"]["body"].value() == str(body.pk)
     assert get_detail_buttons(body, staff(Role.COMMUNICATION_OFFICER)) == []

@@ -30,6 +30,7 @@ CLAUSE_LABELS = {
     "election": "Élections",
     "withdrawal": "Liens d’intérêts",
     "remote": "À distance",
+    "advance": "Vote par correspondance",
 }
 
 
