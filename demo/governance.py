@@ -2,6 +2,9 @@
 
 from association.governance.bodies.services.proposed_bodies import create_default_bodies
 from association.governance.models import Body
+from association.governance.prefecture.changes import get_pending_changes
+from association.governance.prefecture.services import record_declaration
+from cms.core.dated import today
 from demo import board, bureau, councils, rule_versions, sittings, sittings_ahead
 from demo.calendar import FOUNDING
 from demo.writing import apply_typography
@@ -40,6 +43,15 @@ def make(colleges, posts, secretary):
     councils.make(bodies, colleges, posts)
     sittings.make(bodies, secretary)
     sittings_ahead.make(bodies, secretary)
+    _declare_changes(secretary)
+
+
+def _declare_changes(secretary):
+    """Record a declaration for the changes of more than three months ago. Later ones remain to declare."""
+    changes = get_pending_changes()
+    old_days = [change.day for change in changes if change.due_on < today()]
+    if old_days:
+        record_declaration(declared_on=old_days[-1], user=secretary)
 
 
 def _bodies():

@@ -8,6 +8,8 @@ MANDATE_ACTION_LABELS = {
     "governance.end_mandate": "Fin d’un mandat",
     "governance.correct_mandate": "Correction d’un mandat",
     "governance.close_seat": "Suppression d’un siège",
+    "governance.record_declaration": "Déclaration en préfecture enregistrée",
+    "governance.change_officer_details": "Coordonnées pour la préfecture modifiées",
     "governance.create_seats": "Création de sièges",
 }
 STATUTE_ACTION_LABELS = {

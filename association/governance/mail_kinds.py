@@ -27,6 +27,8 @@ kinds.register(
     "governance.acted_for_you", "Pouvoir ou présence enregistrés par un tiers", is_security_warning=True
 )
 kinds.register("governance.seat_changed", "Changement des mandats d’un siège", is_security_warning=True)
+kinds.register("governance.mandate_started", "Élection ou nomination dans une instance")
+kinds.register("governance.mandate_ended", "Fin d’un mandat dans une instance", is_security_warning=True)
 kinds.register("governance.candidate_withdrawn", "Candidature retirée", is_security_warning=True)
 kinds.register("governance.convocation_copy", "Convocation envoyée en test")
 kinds.register("governance.seats_digest", "Récapitulatif hebdomadaire des sièges à suivre")

@@ -202,6 +202,13 @@ registry.register_relations(
         watched=("person",),
         **PARTICIPANT_OPTIONS,
     ),
+    MergeRelation(
+        "governance.OfficerDetails",
+        "person",
+        drop_duplicates(lambda row: "one"),
+        singular="fiche de dirigeant",
+        plural="fiches de dirigeant",
+    ),
     MergeRelation("governance.Answer", "deputy", watched=("deputy",)),
     MergeRelation(
         "governance.Candidate",

@@ -10,6 +10,7 @@ grant(
     Role.GOVERNANCE_SECRETARY,
     *(f"governance.{verb}_{model}" for model in MODEL_NAMES for verb in EDIT_VERBS),
     *(f"governance.{verb}_resolution" for verb in EDIT_VERBS),
+    *(f"governance.{verb}_prefecturedeclaration" for verb in (*EDIT_VERBS, "delete")),
     "governance.view_registerentry",
     "governance.adopt_ruleset",
     "governance.run_meeting",

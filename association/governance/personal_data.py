@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from django.db.models import Q, QuerySet
 
 from association.governance.meetings.personal_data import PROCESSING_PURPOSE
-from association.governance.models import Answer, Mandate, Meeting, Participant
+from association.governance.models import Answer, Mandate, Meeting, OfficerDetails, Participant
 from cms.core.dated import ends_after_q, today
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
 
+PREFECTURE_PURPOSE = "Déclarer les dirigeants en préfecture (loi du 1er juillet 1901, article 5)"
 ARCHIVE_RETENTION_POLICY = {
     "purpose": PROCESSING_PURPOSE,
     "retention": "Sans limite : archives de l’association, sans le nom après l’effacement",
@@ -73,13 +74,41 @@ declare_table(
         "Qualité": "kind",
         "Organisation": "organisation",
         "À partir du": "start_on",
-        "Date de fin": "end_on",
+        "Jusqu’au": lambda row: row.last_day,
         "Origine": "origin",
         "Décision": "decision",
         "Motif de fin": "end_reason",
     },
     related=("seat__body",),
     erase=end_mandates,
+)
+declare_table(
+    "governance.OfficerDetails",
+    "Profession, nationalité et domicile des dirigeants",
+    purpose=PREFECTURE_PURPOSE,
+    retention="Un an après la fin du dernier mandat",
+    erasure=Erasure.DELETE,
+    person=("person",),
+    export_columns={"Profession": "profession", "Nationalité": "nationality", "Domicile": "home_address"},
+    is_confidential=True,
+)
+declare_retention(
+    "governance.officer_details",
+    "Coordonnées des anciens dirigeants",
+    months=12,
+    basis="Elles ne servent qu’aux déclarations en préfecture",
+    find_expired=lambda cutoff: OfficerDetails.objects.exclude(
+        person__in=Mandate.objects.filter(ends_after_q(cutoff.date())).values("person")
+    ),
+)
+declare_table(
+    "governance.PrefectureDeclaration",
+    "Déclarations en préfecture dont l’objet cite la personne",
+    purpose=PREFECTURE_PURPOSE,
+    retention="Sans limite : archives de l’association",
+    erasure=Erasure.ANONYMISE,
+    texts=("subject",),
+    export_columns={"Date": "declared_on", "Objet": "subject"},
 )
 declare_table(
     "governance.Participant",

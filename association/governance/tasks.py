@@ -1,5 +1,6 @@
 """The periodic jobs of governance."""
 
+from association.governance.bodies.services.seat_notifications import notify_expired_mandates
 from association.governance.bodies.services.seats_digest import send_digest
 from association.governance.meetings.services.document_bundles import build_document_bundles
 from association.governance.meetings.services.email_batches import resume_stalled_email_batches
@@ -12,6 +13,11 @@ from cms.ops.jobs.registry import periodic
 def seats_digest() -> None:
     """Send the weekly digest of seats. It runs twice a day, to catch up if the worker was down on Monday."""
     send_digest()
+
+
+@periodic("governance.expired_mandates", label="E-mails de fin de mandat", cron="10 9 * * *")
+def expired_mandates() -> None:
+    notify_expired_mandates()
 
 
 @periodic(

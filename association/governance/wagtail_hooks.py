@@ -15,13 +15,14 @@ from association.governance.meetings.backoffice import next_meetings as next_mee
 from association.governance.meetings.backoffice.viewset import meetings
 from association.governance.meetings.console import links as sitting_links  # noqa: F401 (registers by being imported)
 from association.governance.meetings.console import urls as sitting_urls  # noqa: F401
+from association.governance.prefecture.backoffice import declarations
 from association.governance.register.backoffice import register_viewset
 from association.governance.votes.backoffice.viewset import resolution_viewset
 
 
 @hooks.register("register_admin_viewset")
 def register_viewsets():
-    return [meetings, resolution_viewset, register_viewset, bodies, seats, mandates, rule_sets]
+    return [meetings, resolution_viewset, register_viewset, bodies, seats, mandates, rule_sets, declarations]
 
 
 @hooks.register("insert_global_admin_css")

@@ -222,7 +222,7 @@ class TermService(Generic[TermT, ParentT]):
             return "La date de fin doit être postérieure à la date de début."
         other = rows[term]
         since = f"depuis le {other.start_on:%d/%m/%Y}"
-        since += f" jusqu’au {other.end_on:%d/%m/%Y}" if other.end_on else ""
+        since += f" jusqu’au {other.last_day:%d/%m/%Y}" if other.end_on else ""
         role = getattr(other, f"get_{self.role_field}_display")().lower()
         return self.error_messages[reason].format(row=other, role=role, since=since)
 

@@ -1,6 +1,6 @@
 """Form fields, widgets, panels and date validators of the back office."""
 
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from django import forms
 from django.core.exceptions import ValidationError
@@ -71,6 +71,21 @@ class DatePickerField(DateField):
 
     def __init__(self, label, **options):
         super().__init__(label=label, widget=AdminDateInput, **options)
+
+
+class LastDayField(DatePickerField):
+    """A field that shows and asks for the last day included, while its value is an exclusive end date.
+
+    The initial and cleaned values are both the day after the one on the screen, like `Dated.end_on`.
+    """
+
+    def prepare_value(self, value):
+        # A submitted value is a string, which is redisplayed as typed.
+        return value - timedelta(days=1) if isinstance(value, date) else value
+
+    def clean(self, value):
+        last_day = super().clean(value)
+        return last_day + timedelta(days=1) if last_day else None
 
 
 def parse_plausible_date(text: str) -> date | None:

@@ -210,6 +210,12 @@ ASSOCIATION = Section(
         Screen("Sièges", "seat:index", "governance.view_seat"),
         Screen("Mandats", "mandate:index", "governance.view_mandate", "élus administrateurs président"),
         Screen("Règles", "ruleset:index", "governance.view_ruleset", "statuts quorum majorité pouvoirs"),
+        Screen(
+            "Préfecture",
+            "prefecturedeclaration:index",
+            "governance.view_prefecturedeclaration",
+            "déclaration dirigeants récépissé greffe Cerfa",
+        ),
         label="Instances et mandats",
     ),
     Screen(

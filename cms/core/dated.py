@@ -3,7 +3,7 @@
 Wherever a function takes `on`, None means today.
 """
 
-from datetime import date
+from datetime import date, timedelta
 from typing import Protocol, Self, TypeVar
 
 from django.db import models
@@ -59,6 +59,11 @@ class Dated(models.Model):
 
     class Meta:
         abstract = True
+
+    @property
+    def last_day(self) -> date | None:
+        """The last day of the period, which is the day before `end_on`. Screens show and ask for this one."""
+        return self.end_on - timedelta(days=1) if self.end_on else None
 
     def is_active(self, on: date | None = None) -> bool:
         """Return whether the period includes a day."""

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from calendar import monthrange
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from difflib import SequenceMatcher
 from typing import Any, Self, TypeVar, cast
@@ -286,6 +286,17 @@ class StartDateCellWidget(DateCellWidget):
 
     def clean(self, value: str, row: object = None, **kwargs: object) -> date | None:
         return super().clean(f"01/01/{value}" if re.fullmatch(r"(?:19|20)\d\d", value or "") else value)
+
+
+class LastDayCellWidget(DateCellWidget):
+    """The last day included of a period. Its value is the next day, like `Dated.end_on`."""
+
+    def clean(self, value: str, row: object = None, **kwargs: object) -> date | None:
+        last_day = DateCellWidget().clean(value)
+        return last_day + timedelta(days=1) if last_day else None
+
+    def render(self, value: date | str | None, obj: object = None, **kwargs: object) -> str:
+        return super().render(date.fromisoformat(str(value)) - timedelta(days=1) if value else None)
 
 
 class DecimalCellWidget(CellWidget):

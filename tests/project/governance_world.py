@@ -9,7 +9,15 @@ from association.governance.bodies.services.statutes import draft_rules
 from association.governance.meetings.models.participants import Participant, Proxy
 from association.governance.meetings.services.document_bundles import build_document_bundles
 from association.governance.meetings.services.meeting_emails import ConvocationLink
-from association.governance.models import Body, Mandate, Meeting, RegisterEntry, RuleSet
+from association.governance.models import (
+    Body,
+    Mandate,
+    Meeting,
+    OfficerDetails,
+    PrefectureDeclaration,
+    RegisterEntry,
+    RuleSet,
+)
 from association.governance.register.services import add_register_entry
 from association.governance.votes.models import Ballot, Resolution
 from association.governance.votes.receipts import ReceiptsLink
@@ -34,6 +42,12 @@ def build(canary):
     assembly()
     votes(at(State.OPEN))
     register(at(State.APPROVED), canary)
+    OfficerDetails.objects.create(person=held_mandate().person, home_address=f"{IN_CAMERA} domicile")
+    PrefectureDeclaration.objects.create(
+        declared_on=BEGUN,
+        subject="Dirigeants",
+        file=ContentFile(b"%PDF-1.4 " + IN_CAMERA.encode(), "recu.pdf"),
+    )
 
 
 def bodies(canary):
@@ -211,6 +225,7 @@ URL_PARAMETERS = {
     ("/admin/body/", "pk"): lambda: board().pk,
     ("/admin/seat/", "pk"): lambda: held_mandate().seat_id,
     ("/admin/mandate/", "pk"): lambda: held_mandate().pk,
+    ("/admin/prefecturedeclaration/", "pk"): lambda: PrefectureDeclaration.objects.get().pk,
     ("/admin/ruleset/", "pk"): lambda: RuleSet.objects.get(effective_on=None).pk,
     ("/admin/ruleset/ordre-du-jour/", "pk"): lambda: board().pk,
     ("/admin/meeting/", "pk"): lambda: at(State.DRAFT).pk,

@@ -73,6 +73,8 @@ GOVERNANCE_MODELS = [
     governance.Seat,
     governance.Mandate,
     governance.RuleSet,
+    governance.PrefectureDeclaration,
+    governance.OfficerDetails,
     governance.Meeting,
     governance.AgendaItem,
     governance.Participant,

@@ -117,7 +117,7 @@ def _seats_table(body: Body, on: date) -> tuple[list[str], list[list]]:
                 holder and holder.person,
                 holder and holder.organisation,
                 holder and holder.start_on,
-                holder and seat_status.get_last_day(holder),
+                holder and holder.last_day,
                 deputy and deputy.person,
                 deputy and deputy.organisation,
             ]

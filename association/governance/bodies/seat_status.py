@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date
 from typing import TYPE_CHECKING
 
 from association.governance.bodies.models.bodies import Mandate, Seat
@@ -21,7 +21,6 @@ if TYPE_CHECKING:
 STATUSES_NEEDING_ATTENTION = tuple(status for status in SeatStatus if status != SeatStatus.FILLED)
 #: The heading of the seats that belong to no college.
 NO_COLLEGE_HEADING = "Sièges de droit et personnalités qualifiées"
-ONE_DAY = timedelta(days=1)
 
 
 @dataclass(frozen=True)
@@ -106,11 +105,6 @@ def get_seats_needing_attention(on: date | None = None) -> list[SeatState]:
     return sorted(states, key=lambda state: STATUSES_NEEDING_ATTENTION.index(state.status))
 
 
-def get_last_day(row: Mandate | Seat) -> date | None:
-    """Return the day before the exclusive end date, or None if there is no end date."""
-    return row.end_on - ONE_DAY if row.end_on else None
-
-
 def _explain_invalid_mandate(row: Mandate) -> str:
     if not row.is_still_member:
         return f"{row.organisation} n’est plus membre de ce collège"
@@ -119,7 +113,7 @@ def _explain_invalid_mandate(row: Mandate) -> str:
 
 def _explain_status(seat: Seat, holder: Mandate | None, on: date) -> str:
     if holder:
-        return f"jusqu’au {french_date(get_last_day(holder))}" if holder.end_on else "sans limite de durée"
+        return f"jusqu’au {french_date(holder.last_day)}" if holder.end_on else "sans limite de durée"
     holders = [row for row in seat.history if row.kind == Mandate.Kind.HOLDER]
     coming = [row for row in holders if row.start_on > on]
     if coming:

@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from django import forms
 from django.urls import reverse
 
-from association.groups.backoffice.fields import LastDayField
 from association.groups.models import StatusPeriod, WorkingGroup
 from association.groups.rules.periods import SOURCE_STATUSES, Period, StatusAction
 from association.groups.services import groups
@@ -15,7 +14,7 @@ from association.groups.services.history_correction import correct_history
 from association.meetings.backoffice import report_emails
 from association.meetings.schedule import format_meeting_time
 from association.people.models import Profession, Specialty
-from cms.backoffice.fields import DatePickerField
+from cms.backoffice.fields import DatePickerField, LastDayField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.dated import today
 

@@ -2,14 +2,13 @@
 
 from django import forms
 
-from association.groups.backoffice.fields import LastDayField
 from association.groups.backoffice.group_actions import DECISION_HELP
 from association.groups.models import GroupRole, WorkingGroup
 from association.groups.services.roles import roles
 from association.people.backoffice import term_actions
 from association.people.backoffice.fields import OrganisationField, PersonField
 from association.people.backoffice.term_actions import ConfirmWarningsForm, make_confirmation_field
-from cms.backoffice.fields import DatePickerField
+from cms.backoffice.fields import DatePickerField, LastDayField
 from cms.core.dated import today
 
 Role = GroupRole.Role

@@ -87,7 +87,7 @@ class RoleViewSet(RecordViewSet):
         ("Rôle", "get_role_display"),
         ("Organisation", get_organisation_name),
         ("À partir du", "start_on"),
-        ("Jusqu’au", "end_on"),
+        ("Jusqu’au", "last_day"),
         ("Désigné par", "decision"),
     ]
 

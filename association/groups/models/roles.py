@@ -1,6 +1,5 @@
 """The dated roles of people in working groups."""
 
-from datetime import date, timedelta
 from typing import Self
 
 from django.db import models
@@ -69,11 +68,6 @@ class GroupRole(Dated):
 
     def __str__(self):
         return f"{self.person}, {self.get_role_display().lower()} de {self.group}"
-
-    @property
-    def last_day(self) -> date | None:
-        """The last day on which the role is held, which is the day before `end_on`."""
-        return self.end_on - timedelta(days=1) if self.end_on else None
 
     @property
     def term(self) -> Term:

@@ -324,7 +324,7 @@ class RepresentativeService(TermService[Representative, Organisation]):
             "{since}. Remplacez-le ou terminez son "
             "mandat."
         ),
-        "over": "Cette représentation se termine déjà le {row.end_on:%d/%m/%Y}.",
+        "over": "Cette représentation se termine déjà le {row.last_day:%d/%m/%Y}.",
         "early": (
             "{row.person} représente l’organisation depuis le {row.start_on:%d/%m/%Y} : "
             "la date de fin doit "

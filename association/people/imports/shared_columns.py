@@ -11,7 +11,7 @@ from association.people.imports.cells import PersonReference
 from association.people.rules.rpps import clean_rpps
 from cms.core.cleaners import clean_email, clean_rna
 from cms.imports.columns import Column
-from cms.imports.widgets import DateCellWidget, TextCellWidget, ValidatedCellWidget
+from cms.imports.widgets import DateCellWidget, LastDayCellWidget, TextCellWidget, ValidatedCellWidget
 
 NOT_IMPORTED_HELP_TEXT = "Pour information : cette colonne n’est pas importée."
 ON_BEHALF_PREFIX = "Au titre de : "
@@ -106,7 +106,7 @@ def term_columns(until: str) -> tuple[Column, Column]:
         until: The French clause that ends the help text « vide tant que … », such as « la personne représente
             ».
     """
-    help = f"jj/mm/aaaa, ce jour exclu ; vide tant que {until}."
+    help = f"jj/mm/aaaa, dernier jour inclus ; vide tant que {until}."
     return (
         Column(
             "À partir du",
@@ -116,5 +116,5 @@ def term_columns(until: str) -> tuple[Column, Column]:
             help="jj/mm/aaaa.",
             example="10/01/2024",
         ),
-        Column("Jusqu’au", "end_on", widget=DateCellWidget(), help=help),
+        Column("Jusqu’au", "end_on", widget=LastDayCellWidget(), help=help),
     )

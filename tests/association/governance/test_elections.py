@@ -100,7 +100,8 @@ def test_college_election_gives_mandates_to_winners(meeting):
     }, "who sat there keeps the seat"
     former_mandate.refresh_from_db()
     assert former_mandate.end_on == today()
-    assert mailed(former_mandate.person.preferred_email)[-1].kind == "governance.seat_changed"
+    subjects = [mailed(row.person.preferred_email)[-1].subject for row in mandates]
+    assert "votre réélection" in subjects[0] and "votre élection" in subjects[1]
     assert mandates[0].end_on == get_term_end(today(), 3)
     assert mandates[0].origin == Mandate.Origin.ELECTION
     assert "Assemblée générale" in mandates[0].decision

@@ -102,6 +102,7 @@ def test_mandate_is_replaced_ended_and_corrected_through_actions(secretary, boar
     assert "La fonction « Présidence » est attachée au siège" in shown(page)
     form = page.context["form"]
     assert form.initial["end_on"] == date(2090, 1, 1), "what is left of the mandate"
+    assert form["end_on"].value() == date(2089, 12, 31), "the form shows the last day included"
     data = {"person": second.pk, "organisation": "", "start_on": "01/05/2025", "end_on": "01/01/2090",
             "origin": "ex_officio"}  # fmt: skip
     secretary.post(reverse("mandate:remplacer", args=[first_mandate.pk]), data)
@@ -109,8 +110,8 @@ def test_mandate_is_replaced_ended_and_corrected_through_actions(secretary, boar
 
     new_mandate = president.mandates.active().get()
     url = reverse("mandate:terminer", args=[new_mandate.pk])
-    secretary.post(url, {"on": "01/06/2025", "reason": "resignation"})
-    repeated = secretary.post(url, {"on": "01/06/2025", "reason": "term"}, follow=True)
+    secretary.post(url, {"on": "31/05/2025", "reason": "resignation"})
+    repeated = secretary.post(url, {"on": "31/05/2025", "reason": "term"}, follow=True)
     assert "n’est pas possible" in shown(repeated)
     assert "Vacant : depuis le 1er juin 2025 (démission)" in read_detail_page(secretary, president)
 
@@ -142,7 +143,8 @@ def test_holder_is_notified_of_any_seat_change_by_staff(secretary, board, how):
     url = reverse(f"{record._meta.model_name}:{how}", args=[record.pk])
     assert "informées par e-mail" in shown(secretary.get(url))
     secretary.post(url, data)
-    assert [message.kind for message in mailed("elle@chu.invalid")] == ["governance.seat_changed"]
+    kind = "seat_changed" if how in ("corriger", "suppleant") else "mandate_ended"
+    assert [message.kind for message in mailed("elle@chu.invalid")] == [f"governance.{kind}"]
 
 
 def test_correcting_mandate_decision_does_not_notify_holder(secretary, board):

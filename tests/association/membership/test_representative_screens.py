@@ -118,7 +118,7 @@ def test_a_representation_is_ended_once(staffer, hospital):
     row = factories.representative(known(hospital=hospital), hospital)
     url = reverse("representative:terminer", args=[row.pk])
     assert "n’a plus de titulaire" in shown(staffer.get(url))
-    staffer.post(url, {"on": "01/05/2025"})
+    staffer.post(url, {"on": "30/04/2025"})
     second_response = staffer.post(url, {"on": "01/05/2025"}, follow=True)
     assert "n’est pas possible" in shown(second_response)
     row.refresh_from_db()

@@ -87,7 +87,7 @@ def test_promoting_deputy_to_holder_ends_deputy_term(hospital):
 
 
 @pytest.mark.parametrize(
-    ("on", "error"), [(JANUARY, "choisissez une date ultérieure"), (JULY, "se termine déjà le 01/07/2025")]
+    ("on", "error"), [(JANUARY, "choisissez une date ultérieure"), (JULY, "se termine déjà le 30/06/2025")]
 )
 def test_a_holder_is_replaced_during_the_term_only(hospital, on, error):
     holder = designate(hospital, end_on=JULY)

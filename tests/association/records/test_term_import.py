@@ -155,10 +155,12 @@ def test_reimporting_same_file_changes_nothing(term_format, anne, eva):
 
 def test_row_ends_or_corrects_existing_term(term_format, anne):
     term_format.imported(term_format.line(anne))
-    batch = term_format.imported(term_format.line(anne, **{"Jusqu’au": "01/01/2026", "Désigné par": ""}))
+    batch = term_format.imported(term_format.line(anne, **{"Jusqu’au": "31/12/2025", "Désigné par": ""}))
     assert states(batch) == {"changed": 1}
     row = term_format.rows.get()
     assert (row.end_on, row.decision) == (date(2026, 1, 1), "Lettre de mars"), "an empty cell says nothing"
+    headings, (exported,) = get_format(term_format.name).export_rows()
+    assert exported[headings.index("Jusqu’au")] == "31/12/2025"
     term_format.imported(term_format.line(anne, **{"Jusqu’au": "(vide)"}))
     assert term_format.rows.get().end_on is None
 
@@ -171,7 +173,7 @@ def test_row_ends_or_corrects_existing_term(term_format, anne):
         ({"Personne : référence": "", "Adresse e-mail": "personne@x.invalid"}, "Aucune personne"),
         ({"Personne : référence": "Anne"}, "s’écrit P suivi du numéro"),
         ({"À partir du": ""}, "Indiquez depuis quand"),
-        ({"Jusqu’au": "01/04/2024"}, "doit être postérieure"),
+        ({"Jusqu’au": "31/03/2024"}, "doit être postérieure"),
     ],
 )
 def test_invalid_row_is_rejected_with_reason(term_format, anne, cells, error):
@@ -331,7 +333,7 @@ def test_preview_warns_when_representative_has_no_affiliation(clinic):
 
 def test_succession_of_holders_is_imported_from_one_file(clinic, anne, eva):
     clinic.imported(
-        clinic.line(anne, **{"Jusqu’au": "01/05/2025"}),
+        clinic.line(anne, **{"Jusqu’au": "30/04/2025"}),
         clinic.line(eva, since="01/05/2025"),
     )
     assert clinic.rows.active().get().person == eva

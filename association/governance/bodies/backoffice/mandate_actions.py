@@ -3,7 +3,7 @@
 from association.governance.bodies.backoffice import seat_actions as forms
 from association.governance.bodies.backoffice.seat_actions import (
     HOLDERS_NOTIFIED_NOTE,
-    NEWCOMER_NOT_NOTIFIED_NOTE,
+    NEWCOMER_NOTIFIED_NOTE,
     get_office_warnings,
     get_seat_chart_url,
 )
@@ -47,7 +47,7 @@ class ReplaceMandateView(term_actions.UnfinishedTermActionView):
             "Par défaut, le nouveau mandat se termine à la date prévue pour le mandat en cours.",
             *get_office_warnings(self.object.seat, self.object.kind),
             HOLDERS_NOTIFIED_NOTE,
-            NEWCOMER_NOT_NOTIFIED_NOTE,
+            NEWCOMER_NOTIFIED_NOTE,
         ]
 
     def perform(self, data):
@@ -67,7 +67,7 @@ class EndMandateView(term_actions.BaseEndTermView):
 
     def get_consequences(self):
         sentences = [
-            f"{self.object.person} siège jusqu’à la veille de cette date. Le mandat reste dans l’historique "
+            f"{self.object.person} siège jusqu’à cette date incluse. Le mandat reste dans l’historique "
             "du siège."
         ]
         if self.object.kind == Mandate.Kind.HOLDER:

@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 from wagtail.admin.ui.tables import Column
 
-from association.governance.bodies import seat_status
 from association.governance.bodies.backoffice.mandate_actions import MANDATE_ACTION_VIEWS
 from association.governance.bodies.backoffice.seats import MandateFilterSet
 from association.governance.models import Mandate
@@ -34,7 +33,7 @@ def format_email_link(mandate: Mandate) -> str:
 class MandateInspectView(RecordInspectView):
     def get_summary(self):
         row = self.object
-        until = f", jusqu’au {french_date(seat_status.get_last_day(row))}" if row.end_on else ""
+        until = f", jusqu’au {french_date(row.last_day)}" if row.end_on else ""
         return f"À partir du {french_date(row.start_on)}{until}"
 
     def get_notices(self):
@@ -51,7 +50,7 @@ class MandateInspectView(RecordInspectView):
 
     def get_sections(self):
         fields = ["seat", ("Collège", lambda row: row.seat.college), "kind", "organisation", "start_on"]
-        fields += [("Jusqu’au", seat_status.get_last_day), "end_reason", "origin", "decision"]
+        fields += [("Jusqu’au", "last_day"), "end_reason", "origin", "decision"]
         return [
             self.build_fields_section("Mandat", fields),
             self.build_fields_section("Personne", ["person", ("Adresse e-mail", format_email_link)]),
@@ -80,9 +79,7 @@ class MandateViewSet(RecordViewSet):
         Column("seat", label="Siège", sort_key="seat__order"),
         Column("get_kind_display", label="Qualité", sort_key="kind"),
         AbsoluteDateColumn("start_on", label="À partir du", sort_key="start_on", classname="bo-wide"),
-        AbsoluteDateColumn(
-            "last_day", label="Jusqu’au", accessor=seat_status.get_last_day, sort_key="end_on"
-        ),
+        AbsoluteDateColumn("last_day", label="Jusqu’au", sort_key="end_on"),
     ]
     export = [
         ("Instance", "seat.body.name"),
@@ -97,7 +94,7 @@ class MandateViewSet(RecordViewSet):
         ("Adresse e-mail", "person.preferred_email"),
         ("Organisation", "organisation"),
         ("À partir du", "start_on"),
-        ("Jusqu’au", seat_status.get_last_day),
+        ("Jusqu’au", "last_day"),
         ("Motif de fin", "get_end_reason_display"),
         ("Origine", "get_origin_display"),
         ("Décision", "decision"),
@@ -122,7 +119,7 @@ def build_person_section(person: Person, user: User) -> TableSection | None:
             link_to_record(row, f"{row.get_kind_display()}, {row.seat}"),
             link_to_record(row.organisation) if row.organisation else "",
         ]
-        + [french_date(row.start_on), french_date(seat_status.get_last_day(row))]
+        + [french_date(row.start_on), french_date(row.last_day)]
         for row in rows
     ]
     headings = ["Siège", "Organisation", "À partir du", "Jusqu’au"]
@@ -141,7 +138,7 @@ def build_organisation_section(organisation: Organisation, user: User) -> TableS
         [
             link_to_record(row, f"{row.get_kind_display()}, {row.seat}"),
             link_to_record(row.person),
-            french_date(seat_status.get_last_day(row)),
+            french_date(row.last_day),
         ]
         for row in rows
     ]

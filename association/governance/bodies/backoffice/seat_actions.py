@@ -18,7 +18,7 @@ from association.membership.representatives.models import Representative
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.organisations.models import Organisation
 from association.people.backoffice.fields import PersonField
-from cms.backoffice.fields import DatePickerField
+from cms.backoffice.fields import DatePickerField, LastDayField
 from cms.backoffice.transitions import TransitionView
 from cms.core.dated import has_ended, today
 from cms.core.french import format_count, french_date
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 # Forms of the actions on seats.
 
 DECISION_HELP = "Instance, date et numéro (« AG du 12 mars 2026, n° 4 »), ou référence du courrier."
-LAST_DAY_HELP = "Premier jour où la personne ne siège plus."
+LAST_DAY_HELP = "Dernier jour du mandat, inclus."
 Origin, EndReason = Mandate.Origin, Mandate.EndReason
 
 
@@ -67,8 +67,8 @@ class MandateForm(forms.Form):
 
     organisation = forms.ModelChoiceField(label="Organisation", queryset=Organisation.objects.all())
     start_on = DatePickerField("À partir du")
-    end_on = DatePickerField(
-        "Date de fin", required=False, help_text=f"{LAST_DAY_HELP} Laissez vide si la durée est illimitée."
+    end_on = LastDayField(
+        "Jusqu’au", required=False, help_text=f"{LAST_DAY_HELP} Laissez vide si la durée est illimitée."
     )
     origin = forms.ChoiceField(label="Origine", choices=Origin)
     decision = forms.CharField(label="Décision", max_length=200, required=False, help_text=DECISION_HELP)
@@ -129,7 +129,11 @@ class AppointmentForm(MandateForm):
 
 
 class EndMandateForm(forms.Form):
-    on = DatePickerField("Date de fin", initial=today, help_text=LAST_DAY_HELP)
+    on = LastDayField(
+        "Jusqu’au",
+        initial=today,
+        help_text=f"{LAST_DAY_HELP} Pour un effet immédiat, indiquez la date d’hier.",
+    )
     reason = forms.ChoiceField(
         label="Motif",
         choices=[(reason.value, reason.label) for reason in EndReason if reason != EndReason.SEAT],
@@ -184,7 +188,9 @@ Kind = Mandate.Kind
 HOLDERS_NOTIFIED_NOTE = (
     "Les personnes ayant un mandat en cours ou à venir sur ce siège sont informées par e-mail."
 )
-NEWCOMER_NOT_NOTIFIED_NOTE = "La personne nommée ne reçoit aucun e-mail : pensez à la prévenir."
+NEWCOMER_NOTIFIED_NOTE = (
+    "La personne nommée est prévenue, sauf si son mandat a commencé il y a plus d’un mois."
+)
 
 
 def get_seat_chart_url(seat: Seat) -> str:
@@ -237,8 +243,8 @@ class BaseAppointToSeatView(TransitionView):
         sentences = []
         if last and last.end_on > today():
             sentences.append(
-                f"Le mandat de {last.person} prend fin le {french_date(last.end_on)} : le suivant commence "
-                "à cette date."
+                f"Le mandat de {last.person} prend fin le {french_date(last.last_day)} : le suivant commence "
+                "le lendemain."
             )
         if seat.college:
             sentences.append(
@@ -251,7 +257,7 @@ class BaseAppointToSeatView(TransitionView):
             "Son nom sera affiché sur le site si l’instance est publique, et les prochaines convocations "
             "lui seront adressées.",
             HOLDERS_NOTIFIED_NOTE,
-            NEWCOMER_NOT_NOTIFIED_NOTE,
+            NEWCOMER_NOTIFIED_NOTE,
         ]
 
     def perform(self, data):

@@ -225,6 +225,8 @@ class SeatCreateView(DuplicateLabelMixin, RecordCreateView):
 
 class SeatEditView(DuplicateLabelMixin, RecordEditView):
     def save_instance(self):
+        if "office" in self.form.changed_data:
+            self.form.instance.office_changed_on = today()
         seat = super().save_instance()
         if "has_vote" in self.form.changed_data:
             notify_voting_right_changed(seat)
@@ -277,7 +279,7 @@ class SeatInspectView(RecordInspectView):
         return [
             *sections,
             self.build_fields_section(
-                "Siège", ["body", "college", "office", "has_vote", "start_on", "end_on"]
+                "Siège", ["body", "college", "office", "has_vote", "start_on", ("Jusqu’au", "last_day")]
             ),
         ]
 
@@ -288,7 +290,7 @@ def build_mandate_cells(row: Mandate) -> list[str]:
         link_to_record(row.person),
         link_to_record(row.organisation) if row.organisation else "",
         french_date(row.start_on),
-        french_date(seat_status.get_last_day(row)),
+        french_date(row.last_day),
         row.get_origin_display(),
         row.decision,
     ]

@@ -98,6 +98,8 @@ class Seat(Dated):
         "intitulé", max_length=120, help_text="Exemples : « Siège 3 », « Présidence de la CRSA »."
     )
     office = models.CharField("fonction", max_length=15, choices=Office, blank=True)
+    #: Another office for the holder is a change to declare to the préfecture.
+    office_changed_on = models.DateField("fonction modifiée le", null=True, blank=True, editable=False)
     has_vote = models.BooleanField(
         "voix délibérative", default=True, help_text="Décochez pour une voix consultative."
     )

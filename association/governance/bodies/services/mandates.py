@@ -52,8 +52,8 @@ class MandateService(TermService[Mandate, Seat]):
         TermConflict.TAKEN: "Ce siège a déjà un {role} : {row.person}, {since}.",
         TermConflict.TWICE: "Cette personne est déjà titulaire ou suppléante de ce siège : {row.person}, "
         "{since}.",
-        "over": "Ce mandat se termine déjà le {row.end_on:%d/%m/%Y}.",
-        "early": "Ce mandat commence le {row.start_on:%d/%m/%Y} : la date de fin doit être postérieure.",
+        "over": "Ce mandat se termine déjà le {row.last_day:%d/%m/%Y}.",
+        "early": "Ce mandat commence le {row.start_on:%d/%m/%Y} : il ne peut pas se terminer avant.",
     }
 
     def is_superseded_by(self, other: Mandate, row: Mandate) -> bool:
@@ -107,8 +107,8 @@ def validate_seat_dates(seat: Seat, start_on: date, end_on: date | None) -> None
     if start_on < seat.start_on or (seat.end_on and (end_on is None or end_on > seat.end_on)):
         since = f"{seat.start_on:%d/%m/%Y}"
         raise BusinessRuleError(
-            f"Ce siège existe du {since} au {seat.end_on:%d/%m/%Y} : le mandat doit être compris dans cette "
-            "période."
+            f"Ce siège existe du {since} au {seat.last_day:%d/%m/%Y} : le mandat doit être compris dans "
+            "cette période."
             if seat.end_on
             else f"Ce siège existe depuis le {since} : le mandat ne peut pas commencer avant."
         )

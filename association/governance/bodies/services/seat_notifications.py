@@ -1,44 +1,103 @@
-"""E-mail notifications to the people on a seat when staff change the seat or its mandates.
+"""E-mail notifications to the people on a seat, when their mandate starts or ends or the seat changes.
 
-The change matters because whoever is named on a seat is convened and votes.
+A change matters because whoever is named on a seat is convened and votes.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from datetime import date, timedelta
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from association.governance.bodies.signatories import SIGNING_BODY_KINDS
 from association.governance.models import Mandate, Seat
 from association.people.rules.names import is_lookalike_name
 from association.records.term_services import get_remaining_terms
-from cms.core.dated import ends_after_q, today
+from cms.core.dated import ends_after_q, has_ended, today
 from cms.mail.services import queue_email
 
 if TYPE_CHECKING:
     from association.people.models import Person
+
+#: A mandate that started longer ago than this is history being entered: its holder already knows.
+MAX_START_NOTICE_DELAY = timedelta(days=31)
+#: The daily job catches up on this many days.
+MAX_END_NOTICE_DELAY = timedelta(days=7)
 
 
 @contextmanager
 def notify_on_mandate_change(*seats: Seat) -> Iterator[None]:
     """Run a block in a transaction, then notify the people affected by changes to these seats' mandates.
 
-    Those who had a current or future mandate on a changed seat are e-mailed, and so is anybody who could be
-    confused with a newly named person.
+    People are told that they are elected or appointed, or that their mandate is cut short. The others who had
+    a current or future mandate on a changed seat get its new mandates. Anybody who could be confused with a
+    newly named person is warned.
     """
     with transaction.atomic():
         before = {seat: _get_unexpired_mandates(seat) for seat in seats}
         yield
+        after = {seat: _get_unexpired_mandates(seat) for seat in seats}
+        notified = _notify_starts_and_ends(list(chain(*before.values())), list(chain(*after.values())))
         for seat, old_terms in before.items():
-            if get_remaining_terms(old_terms) != get_remaining_terms(terms := _get_unexpired_mandates(seat)):
-                _notify(old_terms, "governance/seat_changed", seat=seat, terms=terms)
+            terms = after[seat]
+            if get_remaining_terms(old_terms) != get_remaining_terms(terms):
+                others = [mandate for mandate in old_terms if mandate.person_id not in notified]
+                _notify(others, "governance/seat_changed", seat=seat, terms=terms)
             _notify_lookalikes(
                 {mandate.person for mandate in terms} - {mandate.person for mandate in old_terms}, seat
             )
+
+
+def _notify_starts_and_ends(before: list[Mandate], after: list[Mandate]) -> set[int]:
+    """Notify the people whose mandate is new or was shortened, and return their ids.
+
+    Somebody who is re-elected, or who moves to another of the seats, only hears of the new mandate.
+    """
+    notified = set()
+    for mandate in after:
+        if mandate not in before and mandate.start_on >= today() - MAX_START_NOTICE_DELAY:
+            is_renewal = any(
+                (old.person_id, old.seat_id, old.kind) == (mandate.person_id, mandate.seat_id, mandate.kind)
+                for old in before
+            )
+            _notify_holder(mandate, "mandate_started", mandate.start_on, is_renewal=is_renewal)
+            notified.add(mandate.person_id)
+    former_ends = {mandate.pk: mandate.end_on or date.max for mandate in before}
+    for mandate in Mandate.objects.filter(pk__in=former_ends).exclude(person__in=list(notified)):
+        if mandate.end_on and mandate.end_on < former_ends[mandate.pk]:
+            _notify_holder(mandate, "mandate_ended", mandate.end_on, is_over=has_ended(mandate))
+            notified.add(mandate.person_id)
+    return notified
+
+
+def notify_expired_mandates() -> None:
+    """Notify, once, the people whose mandate has just ended and is not followed by another in that body."""
+    renewals = Mandate.objects.filter(
+        person=OuterRef("person"), seat__body=OuterRef("seat__body"), start_on__gte=OuterRef("end_on")
+    )
+    expired = Mandate.objects.filter(
+        ~Exists(renewals), end_on__range=(today() - MAX_END_NOTICE_DELAY, today()), seat__body__in_use=True
+    )
+    for mandate in expired.select_related("person", "seat__body"):
+        _notify_holder(mandate, "mandate_ended", mandate.end_on, is_over=True)
+
+
+def _notify_holder(mandate: Mandate, event: str, day: date | None, **context: object) -> None:
+    person = mandate.person
+    if person.preferred_email and not person.departed_on:
+        queue_email(
+            kind=f"governance.{event}",
+            to=person.preferred_email,
+            template=f"governance/{event}",
+            context=context | {"person": person, "mandate": mandate},
+            recipient=person,
+            key=f"governance.{event}:{mandate.pk}:{day}",
+        )
 
 
 def notify_office_changed(seat: Seat) -> None:

@@ -23,6 +23,7 @@ from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.link_replacement import replace_links
 from association.governance.models import Answer, Body, Meeting, Participant
 from association.governance.votes.backoffice.actions import PrepareElectionView, PrepareTextView
+from association.governance.votes.backoffice.model_resolutions import ModelResolutionsView
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.filters import CHECKBOXES, DateFilter, RelatedRecordsFilter
 from cms.backoffice.viewsets import RecordViewSet
@@ -127,6 +128,7 @@ class MeetingViewSet(RecordViewSet):
         convening.ConveneMeetingView,
         EditAgendaView,
         convening.RemindParticipantsView,
+        ModelResolutionsView,
         PrepareTextView,
         PrepareElectionView,
         minutes.EditAgendaNotesView,

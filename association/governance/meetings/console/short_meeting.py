@@ -110,7 +110,9 @@ class ShortMeetingView(BaseConsolePageView):
             else:
                 attendance.record_departure(participant=line.participant, user=user)
         if is_present:
-            attendance.record_arrival(participant=line.participant, person=person, remote=is_remote, user=user)
+            attendance.record_arrival(
+                participant=line.participant, person=person, remote=is_remote, user=user
+            )
 
     def save_officers(self, *, opens: bool) -> None:
         """Open the meeting with the chosen officers, or replace those of an open meeting."""
@@ -179,7 +181,9 @@ class ShortMeetingView(BaseConsolePageView):
         if resolution is None:
             raise BusinessRuleError(f"« {row.item} » : saisissez le texte de la décision.")
         if resolution.text.replace("\r\n", "\n") != self.form.get_value(row.text):
-            raise BusinessRuleError(f"« {row.item} » : le texte a été modifié entre-temps. Rechargez la page.")
+            raise BusinessRuleError(
+                f"« {row.item} » : le texte a été modifié entre-temps. Rechargez la page."
+            )
         against, abstentions = self.form.get_value(row.against), self.form.get_value(row.abstentions)
         if is_unanimous == bool(against or abstentions):
             raise BusinessRuleError(

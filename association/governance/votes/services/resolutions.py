@@ -87,6 +87,17 @@ def prepare_resolution(*, item: AgendaItem, text: str, user: User | None = None)
 
 
 @transaction.atomic
+def prepare_resolutions(
+    *, meeting: Meeting, texts: Iterable[tuple[AgendaItem, str]], user: User | None = None
+) -> None:
+    """Prepare several texts, except those that their item already has (after a double click)."""
+    lock_meeting(meeting, MeetingAction.PREPARE_VOTE)
+    for item, text in texts:
+        if not item.resolutions.filter(text=text, state=State.PREPARED).exists():
+            prepare_resolution(item=item, text=text, user=user)
+
+
+@transaction.atomic
 def prepare_election(
     *,
     item: AgendaItem,

@@ -82,7 +82,7 @@ def build_representations_section(person: Person, user: User) -> TableSection | 
 
 
 def _format_dates(row: Representative) -> list[str]:
-    return [french_date(row.start_on), french_date(row.end_on) if row.end_on else ""]
+    return [french_date(row.start_on), french_date(row.last_day) if row.end_on else ""]
 
 
 def get_representative_buttons(

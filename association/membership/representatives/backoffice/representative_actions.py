@@ -7,7 +7,7 @@ from association.membership.representatives.services import representatives
 from association.people.backoffice import term_actions
 from association.people.backoffice.fields import OrganisationField, PersonField
 from association.people.backoffice.term_actions import ConfirmWarningsForm, make_confirmation_field
-from cms.backoffice.fields import DatePickerField
+from cms.backoffice.fields import DatePickerField, LastDayField
 from cms.core.dated import today
 
 Kind = Representative.Kind
@@ -41,13 +41,19 @@ class ReplaceRepresentativeForm(RepresentativeForm):
 
 
 class EndRepresentativeForm(forms.Form):
-    on = DatePickerField("Jusqu’au", initial=today, help_text="Le mandat prend fin la veille de cette date.")
+    on = LastDayField(
+        "Jusqu’au",
+        initial=today,
+        help_text="Dernier jour inclus. Pour un effet immédiat, indiquez la date d’hier.",
+    )
 
 
 class CorrectRepresentativeForm(forms.Form):
     kind = forms.ChoiceField(label="Qualité", choices=Kind, widget=forms.RadioSelect)
     start_on = DatePickerField("À partir du")
-    end_on = DatePickerField("Jusqu’au", required=False, help_text="Laissez vide si le mandat est en cours.")
+    end_on = LastDayField(
+        "Jusqu’au", required=False, help_text="Dernier jour inclus. Laissez vide si le mandat est en cours."
+    )
     decision = DecisionField()
 
 
@@ -94,7 +100,7 @@ class EndRepresentativeView(term_actions.BaseEndTermView):
 
     def get_consequences(self):
         sentences = [
-            f"{self.object.person} représente l’organisation jusqu’à la veille, et ne la voit plus ensuite "
+            f"{self.object.person} représente l’organisation jusqu’à cette date, et ne la voit plus ensuite "
             "dans son espace.",
             "Le mandat reste dans l’historique de l’organisation.",
         ]

@@ -131,7 +131,7 @@ class RepresentativeIndexView(RecordIndexView):
 class RepresentativeInspectView(RecordInspectView):
     def get_summary(self):
         row = self.object
-        until = f", jusqu’au {french_date(row.end_on)}" if row.end_on else ""
+        until = f", jusqu’au {french_date(row.last_day)}" if row.end_on else ""
         return f"À partir du {french_date(row.start_on)}{until}"
 
     def get_notices(self):
@@ -148,7 +148,7 @@ class RepresentativeInspectView(RecordInspectView):
     def get_sections(self):
         return [
             self.build_fields_section(
-                "Représentation", ["organisation", "kind", "start_on", "end_on", "decision"]
+                "Représentation", ["organisation", "kind", "start_on", ("Jusqu’au", "last_day"), "decision"]
             ),
             self.build_fields_section(
                 "Personne", ["person", ("Adresse e-mail", get_email_link), ("Collège", get_college_name)]
@@ -178,7 +178,7 @@ class RepresentativeViewSet(RecordViewSet):
         Column("get_kind_display", label="Qualité", sort_key="kind"),
         Column("college_name", label="Collège", accessor=get_college_name, classname="bo-wide"),
         AbsoluteDateColumn("start_on", label="À partir du", sort_key="start_on", classname="bo-wide"),
-        AbsoluteDateColumn("end_on", label="Jusqu’au", sort_key="end_on", classname="bo-wide"),
+        AbsoluteDateColumn("last_day", label="Jusqu’au", sort_key="end_on", classname="bo-wide"),
         Column("to_watch", label="À vérifier", accessor=describe_contact_problems, classname="bo-wide"),
     ]
     export = [
@@ -194,7 +194,7 @@ class RepresentativeViewSet(RecordViewSet):
         ("Téléphone", "person.phone", "people.change_person"),
         ("Qualité", "get_kind_display"),
         ("À partir du", "start_on"),
-        ("Jusqu’au", "end_on"),
+        ("Jusqu’au", "last_day"),
         ("Désigné par", "decision"),
         ("À vérifier", describe_contact_problems),
     ]

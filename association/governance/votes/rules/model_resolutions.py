@@ -1,0 +1,61 @@
+"""Model resolutions for the usual agenda items, which are recognised by the words of their title."""
+
+import re
+from datetime import date
+
+from association.records.names import normalize_for_search
+
+#: What the secretary has to fill in.
+PLACEHOLDER_PATTERN = re.compile(r"\[[^\]]*\]")
+#: From this month on, the budget and the work programme put to the vote are those of the next year.
+NEXT_YEAR_FROM_MONTH = 7
+#: The texts, by the pattern to find in a title written in lower case without accents.
+MODEL_RESOLUTIONS = {
+    "proces.verbal": "{body} approuve le procès-verbal de sa séance {previous}.",
+    "rapport moral": "{body} approuve le rapport moral de l’exercice {closed_year}.",
+    "rapport d.?activite": "{body} approuve le rapport d’activité de l’exercice {closed_year}.",
+    "arrete des comptes": "{body} arrête les comptes de l’exercice {closed_year} et décide de les soumettre "
+    "à l’approbation de l’assemblée générale.",
+    "approbation des comptes|comptes annuels|rapport financier": "{body}, après avoir entendu le rapport "
+    "financier, approuve les comptes de l’exercice {closed_year} tels qu’ils lui sont présentés, qui font "
+    "apparaître un résultat de [montant] €.",
+    "quitus": "{body} donne quitus aux administrateurs de leur gestion pour l’exercice {closed_year}.",
+    "affectation du resultat": "{body} décide d’affecter le résultat de l’exercice {closed_year} au report à "
+    "nouveau.",
+    "programme de travail": "{body} adopte le programme de travail pour l’année {budget_year}.",
+    "budget": "{body} adopte le budget prévisionnel de l’exercice {budget_year}, arrêté à [montant] €.",
+    "cotisation": "{body} fixe les cotisations de l’année {next_year} comme suit : {dues}.",
+    "cooptation": "{body} ratifie la cooptation de [noms], pour la durée restant à courir des mandats "
+    "concernés.",
+    r"\belection|renouvellement du (conseil|bureau)": "{body} élit [noms et fonctions], pour la durée "
+    "prévue par les statuts.",
+    "(nomination|designation|renouvellement).* commissaire": "{body} nomme [nom] commissaire aux comptes, "
+    "pour six exercices.",
+    "admission": "{body} admet comme membres du réseau : [noms].",
+    "statuts": "{body} adopte les statuts modifiés, tels qu’ils sont annexés au procès-verbal.",
+    "statuts|formalites": "{body} donne tous pouvoirs au porteur d’un extrait du procès-verbal pour "
+    "accomplir les formalités de déclaration.",
+}
+
+
+def get_model_resolutions(
+    title: str, *, body: str, day: date, previous: str = "", dues: str = ""
+) -> list[str]:
+    """Return the model resolutions for an agenda item. Financial years are taken to be calendar years.
+
+    Args:
+        body: The subject of the sentences, such as « Le bureau ».
+        day: The day of the meeting.
+        previous: The date of the previous meeting in French, if there was one.
+        dues: The rates of the dues in French, if there are any.
+    """
+    values = {
+        "body": body,
+        "closed_year": day.year - 1,
+        "budget_year": day.year + (day.month >= NEXT_YEAR_FROM_MONTH),
+        "next_year": day.year + 1,
+        "previous": f"du {previous}" if previous else "précédente",
+        "dues": dues or "[montant par collège]",
+    }
+    words = normalize_for_search(title)
+    return [text.format(**values) for pattern, text in MODEL_RESOLUTIONS.items() if re.search(pattern, words)]

@@ -1,0 +1,108 @@
+"""Declarations to the préfecture."""
+
+from datetime import timedelta
+
+import pytest
+from dateutil.relativedelta import relativedelta
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+
+from association.governance.bodies.services.mandates import mandates
+from association.governance.models import Body, OfficerDetails, PrefectureDeclaration
+from association.governance.prefecture.changes import get_pending_changes, get_supporting_decisions
+from association.governance.prefecture.services import record_declaration
+from association.membership.models import FoundingText
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.core.french import french_date
+from cms.site.pages.models import NetworkSettings
+from tests import factories
+from tests.association.governance.making import (
+    BEGUN,
+    bodies,
+    create_draft_meeting,
+    mandate,
+    move_start_to_now,
+    seat,
+)
+from tests.cms.backoffice.forms import edit_data, shown
+
+pytestmark = pytest.mark.django_db
+
+
+def days_ago(days):
+    return today() - timedelta(days=days)
+
+
+def get_descriptions():
+    return [change.description for change in get_pending_changes()]
+
+
+@pytest.fixture
+def treasurer(db):
+    treasury = seat(bodies()[Body.Kind.EXECUTIVE_BOARD], "Trésorerie", office="treasurer")
+    return mandate(treasury, factories.person(first_name="Noé", last_name="Castan"), start_on=days_ago(10))
+
+
+def test_declaration_covers_only_changes_known_and_effective_on_its_day(treasurer):
+    mandate(treasurer.seat, kind="deputy", start_on=days_ago(10))
+    mandate(seat(treasurer.seat.body, "Siège ancien"))
+    assert get_descriptions() == ["Début de mandat : Noé Castan, Trésorerie (Bureau)"]
+    record_declaration(declared_on=days_ago(11))
+    assert get_descriptions()
+    for _ in range(2):
+        declaration = record_declaration(declared_on=today())
+    assert (declaration.subject, get_descriptions()) == ("Changement de dirigeants", [])
+    mandates.end(row=treasurer, on=days_ago(2), reason="resignation")
+    assert get_descriptions() == ["Fin de mandat : Noé Castan, Trésorerie (Bureau)"]
+    with pytest.raises(BusinessRuleError, match="futur"):
+        record_declaration(declared_on=days_ago(-1))
+
+
+def test_amendment_of_statutes_is_one_change_with_its_decision():
+    meeting = move_start_to_now(create_draft_meeting(bodies()[Body.Kind.ASSEMBLY]))
+    item = meeting.items.create(title="Modification des statuts", kind="decision", regime="extraordinary")
+    item.resolutions.create(text="Article 3", state="rejected")
+    assert not get_pending_changes()
+    amendment = item.resolutions.create(text="Article 16", state="adopted")
+    assert list(get_supporting_decisions(get_pending_changes())) == [amendment]
+    for version, day in enumerate((BEGUN, days_ago(5), today())):
+        FoundingText.objects.create(kind="statutes", version=version, adopted_on=day)
+    assert [change.day for change in get_pending_changes()] == [days_ago(5), today()]
+
+
+def test_network_that_is_not_an_association_declares_nothing(treasurer):
+    NetworkSettings.load()
+    NetworkSettings.objects.update(legal_form="Groupement de coopération sanitaire")
+    assert not get_pending_changes()
+
+
+def test_new_office_of_a_seat_is_a_change(secretary, treasurer):
+    record_declaration(declared_on=today())
+    url = reverse("seat:edit", args=[treasurer.seat_id])
+    secretary.post(url, edit_data(secretary, url, office="president", start_on="03/01/2022", order=1))
+    assert get_descriptions() == ["Nouvelle fonction : Noé Castan, Présidence (Bureau)"]
+
+
+def test_secretary_goes_from_task_to_receipt(secretary, treasurer):
+    due_on = french_date(days_ago(10) + relativedelta(months=3))
+    assert f"échéance le {due_on}" in shown(secretary.get("/admin/"))
+    url, person = reverse("prefecturedeclaration:add"), treasurer.person_id
+    assert "Il manque des informations pour 1 personne" in shown(secretary.get(url))
+    details = {"profession": "Médecin", "nationality": "Française", "home_address": "3 rue Haute, Albi"}
+    data = {f"{name}_{person}": value for name, value in details.items()}
+    secretary.post(reverse("prefecturedeclaration:officers"), data)
+    assert OfficerDetails.objects.values(*details).get() == details
+    assert secretary.get(reverse("prefecturedeclaration:officer_list")).content.startswith(b"%PDF")
+
+    secretary.post(url, {"declared_on": f"{today():%d/%m/%Y}"})
+    assert "Déclaration en préfecture" not in shown(secretary.get("/admin/"))
+    declaration = PrefectureDeclaration.objects.get()
+    data = {"subject": declaration.subject, "file": SimpleUploadedFile("recu.pdf", b"%PDF-1.4 recu")}
+    secretary.post(reverse("prefecturedeclaration:edit", args=[declaration.pk]), data)
+    assert (
+        secretary.get(reverse("prefecturedeclaration:file", args=[declaration.pk])).getvalue()
+        == b"%PDF-1.4 recu"
+    )
+    secretary.post(reverse("prefecturedeclaration:delete", args=[declaration.pk]))
+    assert get_pending_changes()
