@@ -57,7 +57,7 @@ def test_a_second_holder_is_refused_naming_the_first(hospital):
 
 def test_holder_term_cannot_overlap_ended_term(hospital):
     designate(hospital, end_on=JULY)
-    with pytest.raises(BusinessRuleError, match="jusqu’au 01/07/2025"):
+    with pytest.raises(BusinessRuleError, match="jusqu’au 30/06/2025"):
         designate(hospital, start_on=MAY)
     designate(hospital, start_on=JULY)
 
