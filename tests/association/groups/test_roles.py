@@ -44,7 +44,7 @@ def test_adding_role_is_logged(thorax, anne):
 def test_overlapping_role_is_rejected_with_existing_dates(thorax, anne):
     enter(thorax, anne, end_on=MAY)
     with pytest.raises(
-        BusinessRuleError, match="Anne Martin a déjà ce rôle.*depuis le 01/01/2025 jusqu’au 01/05/2025"
+        BusinessRuleError, match="Anne Martin a déjà ce rôle.*depuis le 01/01/2025 jusqu’au 30/04/2025"
     ):
         enter(thorax, anne, start_on=date(2025, 4, 30))
     enter(thorax, anne, start_on=MAY)
