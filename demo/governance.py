@@ -6,6 +6,9 @@ from django.utils import timezone
 from association.governance.bodies.services.proposed_bodies import create_default_bodies
 from association.governance.meetings.services.approvals import get_approver, get_president
 from association.governance.models import Body, Meeting
+from association.governance.prefecture.changes import get_pending_changes
+from association.governance.prefecture.services import record_declaration
+from cms.core.dated import today
 from demo import board, bureau, councils, rule_versions, sittings, sittings_ahead
 from demo.calendar import FOUNDING
 from demo.persons import PRESIDENT, open_account
@@ -46,6 +49,7 @@ def make(colleges, posts, secretary):
     sittings.make(bodies, secretary)
     sittings_ahead.make(bodies, secretary)
     _create_president_account(bodies[Kind.BOARD], secretary)
+    _declare_changes(secretary)
 
 
 def _create_president_account(board, secretary):
@@ -59,6 +63,14 @@ def _create_president_account(board, secretary):
                     subject=subject, person=president, requested_by=secretary, requested_at=timezone.now()
                 )
     Meeting.objects.filter(state=Meeting.State.APPROVED).update(minutes_sent_at=F("minutes_drafted_at"))
+
+
+def _declare_changes(secretary):
+    """Record a declaration for the changes of more than three months ago. Later ones remain to declare."""
+    changes = get_pending_changes()
+    old_days = [change.day for change in changes if change.due_on < today()]
+    if old_days:
+        record_declaration(declared_on=old_days[-1], user=secretary)
 
 
 def _bodies():

@@ -203,6 +203,13 @@ registry.register_relations(
         **PARTICIPANT_OPTIONS,
     ),
     MergeRelation("governance.Approval", "person", watched=("person",)),
+    MergeRelation(
+        "governance.OfficerDetails",
+        "person",
+        drop_duplicates(lambda row: "one"),
+        singular="fiche de dirigeant",
+        plural="fiches de dirigeant",
+    ),
     MergeRelation("governance.Answer", "deputy", watched=("deputy",)),
     MergeRelation(
         "governance.Candidate",
