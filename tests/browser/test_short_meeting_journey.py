@@ -97,7 +97,9 @@ def test_bureau_is_prepared_held_and_minuted_in_twenty_clicks(signed_in, staff, 
     typed = {"title": "Bureau de rentrée", "on": f"{tomorrow:%d/%m/%Y}", "begins": "12:00", "ends": "12:20"}
     for name, value in (typed | {"place": "Salle Garonne"}).items():
         page.locator(f"#id_{name}").fill(value)
-        page.keyboard.press("Tab")  # This closes the date picker.
+        # A date picker opens on a timer, and would cover the button: let it open, then close it.
+        page.evaluate("new Promise((resolve) => setTimeout(resolve, 300))")
+        page.keyboard.press("Tab")
     click("Préparer une séance")
     for title, text in DECISIONS.items():
         page.locator("#id_new-title").fill(title)
