@@ -9,6 +9,7 @@ from wagtail.admin import urls as wagtailadmin_urls
 from wagtail.admin.auth import require_admin_access
 from wagtail.documents import urls as wagtaildocs_urls
 
+from association.meetings.date_poll_views import DatePollAnswerView
 from association.membership.confirmations.public_page import ConfirmationView
 from association.people.accounts.backoffice.own_name import AccountView
 from association.people.declaration_link_views import RequestedDeclarationView
@@ -59,6 +60,7 @@ urlpatterns = [
     path("personnes/<slug:slug>/", PublicProfileView.as_view(), name="public_profile"),
     path("declaration/<str:token>/", RequestedDeclarationView.as_view(), name="declaration_asked"),
     path("recherche/", include("cms.site.search.urls")),
+    path("reunions/sondage/<str:token>/", DatePollAnswerView.as_view(), name="date_poll_answer"),
     path("reunions/", include("association.groups.answer_page")),
     path("vote/", include("association.governance.votes.voting_code_page")),
     path("seances/", include("association.governance.meetings.convocation_link")),

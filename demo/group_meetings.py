@@ -1,7 +1,8 @@
 """Two years of fictitious working group meetings, with invitations, attendance and decisions."""
 
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date, time, timedelta
+from itertools import cycle
 
 from django.core.files.base import ContentFile
 from django.db.models import Prefetch, prefetch_related_objects
@@ -10,6 +11,8 @@ from django.utils import timezone
 from association.groups.documents import MINUTES_PREFETCHES, build_minutes_data
 from association.groups.models import Decision, GroupMeeting, GroupRole, Invitee, StatusPeriod, WorkingGroup
 from association.groups.rules.meetings import get_main_role
+from association.meetings.models import DatePoll
+from association.meetings.schedule import make_datetime_range
 from association.people.models import Affiliation
 from cms.documents import pdf
 from demo.chance import seeded_random
@@ -50,6 +53,23 @@ def make(user):
     Invitee.objects.bulk_create(invitee for slot in slots for invitee in _invitees(slot, posts))
     Decision.objects.bulk_create(decision for slot in slots for decision in _decisions(slot.meeting))
     _publish([slot.meeting for slot in slots if slot.meeting.minutes_version])
+    _open_date_poll(WorkingGroup.objects.get(code=SLEEPING))
+
+
+def _open_date_poll(group):
+    """Give the dormant group a date poll that most of its members have answered."""
+    days = [working_day(timezone.localdate() + timedelta(weeks=weeks)) for weeks in (4, 5, 6)]
+    dates = [make_datetime_range(day, time(18), time(19, 30)) for day in days]
+    poll = group.date_poll = DatePoll.objects.create(
+        title="Reprise des travaux",
+        owner_name=group.name,
+        dates=[[moment.isoformat() for moment in pair] for pair in dates],
+        expires_at=dates[-1][0],
+    )
+    group.save(update_fields=["date_poll"])
+    members = sorted({role.person_id for role in group.roles.active().excluding_guests()})
+    for person_id, available in zip(members, cycle([[0, 1], [1], [1, 2], None])):
+        poll.invitees.create(person_id=person_id, available=available)
 
 
 def _groups():

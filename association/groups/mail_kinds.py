@@ -16,3 +16,4 @@ for name, label in MEETING_MAIL_KIND_LABELS.items():
     )
 kinds.register("groups.lead_request", "Demande d’un animateur à la coordination")
 kinds.register("groups.added", "Ajout à un groupe par son animateur")
+kinds.register("groups.digest", "Nouveaux documents et comptes rendus d’un groupe")

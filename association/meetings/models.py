@@ -1,10 +1,11 @@
-"""The abstract model of a meeting."""
+"""The abstract model of a meeting, and the polls that find its date."""
 
-from datetime import date
+from datetime import date, datetime
 
 from django.db import models
 from django.utils import timezone
 
+from association.meetings.schedule import Slot
 from cms.core.account_field import account_field
 
 
@@ -44,3 +45,62 @@ class BaseMeeting(models.Model):
     def day(self) -> date:
         """The day on which the meeting starts, in the network's time zone."""
         return timezone.localdate(self.starts_at)
+
+
+class DatePoll(models.Model):
+    """The dates proposed for a meeting. A poll is deleted once a date is chosen or all have passed."""
+
+    title = models.CharField("objet", max_length=150)
+    owner_name = models.CharField("groupe ou instance", max_length=200)
+    #: A list of [start, end] in ISO format, soonest first. It never changes, because answers index it.
+    dates = models.JSONField("dates proposées")
+    expires_at = models.DateTimeField("dernière date proposée")
+    reminded_on = models.DateField("relancé le", null=True, blank=True)
+
+    class Meta:
+        verbose_name = "sondage de dates"
+        verbose_name_plural = "sondages de dates"
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return f"{self.title} – {self.owner_name}"
+
+    @property
+    def slots(self) -> list[Slot]:
+        return [Slot(*map(datetime.fromisoformat, pair)) for pair in self.dates]
+
+
+class DatePollInvitee(models.Model):
+    """A person who is asked which dates of a poll suit them."""
+
+    poll = models.ForeignKey(DatePoll, models.CASCADE, related_name="invitees", verbose_name="sondage")
+    person = models.ForeignKey("people.Person", models.CASCADE, related_name="+", verbose_name="personne")
+    #: The indexes of the dates that suit the person, or None until they answer.
+    available = models.JSONField("dates possibles", null=True, blank=True)
+
+    class Meta:
+        verbose_name = "réponse à un sondage de dates"
+        verbose_name_plural = "réponses à un sondage de dates"
+        ordering = ["person__search_text", "id"]
+        default_permissions = ()
+        constraints = [models.UniqueConstraint(fields=["poll", "person"], name="invitee_once_per_date_poll")]
+
+    def __str__(self) -> str:
+        return f"{self.person} – {self.poll}"
+
+
+class DatePollOwner(models.Model):
+    """A group or a governing body, which runs one date poll at a time."""
+
+    date_poll = models.OneToOneField(
+        DatePoll,
+        models.SET_NULL,
+        null=True,
+        blank=True,
+        editable=False,
+        related_name="+",
+        verbose_name="sondage de dates",
+    )
+
+    class Meta:
+        abstract = True

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import UTC, date, datetime, time, timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from django.utils import timezone
 
@@ -11,6 +11,13 @@ from cms.core.french import french_date, french_time
 
 if TYPE_CHECKING:
     from association.meetings.models import BaseMeeting
+
+
+class Slot(NamedTuple):
+    """A date and times proposed for a meeting."""
+
+    starts_at: datetime
+    ends_at: datetime
 
 
 def format_long_date(moment: date | datetime) -> str:
@@ -43,7 +50,7 @@ def get_day_and_times(meeting: BaseMeeting) -> tuple[date, time, time]:
     return start.date(), start.time(), end.time()
 
 
-def format_meeting_time(meeting: BaseMeeting) -> str:
+def format_meeting_time(meeting: BaseMeeting | Slot) -> str:
     """Format the date and times of a meeting in French: « jeudi 12 mars 2026, de 18 h à 20 h »."""
     start, end = meeting.starts_at, meeting.ends_at
     if timezone.localdate(start) == timezone.localdate(end):

@@ -35,6 +35,7 @@ TOKEN_PATH_PREFIXES = (
     "presence",
     "prevenir",
     "reunions/reponse",
+    "reunions/sondage",
     "seances",
     "sentinelle",
     "vote/recus",

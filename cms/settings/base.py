@@ -53,6 +53,7 @@ INSTALLED_APPS = [
     "association.privacy.apps.PrivacyConfig",
     "association.finance.apps.FinanceConfig",
     "association.membership.apps.MembershipConfig",
+    "association.meetings.apps.MeetingsConfig",
     "association.groups.apps.GroupsConfig",
     "association.governance.apps.GovernanceConfig",
     "care.apps.CareConfig",

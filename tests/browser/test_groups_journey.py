@@ -9,9 +9,10 @@ from django.utils import timezone
 from playwright.sync_api import expect
 
 from association.groups.models import GroupMeeting
+from cms.mail.models import Message
 from tests import factories
 from tests.association.groups.conftest import account
-from tests.association.groups.doing import moved_back
+from tests.association.groups.doing import in_days, moved_back, planned
 from tests.browser.conftest import NARROW, WIDE, sign_in
 from tests.public_site import make_site
 
@@ -119,6 +120,7 @@ def test_lead_manages_group_between_meetings_on_mobile(open_page, group, sound, 
     lead_page = sign_in(open_page(viewport=NARROW, javascript=True), user_of(group, "lead"), "/espace/")
     lead_page.goto("/espace/groupes/sein/animer/")
     messages = lead_page.locator(".messages")
+    lead_page.get_by_role("link", name="Actions", exact=True).click()
     lead_page.get_by_text("Attribuer une action").click()
     lead_page.get_by_label("Action à réaliser").fill("Relire le référentiel")
     lead_page.get_by_label("Responsable").select_option(label="Marc Petit")
@@ -127,11 +129,13 @@ def test_lead_manages_group_between_meetings_on_mobile(open_page, group, sound, 
     expect(messages).to_contain_text("L’action est enregistrée")
     note = tmp_path / "note.pdf"
     note.write_bytes(b"%PDF-1.7 une note")
+    lead_page.locator(".lead-nav").get_by_role("link", name="Documents").click()
     lead_page.get_by_text("Déposer un document").first.click()
     lead_page.get_by_label("Titre", exact=True).fill("Note de cadrage")
     lead_page.get_by_label("Fichier").set_input_files(note)
     lead_page.get_by_role("button", name="Déposer le document").click()
     expect(messages).to_contain_text("Le document est ajouté")
+    lead_page.locator(".lead-nav").get_by_role("link", name="Membres").click()
     lead_page.get_by_text("Ajouter un membre").click()
     lead_page.get_by_label("Adresse e-mail ou n° RPPS").last.fill("inconnu@essais.invalid")
     lead_page.get_by_role("button", name="Ajouter au groupe").click()
@@ -146,3 +150,44 @@ def test_lead_manages_group_between_meetings_on_mobile(open_page, group, sound, 
     lead_page.set_viewport_size(WIDE)
     lead_page.get_by_role("button", name="Enregistrer").click()
     expect(messages).to_contain_text("Marc Petit quitte le groupe")
+
+
+def test_date_poll_runs_from_email_to_draft_meeting_on_mobile(open_page, group, sound):
+    lead_page = sign_in(open_page(viewport=NARROW), user_of(group, "lead"), "/espace/")
+    lead_page.goto("/espace/groupes/sein/animer/")
+    lead_page.get_by_role("link", name="Proposer des dates").click()
+    values = {"Objet": "Rentrée", "Date 1": in_days(9), "Début 1": "18:00", "Fin 1": "19:30"}
+    for label, value in (values | {"Date 2": in_days(10)}).items():
+        lead_page.get_by_label(label).fill(str(value))
+    sound(lead_page, fits=True)
+    lead_page.screenshot(path="/tmp/groups_a.png", full_page=True)
+    lead_page.get_by_role("button", name="Envoyer le sondage").click()
+    expect(lead_page.locator(".messages")).to_contain_text("Le sondage est ouvert")
+
+    member_page = open_page(viewport=NARROW)
+    email = Message.objects.get(address="marc@essais.invalid", kind="meetings.date_poll")
+    member_page.goto(re.search(r"/reunions/sondage/[^/]+/", email.text)[0])
+    member_page.locator("main").get_by_role("checkbox").last.check()
+    member_page.get_by_role("button", name="Envoyer ma réponse").click()
+    expect(member_page.locator("main")).to_contain_text("Votre réponse est enregistrée")
+    sound(member_page, fits=True)
+    member_page.screenshot(path="/tmp/groups_b.png", full_page=True)
+
+    lead_page.reload()
+    expand_all_details(lead_page)
+    sound(lead_page, fits=True)
+    lead_page.screenshot(path="/tmp/groups_c.png", full_page=True)
+    lead_page.get_by_role("button", name="Retenir cette date").click()
+    expect(lead_page.get_by_role("button", name="Convoquer")).to_be_visible()
+    assert GroupMeeting.objects.get().day == in_days(10)
+
+
+def test_lead_page_of_large_group_stays_short_on_mobile(open_page, group):
+    for _ in range(25):
+        factories.group_role(group)
+    moved_back(planned(group))
+    page = sign_in(open_page(viewport=NARROW), user_of(group, "lead"), "/espace/")
+    for tab, max_height in (("prochaine", 2000), ("membre", 5000), ("derniere", 6000)):
+        page.goto(f"/espace/groupes/sein/animer/?onglet={tab}")
+        page.screenshot(path=f"/tmp/groups_{tab}.png", full_page=True)
+        assert page.locator("main").bounding_box()["height"] < max_height, tab

@@ -21,6 +21,7 @@ from wagtail.models import (
 from association.governance.models import Body, GovernancePage
 from association.groups.models import GroupMeeting, GroupsPage, WorkingGroup
 from association.groups.services.meeting_emails import MeetingAnswerLink
+from association.meetings.date_polls import DatePollLink
 from association.membership.joining.services.applications import ApplicationLink
 from association.membership.joining.services.signing import SignatureLink
 from association.membership.models import Signature
@@ -218,6 +219,9 @@ VALUES = (
         ("/admin/groupmeeting/publier/", "pk"): lambda: meeting("held").pk,
         ("/admin/groupmeeting/compte-rendu/", "pk"): lambda: meeting("held").pk,
         ("/reunions/reponse/", "token"): lambda: MeetingAnswerLink(meeting("convened").invitees.get()).token,
+        ("/reunions/sondage/", "token"): lambda: (
+            DatePollLink(get_first_row("meetings.DatePollInvitee")).token
+        ),
         ("/admin/crisis/arreter-les-emails/", "pk"): lambda: crisis_on().pk,
         ("/admin/crisis/mettre-a-jour/", "pk"): lambda: crisis_on().pk,
         ("/admin/crisis/terminer/", "pk"): lambda: crisis_on().pk,

@@ -12,6 +12,7 @@ from django.utils import timezone
 from association.governance.meetings.services.meeting_emails import ConvocationLink
 from association.groups.models import GroupMeeting
 from association.groups.services.meeting_emails import MeetingAnswerLink
+from association.meetings.date_polls import DatePollLink
 from association.membership import models as members
 from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.membership.joining.services.applications import ApplicationLink
@@ -68,12 +69,14 @@ def get_sent_links():
     confirmation = members.Confirmation.objects.get()
     registration, opinion_request = registration_world.first(), FeedbackInvitation.objects.first()
     speaker, reviewer, partner = training_world.interest(), asked_review(), PartnerOpinion.objects.get()
+    polled = get_first_row("meetings.DatePollInvitee")
     convocation = ConvocationLink(convened, convened.person).token, convened.person
     application = ApplicationLink(members.Application.objects.get()).token, None
     return {
         "governance_convocation": convocation,
         "governance_calendar": convocation,
         "meeting_answer": (MeetingAnswerLink(invitee).token, invitee.person),
+        "date_poll_answer": (DatePollLink(polled).token, polled.person),
         "sign_texts": (SignatureLink(signing_link).token, representative_person),
         "confirm_organisation": (
             ConfirmationLink(confirmation, representative_person).token,

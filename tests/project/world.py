@@ -31,6 +31,8 @@ from association.groups.services.attendance import take_attendance
 from association.groups.services.decisions import save_summary
 from association.groups.services.meetings import convene
 from association.groups.services.minutes import publish_minutes
+from association.meetings.date_polls import open_poll
+from association.meetings.schedule import Slot
 from association.membership import models as members
 from association.membership.dues.services.dues import call_due
 from association.merging.models import PossibleDuplicate
@@ -353,6 +355,9 @@ def meetings():
     factories.group_role(group, factories.person(last_name="Convoquée", email="convoquee@exemple.invalid"))
     factories.group_meeting(group)
     convene(meeting=factories.group_meeting(group))
+    starts = [factories.now() + timedelta(days=days) for days in (20, 21)]
+    slots = [Slot(start, start + timedelta(hours=1)) for start in starts]
+    open_poll(owner=group, title=f"{CANARY} sondage", slots=slots, people=[group.roles.get().person])
     held = factories.group_meeting(group, in_days=-10)
     take_attendance(meeting=held, presences={}, added=[(factories.person(), "on_site")])
     save_summary(meeting=held, summary=f"{CANARY} compte rendu")

@@ -41,7 +41,6 @@ if TYPE_CHECKING:
 EXTRA_DECISION_ROWS = 3
 #: The number of fields for attendees who are neither invitees nor members of the group.
 EXTRA_ATTENDEE_ROWS = 3
-MAX_DECISIONS = 60
 
 
 class MeetingForm(MeetingScheduleForm):
@@ -120,7 +119,7 @@ class MinutesForm(BaseMeetingNotesForm):
         super().__init__(*args, **kwargs)
         self.lines = len(known) + EXTRA_DECISION_ROWS
         if self.is_bound:
-            submitted = (number for number in range(MAX_DECISIONS) if f"text_{number}" in self.data)
+            submitted = (number for number in range(len(self.data)) if f"text_{number}" in self.data)
             self.lines = max(submitted, default=-1) + 1
         for number in range(self.lines):
             text, method = known[number] if number < len(known) else ("", Decision.Method.CONSENSUS)

@@ -23,6 +23,21 @@ from association.groups.rules.health import HealthWarningKind
 from cms.core.errors import BusinessRuleError
 
 MAX_CLOSED_ACTIONS_SHOWN = 10
+#: The tabs of the page: {anchor of the section: label}.
+TABS = {
+    "prochaine": "Prochaine réunion",
+    "derniere": "Présence et compte rendu",
+    "action": "Actions",
+    "document": "Documents",
+    "livrable": "Livrables",
+    "membre": "Membres",
+}
+#: The tab of each anchor that is inside a section.
+TAB_BY_ANCHOR = {
+    **dict.fromkeys(("preparer", "modifier", "inviter", "annuler"), "prochaine"),
+    **dict.fromkeys(("presence", "releve", "compte-rendu"), "derniere"),
+    "demande": "membre",
+}
 GROUP_SUSPENDED_MESSAGE = "Ce groupe est suspendu : son espace est en lecture seule."
 
 
@@ -36,7 +51,7 @@ class LeadPageMixin(GroupPage):
 
 
 class GroupManagementView(LeadPageMixin, TemplateView):
-    """The management page of a group, with all its forms."""
+    """The management page of a group, which shows one tab at a time."""
 
     template_name = "groups/espace/lead.html"
 
@@ -49,11 +64,15 @@ class GroupManagementView(LeadPageMixin, TemplateView):
         """
         group = self.group
         desk = LeadMeetingPanel(group, self.get_selected_meeting_id())
+        tabs = {name: label for name, label in TABS.items() if name != "derniere" or desk.last}
+        tab = TAB_BY_ANCHOR.get(problem, problem) or self.request.GET.get("onglet")
         settled = group.actions.exclude(done_on=None, dropped_on=None).select_related("owner")
         return super().get_context_data(**kwargs) | {
             **get_group_context(group),
             "page_title": f"Animer : {group}",
             "problem": problem,
+            "tabs": tabs,
+            "tab": tab if tab in tabs else "derniere" if desk.has_minutes_to_write else "prochaine",
             "forms": self.blank_forms() | desk.blank_forms() | (bound or {}),
             "desk": desk,
             "health": describe_group_health(group),
@@ -149,9 +168,11 @@ class LeadFormView(LeadPageMixin, BaseLeadFormView):
 
 
 def get_lead_page_url(group: WorkingGroup, anchor: str = "", meeting: int | None = None) -> str:
-    """Return the URL of the management page, with a section anchor and an optional meeting id."""
-    query = f"?reunion={meeting}" if meeting else ""
-    return reverse("espace_group_lead", args=[group.slug]) + f"{query}#{anchor}"
+    """Return the URL of the management page, on the tab of an anchor, with an optional meeting id."""
+    query = {"onglet": TAB_BY_ANCHOR.get(anchor, anchor), "reunion": meeting}
+    return reverse(
+        "espace_group_lead", args=[group.slug], query={name: value for name, value in query.items() if value}
+    )
 
 
 # The health of a group, in a few sentences for its lead.

@@ -7,19 +7,13 @@ from association.groups import attendance_form
 from association.groups.espace.person_lookup import PERSON_NOT_FOUND_MESSAGE, find_verified_person
 from association.groups.models import Decision, GroupMeeting
 from association.groups.notes_form import BaseMeetingNotesForm
+from association.meetings.date_poll_views import make_time_field
 from association.meetings.schedule import make_datetime_range
 from association.people.interest_link_forms import NativeDateField
 from cms.core.cleaners import max_lines_validator
 
 MAX_DECISIONS = 60
 BLANK_DECISION_ROWS = 2
-
-
-def make_time_field(label: str) -> forms.TimeField:
-    widget = forms.TimeInput(attrs={"type": "time"}, format="%H:%M")
-    return forms.TimeField(
-        label=label, widget=widget, input_formats=["%H:%M", "%H:%M:%S", "%Hh%M", "%H h %M"]
-    )
 
 
 class MeetingForm(forms.Form):
@@ -116,16 +110,6 @@ class NumberedDecisionFormSet(forms.BaseFormSet):
             form.fields["method"].label = f"Mode de la décision n° {index + 1}"
 
 
-DecisionFormSet = forms.formset_factory(
-    DecisionForm,
-    formset=NumberedDecisionFormSet,
-    extra=BLANK_DECISION_ROWS,
-    max_num=MAX_DECISIONS,
-    absolute_max=MAX_DECISIONS,
-    validate_max=True,
-)
-
-
 class MeetingNotesForm(BaseMeetingNotesForm):
     """The form for the summary of a meeting and its ordered decisions."""
 
@@ -141,7 +125,17 @@ class MeetingNotesForm(BaseMeetingNotesForm):
     def __init__(self, *args, decisions, **kwargs):
         super().__init__(*args, **kwargs)
         initial = [{"text": decision.text, "method": decision.method} for decision in decisions]
-        self.decisions = DecisionFormSet(
+        # Staff may have recorded more decisions than a lead can.
+        limit = max(MAX_DECISIONS, len(initial))
+        formset_class = forms.formset_factory(
+            DecisionForm,
+            formset=NumberedDecisionFormSet,
+            extra=BLANK_DECISION_ROWS,
+            max_num=limit,
+            absolute_max=limit,
+            validate_max=True,
+        )
+        self.decisions = formset_class(
             self.data if self.is_bound else None, initial=initial, prefix="decisions"
         )
 

@@ -53,6 +53,13 @@ class LeadMeetingPanel:
             self.started_meetings[0] if self.started_meetings else None
         )
 
+    @property
+    def has_minutes_to_write(self) -> bool:
+        """Whether the last meeting lacks up-to-date minutes, and is more recent than the next one is near."""
+        if self.last is None or (self.last.minutes and not self.last.has_outdated_minutes):
+            return False
+        return self.next is None or self.at - self.last.starts_at < self.next.starts_at - self.at
+
     def _find_selected(self, meetings: Iterable[GroupMeeting]) -> GroupMeeting | None:
         return next((meeting for meeting in meetings if meeting.pk == self.wanted), None)
 

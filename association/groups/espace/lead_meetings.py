@@ -10,16 +10,17 @@ from django.utils.functional import cached_property
 
 from association.groups.espace import forms as work_forms
 from association.groups.espace import lead_meeting_forms as forms
-from association.groups.espace.lead import LeadActionView
+from association.groups.espace.lead import LeadActionView, LeadFormView, get_lead_page_url
 from association.groups.notes_form import MeetingNotesMixin
 from association.groups.services import meetings
 from association.groups.services.attendance import take_attendance
 from association.groups.services.minutes import publish_minutes
+from association.meetings.date_poll_views import DatePollMixin
 from cms.core.errors import BusinessRuleError
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 if TYPE_CHECKING:
-    from association.groups.models import GroupMeeting
+    from association.groups.models import GroupMeeting, WorkingGroup
     from association.meetings.emails import NotificationResult
 
 
@@ -37,6 +38,31 @@ class PlanMeetingView(LeadActionView):
     def perform(self, data):
         meeting = meetings.plan(group=self.group, user=self.request.user, **data)
         self.kwargs["meeting"] = meeting.pk
+
+
+class GroupDatePollView(DatePollMixin, LeadFormView):
+    """The date poll of a group. The chosen date becomes a draft meeting."""
+
+    template_name = "groups/espace/date_poll.html"
+
+    @property
+    def owner(self) -> WorkingGroup:
+        return self.group
+
+    def get_context_data(self, **kwargs):
+        return super().get_context_data(**kwargs) | {"page_title": "Sondage de dates"}
+
+    def open_poll(self, form):
+        if is_rate_limited(self.request, "group_mailing"):
+            raise BusinessRuleError("Vous avez atteint le nombre maximal d’envois pour aujourd’hui.")
+        return super().open_poll(form)
+
+    def get_people(self):
+        return [role.person for role in self.group.roles.active().excluding_guests().select_related("person")]
+
+    def plan_meeting(self, **fields):
+        meeting = meetings.plan(group=self.group, user=self.request.user, **fields)
+        return get_lead_page_url(self.group, "prochaine", meeting.pk)
 
 
 class LeadMeetingActionView(LeadActionView):
@@ -147,7 +173,7 @@ class PublishMinutesView(RateLimitedMeetingActionView):
 
     name = "minutes"
     anchor = "compte-rendu"
-    success_message = "Le compte rendu est publié : les membres du groupe peuvent le télécharger."
+    success_message = "Le compte rendu est publié : les membres en seront informés demain matin."
 
     @property
     def form_class(self):

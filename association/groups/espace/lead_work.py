@@ -12,7 +12,10 @@ from cms.security.rate_limits import is_rate_limited, too_many_requests
 class AddDocumentView(LeadActionView):
     form_class = forms.UploadDocumentForm
     name = anchor = "document"
-    success_message = "Le document est ajouté. Il est visible uniquement par les membres du groupe."
+    success_message = (
+        "Le document est ajouté. Il est visible uniquement par les membres du groupe, qui en seront "
+        "informés demain matin."
+    )
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"group": self.group}

@@ -7,13 +7,14 @@ from django.urls import reverse
 
 from association.groups.querysets import WorkingGroupQuerySet
 from association.groups.rules import periods
+from association.meetings.models import DatePollOwner
 from association.organisations.models import TumourSite
 from association.people.models import Profession, Specialty
 from association.reference.models import ShippedDataModel
 from cms.core.dated import Dated, end_after_start_constraint
 
 
-class WorkingGroup(ShippedDataModel):
+class WorkingGroup(ShippedDataModel, DatePollOwner):
     """A group of professionals who work on one subject.
 
     Only the default groups shipped with the product have a code. The status (active, suspended or closed) is

@@ -33,7 +33,7 @@ def test_lead_assigns_action_and_member_completes_it(client, lead, room):
     assert action.done_on == in_days(0)
     assert "Relire le référentiel" not in shown(client.get("/espace/"))
     client.force_login(room.anne.user)
-    assert "terminée le" in shown(client.get(SCREEN))
+    assert "terminée le" in shown(client.get(SCREEN, {"onglet": "action"}))
 
 
 def test_action_is_assigned_to_current_members_only(lead, room):
@@ -41,7 +41,9 @@ def test_action_is_assigned_to_current_members_only(lead, room):
     assert "Le formulaire n’a pas été enregistré" in shown(page)
     with pytest.raises(BusinessRuleError, match="pas membre"):
         actions.add_action(group=room.group, text="Relire", owner=room.paul, due_on=in_days(1))
-    assert "Paul" not in shown(lead.get(SCREEN)), "the list of owners is the group's members"
+    assert "Paul" not in shown(lead.get(SCREEN, {"onglet": "action"})), (
+        "the list of owners is the group's members"
+    )
     assert not Action.objects.exists()
 
 

@@ -5,7 +5,8 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from association.groups.espace.lead_meeting_forms import DecisionForm
+from association.groups.backoffice.meeting_actions import MinutesForm
+from association.groups.espace.lead_meeting_forms import DecisionForm, MeetingNotesForm
 from association.groups.figures.health import get_group_health
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
 from association.groups.services import groups, meetings
@@ -373,3 +374,19 @@ def test_screen_query_count_is_bounded(lead, room, django_assert_max_num_queries
     for meeting in (draft, convened):
         with django_assert_max_num_queries(48):
             lead.get(SCREEN, {"reunion": meeting.pk})
+
+
+def test_notes_forms_keep_more_than_sixty_decisions(room):
+    meeting = moved_back(planned(room.group))
+    texts = [f"Décision {number}" for number in range(65)]
+    record_decisions(meeting=meeting, decisions=[(text, "consensus") for text in texts])
+    staff_data = {f"text_{number}": text for number, text in enumerate(texts)}
+    staff_data |= {f"method_{number}": "consensus" for number in range(65)}
+    for form in (
+        MinutesForm(staff_data, known=[]),
+        MeetingNotesForm(
+            recorded(meeting, *(f"{text}." for text in texts)), decisions=meeting.decisions.all()
+        ),
+    ):
+        assert form.is_valid()
+        assert len(form.cleaned_data["decisions"]) == 65

@@ -20,7 +20,9 @@ from association.governance.bodies.backoffice.seat_chart import SeatChart
 from association.governance.bodies.composition import get_body_seat_states, get_members_by_college
 from association.governance.bodies.services.proposed_bodies import create_default_bodies
 from association.governance.bodies.services.seats import create_seats
-from association.governance.models import Body
+from association.governance.meetings.services.agendas import plan_meeting
+from association.governance.models import Body, Mandate
+from association.meetings.date_poll_views import DatePollMixin
 from cms.backoffice.display import link_to_record
 from cms.backoffice.fields import DatePickerField, NamePanel, SlugPanel
 from cms.backoffice.transitions import ActionView, TransitionView
@@ -136,7 +138,38 @@ class CreateSeatsView(TransitionView):
         return self.object
 
 
-BODY_ACTION_VIEWS = (CreateSeatsView,)
+class BodyDatePollView(DatePollMixin, TransitionView):
+    """The date poll of a body that has seats. The chosen date becomes a draft meeting."""
+
+    slug, label, icon = "sondage", "Sondage de dates", "calendar-alt"
+    template_name = "backoffice/meetings/date_poll.html"
+
+    @classmethod
+    def is_possible(cls, body):
+        return not body.is_assembly and body.in_use
+
+    @property
+    def owner(self) -> Body:
+        return self.object
+
+    def get_consequences(self):
+        if self.results:
+            return ["La date retenue devient une séance en préparation, que vous convoquerez ensuite."]
+        return [
+            "Chaque titulaire d’un siège reçoit un e-mail pour cocher ses disponibilités.",
+            "Une date sans horaire reprend celui de la précédente.",
+        ]
+
+    def get_people(self):
+        holders = Mandate.objects.active().filter(seat__body=self.object, kind=Mandate.Kind.HOLDER)
+        return [mandate.person for mandate in holders.select_related("person")]
+
+    def plan_meeting(self, **fields):
+        meeting = plan_meeting(body=self.object, user=self.request.user, **fields)
+        return reverse("meeting:inspect", args=[meeting.pk])
+
+
+BODY_ACTION_VIEWS = (CreateSeatsView, BodyDatePollView)
 
 
 #: The number of meetings on the detail page of a body: about two years for a board.

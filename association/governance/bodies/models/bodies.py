@@ -7,6 +7,7 @@ from django.db.models import Q
 from django.urls import reverse
 
 from association.governance.querysets import BodyQuerySet, MandateQuerySet, SeatQuerySet
+from association.meetings.models import DatePollOwner
 from association.membership.models import College
 from association.organisations.models import Organisation
 from association.people.models import Person
@@ -14,7 +15,7 @@ from association.records.terms import Term
 from cms.core.dated import Dated, end_after_start_constraint
 
 
-class Body(models.Model):
+class Body(DatePollOwner):
     """A governing body: the general assembly of the members, or a body made of seats (board, committee)."""
 
     class Kind(models.TextChoices):
