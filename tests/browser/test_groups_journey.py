@@ -160,7 +160,6 @@ def test_date_poll_runs_from_email_to_draft_meeting_on_mobile(open_page, group, 
     for label, value in (values | {"Date 2": in_days(10)}).items():
         lead_page.get_by_label(label).fill(str(value))
     sound(lead_page, fits=True)
-    lead_page.screenshot(path="/tmp/groups_a.png", full_page=True)
     lead_page.get_by_role("button", name="Envoyer le sondage").click()
     expect(lead_page.locator(".messages")).to_contain_text("Le sondage est ouvert")
 
@@ -171,12 +170,10 @@ def test_date_poll_runs_from_email_to_draft_meeting_on_mobile(open_page, group, 
     member_page.get_by_role("button", name="Envoyer ma réponse").click()
     expect(member_page.locator("main")).to_contain_text("Votre réponse est enregistrée")
     sound(member_page, fits=True)
-    member_page.screenshot(path="/tmp/groups_b.png", full_page=True)
 
     lead_page.reload()
     expand_all_details(lead_page)
     sound(lead_page, fits=True)
-    lead_page.screenshot(path="/tmp/groups_c.png", full_page=True)
     lead_page.get_by_role("button", name="Retenir cette date").click()
     expect(lead_page.get_by_role("button", name="Convoquer")).to_be_visible()
     assert GroupMeeting.objects.get().day == in_days(10)
@@ -189,5 +186,4 @@ def test_lead_page_of_large_group_stays_short_on_mobile(open_page, group):
     page = sign_in(open_page(viewport=NARROW), user_of(group, "lead"), "/espace/")
     for tab, max_height in (("prochaine", 2000), ("membre", 5000), ("derniere", 6000)):
         page.goto(f"/espace/groupes/sein/animer/?onglet={tab}")
-        page.screenshot(path=f"/tmp/groups_{tab}.png", full_page=True)
         assert page.locator("main").bounding_box()["height"] < max_height, tab

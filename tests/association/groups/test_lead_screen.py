@@ -6,6 +6,7 @@ import pytest
 from django.utils import timezone
 
 from association.groups.backoffice.meeting_actions import MinutesForm
+from association.groups.espace.lead import TABS
 from association.groups.espace.lead_meeting_forms import DecisionForm, MeetingNotesForm
 from association.groups.figures.health import get_group_health
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
@@ -371,9 +372,9 @@ def test_screen_query_count_is_bounded(lead, room, django_assert_max_num_queries
     draft = planned(room.group, days=3, convened=False)
     convened = planned(room.group, days=2)
     lead.get(SCREEN)
-    for meeting in (draft, convened):
+    for meeting, tab in ((draft, "prochaine"), *((convened, tab) for tab in TABS)):
         with django_assert_max_num_queries(48):
-            lead.get(SCREEN, {"reunion": meeting.pk})
+            lead.get(SCREEN, {"reunion": meeting.pk, "onglet": tab})
 
 
 def test_notes_forms_keep_more_than_sixty_decisions(room):
