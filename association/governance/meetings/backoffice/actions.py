@@ -11,7 +11,7 @@ from wagtail.admin.widgets.button import Button
 
 from association.governance.meetings.backoffice import forms
 from association.governance.meetings.rules.meetings import MeetingAction
-from association.governance.meetings.services import agendas, convocation
+from association.governance.meetings.services import agendas, convocation, past_meetings
 from association.governance.meetings.services.meeting_emails import Recipient, get_meeting_recipients
 from association.governance.meetings.services.meeting_state import is_action_allowed
 from association.governance.models import EX_OFFICIO, GUESTS, Body, Meeting
@@ -76,6 +76,7 @@ class PlanMeetingView(ActionView):
     consequences = [
         "La séance reprend l’ordre du jour habituel de l’instance, que vous pourrez modifier.",
         "Aucun e-mail n’est envoyé à cette étape : vous enverrez la convocation ensuite.",
+        "Pour une séance déjà tenue, indiquez sa date : vous joindrez ensuite son procès-verbal signé.",
     ]
 
     def get_initial(self):
@@ -83,7 +84,14 @@ class PlanMeetingView(ActionView):
         return super().get_initial() | ({"body": chosen} if chosen.isdecimal() else {})
 
     def perform(self, data):
-        return agendas.plan_meeting(user=self.request.user, **data)
+        meeting = agendas.plan_meeting(user=self.request.user, **data)
+        if meeting.has_ended:
+            self.success_message = "la séance est créée."
+        return meeting
+
+    def get_detail_url(self, record):
+        """Go on to the agenda, unless the meeting has already been held."""
+        return reverse("meeting:inspect" if record.has_ended else "meeting:ordre-du-jour", args=[record.pk])
 
 
 @detail_buttons.register
@@ -109,6 +117,24 @@ class EditMeetingView(MeetingActionView):
         return agendas.update_draft_meeting(meeting=self.object, user=self.request.user, **data)
 
 
+class RecordPastMeetingView(MeetingActionView):
+    slug, label, icon = "enregistrer", "Joindre le procès-verbal signé", "upload"
+    meeting_action = MeetingAction.RECORD_PAST
+    is_primary = True
+    form_class = forms.PastMeetingForm
+    service = staticmethod(past_meetings.record_past_meeting)
+    success_message = "la séance est inscrite au registre."
+    consequences = [
+        "La séance est inscrite au registre avec ce procès-verbal, qui fait foi des présences et des "
+        "décisions. Elle ne sera plus modifiable.",
+        "Les membres de l’instance pourront le lire dans Mon espace. Aucun e-mail n’est envoyé.",
+    ]
+
+    @classmethod
+    def is_possible(cls, meeting):
+        return super().is_possible(meeting) and meeting.has_ended
+
+
 class InviteGuestView(NotifyParticipantsView):
     """The action that invites a guest, who attends without a vote."""
 
@@ -119,7 +145,7 @@ class InviteGuestView(NotifyParticipantsView):
 
     @classmethod
     def is_possible(cls, meeting):
-        return meeting.state in (State.DRAFT, State.CONVENED)
+        return meeting.state in (State.DRAFT, State.CONVENED) and not meeting.is_written
 
     def get_consequences(self):
         sentences = ["Un invité assiste à la séance sans droit de vote et ne compte pas dans le quorum."]

@@ -1,6 +1,7 @@
 """The state machine of a governance meeting, and the requirements of a convocation.
 
 draft → convened → open → closed → minutes drafted → minutes approved; draft, convened → cancelled.
+A meeting held without Maillage goes from draft or convened straight to minutes approved.
 """
 
 from __future__ import annotations
@@ -66,9 +67,12 @@ class MeetingAction(TextChoices):
     RUN = "run", "Tenir la séance"
     COUNT = "count", "Dépouiller un vote"
     CLOSE = "close", "Lever"
+    VOTE_IN_WRITING = "vote_in_writing", "Voter par écrit"
+    CLOSE_CONSULTATION = "close_consultation", "Clore la consultation"
     CALL_AGAIN = "call_again", "Convoquer une seconde fois"
     DRAFT_MINUTES = "draft_minutes", "Établir le procès-verbal"
     APPROVE_MINUTES = "approve_minutes", "Approuver le procès-verbal"
+    RECORD_PAST = "record_past", "Enregistrer une séance passée"
 
 
 #: The states in which each action is allowed.
@@ -91,9 +95,12 @@ ALLOWED_STATES = {
     # After closing, counting is only used to correct a mistyped figure.
     MeetingAction.COUNT: {MeetingState.OPEN, MeetingState.CLOSED, MeetingState.DRAFTED},
     MeetingAction.CLOSE: {MeetingState.OPEN},
+    MeetingAction.VOTE_IN_WRITING: {MeetingState.CONVENED},
+    MeetingAction.CLOSE_CONSULTATION: {MeetingState.CONVENED},
     MeetingAction.CALL_AGAIN: {MeetingState.CLOSED, MeetingState.DRAFTED, MeetingState.APPROVED},
     MeetingAction.DRAFT_MINUTES: {MeetingState.CLOSED, MeetingState.DRAFTED},
     MeetingAction.APPROVE_MINUTES: {MeetingState.DRAFTED},
+    MeetingAction.RECORD_PAST: {MeetingState.DRAFT, MeetingState.CONVENED},
 }
 #: The state that each transition leads to. Other actions do not change the state.
 TARGET_STATES = {
@@ -101,8 +108,10 @@ TARGET_STATES = {
     MeetingAction.CANCEL: MeetingState.CANCELLED,
     MeetingAction.OPEN: MeetingState.OPEN,
     MeetingAction.CLOSE: MeetingState.CLOSED,
+    MeetingAction.CLOSE_CONSULTATION: MeetingState.CLOSED,
     MeetingAction.DRAFT_MINUTES: MeetingState.DRAFTED,
     MeetingAction.APPROVE_MINUTES: MeetingState.APPROVED,
+    MeetingAction.RECORD_PAST: MeetingState.APPROVED,
 }
 #: The error message for an action that the current state does not allow.
 WRONG_STATE_MESSAGES = {
@@ -120,18 +129,32 @@ ACTIONS_REFUSED_AFTER_MEETING_DAY = frozenset(
     {MeetingAction.ANSWER, MeetingAction.GIVE_PROXY, MeetingAction.CHECK_IN, MeetingAction.REMIND}
 )
 MEETING_DAY_PASSED_MESSAGE = "La date de cette séance est passée."
+#: Actions that need people to meet, or would change the texts that members are voting on.
+ACTIONS_REFUSED_IN_CONSULTATION = ACTIONS_REFUSED_AFTER_MEETING_DAY | {
+    MeetingAction.MOVE,
+    MeetingAction.RECORD_PAST,
+    MeetingAction.PREPARE_VOTE,
+    MeetingAction.OPEN,
+    MeetingAction.COUNT,
+    MeetingAction.CALL_AGAIN,
+}
 #: A meeting still open this long after its scheduled end is assumed to have been left open by mistake.
 LEFT_OPEN_AFTER = timedelta(hours=6)
 #: How long before the scheduled start check-in begins and the meeting may be opened.
 MAX_EARLY_OPENING = timedelta(hours=3)
 
 
-def get_action_error(action: MeetingAction, state: str, *, is_day_past: bool = False) -> str | None:
+def get_action_error(
+    action: MeetingAction, state: str, *, is_day_past: bool = False, is_written: bool = False
+) -> str | None:
     """Return the French message that explains why an action is not allowed in a state, or None.
 
     Args:
-        held: The day of the meeting has passed.
+        is_day_past: The day of the meeting has passed.
+        is_written: The meeting is a written consultation.
     """
+    if is_written and action in ACTIONS_REFUSED_IN_CONSULTATION:
+        return "Cette action n’est pas possible dans une consultation écrite."
     if state not in ALLOWED_STATES[action]:
         return WRONG_STATE_MESSAGES[MeetingState(state)]
     if is_day_past and state == MeetingState.CONVENED and action in ACTIONS_REFUSED_AFTER_MEETING_DAY:
@@ -152,6 +175,7 @@ class ConvocationRules(Protocol):
 
     notice_days: int
     notice_article: str
+    speaking_slot: bool
     speaking_article: str
     president_can_convene: bool
     board_can_convene: bool
@@ -175,19 +199,17 @@ def get_agenda_and_notice_problems(
     sent_on: date,
     rules: ConvocationRules,
     agenda: Sequence[ConvocationItem],
-    has_patients_slot: bool,
 ) -> list[ConvocationProblem]:
     """Return the problems with the agenda and the notice period of a convocation.
 
     Args:
         on: The day of the meeting.
         sent_on: The day the convocation is sent. The notice is the number of whole days between the two.
-        has_patients_slot: The patients' associations are entitled to a speaking slot (circulaire 2007/357).
     """
     problems = []
     if not agenda:
         problems.append(ConvocationProblem("L’ordre du jour est vide.", blocking=True))
-    elif has_patients_slot and not any(item.kind == ItemKind.PATIENTS for item in agenda):
+    elif rules.speaking_slot and not any(item.kind == ItemKind.PATIENTS for item in agenda):
         problems.append(
             ConvocationProblem(
                 "L’ordre du jour ne prévoit pas le temps de parole des associations de patients"
@@ -198,14 +220,15 @@ def get_agenda_and_notice_problems(
             )
         )
     notice = (on - sent_on).days
-    if notice < rules.notice_days:
+    if is_short_notice(on=on, sent_on=sent_on, notice_days=rules.notice_days):
         earliest = sent_on + timedelta(days=rules.notice_days)
         problems.append(
             ConvocationProblem(
                 f"Le délai de convocation est de {format_count(rules.notice_days, 'jour')}"
                 f"{format_article_reference(rules.notice_article)} : il n’en reste que {max(notice, 0)}. "
-                f"La séance peut se tenir au plus tôt le {earliest:%d/%m/%Y}.",
-                blocking=True,
+                f"Reportez la séance au {earliest:%d/%m/%Y}, ou indiquez le motif de l’urgence en "
+                "convoquant.",
+                blocking=False,
             )
         )
     if missing_titles := [
@@ -219,6 +242,11 @@ def get_agenda_and_notice_problems(
 def get_convocation_deadline(on: date, notice_days: int) -> date:
     """Return the last day on which the convocation can be sent for a meeting held `on` a given day."""
     return on - timedelta(days=notice_days)
+
+
+def is_short_notice(*, on: date, sent_on: date, notice_days: int) -> bool:
+    """Return whether a convocation for a meeting held `on` a given day is sent after its deadline."""
+    return sent_on > get_convocation_deadline(on, notice_days)
 
 
 def get_convener_error(
