@@ -43,6 +43,23 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name='Approval',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('subject', models.CharField(choices=[('agenda', 'Ordre du jour'), ('minutes', 'Procès-verbal')], max_length=7, verbose_name='objet')),
+                ('requested_at', models.DateTimeField(verbose_name='demandé le')),
+                ('approved_at', models.DateTimeField(blank=True, null=True, verbose_name='validé ou signé le')),
+                ('name', models.CharField(blank=True, max_length=150, verbose_name='nom')),
+                ('content_hash', models.CharField(blank=True, max_length=64)),
+                ('comment', models.TextField(blank=True, max_length=2000, verbose_name='modification demandée')),
+            ],
+            options={
+                'verbose_name': 'validation par la présidence',
+                'verbose_name_plural': 'validations par la présidence',
+                'ordering': ['requested_at', 'id'],
+            },
+        ),
+        migrations.CreateModel(
             name='Ballot',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
@@ -53,6 +70,7 @@ class Migration(migrations.Migration):
                 ('box_data', models.JSONField(default=list, verbose_name='urnes')),
                 ('options', models.JSONField(default=list, verbose_name='choix')),
                 ('max_choices', models.PositiveSmallIntegerField(default=1, verbose_name='choix par bulletin')),
+                ('written_vote_count', models.PositiveSmallIntegerField(default=0, verbose_name='votes par écrit')),
                 ('quorum', models.TextField(blank=True, verbose_name='quorum à l’ouverture')),
                 ('outcome', models.CharField(blank=True, choices=[('adopted', 'Adoptée'), ('rejected', 'Rejetée'), ('tied', 'Partage égal des voix'), ('filled', 'Tous les sièges sont pourvus'), ('left', 'Des sièges restent à pourvoir')], max_length=8, verbose_name='résultat')),
                 ('result_sheet', models.JSONField(default=dict, verbose_name='feuille de résultat')),
@@ -245,18 +263,22 @@ class Migration(migrations.Migration):
                 ('convened_at', models.DateTimeField(blank=True, editable=False, null=True, verbose_name='convoquée le')),
                 ('reminded_on', models.DateField(blank=True, editable=False, null=True, verbose_name='relancée le')),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifiée le')),
+                ('is_written', models.BooleanField(default=False, editable=False, verbose_name='consultation écrite')),
                 ('called_by', models.CharField(choices=[('president', 'La présidence'), ('board', 'Le conseil d’administration'), ('members', 'Des membres de l’instance')], default='president', max_length=10, verbose_name='convoquée par')),
                 ('requester_count', models.PositiveSmallIntegerField(default=0, help_text='Si la séance est convoquée à la demande de membres.', verbose_name='nombre de membres demandeurs')),
                 ('state', models.CharField(choices=[('draft', 'En préparation'), ('convened', 'Convoquée'), ('open', 'En cours'), ('closed', 'Levée'), ('drafted', 'Procès-verbal rédigé'), ('approved', 'Procès-verbal approuvé'), ('cancelled', 'Annulée')], default='draft', editable=False, max_length=12, verbose_name='statut')),
                 ('convocation_note', models.TextField(blank=True, editable=False, max_length=1000, verbose_name='message d’accompagnement')),
+                ('short_notice_reason', models.CharField(blank=True, editable=False, max_length=300, verbose_name='motif de l’urgence')),
                 ('answers_reset_at', models.DateTimeField(blank=True, editable=False, null=True, verbose_name='réponses redemandées le')),
                 ('opened_at', models.DateTimeField(blank=True, editable=False, null=True, verbose_name='ouverte à')),
                 ('closed_at', models.DateTimeField(blank=True, editable=False, null=True, verbose_name='levée à')),
                 ('without_quorum', models.BooleanField(default=False, editable=False, verbose_name='sans quorum')),
+                ('is_recorded_afterwards', models.BooleanField(default=False, editable=False, verbose_name='enregistrée après coup')),
                 ('chair', models.CharField(blank=True, editable=False, max_length=150, verbose_name='présidence de séance')),
                 ('secretary', models.CharField(blank=True, editable=False, max_length=150, verbose_name='secrétariat de séance')),
                 ('minutes', models.FileField(blank=True, editable=False, storage=cms.storage.private_storage.private_storage, upload_to='governance/minutes/', verbose_name='procès-verbal')),
                 ('minutes_drafted_at', models.DateTimeField(blank=True, editable=False, null=True, verbose_name='procès-verbal établi le')),
+                ('minutes_sent_at', models.DateTimeField(blank=True, editable=False, null=True, verbose_name='procès-verbal envoyé le')),
                 ('minutes_approved_on', models.DateField(blank=True, editable=False, null=True, verbose_name='procès-verbal approuvé le')),
                 ('created_at', models.DateTimeField(auto_now_add=True, verbose_name='préparée le')),
             ],
@@ -283,6 +305,20 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name='OfficerDetails',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('profession', models.CharField(blank=True, max_length=120, verbose_name='profession')),
+                ('nationality', models.CharField(blank=True, max_length=60, verbose_name='nationalité')),
+                ('home_address', models.CharField(blank=True, max_length=250, verbose_name='domicile')),
+            ],
+            options={
+                'verbose_name': 'coordonnées d’un dirigeant',
+                'verbose_name_plural': 'coordonnées des dirigeants',
+                'default_permissions': (),
+            },
+        ),
+        migrations.CreateModel(
             name='Participant',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
@@ -295,6 +331,21 @@ class Migration(migrations.Migration):
                 'verbose_name': 'membre convoqué',
                 'verbose_name_plural': 'membres convoqués',
                 'ordering': ['college__order', 'organisation__search_text', 'seat__order', 'id'],
+            },
+        ),
+        migrations.CreateModel(
+            name='PrefectureDeclaration',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('declared_on', models.DateField(unique=True, verbose_name='date de la déclaration')),
+                ('subject', models.CharField(max_length=200, verbose_name='objet')),
+                ('change_keys', models.JSONField(default=list, editable=False, verbose_name='changements déclarés')),
+                ('file', models.FileField(blank=True, storage=cms.storage.private_storage.private_storage, upload_to='governance/receipts/', verbose_name='récépissé')),
+            ],
+            options={
+                'verbose_name': 'déclaration en préfecture',
+                'verbose_name_plural': 'déclarations en préfecture',
+                'ordering': ['-declared_on'],
             },
         ),
         migrations.CreateModel(
@@ -419,7 +470,9 @@ class Migration(migrations.Migration):
                 ('remote_attendance', models.BooleanField(default=False, help_text='Les participants à distance comptent dans le quorum.', verbose_name='présence à distance admise')),
                 ('remote_voting', models.BooleanField(default=False, verbose_name='vote électronique à distance admis')),
                 ('remote_article', models.CharField(blank=True, help_text='Cité tel quel dans les explications.', max_length=300, verbose_name='article de la participation à distance')),
-                ('speaking_slot', models.BooleanField(default=True, help_text='Toujours exigé à l’assemblée, au conseil d’administration et au bureau.', verbose_name='temps de parole des associations de patients')),
+                ('advance_voting', models.BooleanField(default=False, help_text='Les membres peuvent voter les résolutions avant la séance, depuis leur convocation.', verbose_name='vote par correspondance admis')),
+                ('advance_article', models.CharField(blank=True, help_text='Cité tel quel dans les explications.', max_length=300, verbose_name='article du vote par correspondance')),
+                ('speaking_slot', models.BooleanField(default=True, help_text='Cochez pour l’exiger à chaque séance, comme le prévoit la circulaire 2007/357.', verbose_name='temps de parole des associations de patients')),
                 ('speaking_article', models.CharField(blank=True, help_text='Cité tel quel dans les explications.', max_length=300, verbose_name='article du temps de parole')),
                 ('weights_article', models.CharField(blank=True, help_text='Cité tel quel dans les explications.', max_length=300, verbose_name='article du nombre de voix')),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifiée le')),
@@ -439,6 +492,7 @@ class Migration(migrations.Migration):
                 ('end_on', models.DateField(blank=True, null=True, verbose_name='jusqu’au')),
                 ('label', models.CharField(help_text='Exemples\xa0: «\xa0Siège 3\xa0», «\xa0Présidence de la CRSA\xa0».', max_length=120, verbose_name='intitulé')),
                 ('office', models.CharField(blank=True, choices=[('president', 'Présidence'), ('vice_president', 'Vice-présidence'), ('secretary', 'Secrétariat'), ('treasurer', 'Trésorerie')], max_length=15, verbose_name='fonction')),
+                ('office_changed_on', models.DateField(blank=True, editable=False, null=True, verbose_name='fonction modifiée le')),
                 ('has_vote', models.BooleanField(default=True, help_text='Décochez pour une voix consultative.', verbose_name='voix délibérative')),
                 ('for_general_practitioner', models.BooleanField(default=False, help_text='Concerne le titulaire et le suppléant, d’après la spécialité indiquée sur leur fiche.', verbose_name='réservé à un médecin généraliste')),
                 ('order', models.PositiveSmallIntegerField(default=0, verbose_name='ordre')),
@@ -519,6 +573,21 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name='WrittenVote',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('text', models.TextField(verbose_name='texte voté')),
+                ('choice', models.JSONField(verbose_name='vote')),
+                ('by_staff', models.BooleanField(default=False, verbose_name='saisi par le secrétariat')),
+                ('cast_at', models.DateTimeField(auto_now=True, verbose_name='voté le')),
+            ],
+            options={
+                'verbose_name': 'vote par écrit',
+                'verbose_name_plural': 'votes par écrit',
+                'ordering': ['id'],
+            },
+        ),
+        migrations.CreateModel(
             name='AgendaDocument',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
@@ -540,7 +609,7 @@ class Migration(migrations.Migration):
             name='Answer',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('kind', models.CharField(choices=[('present', 'Je viens'), ('remote', 'Je participe à distance'), ('deputy', 'Mon suppléant vient'), ('proxy', 'Je donne pouvoir'), ('absent', 'Je ne viens pas')], max_length=8, verbose_name='réponse')),
+                ('kind', models.CharField(choices=[('present', 'Je viens'), ('remote', 'Je participe à distance'), ('deputy', 'Mon suppléant vient'), ('proxy', 'Je donne pouvoir'), ('absent', 'Je ne viens pas'), ('voted', 'J’ai voté')], max_length=8, verbose_name='réponse')),
                 ('via', models.CharField(choices=[('link', 'Lien de la convocation'), ('space', 'Mon espace'), ('staff', 'Secrétariat')], max_length=6, verbose_name='origine')),
                 ('answered_at', models.DateTimeField(auto_now_add=True, verbose_name='répondu le')),
                 ('answered_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL)),

@@ -9,6 +9,7 @@ class Migration(migrations.Migration):
 
     dependencies = [
         ('governance', '0001_initial'),
+        ('meetings', '0002_initial'),
         ('membership', '0001_initial'),
         ('organisations', '0001_initial'),
         ('people', '0002_initial'),
@@ -23,9 +24,24 @@ class Migration(migrations.Migration):
             field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='answers_as_deputy', to='people.person', verbose_name='suppléant'),
         ),
         migrations.AddField(
+            model_name='approval',
+            name='person',
+            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='governance_approvals', to='people.person', verbose_name='personne'),
+        ),
+        migrations.AddField(
+            model_name='approval',
+            name='requested_by',
+            field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL),
+        ),
+        migrations.AddField(
             model_name='ballot',
             name='opened_by',
             field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL),
+        ),
+        migrations.AddField(
+            model_name='body',
+            name='date_poll',
+            field=models.OneToOneField(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='meetings.datepoll', verbose_name='sondage de dates'),
         ),
         migrations.AddField(
             model_name='candidate',
@@ -103,14 +119,29 @@ class Migration(migrations.Migration):
             field=models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='email_batches', to='governance.meeting', verbose_name='séance'),
         ),
         migrations.AddField(
+            model_name='approval',
+            name='meeting',
+            field=models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='approvals', to='governance.meeting', verbose_name='séance'),
+        ),
+        migrations.AddField(
             model_name='agendaitem',
             name='meeting',
             field=models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='items', to='governance.meeting', verbose_name='séance'),
         ),
         migrations.AddField(
+            model_name='agendadocument',
+            name='minutes_of',
+            field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='governance.meeting'),
+        ),
+        migrations.AddField(
             model_name='officer',
             name='meeting',
             field=models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='officers', to='governance.meeting', verbose_name='séance'),
+        ),
+        migrations.AddField(
+            model_name='officerdetails',
+            name='person',
+            field=models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='officer_details', to='people.person', verbose_name='personne'),
         ),
         migrations.AddField(
             model_name='participant',
@@ -327,6 +358,20 @@ class Migration(migrations.Migration):
             name='participant',
             field=models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='voting_codes', to='governance.participant', verbose_name='membre'),
         ),
+        migrations.AddField(
+            model_name='writtenvote',
+            name='participant',
+            field=models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='written_votes', to='governance.participant', verbose_name='membre'),
+        ),
+        migrations.AddField(
+            model_name='writtenvote',
+            name='resolution',
+            field=models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='written_votes', to='governance.resolution', verbose_name='résolution'),
+        ),
+        migrations.AddConstraint(
+            model_name='approval',
+            constraint=models.UniqueConstraint(fields=('meeting', 'subject'), name='approval_once_a_subject'),
+        ),
         migrations.AddConstraint(
             model_name='interest',
             constraint=models.UniqueConstraint(fields=('item', 'participant'), name='interest_once_an_item', violation_error_message='Un lien d’intérêts est déjà déclaré pour ce point.'),
@@ -462,5 +507,9 @@ class Migration(migrations.Migration):
         migrations.AddConstraint(
             model_name='typevoteweight',
             constraint=models.UniqueConstraint(fields=('rule_set', 'type'), name='type_weight_once_per_rule_set'),
+        ),
+        migrations.AddConstraint(
+            model_name='writtenvote',
+            constraint=models.UniqueConstraint(fields=('resolution', 'participant'), name='written_vote_once'),
         ),
     ]

@@ -9,6 +9,7 @@ class Migration(migrations.Migration):
 
     dependencies = [
         ('groups', '0001_initial'),
+        ('meetings', '0002_initial'),
         ('organisations', '0001_initial'),
         ('people', '0002_initial'),
         ('wagtailimages', '0027_image_description'),
@@ -75,6 +76,11 @@ class Migration(migrations.Migration):
             model_name='invitee',
             name='person',
             field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='group_invitations', to='people.person', verbose_name='personne'),
+        ),
+        migrations.AddField(
+            model_name='workinggroup',
+            name='date_poll',
+            field=models.OneToOneField(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='meetings.datepoll', verbose_name='sondage de dates'),
         ),
         migrations.AddField(
             model_name='workinggroup',
