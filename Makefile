@@ -86,7 +86,7 @@ migrations: $(VENV)/.dev ## Write the migrations of changed models, then the sch
 
 .PHONY: permissions
 permissions: $(VENV)/.dev ## Rewrite the permission table after adding a URL (then read the diff)
-	$(TEST_ENV) WRITE_PERMISSIONS=1 $(BIN)/pytest -q tests/project/test_permissions.py -k test_every_address_answers
+	$(TEST_ENV) WRITE_PERMISSIONS=1 $(BIN)/pytest -q tests/project/test_permissions.py -k test_every_url_responds
 
 .PHONY: demo-reset
 demo-reset: demo-remove ## Delete the demonstration's data and load it afresh
