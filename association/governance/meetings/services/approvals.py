@@ -145,7 +145,7 @@ def request_approval(*, meeting: Meeting, subject: str, user: User | None = None
     if former and is_up_to_date(former):
         raise BusinessRuleError(f"{former.statement} : il n’a pas changé depuis.")
     is_repeated = former and not (former.comment or former.approved_at)
-    values = {"person": person, "requested_by": user, "approved_at": None, "comment": "", "name": ""}
+    values: dict = {"person": person, "requested_by": user, "approved_at": None, "comment": "", "name": ""}
     values["requested_at"] = former.requested_at if former and is_repeated else timezone.now()
     approval, _ = meeting.approvals.update_or_create(subject=subject, defaults=values)
     occasion = f"{approval.requested_at.timestamp()}:{timezone.localdate()}"
