@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date
 
+from django.db.models import QuerySet
+
 from association.governance.models import Body, Mandate, Seat
 from association.people.models import Person
 from association.people.rules.names import is_lookalike_name
@@ -30,18 +32,15 @@ class Signatory:
         return f"{self.person.formal_name}, {self.capacity}"
 
 
+def get_officer_mandates(on: date | None = None) -> QuerySet[Mandate]:
+    """Return the mandates of those who hold an office on a day, in any body, and are still in the network."""
+    mandates = Mandate.objects.active(on).exclude(seat__office="")
+    return mandates.filter(kind=Mandate.Kind.HOLDER, person__departed_on=None, seat__body__in_use=True)
+
+
 def get_signatories(on: date | None = None) -> dict[int, Signatory]:
     """Return the signatories on a day, by person id, the president first."""
-    rows = (
-        Mandate.objects.active(on)
-        .filter(
-            kind=Mandate.Kind.HOLDER,
-            person__departed_on=None,
-            seat__body__in_use=True,
-            seat__body__kind__in=SIGNING_BODY_KINDS,
-        )
-        .exclude(seat__office="")
-    )
+    rows = get_officer_mandates(on).filter(seat__body__kind__in=SIGNING_BODY_KINDS)
     rows = rows.select_related("person__user", "seat").prefetch_related("person__emails")
     by_person = {}
     for row in sorted(rows, key=lambda row: OFFICE_ORDER.index(row.seat.office)):

@@ -21,6 +21,7 @@ from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.uploaded_documents import document_response
 from cms.core.errors import BusinessRuleError
 from cms.links.views import PersonalLinkMixin
+from cms.security.rate_limits import is_rate_limited, too_many_requests
 
 #: Confidential documents are read only during the meeting, even by the president.
 READABLE_AUDIENCES = (AgendaItem.Audience.EVERYONE, AgendaItem.Audience.BODY)
@@ -42,6 +43,9 @@ class MemberMinutesView(PersonalLinkMixin, TemplateView):
     invalid_link_template = "governance/minutes_invalid_link.html"
 
     def get(self, request, *args, **kwargs):
+        # Until the minutes are signed, each download compiles a PDF.
+        if is_rate_limited(request, "minutes_download", key=str(self.participant.pk)):
+            return too_many_requests(request)
         return minutes_response(self.participant.meeting)
 
 
@@ -67,7 +71,9 @@ class ApprovalView(BaseApprovalView):
         form = ChangesForm(request.POST if "comment" in request.POST else None)
         try:
             if not form.is_bound:
-                approvals.approve(approval=self.approval, read_as=request.POST.get("read_as", ""), user=user)
+                approvals.approve(
+                    approval=self.approval, content_hash=request.POST.get("content_hash", ""), user=user
+                )
             elif form.is_valid():
                 approvals.request_changes(approval=self.approval, user=user, **form.cleaned_data)
             else:
@@ -85,7 +91,7 @@ class ApprovalView(BaseApprovalView):
             "where": format_meeting_place(meeting),
             "form": ChangesForm(),
             "is_pending": approvals.get_pending_approvals().filter(pk=approval.pk).exists(),
-            "read_as": approvals.get_content_hash(meeting, approval.subject),
+            "content_hash": approvals.get_content_hash(meeting, approval.subject),
             "decisions": approvals.get_decisions_to_carry_out(approval.person),
         }
         if approval.is_signature:
@@ -104,11 +110,15 @@ class ApprovalView(BaseApprovalView):
 
 class ApprovalMinutesView(BaseApprovalView):
     def get(self, request, *args, **kwargs):
+        if not self.approval.is_signature:
+            raise Http404
         return minutes_response(self.approval.meeting)
 
 
 class ApprovalDocumentView(BaseApprovalView):
     def get(self, request, *args, **kwargs):
+        if self.approval.is_signature:
+            raise Http404
         documents = get_readable_documents(self.approval.meeting, READABLE_AUDIENCES)
         document = get_object_or_404(documents, pk=kwargs["pk"])
         return document_response(document.file, slugify(document.title) or "document")

@@ -38,6 +38,7 @@ class AttendanceSummary:
             votes = WrittenVote.objects.valid().filter(participant__meeting=meeting)
             self.written_voter_ids = set(votes.values_list("participant", flat=True)) - self.presences.keys()
         self.opened, self.closed = meeting.opened_at, meeting.closed_at
+        self.has_real_times = not meeting.is_opened_afterwards
         #: By giver: who held each proxy and when, and the proxies that never counted.
         self.proxy_holders, self.uncounted_proxies = get_proxy_history(
             {
@@ -154,6 +155,8 @@ class AttendanceSummary:
 
     def _format_period(self, since: datetime, until: datetime | None) -> str:
         """Return « à partir de 19 h », « jusqu’à 20 h », both, or "" for the whole meeting."""
+        if not self.has_real_times:
+            return ""
         is_late = self.opened and since > self.opened + ROLL_CALL_DURATION
         has_left = until and not (self.closed and until >= self.closed)
         clauses = [
@@ -185,6 +188,8 @@ class AttendanceSummary:
 
     def _format_proxy_holder(self, period: TimedValue) -> str:
         """Return a holder's name, with times if needed: « CHU de Toulouse jusqu’à 19 h 30 »."""
+        if not self.has_real_times:
+            return self.named[period.value]
         since = "" if period.since == self.opened else f" à partir de {french_time(period.since)}"
         until = "" if period.until == self.closed else f" jusqu’à {french_time(period.until)}"
         return f"{self.named[period.value]}{since}{until}"

@@ -65,7 +65,12 @@ def build_minutes(meeting: Meeting) -> BlockDocument:
         return BlockDocument(
             title, meeting.title, list(_get_consultation_blocks(meeting, attendance, records[0]))
         )
-    parts = get_agenda_parts(meeting)
+    parts, quorums = get_agenda_parts(meeting), list(_describe_quorum_counts(records))
+    if meeting.is_opened_afterwards:
+        # The opening was counted before attendance could be entered, so each vote states its own quorum.
+        last = [record for record in records if record.item_id is None][-1]
+        quorums = [f"Le {_state_quorum(last.explanation, reached=False)}"] if meeting.without_quorum else []
+        records = [record for record in records if record.item_id]
     blocks = [
         Block(
             "text",
@@ -75,7 +80,7 @@ def build_minutes(meeting: Meeting) -> BlockDocument:
         ),
         Block("heading", "Présences et quorum"),
         *(_get_college_blocks(attendance) if meeting.body.is_assembly else attendance.get_name_blocks()),
-        *(Block("text", sentence) for sentence in _describe_quorum_counts(records)),
+        *(Block("text", sentence) for sentence in quorums),
     ]
     if titles := [item.title for _, items in parts for item in items]:
         blocks += [Block("heading", "Ordre du jour"), Block("list", "\n".join(titles))]
@@ -156,7 +161,7 @@ def _state_quorum(explanation: str, *, reached: bool) -> str:
 
 def _get_closing_blocks(meeting: Meeting) -> Iterator[Block]:
     sentences = [NO_QUORUM_NOTE] if meeting.without_quorum and not meeting.is_written else []
-    if (closed_at := meeting.closed_at) and not meeting.is_written:
+    if (closed_at := meeting.closed_at) and not (meeting.is_written or meeting.is_opened_afterwards):
         day = f" le {french_date(closed_at)}" if timezone.localdate(closed_at) > meeting.day else ""
         sentences.append(f"La séance est levée à {french_time(closed_at)}{day}.")
     sentences.append("De tout ce qui précède, il a été dressé le présent procès-verbal.")

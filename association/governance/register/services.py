@@ -51,12 +51,8 @@ def add_register_entry(meeting: Meeting, content: bytes, *, user: User | None = 
         "minutes": file_hash(content),
         "decisions": serialize_decisions(meeting),
     }
-    if signature := meeting.signature:
-        record["signature"] = {
-            "name": signature.name,
-            "signed_at": signature.approved_at.isoformat(),
-            "content_hash": signature.content_hash,
-        }
+    if signature := meeting.signature:  # It covers the file whose hash is under "minutes".
+        record["signature"] = {"name": signature.name, "signed_at": signature.approved_at.isoformat()}
     entry = RegisterEntry.objects.create(
         body=body,
         position=last.position + 1 if last else 1,

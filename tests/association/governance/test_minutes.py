@@ -249,14 +249,16 @@ def test_correcting_notes_regenerates_minutes_until_approval(secretary):
 def test_minutes_changed_during_approval_must_be_reviewed_again(secretary):
     meeting = held()
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    version_read = secretary.get(meeting_action_url(meeting, "approuver")).context["form"]["read_as"].value()
+    version_read = (
+        secretary.get(meeting_action_url(meeting, "approuver")).context["form"]["content_hash"].value()
+    )
     opening_and_closing.save_item_notes(
         item=meeting.items.get(title="Budget et cotisations"), notes="Rejeté."
     )
-    data = {"on": f"{timezone.localdate():%d/%m/%Y}", "read_as": version_read}
+    data = {"on": f"{timezone.localdate():%d/%m/%Y}", "content_hash": version_read}
     assert "vient d’être modifié" in shown(secretary.post(meeting_action_url(meeting, "approuver"), data))
-    data["read_as"] = (
-        secretary.get(meeting_action_url(meeting, "approuver")).context["form"]["read_as"].value()
+    data["content_hash"] = (
+        secretary.get(meeting_action_url(meeting, "approuver")).context["form"]["content_hash"].value()
     )
     secretary.post(meeting_action_url(meeting, "approuver"), data)
     assert "Procès-verbal approuvé le" in read_minutes(secretary, meeting)

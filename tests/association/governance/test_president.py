@@ -21,7 +21,9 @@ from association.governance.meetings.services import (
     opening_and_closing,
 )
 from association.governance.models import AgendaDocument, EmailBatch, Mandate
+from association.governance.register.rules import file_hash
 from association.governance.register.services import verify_register
+from association.people.models import Person
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
@@ -65,7 +67,7 @@ def hold(meeting, chair="Petit"):
 
 def sign(meeting):
     approval = approvals.request_approval(meeting=meeting, subject="minutes")
-    approvals.approve(approval=approval, read_as=minutes.get_minutes_hash(reload_meeting(meeting)))
+    approvals.approve(approval=approval, content_hash=minutes.get_minutes_hash(reload_meeting(meeting)))
     return reload_meeting(meeting)
 
 
@@ -84,16 +86,16 @@ def test_president_asks_for_changes_then_approves_agenda(secretary):
         secretary.post(meeting_action_url(meeting, "faire-valider"))
     assert get_emails("approval_request").count() == 1
     path = link(PRESIDENT)
-    former_hash = phone.get(path).context["read_as"]
+    former_hash = phone.get(path).context["content_hash"]
     phone.post(path, {"comment": "Ajoutez le bail."})
     assert "Ajoutez le bail." in get_emails("approval_answer").get().text
     assert "Ajoutez le bail." in get_meeting_detail(secretary, meeting)
 
     agendas.add_item(meeting=meeting, title="Bail", kind="decision")
-    page = phone.post(path, {"read_as": former_hash}, follow=True)
+    page = phone.post(path, {"content_hash": former_hash}, follow=True)
     assert "vient d’être modifié" in shown(page)
     for _ in range(2):
-        phone.post(path, {"read_as": page.context["read_as"]})
+        phone.post(path, {"content_hash": page.context["content_hash"]})
     assert get_emails("approval_answer").count() == 2
     assert "Ordre du jour validé par Anne Petit" in get_meeting_detail(secretary, meeting)
     agendas.add_item(meeting=meeting, title="Divers")
@@ -104,7 +106,21 @@ def test_former_president_cannot_approve():
     approval = approvals.request_approval(meeting=create_board_meeting(), subject="agenda")
     Mandate.objects.filter(person=approval.person).update(end_on=today())
     with pytest.raises(BusinessRuleError, match="désormais la présidence"):
-        approvals.approve(approval=approval, read_as=approvals.get_content_hash(approval.meeting, "agenda"))
+        approvals.approve(
+            approval=approval, content_hash=approvals.get_content_hash(approval.meeting, "agenda")
+        )
+
+
+def test_agenda_link_opens_no_minutes_and_ends_when_president_leaves(client):
+    meeting = create_board_meeting()
+    approval = approvals.request_approval(meeting=meeting, subject="agenda")
+    token = approvals.ApprovalLink(approval).token
+    hold(meeting)
+    assert client.get(reverse("governance_approval_minutes", args=[token])).status_code == 404
+    assert approvals.ApprovalLink.load(token)
+    Person.objects.filter(pk=approval.person_id).update(departed_on=today())
+    assert approvals.get_president(meeting.body) is None
+    assert approvals.ApprovalLink.load(token) is None
 
 
 def test_signature_of_chair_is_printed_and_sealed_in_register(secretary):
@@ -128,12 +144,22 @@ def test_chair_reads_minutes_on_page_and_as_pdf(client):
 def test_signature_does_not_cover_changed_minutes():
     meeting = sign(hold(create_board_meeting()))
     assert minutes.draft_minutes(meeting=meeting).signature
+    item = meeting.items.first()
+    with pytest.raises(BusinessRuleError, match="est signé"):
+        opening_and_closing.save_item_notes(item=item, notes="Un autre texte.", original_notes=item.notes)
     meeting.items.update(notes="Un autre texte.")
-    with pytest.raises(BusinessRuleError, match="depuis sa signature"):
-        minutes.approve_minutes(meeting=meeting, on=today())
     meeting = minutes.draft_minutes(meeting=meeting)
     assert "électroniquement" not in read_pdf(meeting.minutes)
     assert sign(meeting).signature and get_emails("minutes").count() == 2
+
+
+def test_signed_file_enters_register_although_member_was_renamed():
+    meeting = sign(hold(create_board_meeting()))
+    with meeting.minutes.open("rb") as file:
+        signed_hash = file_hash(file.read())
+    Person.objects.filter(last_name="Roux").update(last_name="Vidal")
+    record = minutes.approve_minutes(meeting=meeting, on=today()).register_entry.record
+    assert (record["minutes"], record["signature"]["name"]) == (signed_hash, "Anne Petit")
 
 
 def test_signature_does_not_cover_uploaded_minutes():
@@ -167,10 +193,22 @@ def test_latest_minutes_are_attached_to_next_meeting_only(is_planned_first):
     minutes.draft_minutes(meeting=meeting)
     document = AgendaDocument.objects.get()
     assert document.item == following.items.get(title__startswith="Approbation")
-    assert "Un autre texte." in read_pdf(document.file)
+    text = read_pdf(document.file)
+    assert "Un autre texte." in text and "Projet de procès-verbal" in text
     agenda_documents.remove_document(document=document)
     minutes.draft_minutes(meeting=meeting)
     assert not AgendaDocument.objects.exists()
+
+
+def test_minutes_are_never_attached_to_public_item():
+    meeting = hold(create_board_meeting())
+    item = create_draft_meeting(meeting.body, in_days=60).items.get(title__startswith="Approbation")
+    with pytest.raises(BusinessRuleError, match="réservé aux membres"):
+        agendas.change_item(item=item, audience="everyone")
+    item.documents.all().delete()
+    agendas.change_item(item=item, audience="everyone")
+    minutes.draft_minutes(meeting=meeting)
+    assert not item.documents.exists()
 
 
 def test_president_finds_requests_and_pending_decisions_in_personal_area(client):

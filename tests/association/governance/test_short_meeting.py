@@ -1,11 +1,14 @@
 """The page on which a small meeting is held."""
 
+from datetime import timedelta
+
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from association.governance.meetings.minutes_document import build_minutes
 from association.governance.meetings.services import agendas, attendance, convocation, opening_and_closing
-from association.governance.models import Ballot, Body, Presence, Resolution, Seat
+from association.governance.models import Ballot, Body, Meeting, Presence, Resolution, Seat
 from tests import factories
 from tests.association.governance.making import (
     bodies,
@@ -131,3 +134,19 @@ def test_query_count_does_not_grow_with_decisions(secretary, meeting, item, load
             secretary.get(console_url(meeting, "short"))
         counts.append(len(queries))
     assert counts[0] == counts[1]
+
+
+def test_minutes_of_meeting_entered_afterwards_give_no_time_of_data_entry(meeting, load):
+    start = meeting.starts_at - timedelta(days=2)
+    Meeting.objects.update(starts_at=start, ends_at=start + timedelta(hours=1))
+    load()("open")
+    Meeting.objects.update(opened_at=reload_meeting(meeting).opened_at - timedelta(minutes=10))
+    load()("everybody")
+    load()("save", chair=meeting.participants.get(person__last_name="Martin").pk)
+    vote(load(), meeting.items.get())
+    load()("close")
+    meeting = reload_meeting(meeting)
+    assert meeting.closed_at
+    text = " ".join(block.text for block in build_minutes(meeting).blocks)
+    assert "Le quorum est atteint" in text
+    assert not [words for words in ("pas atteint", "à partir de", "est levée") if words in text]

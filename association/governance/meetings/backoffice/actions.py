@@ -85,13 +85,15 @@ class PlanMeetingView(ActionView):
 
     def perform(self, data):
         meeting = agendas.plan_meeting(user=self.request.user, **data)
-        if meeting.has_ended:
+        if meeting.is_past_end_time:
             self.success_message = "la séance est créée."
         return meeting
 
     def get_detail_url(self, record):
         """Go on to the agenda, unless the meeting has already been held."""
-        return reverse("meeting:inspect" if record.has_ended else "meeting:ordre-du-jour", args=[record.pk])
+        return reverse(
+            "meeting:inspect" if record.is_past_end_time else "meeting:ordre-du-jour", args=[record.pk]
+        )
 
 
 @detail_buttons.register
@@ -132,7 +134,7 @@ class RecordPastMeetingView(MeetingActionView):
 
     @classmethod
     def is_possible(cls, meeting):
-        return super().is_possible(meeting) and meeting.has_ended
+        return super().is_possible(meeting) and meeting.is_past_end_time
 
 
 class InviteGuestView(NotifyParticipantsView):

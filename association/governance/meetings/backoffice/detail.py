@@ -95,7 +95,7 @@ class MeetingInspectView(RecordInspectView):
         meeting = self.object
         if meeting.is_recorded_afterwards:
             return [Notice("Séance enregistrée après coup : son procès-verbal signé fait foi.", "info")]
-        if meeting.state == State.DRAFT and meeting.has_ended:
+        if meeting.state == State.DRAFT and meeting.is_past_end_time:
             return [Notice("Cette séance est passée : joignez son procès-verbal signé, ou changez sa date.")]
         if meeting.state == State.DRAFT:
             return self.get_draft_notices()
@@ -135,7 +135,7 @@ class MeetingInspectView(RecordInspectView):
         ]
 
     def get_convened_notices(self) -> list[Notice]:
-        if self.object.has_ended:
+        if self.object.is_past_end_time:
             return [
                 Notice(
                     "La date de cette séance est passée et elle n’a pas été ouverte : ouvrez-la, joignez son "

@@ -94,7 +94,7 @@ class ApproveMinutesForm(forms.Form):
         required=False,
         help_text="Facultatif. Le PDF numérisé remplace celui généré par le site.",
     )
-    read_as = forms.CharField(widget=forms.HiddenInput, required=False, empty_value=None)
+    content_hash = forms.CharField(widget=forms.HiddenInput, required=False, empty_value=None)
 
     def clean_signed(self):
         upload = self.cleaned_data["signed"]
@@ -108,4 +108,4 @@ class PastMeetingForm(ApproveMinutesForm):
 
     signed = forms.FileField(label="Procès-verbal signé", help_text="Au format PDF.")
     on = DatePickerField("Approuvé ou signé le", initial=today)
-    read_as = None
+    content_hash = None

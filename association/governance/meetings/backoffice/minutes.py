@@ -24,6 +24,10 @@ DRAFT_VISIBLE_WARNING = (
     "approbation. Pour le relire avant eux, téléchargez « Projet de procès-verbal » sur la page de la "
     "séance."
 )
+OUTDATED_SIGNATURE_WARNING = (
+    "Le nouveau texte différerait de celui qui est signé, par exemple si un membre a changé de nom : il "
+    "faudra le faire signer de nouveau. Vous pouvez aussi approuver le procès-verbal signé tel qu’il est."
+)
 CONFIDENTIAL_HELP_TEXT = (
     "Point confidentiel : ce résumé ne figure pas dans le procès-verbal, contrairement aux résolutions."
 )
@@ -156,6 +160,7 @@ class BaseGenerateMinutesView(MeetingActionView):
         return [
             *super().get_consequences(),
             *([DRAFT_VISIBLE_WARNING] if self.object.state == State.CLOSED else []),
+            *([OUTDATED_SIGNATURE_WARNING] if minutes.has_outdated_signature(self.object) else []),
         ]
 
 
@@ -203,7 +208,7 @@ class ApproveMinutesView(MeetingActionView):
     success_message = "le procès-verbal est approuvé."
 
     def get_initial(self):
-        return super().get_initial() | {"read_as": minutes.get_minutes_hash(self.object)}
+        return super().get_initial() | {"content_hash": minutes.get_minutes_hash(self.object)}
 
     def get_consequences(self):
         meeting = self.object

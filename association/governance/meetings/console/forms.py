@@ -169,7 +169,7 @@ class CloseMeetingView(ConsoleFormView):
             "silent": [item for item in sitting.patient_slots if not item.notes],
             "unsettled": self.meeting.items.awaiting_decision(),
             "quorate": any(quorum.reached for quorum in sitting.quorums),
-            "forgotten": is_left_open(self.meeting),
+            "forgotten": is_left_open(self.meeting) and not self.meeting.is_opened_afterwards,
             "hour": self.request.POST.get("heure", ""),
         }
 

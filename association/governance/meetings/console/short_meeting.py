@@ -201,7 +201,8 @@ class ShortMeetingView(BaseConsolePageView):
         if meeting.state != Meeting.State.OPEN:
             return self.request.path
         has_quorum = any(quorum.reached for quorum in LiveMeeting(meeting).quorums)
-        if not has_quorum or is_left_open(meeting) or meeting.items.awaiting_decision().exists():
+        needs_end_time = is_left_open(meeting) and not meeting.is_opened_afterwards
+        if not has_quorum or needs_end_time or meeting.items.awaiting_decision().exists():
             return reverse("sitting:ending", args=[meeting.pk], query={"liste": SHORT_MEETING_TAB})
         opening_and_closing.close_meeting(meeting=meeting, user=self.request.user)
         messages.success(self.request, "La séance est levée.")

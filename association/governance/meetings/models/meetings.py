@@ -157,9 +157,14 @@ class Meeting(BaseMeeting):
         return self.is_written or self.rule_set.advance_voting
 
     @property
-    def has_ended(self) -> bool:
+    def is_past_end_time(self) -> bool:
         """Return whether the scheduled end has passed, whatever the state of the meeting."""
         return self.ends_at <= timezone.now()
+
+    @property
+    def is_opened_afterwards(self) -> bool:
+        """Return whether it was opened after its last day: its times are then those of the data entry."""
+        return bool(self.opened_at and timezone.localdate(self.opened_at) > timezone.localdate(self.ends_at))
 
     @property
     def is_second_call(self) -> bool:

@@ -53,7 +53,7 @@ def plan_meeting(*, body: Body, user: User | None = None, **values: object) -> M
     AgendaItem.objects.bulk_create(
         AgendaItem(meeting=meeting, **{name: getattr(usual, name) for name in COPIED_ITEM_FIELDS})
         for usual in body.usual_items.all()
-        if not meeting.has_ended
+        if not meeting.is_past_end_time
     )
     attach_pending_minutes(meeting)
     log_meeting_action(meeting, "governance.plan_meeting", user)
@@ -115,6 +115,11 @@ def change_item(*, item: AgendaItem, user: User | None = None, **values: object)
     row = meeting.items.get(pk=item.pk)
     changes = apply_changes(row, values)
     _check_item(meeting, row, is_new_decision=not {"title", "kind", "regime"}.isdisjoint(changes))
+    is_made_public = "audience" in changes and row.audience == AgendaItem.Audience.EVERYONE
+    if is_made_public and (minutes := row.documents.exclude(minutes_of=None).first()):
+        raise BusinessRuleError(
+            f"« {minutes} » est réservé aux membres : retirez ce document avant de rendre le point public."
+        )
     if "regime" in changes:
         row.order = _get_last_order(meeting, row.regime) + 1
     row.save()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import cast
 
 from django.conf import settings
@@ -11,7 +11,7 @@ from django.db import transaction
 from django.db.models import Exists, Q, QuerySet
 from django.utils import timezone
 
-from association.governance.bodies.signatories import SIGNING_BODY_KINDS
+from association.governance.bodies.signatories import SIGNING_BODY_KINDS, get_officer_mandates
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import minutes
 from association.governance.meetings.services.meeting_emails import get_meeting_email_context
@@ -46,6 +46,9 @@ class ApprovalLink(PersonalLink[Approval]):
     def get_recipient(self) -> Person:
         return self.target.person
 
+    def is_valid(self) -> bool:
+        return self.target.person == get_approver(self.target.meeting, self.target.subject)
+
 
 def get_pending_approvals() -> QuerySet[Approval]:
     """Return the requests that can still be approved."""
@@ -55,15 +58,13 @@ def get_pending_approvals() -> QuerySet[Approval]:
     return ApprovalLink.get_queryset().filter(is_current, approved_at=None)
 
 
-def _get_presidencies() -> QuerySet[Mandate]:
-    return Mandate.objects.active().filter(
-        kind=Mandate.Kind.HOLDER, seat__office=Seat.Office.PRESIDENT, seat__body__in_use=True
-    )
+def _get_presidencies(on: date | None = None) -> QuerySet[Mandate]:
+    return get_officer_mandates(on).filter(seat__office=Seat.Office.PRESIDENT)
 
 
-def get_president(body: Body) -> Person | None:
-    """Return today's president of a body or, if it has none, as with an assembly, that of the network."""
-    mandates = _get_presidencies().select_related("person")
+def get_president(body: Body, on: date | None = None) -> Person | None:
+    """Return the president of a body or, if it has none, as with an assembly, that of the network."""
+    mandates = _get_presidencies(on).select_related("person")
     mandate = (
         mandates.filter(seat__body=body).first()
         or mandates.filter(seat__body__kind__in=SIGNING_BODY_KINDS).first()
@@ -73,14 +74,13 @@ def get_president(body: Body) -> Person | None:
 
 def get_approver(meeting: Meeting, subject: str) -> Person | None:
     """Return the president for an agenda. For the minutes, return the chair that they name."""
-    president = get_president(meeting.body)
     chair = meeting.get_signers()[0]
     if subject == Subject.AGENDA or not chair:
-        return president
+        return get_president(meeting.body)
     presences = get_possible_chairs(meeting)
     if chaired := presences.filter(roles__role=Officer.Role.CHAIR, roles__name=chair).last():
         return chaired.person
-    people = [*(presence.person for presence in presences), president]
+    people = [*(presence.person for presence in presences), get_president(meeting.body, meeting.day)]
     return next((person for person in people if person and person.formal_name == chair), None)
 
 
@@ -115,9 +115,12 @@ def get_content_hash(meeting: Meeting, subject: str) -> str:
 
 
 def is_up_to_date(approval: Approval) -> bool:
-    """Return whether an approval was given, and the content has not changed since."""
-    return bool(approval.approved_at) and approval.content_hash == get_content_hash(
-        approval.meeting, approval.subject
+    """Return whether an approval was given, and the content has not changed since.
+
+    A signature covers the stored PDF, and is withdrawn when a different one is generated.
+    """
+    return bool(approval.approved_at) and (
+        approval.is_signature or approval.content_hash == get_content_hash(approval.meeting, approval.subject)
     )
 
 
@@ -139,8 +142,6 @@ def request_approval(*, meeting: Meeting, subject: str, user: User | None = None
         )
     if not person.preferred_email:
         raise BusinessRuleError(f"{person} n’a pas d’adresse e-mail : complétez sa fiche.")
-    if minutes.has_outdated_signature(meeting):
-        meeting = minutes.draft_minutes(meeting=meeting, user=user)  # This withdraws the signature.
     former = meeting.approvals.filter(subject=subject).first()
     if former and is_up_to_date(former):
         raise BusinessRuleError(f"{former.statement} : il n’a pas changé depuis.")
@@ -163,25 +164,25 @@ def request_approval(*, meeting: Meeting, subject: str, user: User | None = None
 
 
 @transaction.atomic
-def approve(*, approval: Approval, read_as: str, user: User | None = None) -> None:
+def approve(*, approval: Approval, content_hash: str, user: User | None = None) -> None:
     """Approve the agenda or sign the minutes, and notify whoever asked. A second call does nothing.
 
     Signed minutes are generated again with the signature, and sent to the members unless they already were.
 
     Args:
-        read_as: The `get_content_hash()` of what the person read.
+        content_hash: The `get_content_hash()` of what the person read.
 
     Raises:
-        BusinessRuleError: The content has changed since `read_as`, or the person no longer presides.
+        BusinessRuleError: The content has changed since `content_hash`, or the person no longer presides.
     """
     approval = _lock_approval(approval)
     if approval.approved_at:
         return
     meeting = approval.meeting
-    if read_as != get_content_hash(meeting, approval.subject):
+    if content_hash != get_content_hash(meeting, approval.subject):
         raise BusinessRuleError("Ce texte vient d’être modifié. Relisez-le ci-dessous avant de confirmer.")
     approval.approved_at, approval.name = timezone.now(), approval.person.formal_name[:150]
-    approval.content_hash, approval.comment = read_as, ""
+    approval.content_hash, approval.comment = content_hash, ""
     approval.save()
     log_meeting_action(
         meeting, "governance.sign_minutes" if approval.is_signature else "governance.approve_agenda", user

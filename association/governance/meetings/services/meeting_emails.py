@@ -20,7 +20,7 @@ from association.governance.models import Answer, Meeting, Participant
 from association.meetings.emails import get_email_context, make_calendar_file
 from association.people.models import Person
 from cms.core import merged_records
-from cms.links.tokens import PersonalLink, RevocableLink
+from cms.links.tokens import RevocableLink
 from cms.mail.models import Message, State
 from cms.mail.services import queue_email
 
@@ -93,7 +93,7 @@ class ConvocationLink(RevocableLink[Participant]):
         return not is_over(self.target.meeting)
 
 
-class MinutesLink(PersonalLink[Participant]):
+class MinutesLink(RevocableLink[Participant]):
     """The personal link with which a member's representative downloads the minutes of a meeting."""
 
     purpose = "governance.minutes"
@@ -106,6 +106,9 @@ class MinutesLink(PersonalLink[Participant]):
 
     def get_allowed_recipients(self) -> QuerySet[Person]:
         return get_representatives(self.target)
+
+    def get_revocation_target_id(self) -> int:
+        return self.target.meeting_id
 
 
 def load_participant_and_person(

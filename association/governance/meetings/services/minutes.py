@@ -63,7 +63,7 @@ def get_minutes_hash(meeting: Meeting) -> str:
 
 
 def has_outdated_signature(meeting: Meeting) -> bool:
-    """Return whether the minutes have changed since the chair signed them electronically."""
+    """Return whether generating the minutes again would give another text than the one that was signed."""
     return meeting.signature is not None and meeting.signature.content_hash != get_minutes_hash(meeting)
 
 
@@ -147,22 +147,22 @@ def approve_minutes(
     meeting: Meeting,
     on: date,
     signed: File | None = None,
-    read_as: str | None = None,
+    content_hash: str | None = None,
     user: User | None = None,
 ) -> Meeting:
     """Record the approval of the minutes and add them to the register, which freezes the meeting.
 
     Args:
-        signed: A PDF of the signed minutes, which replaces the generated one. Without it the PDF is generated
-            one last time, with the approval date.
-        read_as: The `get_minutes_hash()` of the meeting when the user last displayed it.
+        signed: A PDF of the signed minutes, which replaces the generated one. Without it, minutes that were
+            signed electronically are kept as they are, and others are generated with the approval date.
+        content_hash: The `get_minutes_hash()` of the meeting when the user last displayed it.
 
     Raises:
         BusinessRuleError: `on` is before the meeting or in the future, or the minutes have changed since
-            `read_as`.
+            `content_hash`.
     """
     meeting = lock_meeting(meeting, MeetingAction.APPROVE_MINUTES)
-    if read_as not in (None, get_minutes_hash(meeting)):
+    if content_hash not in (None, get_minutes_hash(meeting)):
         raise BusinessRuleError(
             "Le procès-verbal vient d’être modifié : générez-le à nouveau, relisez-le, puis rouvrez cette "
             "page."
@@ -171,18 +171,17 @@ def approve_minutes(
         raise BusinessRuleError(
             "La date d’approbation ne peut être ni antérieure à la séance ni dans le futur."
         )
-    if not signed and has_outdated_signature(meeting):
-        raise BusinessRuleError(
-            "Le procès-verbal a changé depuis sa signature : faites-le signer de nouveau, ou joignez un "
-            "exemplaire signé."
-        )
     meeting.minutes_approved_on = on
     if signed:
         meeting.approvals.filter(subject="minutes").delete()  # A signature covers only the generated file.
         meeting.signature = None
         signed.seek(0)
-    content = signed.read() if signed else render_minutes_pdf(meeting)
-    _replace_minutes_file(meeting, content)
+    if meeting.signature:
+        with meeting.minutes.open("rb") as file:
+            content = file.read()
+    else:
+        content = signed.read() if signed else render_minutes_pdf(meeting)
+        _replace_minutes_file(meeting, content)
     approved = change_state(
         meeting,
         MeetingAction.APPROVE_MINUTES,

@@ -11,6 +11,7 @@ from django.core.files.base import ContentFile
 from django.db import transaction
 from django.utils import timezone
 
+from association.governance.meetings.minutes_document import render_minutes_pdf
 from association.governance.meetings.services.email_batches import send_emails
 from association.governance.meetings.services.meeting_emails import Recipient, get_meeting_recipients
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
@@ -80,12 +81,20 @@ def _find_approval_item(held: Meeting) -> AgendaItem | None:
 
 
 def _attach(held: Meeting, item: AgendaItem) -> None:
-    """Copy the minutes into a document of the item. A document that staff removed stays removed."""
-    try:
-        with held.minutes.open("rb") as file:
-            content = ContentFile(file.read())
-    except (FileNotFoundError, ValueError):  # The file is missing from the storage, or the field is empty.
+    """Copy the minutes into a document of the item, marked as a draft until they are signed.
+
+    A document that staff removed stays removed. A public item gets none, because guests would read it.
+    """
+    if item.audience == AgendaItem.Audience.EVERYONE:
         return
+    if held.signature:
+        try:
+            with held.minutes.open("rb") as file:
+                content = ContentFile(file.read())
+        except FileNotFoundError:
+            return
+    else:
+        content = ContentFile(render_minutes_pdf(held, draft=True))
     document = AgendaDocument.with_removed.filter(item=item, minutes_of=held).first() or AgendaDocument(
         item=item, minutes_of=held, title=f"Procès-verbal du {french_date(held.day)}"
     )

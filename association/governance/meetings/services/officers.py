@@ -225,7 +225,8 @@ def describe_chairs(meeting: Meeting) -> str:
         [
             _format_name_with_office(rows[0], offices) + _describe_absent_president(meeting, offices),
             *(
-                f"{_format_name_with_office(row, offices)} à partir de {french_time(row.since)}"
+                _format_name_with_office(row, offices)
+                + ("" if meeting.is_opened_afterwards else f" à partir de {french_time(row.since)}")
                 for row in changes
             ),
         ]
@@ -258,7 +259,7 @@ def describe_assessors(meeting: Meeting) -> list[str]:
     end_times = {}
     for officer in meeting.officers.all():
         if officer.role == Role.ASSESSOR:
-            end_times[officer.name] = officer.until
+            end_times[officer.name] = None if meeting.is_opened_afterwards else officer.until
     return [
         f"{name} (jusqu’à {french_time(until)})" if until and until != meeting.closed_at else name
         for name, until in end_times.items()

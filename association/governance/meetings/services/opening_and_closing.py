@@ -99,7 +99,8 @@ def save_item_notes(
 
     Args:
         notes: The new text.
-        original_notes: The text that the user started from, to detect a concurrent edit.
+        original_notes: The text that the user started from in the console, to detect a concurrent edit. The
+            console cannot edit signed minutes, because it does not generate them again.
         typing: This is an autosave. Consecutive autosaves make a single audit log entry.
 
     Raises:
@@ -113,6 +114,11 @@ def save_item_notes(
     if original_notes is not None and row.notes not in (original_notes.strip(), notes):
         raise BusinessRuleError(
             "Quelqu’un vient de modifier cette note : relisez-la, complétez-la, puis enregistrez de nouveau."
+        )
+    if original_notes is not None and meeting.state == Meeting.State.DRAFTED and meeting.signature:
+        raise BusinessRuleError(
+            "Le procès-verbal est signé : modifiez-le depuis la fiche de la séance, dans « Résumé des "
+            "débats »."
         )
     needs_notes = row.kind == ItemKind.PATIENTS and meeting.rule_set.speaking_slot
     if not notes and needs_notes and meeting.state != Meeting.State.OPEN:

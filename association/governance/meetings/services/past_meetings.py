@@ -36,7 +36,7 @@ def record_past_meeting(*, meeting: Meeting, signed: File, on: date, user: User 
     """
     meeting = lock_meeting(meeting, MeetingAction.RECORD_PAST)
     now = timezone.now()
-    if not meeting.has_ended:
+    if not meeting.is_past_end_time:
         raise BusinessRuleError("Cette séance n’est pas encore terminée.")
     if not meeting.day <= on <= timezone.localdate():
         raise BusinessRuleError("Cette date ne peut être ni antérieure à la séance ni dans le futur.")

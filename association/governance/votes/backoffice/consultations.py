@@ -183,7 +183,11 @@ class MeetingOrConsultationView(MeetingInspectView):
 
     def get_action_buttons(self):
         buttons = super().get_action_buttons()
-        if self.is_consulting and not self.object.has_ended and consultations.get_awaited_voters(self.object):
+        if (
+            self.is_consulting
+            and not self.object.is_past_end_time
+            and consultations.get_awaited_voters(self.object)
+        ):
             return [button for button in buttons if button["label"] != CloseConsultationView.label]
         return buttons
 

@@ -89,7 +89,9 @@ def start_consultation(
     values = {"convened_at": now, "convocation_note": note.strip()}
     change_state(meeting, MeetingAction.CONVENE, "governance.start_consultation", user=user, **values)
     recipients = get_meeting_recipients(meeting)
-    return send_emails(meeting, "consultation", recipients, occasion="first", texts=list(texts), again=False)
+    return send_emails(
+        meeting, "consultation", recipients, occasion="first", texts=list(texts), is_reminder=False
+    )
 
 
 def get_open_consultations() -> QuerySet[Meeting]:
@@ -120,7 +122,9 @@ def _send_reminder(meeting: Meeting) -> None:
     meeting.save(update_fields=["reminded_on", "updated_at"])
     recipients = get_meeting_recipients(meeting, get_awaited_voters(meeting))
     texts = [resolution.text for resolution in get_texts_to_vote(meeting)]
-    result = send_emails(meeting, "consultation", recipients, occasion="reminder", texts=texts, again=True)
+    result = send_emails(
+        meeting, "consultation", recipients, occasion="reminder", texts=texts, is_reminder=True
+    )
     log_meeting_action(meeting, "governance.remind", None, data={"written": result.queued_count})
 
 
