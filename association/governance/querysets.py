@@ -290,6 +290,11 @@ class WrittenVoteQuerySet(models.QuerySet):
         """Keep the votes on texts that have been neither reworded nor withdrawn since."""
         return self.filter(text=F("resolution__text")).exclude(resolution__state="withdrawn")
 
+    def counted_in(self, meeting: models.Model) -> Self:
+        """Keep the valid votes of the members of a meeting who still have voting rights."""
+        voting = self.model._meta.get_field("participant").related_model.objects.voting()
+        return self.valid().filter(participant__in=voting.filter(meeting=meeting))
+
 
 class BallotQuerySet(models.QuerySet):
     def running(self) -> Self:

@@ -35,7 +35,7 @@ class AttendanceSummary:
         self.named = {participant.pk: format_participant(participant) for participant in self.lines}
         self.written_voter_ids = set()
         if meeting.takes_written_votes:
-            votes = WrittenVote.objects.valid().filter(participant__meeting=meeting)
+            votes = WrittenVote.objects.counted_in(meeting)
             self.written_voter_ids = set(votes.values_list("participant", flat=True)) - self.presences.keys()
         self.opened, self.closed = meeting.opened_at, meeting.closed_at
         #: By giver: who held each proxy and when, and the proxies that never counted.

@@ -92,6 +92,8 @@ def _get_consultation_blocks(
 ) -> Iterator[Block]:
     """Yield the minutes of a written consultation, which has one agenda item and one quorum count."""
     yield Block("text", describe_opening(meeting))
+    if urgency := _describe_short_notice(meeting):
+        yield Block("text", urgency)
     if titles := [f"« {document} »" for document in meeting.items.get().documents.all()]:
         yield Block("text", f"Les membres ont eu accès aux documents suivants : {format_list(titles)}.")
     yield Block("heading", "Participation et quorum")
@@ -107,7 +109,8 @@ def _get_consultation_blocks(
 def _describe_short_notice(meeting: Meeting) -> str:
     if not (reason := meeting.short_notice_reason.rstrip(".")):
         return ""
-    return f"La séance a été convoquée en urgence, dans un délai réduit, pour le motif suivant : {reason}."
+    subject = "La consultation a été menée" if meeting.is_written else "La séance a été convoquée"
+    return f"{subject} en urgence, dans un délai réduit, pour le motif suivant : {reason}."
 
 
 def _describe_officers(meeting: Meeting) -> str:

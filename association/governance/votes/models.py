@@ -326,7 +326,7 @@ class WrittenVote(models.Model):
     )
     #: The text as the member read it. The vote does not count for another wording.
     text = models.TextField("texte voté")
-    #: As `Elector.choice`: empty for an abstention.
+    #: As `Elector.choice`: empty for an abstention. It is emptied when the meeting ends or is cancelled.
     choice = models.JSONField("vote")
     by_staff = models.BooleanField("saisi par le secrétariat", default=False)
     cast_at = models.DateTimeField("voté le", auto_now=True)

@@ -5,7 +5,8 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from association.governance.meetings.services import agendas, attendance, convocation, opening_and_closing
-from association.governance.models import Ballot, Body, Presence, Resolution, Seat
+from association.governance.models import Ballot, Body, Presence, Resolution, RuleSet, Seat
+from association.governance.votes.rules.tallies import AGAINST
 from tests import factories
 from tests.association.governance.making import (
     bodies,
@@ -131,3 +132,15 @@ def test_query_count_does_not_grow_with_decisions(secretary, meeting, item, load
             secretary.get(console_url(meeting, "short"))
         counts.append(len(queries))
     assert counts[0] == counts[1]
+
+
+def test_text_voted_by_correspondence_is_neither_adopted_nor_reworded_in_one_click(meeting, load):
+    RuleSet.objects.update(advance_voting=True)
+    text = meeting.items.get().resolutions.create(text="Le budget est voté.")
+    absent = meeting.participants.get(person__last_name="Vidal")
+    absent.written_votes.create(resolution=text, text=text.text, choice=[AGAINST])
+    load()("open", **{get_tick(meeting, name): "on" for name in ("Martin", "Petit")})
+    for typed in ({}, {f"text_{text.pk}": "Le budget est adopté."}):
+        assert "ont voté ce texte par correspondance" in read(load()(f"adopt:text_{text.pk}", **typed))
+    assert absent.written_votes.valid().exists()
+    assert not Ballot.objects.exists()

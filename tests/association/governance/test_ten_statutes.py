@@ -165,10 +165,11 @@ TEXTS = [
         | part("ordinary-second", 0)
         | part("extraordinary-quorum", 1, 2)
         | part("extraordinary-second", 1, 4)
-        | part("extraordinary-majority", 2, 3),
+        | part("extraordinary-majority", 2, 3)
+        | {"advance_voting": True},
         {"ordinary quorum": (90, 23), "extraordinary quorum": (90, 45), "extraordinary second": (90, 23)},
         ["délibère avec un quart des membres ayant voix délibérative"],
-        ["le vote par correspondance"],
+        ["une élection par correspondance"],
     ),
     Text(
         "Association d’Alsace et de Moselle",

@@ -3,12 +3,29 @@
 from datetime import timedelta
 
 import pytest
+import time_machine
+from django.utils import timezone
 
-from association.governance.meetings.services import attendance, opening_and_closing, proxies
-from association.governance.models import Body, Meeting, RuleSet, Seat
+from association.governance.bodies.services import statutes
+from association.governance.meetings.minutes_document import build_minutes
+from association.governance.meetings.services import (
+    answers,
+    attendance,
+    convocation,
+    opening_and_closing,
+    proxies,
+)
+from association.governance.models import Body, Mandate, Meeting, Presence, RuleSet, Seat, WrittenVote
 from association.governance.votes.result_wording import describe_last_result, describe_voting_method
 from association.governance.votes.rules.tallies import AGAINST, FOR
-from association.governance.votes.services import ballots, consultations, counting, resolutions, written_votes
+from association.governance.votes.services import (
+    ballots,
+    consultations,
+    corrections,
+    counting,
+    resolutions,
+    written_votes,
+)
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from tests import factories
@@ -30,14 +47,16 @@ def create_bureau():
     return body
 
 
-def consult(body):
-    last_day = factories.today() + timedelta(days=7)
-    return consultations.start_consultation(body=body, title="Bail", texts=[TEXT], last_day=last_day).meeting
+def consult(body, days=8, **options):
+    last_day = factories.today() + timedelta(days=days)
+    return consultations.start_consultation(
+        body=body, title="Bail", texts=[TEXT], last_day=last_day, **options
+    ).meeting
 
 
-def vote(participant, *choice):
+def vote(participant, *choice, by=None):
     choices = dict.fromkeys(written_votes.get_texts_to_vote(participant.meeting), list(choice))
-    written_votes.cast_written_votes(participant=participant, choices=choices, via="link")
+    written_votes.cast_written_votes(participant=participant, choices=choices, via="link", by=by)
 
 
 def move_back(meeting, days):
@@ -62,7 +81,7 @@ def consultation():
 def test_consultation_is_counted_after_its_last_day(consultation, choices, result):
     for participant, choice in zip(consultation.participants.all(), choices, strict=False):
         vote(participant, *choice)
-    move_back(consultation, 9)
+    move_back(consultation, 10)
     with pytest.raises(BusinessRuleError, match="est clos"):
         vote(consultation.participants.last(), AGAINST)
     consultations.process_open_consultations()
@@ -78,7 +97,7 @@ def test_one_reminder_goes_to_members_who_have_not_voted(consultation):
     consultations.process_open_consultations()
     assert not reminders.exists()
     consultation.ends_at -= timedelta(hours=1)  # A change of clocks must not move it to the next day.
-    move_back(consultation, 7)
+    move_back(consultation, 8)
     for _ in range(2):
         consultations.process_open_consultations()
     assert reminders.count() == 3
@@ -117,6 +136,79 @@ def test_member_is_asked_to_vote_in_mon_espace(consultation, client):
     assert "Votre vote est attendu" in client.get("/espace/").text
     vote(participant, FOR)
     assert "Votre vote est attendu" not in client.get("/espace/").text
+
+
+def test_member_is_told_when_a_link_changes_their_vote(consultation):
+    participant, warnings = (
+        consultation.participants.first(),
+        Message.objects.filter(kind="governance.acted_for_you"),
+    )
+    vote(participant, FOR, by=participant.person)
+    assert not warnings.exists()
+    vote(participant, AGAINST, by=participant.person)
+    assert warnings.get().subject.startswith("Un vote est modifié")
+
+
+def test_changes_of_vote_are_limited_until_the_link_is_replaced(consultation, secretary, monkeypatch):
+    monkeypatch.setattr(answers, "MAX_ANSWERS", 1)
+    participant = consultation.participants.first()
+    vote(participant, FOR)
+    with pytest.raises(BusinessRuleError, match="trop souvent"):
+        vote(participant, AGAINST)
+    with time_machine.travel(timezone.now() + timedelta(minutes=1)):
+        secretary.post(meeting_action_url(consultation, "remplacer-un-lien"), {"participant": participant.pk})
+        vote(participant, AGAINST)
+    assert Message.objects.filter(subject__startswith="Votre nouveau lien").count() == 1
+
+
+def test_consultation_is_counted_on_the_roll_of_its_last_day(consultation):
+    participants = _, resigned, replaced, succeeded = list(consultation.participants.all())
+    for participant in participants:
+        vote(participant, FOR)
+    left_on = factories.today() - timedelta(days=5)
+    Mandate.objects.exclude(seat=participants[0].seat).update(
+        end_on=left_on, end_reason=Mandate.EndReason.OTHER
+    )
+    making.mandate(replaced.seat, start_on=left_on + timedelta(days=1))
+    vote(succeeded, AGAINST, by=making.mandate(succeeded.seat, start_on=left_on + timedelta(days=1)).person)
+    move_back(consultation, 10)
+    consultations.process_open_consultations()
+    ballot = consultation.items.get().resolutions.get().ballots.get()
+    assert dict(ballot.electors.values_list("participant", "choice")) == {
+        participants[0].pk: [FOR],
+        succeeded.pk: [AGAINST],
+    }
+    assert resigned.person.last_name not in repr(build_minutes(making.reload_meeting(consultation)))
+
+
+def test_consultation_is_not_closed_before_its_rules_take_effect():
+    body = create_bureau()
+    RuleSet.objects.filter(pk=statutes.draft_rules(body=body).pk).update(
+        effective_on=factories.today() + timedelta(days=3)
+    )
+    consultation = consult(body)
+    for participant in consultation.participants.all():
+        vote(participant, FOR)
+    with pytest.raises(BusinessRuleError, match="en vigueur"):
+        consultations.close_consultation(meeting=consultation)
+
+
+def test_short_consultation_needs_a_reason_which_the_minutes_give():
+    body = create_bureau()
+    with pytest.raises(BusinessRuleError, match="motif de l’urgence"):
+        consult(body, days=0)
+    consultation = consult(body, days=0, short_notice_reason="Offre à saisir")
+    move_back(consultation, 2)
+    consultations.process_open_consultations()
+    assert "Offre à saisir" in repr(build_minutes(making.reload_meeting(consultation)))
+
+
+def test_consulting_an_assembly_needs_the_statutes():
+    body = making.assembly(convened=False).body
+    with pytest.raises(BusinessRuleError, match="par correspondance"):
+        consult(body, days=15)
+    RuleSet.objects.update(advance_voting=True)
+    assert consult(body, days=15).is_written
 
 
 @pytest.fixture
@@ -165,6 +257,73 @@ def test_vote_cast_ahead_counts_only_for_the_wording_that_was_read(resolution, c
     assert "vient d’être modifié" in client.post(url, data).text
     making.mark_present(meeting, "Hôpitaux 2", "Hôpitaux 3")
     assert open_ballot(resolution).electors.count() == 2
+
+
+def vote_ahead(meeting, *names):
+    for name in names:
+        vote(making.get_participant(meeting, name), AGAINST)
+
+
+def test_vote_cast_ahead_makes_the_quorum_only_of_its_text(resolution):
+    meeting = resolution.item.meeting
+    vote_ahead(meeting, "Hôpitaux 1", "Hôpitaux 2", "Hôpitaux 3", "Hôpitaux 4")
+    added = resolutions.prepare_resolution(item=resolution.item, text="Quitus est donné.")
+    making.mark_present(meeting, "Libéraux 1")
+    with pytest.raises(BusinessRuleError, match="quorum n’est pas atteint"):
+        open_ballot(added)
+    making.mark_present(meeting, "Libéraux 2", "Libéraux 3", "Libéraux 4")
+    assert "correspondance" not in ballots.open_ballot(resolution=added).quorum
+    assert meeting.quorum_records.latest("pk").represented == 0
+
+
+def test_secret_ballot_with_votes_cast_ahead_is_repeated_not_recounted(resolution):
+    vote_ahead(resolution.item.meeting, "Hôpitaux 1", "Hôpitaux 2")
+    making.mark_present(resolution.item.meeting, "Libéraux 1")
+    ballot = open_ballot(resolution, secret=True)
+    for teller in factories.UserFactory.create_batch(2):
+        counting.enter_count(ballot=ballot, tallies=[voting.hands(for_=1)], user=teller)
+    with pytest.raises(BusinessRuleError, match="refaire ce vote"):
+        corrections.reopen_count(ballot=ballot, because="Erreur")
+    assert corrections.repeat_vote(ballot=ballot, because="Erreur", secret=True).secret_votes.count() == 2
+
+
+@pytest.mark.parametrize("is_held", [True, False])
+def test_choices_cast_ahead_are_erased_when_the_meeting_ends(resolution, is_held):
+    meeting = resolution.item.meeting
+    vote_ahead(meeting, "Hôpitaux 1")
+    if is_held:
+        meeting.items.update(notes="Rien à signaler.")
+        opening_and_closing.close_meeting(meeting=making.opened(meeting))
+    else:
+        convocation.cancel(meeting=meeting, reason="Grève")
+    assert WrittenVote.objects.get().choice == []
+
+
+def test_votes_cast_ahead_do_not_hide_the_only_vote_by_phone(resolution):
+    meeting = resolution.item.meeting
+    vote_ahead(meeting, "Hôpitaux 1", "Hôpitaux 2", "Libéraux 1")
+    making.mark_present(meeting, "Libéraux 1", "Libéraux 2")
+    ballot = open_ballot(resolution, secret=True, by_phone=True)
+    voting.votes(ballot, meeting, "Libéraux 1", FOR)
+    with pytest.raises(BusinessRuleError, match="Une seule personne"):
+        ballots.close_phone_voting(ballot=ballot)
+
+
+def test_chair_is_warned_that_a_lone_vote_cast_ahead_is_not_secret(resolution):
+    vote_ahead(resolution.item.meeting, "Hôpitaux 1")
+    preview = ballots.preview_ballot(making.reload_meeting(resolution.item.meeting), resolution)
+    assert preview.secrecy_warning.startswith("Un seul membre a voté par correspondance")
+
+
+def test_vote_cast_ahead_does_not_allow_paper_ballots_in_a_meeting_by_video(resolution):
+    meeting = resolution.item.meeting
+    RuleSet.objects.update(remote_attendance=True)
+    vote_ahead(meeting, "Hôpitaux 1")
+    making.mark_present(meeting, "Libéraux 1", "Libéraux 2")
+    Presence.objects.update(remote=True)
+    assert ballots.preview_ballot(making.reload_meeting(meeting), resolution).is_all_remote
+    with pytest.raises(BusinessRuleError, match="à distance"):
+        open_ballot(resolution, secret=True)
 
 
 def test_voting_ahead_needs_the_statutes(resolution):

@@ -41,7 +41,7 @@ class ReplaceLinkView(MeetingActionView):
     """The action that replaces a participant's convocation link after it was forwarded or lost."""
 
     slug, label, icon = "remplacer-un-lien", "Remplacer un lien de convocation", "link"
-    meeting_action = MeetingAction.GIVE_PROXY
+    meeting_action = MeetingAction.REPLACE_LINK
     form_class = ParticipantForm
     service = staticmethod(replace_links)
     success_message = "le lien est remplacé."
@@ -50,7 +50,7 @@ class ReplaceLinkView(MeetingActionView):
         "ont été transférés.",
         "Un nouveau lien est envoyé à la personne convoquée, et au suppléant s’il est attendu. Si un tiers "
         "a accès à l’adresse e-mail de leur fiche, faites-la d’abord corriger.",
-        "La réponse, le pouvoir et l’arrivée déjà enregistrés sont conservés : vérifiez-les avec la "
+        "La réponse, le pouvoir, le vote et l’arrivée déjà enregistrés sont conservés : vérifiez-les avec la "
         "personne.",
     ]
 

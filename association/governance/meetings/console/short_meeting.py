@@ -175,6 +175,11 @@ class ShortMeetingView(BaseConsolePageView):
             return None
         if text == row.resolution.text:
             return row.resolution
+        if row.resolution.written_votes.valid().exists():
+            raise BusinessRuleError(
+                f"« {row.item} » : des membres ont voté ce texte par correspondance. Rétablissez-le, ou "
+                "modifiez-le depuis la fiche de la résolution : leurs votes ne compteront plus."
+            )
         return resolutions.reword(resolution=row.resolution, text=text, user=user)
 
     def vote(self, row: TextRow, resolution: Resolution | None, *, is_unanimous: bool) -> str:

@@ -58,6 +58,7 @@ class MeetingAction(TextChoices):
     ANSWER = "answer", "Répondre"
     GIVE_PROXY = "give_proxy", "Donner pouvoir"
     CHECK_IN = "check_in", "Émarger"
+    REPLACE_LINK = "replace_link", "Remplacer un lien"
     REMIND = "remind", "Relancer"
     MOVE = "move", "Changer la date ou le lieu"
     CANCEL = "cancel", "Annuler"
@@ -83,6 +84,7 @@ ALLOWED_STATES = {
     # People arrive before the meeting opens, and bring paper proxies while it is running.
     MeetingAction.GIVE_PROXY: {MeetingState.CONVENED, MeetingState.OPEN},
     MeetingAction.CHECK_IN: {MeetingState.CONVENED, MeetingState.OPEN},
+    MeetingAction.REPLACE_LINK: {MeetingState.CONVENED, MeetingState.OPEN},
     MeetingAction.REMIND: {MeetingState.CONVENED},
     MeetingAction.MOVE: {MeetingState.CONVENED},
     MeetingAction.CANCEL: {MeetingState.DRAFT, MeetingState.CONVENED},
@@ -126,11 +128,17 @@ WRONG_STATE_MESSAGES = {
 #: Actions refused once the day of a convened meeting has passed. The meeting can still be cancelled, or
 #: opened to record one that was held on paper.
 ACTIONS_REFUSED_AFTER_MEETING_DAY = frozenset(
-    {MeetingAction.ANSWER, MeetingAction.GIVE_PROXY, MeetingAction.CHECK_IN, MeetingAction.REMIND}
+    {
+        MeetingAction.ANSWER,
+        MeetingAction.GIVE_PROXY,
+        MeetingAction.CHECK_IN,
+        MeetingAction.REPLACE_LINK,
+        MeetingAction.REMIND,
+    }
 )
 MEETING_DAY_PASSED_MESSAGE = "La date de cette séance est passée."
 #: Actions that need people to meet, or would change the texts that members are voting on.
-ACTIONS_REFUSED_IN_CONSULTATION = ACTIONS_REFUSED_AFTER_MEETING_DAY | {
+ACTIONS_REFUSED_IN_CONSULTATION = (ACTIONS_REFUSED_AFTER_MEETING_DAY - {MeetingAction.REPLACE_LINK}) | {
     MeetingAction.MOVE,
     MeetingAction.RECORD_PAST,
     MeetingAction.PREPARE_VOTE,

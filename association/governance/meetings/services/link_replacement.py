@@ -27,7 +27,7 @@ def replace_links(*, meeting: Meeting, participant: Participant, user: User | No
     Raises:
         BusinessRuleError: Nobody represents the participant, or the meeting is neither convened nor open.
     """
-    meeting = lock_meeting(meeting, MeetingAction.GIVE_PROXY)
+    meeting = lock_meeting(meeting, MeetingAction.REPLACE_LINK)
     people = get_holders_and_deputies(meeting, [participant])[0].everybody
     if not people:
         raise BusinessRuleError("Personne ne représente ce membre : il n’y a aucun lien à remplacer.")

@@ -12,7 +12,7 @@ from association.governance.meetings.rules.meetings import (
     MeetingAction,
     get_action_error,
 )
-from association.governance.models import Meeting
+from association.governance.models import Meeting, WrittenVote
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 
@@ -71,6 +71,8 @@ def change_state(
 ) -> Meeting:
     """Check, save and log a transition. The caller must have locked the meeting.
 
+    When the meeting ends, its written votes keep who voted but not how: a ballot may have been secret.
+
     Args:
         log_action: The name of the audit log action.
         **values: Other fields to save with the new state.
@@ -80,6 +82,8 @@ def change_state(
     for name, value in values.items():
         setattr(meeting, name, value)
     meeting.save(update_fields=["state", "updated_at", *values])
+    if before not in Meeting.State.ended() and meeting.state in Meeting.State.ended():
+        WrittenVote.objects.filter(participant__meeting=meeting).update(choice=[])
     log_meeting_action(meeting, log_action, user, changes={"state": [before, meeting.state]})
     return meeting
 

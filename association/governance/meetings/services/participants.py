@@ -10,7 +10,16 @@ from typing import cast
 from django.db.models import F, QuerySet
 
 from association.governance.bodies.rules.statutes import get_vote_weight
-from association.governance.models import Mandate, Meeting, Participant, Presence, RuleSet, Seat, VotingCode
+from association.governance.models import (
+    Mandate,
+    Meeting,
+    Participant,
+    Presence,
+    RuleSet,
+    Seat,
+    VotingCode,
+    WrittenVote,
+)
 from association.membership.dues.services.arrears import get_voting_rights
 from association.membership.models import College, Membership
 from association.membership.representatives.models import Representative
@@ -100,7 +109,8 @@ def sync_participants(meeting: Meeting) -> list[Participant]:
 
     A participant who is no longer entitled stays on the roll without a vote, so that its answers are kept.
     When a holder is replaced, the participant's voting code is deleted, unless somebody other than the
-    successor is attending for it. The caller must have locked the meeting.
+    successor is attending for it. The written votes of a seat's former holder are deleted too, whereas an
+    organisation's remain its own. The caller must have locked the meeting.
     """
     expected = {_get_roll_key(participant): participant for participant in build_participants(meeting)}
     saved = {
@@ -118,6 +128,8 @@ def sync_participants(meeting: Meeting) -> list[Participant]:
     successors = Presence.objects.filter(person=F("participant__person"))
     still_sitting = get_present_participant_ids().exclude(pk__in=successors)
     VotingCode.objects.filter(participant__in=replaced).exclude(participant__in=still_sitting).delete()
+    if seats := [participant for participant in replaced if participant.seat_id]:
+        WrittenVote.objects.filter(participant__in=seats).delete()
     return Participant.objects.bulk_create(
         participant for key, participant in expected.items() if key not in saved
     )

@@ -107,7 +107,7 @@ def _get_written_voter_ids(meeting: Meeting) -> set[int]:
     """Return the IDs of the participants who voted in writing, on the current item if it has a vote."""
     if not meeting.takes_written_votes:
         return set()
-    votes = WrittenVote.objects.valid().filter(participant__meeting=meeting)
+    votes = WrittenVote.objects.counted_in(meeting)
     if meeting.current_item and meeting.current_item.kind in ItemKind.deciding():
         votes = votes.filter(resolution__item=meeting.current_item)
     return set(votes.values_list("participant", flat=True))
@@ -214,11 +214,15 @@ def record_quorum(
 
 
 def record_quorum_locked(
-    meeting: Meeting, *, item: AgendaItem | None = None, user: User | None = None
+    meeting: Meeting,
+    *,
+    item: AgendaItem | None = None,
+    attendance: AttendanceSnapshot | None = None,
+    user: User | None = None,
 ) -> list[QuorumRecord]:
     """Save and log the current quorum. The caller must have locked the meeting."""
     records = QuorumRecord.objects.bulk_create(
-        build_quorum_records(meeting, get_current_quorums(meeting), item=item, user=user)
+        build_quorum_records(meeting, get_current_quorums(meeting, attendance), item=item, user=user)
     )
     log_meeting_action(
         meeting, "governance.stamp_quorum", user, data={"stamps": [record.pk for record in records]}

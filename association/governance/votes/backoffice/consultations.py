@@ -34,7 +34,8 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 MAX_TEXTS = 10
-DEFAULT_DURATION = timedelta(days=7)
+#: The usual notice of a board, so that the proposed last day needs no reason for urgency.
+DEFAULT_DURATION = timedelta(days=8)
 START_LABEL = "Consulter par écrit"
 
 
@@ -42,6 +43,12 @@ class ConsultationForm(forms.Form):
     body = forms.ModelChoiceField(label="Instance", queryset=None, empty_label="Choisir une instance")
     title = forms.CharField(label="Objet", max_length=150)
     last_day = DatePickerField("Dernier jour pour voter", initial=lambda: today() + DEFAULT_DURATION)
+    short_notice_reason = forms.CharField(
+        label="Motif de l’urgence",
+        max_length=300,
+        required=False,
+        help_text="Seulement si le dernier jour ne respecte pas le délai de convocation de l’instance.",
+    )
     note = forms.CharField(
         label="Message d’accompagnement",
         max_length=1000,
@@ -204,7 +211,9 @@ class MeetingOrConsultationView(MeetingInspectView):
         emails = EmailProgressSection.for_meeting(meeting)
         fields = ["body", ("Envoyée le", "convened_at"), "reminded_on", ("Close le", "closed_at")]
         sections = [
-            self.build_fields_section("Consultation", [*fields, "convocation_note", "minutes_approved_on"]),
+            self.build_fields_section(
+                "Consultation", [*fields, "convocation_note", "short_notice_reason", "minutes_approved_on"]
+            ),
             *self.decisions(),
             self.get_voters_section(),
             self.agenda(),
@@ -214,7 +223,7 @@ class MeetingOrConsultationView(MeetingInspectView):
 
     def get_voters_section(self) -> TableSection:
         """List every voting member of a consultation, or those who voted ahead of a meeting."""
-        votes = WrittenVote.objects.valid().filter(participant__meeting=self.object)
+        votes = WrittenVote.objects.counted_in(self.object)
         labels = {
             participant_id: "Saisi par le secrétariat" if by_staff else "A voté"
             for participant_id, by_staff in votes.values_list("participant", "by_staff")

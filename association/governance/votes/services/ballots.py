@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from django.db import transaction
@@ -65,8 +65,10 @@ def open_ballot(
     current = Resolution.objects.select_related("item", "college").get(pk=resolution.pk)
     _check_can_open(meeting, current, secret)
     attendance = get_attendance_snapshot(meeting)
+    # A vote by correspondence on another text of the item does not count towards the quorum of this one.
+    attendance = replace(attendance, written=set(_get_written_choices(current, attendance)))
     quorum = _require_quorum(meeting, current, attendance)
-    record_quorum_locked(meeting, item=current.item, user=user)
+    record_quorum_locked(meeting, item=current.item, attendance=attendance, user=user)
     return create_ballot_locked(
         meeting, current, attendance, quorum, secret=secret, by_phone=by_phone, user=user
     )
@@ -87,12 +89,13 @@ def create_ballot_locked(
     The caller must have locked the meeting and checked the quorum, of which `quorum` is the explanation.
     """
     written = _get_written_choices(current, attendance)
-    votes = _get_voting_rights(meeting, current, attendance)
+    votes = _get_voting_rights(meeting, current, attendance, written)
     if not votes:
         college_suffix = f" du collège « {current.college} »" if current.college else ""
         raise BusinessRuleError(f"Aucun membre{college_suffix} ne peut voter en ce moment.")
-    if secret or by_phone:
-        _check_can_be_cast(meeting, current, votes, secret=secret, by_phone=by_phone)
+    live_votes = [vote for vote in votes if vote.member.key not in written]
+    if live_votes and (secret or by_phone):
+        _check_can_be_cast(meeting, current, live_votes, secret=secret, by_phone=by_phone)
     options, max_choices = _get_options(current)
     college_names = get_college_names(College.objects.all())
     boxes, box_indexes = group_into_ballot_boxes(votes, college_names, secret=secret)
@@ -106,7 +109,7 @@ def create_ballot_locked(
         box_data=[[box.name, box.vote_weight, box.elector_count] for box in boxes],
         options=options,
         max_choices=max_choices,
-        written_vote_count=sum(vote.member.key in written for vote in votes),
+        written_vote_count=len(votes) - len(live_votes),
         quorum=quorum,
         opened_by=user,
         opened_at=timezone.now(),
@@ -140,7 +143,7 @@ class BallotPreview:
     Attributes:
         remote_votes: The number of votes that would be cast by somebody who attends remotely.
         is_all_remote: Whether nobody would vote in the room.
-        secrecy_warning: What a secret ballot might not publish, in French.
+        secrecy_warning: What a secret ballot might reveal or not publish, in French.
     """
 
     remote_votes: int
@@ -150,14 +153,22 @@ class BallotPreview:
 
 def preview_ballot(meeting: Meeting, resolution: Resolution) -> BallotPreview:
     """Describe the ballot that would be opened now, without writing anything."""
-    votes = _get_voting_rights(meeting, resolution, get_attendance_snapshot(meeting))
+    attendance = get_attendance_snapshot(meeting)
+    written = _get_written_choices(resolution, attendance)
+    votes = _get_voting_rights(meeting, resolution, attendance, written)
+    live_votes = [vote for vote in votes if vote.member.key not in written]
     boxes, _ = group_into_ballot_boxes(votes, defaultdict(str), secret=True)
-    remote_votes = _count_remote_votes(meeting, votes)
-    return BallotPreview(remote_votes, 0 < len(votes) == remote_votes, get_secrecy_warning(boxes))
+    remote_votes = _count_remote_votes(meeting, live_votes)
+    warnings = [get_secrecy_warning(boxes)]
+    if len(votes) - len(live_votes) == 1:
+        warnings.append("Un seul membre a voté par correspondance : le résultat peut révéler son vote.")
+    if len(votes) > len(live_votes) and len({vote.caster for vote in live_votes}) == 1:
+        warnings.append("Un seul membre vote en séance : le résultat peut révéler son vote.")
+    return BallotPreview(remote_votes, 0 < len(live_votes) == remote_votes, " ".join(warnings).strip())
 
 
 def _get_voting_rights(
-    meeting: Meeting, resolution: Resolution, attendance: AttendanceSnapshot
+    meeting: Meeting, resolution: Resolution, attendance: AttendanceSnapshot, written: Collection[int]
 ) -> list[VotingRight]:
     return get_electorate(
         attendance.members,
@@ -166,7 +177,7 @@ def _get_voting_rights(
         proxies=meeting.rule_set.proxy_rule,
         withdrawn=get_withdrawn_participant_ids(resolution.item_id),
         colleges=[resolution.college_id] if resolution.college_id else None,
-        written=_get_written_choices(resolution, attendance),
+        written=written,
     )
 
 
@@ -219,7 +230,7 @@ def close_phone_voting(*, ballot: Ballot, user: User | None = None) -> Ballot:
     locked_ballot = lock_ballot(ballot)
     if locked_ballot.state != State.OPEN:
         raise BusinessRuleError("Le vote par téléphone est déjà clos.")
-    casters = list(locked_ballot.electors.filter(voted=True).values_list("caster", flat=True))
+    casters = list(get_live_electors(locked_ballot).filter(voted=True).values_list("caster", flat=True))
     if (
         locked_ballot.secret
         and _may_be_one_voter(locked_ballot, set(casters))
@@ -234,6 +245,20 @@ def close_phone_voting(*, ballot: Ballot, user: User | None = None) -> Ballot:
     data = {"ballot": locked_ballot.pk, "cast": len(casters)}
     log_meeting_action(locked_ballot.resolution.item.meeting, "governance.close_phones", user, data=data)
     return locked_ballot
+
+
+def get_live_electors(ballot: Ballot) -> QuerySet[Elector]:
+    """Return the electors who vote during the meeting.
+
+    Votes by correspondence hide nobody's secret vote, because staff may have entered them.
+    """
+    if not ballot.written_vote_count:
+        return ballot.electors.all()
+    presences = Presence.objects.filter(arrived_at__lte=ballot.opened_at).exclude(
+        left_at__lt=ballot.opened_at
+    )
+    written = ballot.resolution.written_votes.valid().exclude(participant__in=presences.values("participant"))
+    return ballot.electors.exclude(participant__in=written.values("participant"))
 
 
 def _may_be_one_voter(ballot: Ballot, casters: Collection[int]) -> bool:

@@ -16,6 +16,7 @@ from django.utils import timezone
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import agenda_documents, agendas, minutes, quorum
 from association.governance.meetings.services.approvals import get_president
+from association.governance.meetings.services.convocation import clean_short_notice_reason
 from association.governance.meetings.services.email_batches import send_emails
 from association.governance.meetings.services.meeting_emails import get_meeting_recipients
 from association.governance.meetings.services.meeting_state import (
@@ -25,7 +26,16 @@ from association.governance.meetings.services.meeting_state import (
     log_meeting_action,
 )
 from association.governance.meetings.services.participants import sync_participants
-from association.governance.models import Body, DecisionRule, ItemKind, Meeting, Participant, QuorumRecord
+from association.governance.meetings.services.roll_updates import update_roll
+from association.governance.models import (
+    Body,
+    DecisionRule,
+    ItemKind,
+    Meeting,
+    Participant,
+    QuorumRecord,
+    WrittenVote,
+)
 from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.services.ballots import create_ballot_locked
 from association.governance.votes.services.counting import count_written_ballot
@@ -52,6 +62,7 @@ def start_consultation(
     last_day: date,
     documents: Iterable[tuple[str, File]] = (),
     note: str = "",
+    short_notice_reason: str = "",
     regime: str = DecisionRule.Regime.ORDINARY,
     user: User | None = None,
 ) -> NotificationResult:
@@ -60,11 +71,13 @@ def start_consultation(
     Args:
         last_day: The last day to vote, included.
         documents: (title, validated upload) pairs.
+        short_notice_reason: Why it is urgent. It is required if the last day comes before the body's notice.
         regime: The kind of decision, which sets the quorum and the majority.
 
     Raises:
         BusinessRuleError: The last day has passed, the same consultation is in progress, the body has no rule
-            for this kind of decision, or nobody can vote.
+            for this kind of decision, an assembly's statutes do not allow voting by correspondence, a short
+            notice has no reason, or nobody can vote.
     """
     if last_day < timezone.localdate():
         raise BusinessRuleError("La date limite est déjà passée.")
@@ -76,6 +89,12 @@ def start_consultation(
     meeting.rule_set = agendas.get_rule_set_in_force(body, meeting.starts_at)
     if not meeting.rule_set.decision_rules.filter(regime=regime).exists():
         raise BusinessRuleError("Les règles de cette instance ne prévoient pas ce type de décision.")
+    if body.is_assembly and not meeting.rule_set.advance_voting:
+        raise BusinessRuleError(
+            "Une assemblée générale ne peut être consultée par écrit que si ses règles admettent le vote par "
+            "correspondance."
+        )
+    meeting.short_notice_reason = clean_short_notice_reason(meeting, short_notice_reason)
     meeting.save()
     item = meeting.items.create(title=title, kind=ItemKind.DECISION, regime=regime)
     for order, text in enumerate(texts, start=1):
@@ -98,7 +117,8 @@ def get_open_consultations() -> QuerySet[Meeting]:
 
 def get_awaited_voters(meeting: Meeting) -> QuerySet[Participant]:
     """Return the voting members who have not voted in a consultation."""
-    return meeting.participants.voting().filter(written_votes=None).with_names()
+    voters = WrittenVote.objects.counted_in(meeting).values("participant")
+    return meeting.participants.voting().exclude(pk__in=voters).with_names()
 
 
 def process_open_consultations() -> None:
@@ -128,16 +148,26 @@ def _send_reminder(meeting: Meeting) -> None:
 def close_consultation(*, meeting: Meeting, user: User | None = None) -> NotificationResult:
     """Count a consultation, e-mail its results to the members and draft its minutes.
 
-    The members who voted, abstentions included, make the quorum. Without it, no vote is counted.
+    The roll is that of the last day. The members who voted, abstentions included, make the quorum. Without
+    it, no vote is counted.
 
     Raises:
-        BusinessRuleError: It is not in progress, or a member who has not voted still has time to.
+        BusinessRuleError: It is not in progress, or it is closed early while a member has not voted or other
+            rules are in force.
     """
     meeting = lock_meeting(meeting, MeetingAction.CLOSE_CONSULTATION)
-    if not is_over(meeting):
+    if is_over(meeting):
+        update_roll(meeting)
+    else:
+        _set_last_day(meeting, timezone.localdate())
+        if agendas.get_rule_set_in_force(meeting.body, meeting.starts_at) != meeting.rule_set:
+            raise BusinessRuleError(
+                "Les règles de cette consultation ne sont pas celles en vigueur aujourd’hui : attendez la "
+                "date limite."
+            )
+        update_roll(meeting)
         if get_awaited_voters(meeting).exists():
             raise BusinessRuleError("Des membres n’ont pas encore voté : attendez la date limite.")
-        _set_last_day(meeting, timezone.localdate())
     president = get_president(meeting.body)
     meeting.chair = president.formal_name[:150] if president else ""
     meeting.secretary = str(meeting.created_by or "")[:150]
@@ -160,7 +190,7 @@ def close_consultation(*, meeting: Meeting, user: User | None = None) -> Notific
         meeting, MeetingAction.CLOSE_CONSULTATION, "governance.close_consultation", user=user, **values
     )
     minutes.draft_minutes(meeting=meeting, user=user)
-    recipients = get_meeting_recipients(meeting)
+    recipients = get_meeting_recipients(meeting, meeting.participants.exclude(invited_at=None).with_names())
     return send_emails(meeting, "consultation_result", recipients, occasion="once", results=results)
 
 

@@ -51,6 +51,8 @@ def get_recount_error(ballot: Ballot) -> str | None:
         return (
             "Les votes secrets par téléphone sont effacés après le dépouillement : il faut refaire ce vote."
         )
+    if ballot.secret and ballot.written_vote_count:
+        return "Ce scrutin secret comprend des votes par correspondance : il faut refaire ce vote."
     if meeting.state != Meeting.State.OPEN and (ballot.resolution.is_election or not ballot.by_hand):
         return "La séance est levée : seul le résultat d’un vote à main levée peut encore être corrigé."
     if ballot.resolution.is_election and not _has_same_candidates(ballot):

@@ -35,7 +35,11 @@ from association.governance.votes.rules.tallies import (
     sum_tallies,
     tally_choices,
 )
-from association.governance.votes.services.ballots import get_attendees_since_opening, lock_ballot
+from association.governance.votes.services.ballots import (
+    get_attendees_since_opening,
+    get_live_electors,
+    lock_ballot,
+)
 from association.governance.votes.services.results import apply_result
 from association.governance.votes.services.roll_call_answers import notify_proxy_givers
 from cms.core.errors import BusinessRuleError
@@ -171,7 +175,7 @@ def close_without_manual_count(*, ballot: Ballot, user: User | None = None) -> B
 
 def _is_cut_short(ballot: Ballot) -> bool:
     """Return whether too few people voted to keep their votes secret, while many others have not voted."""
-    casters = ballot.electors.order_by().values("caster").distinct()
+    casters = get_live_electors(ballot).order_by().values("caster").distinct()
     voters = casters.filter(voted=True)
     voted, seats = voters.count(), dict(get_attendees_since_opening(ballot, voters))
     people = voted - len(seats) + len(set(seats.values()))  # One person may represent several members.

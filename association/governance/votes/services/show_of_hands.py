@@ -23,11 +23,16 @@ def record_show_of_hands(
     """Take up the item of a text, put the text to a show of hands and count the other electors in favour.
 
     Raises:
-        BusinessRuleError: `open_ballot()` or `enter_count()` refuses, or the vote is divided and the electors
-            do not all have the same number of votes.
+        BusinessRuleError: `open_ballot()` or `enter_count()` refuses, members voted by correspondence, or the
+            vote is divided and the electors do not all have the same number of votes.
     """
     start_agenda_item(item=resolution.item, user=user)
     ballot = ballots.open_ballot(resolution=resolution, user=user)
+    if ballot.written_vote_count:
+        raise BusinessRuleError(
+            "Des membres ont voté ce texte par correspondance : ouvrez « Autre résultat », puis cliquez sur "
+            "« Autre mode de vote »."
+        )
     if not (against or abstentions):
         return counting.adopt_unanimously(ballot=ballot, user=user)
     remaining, *other_boxes = counting.count_remaining_electors(ballot)

@@ -9,15 +9,19 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from association.governance.meetings.rules.meetings import MeetingAction
+from association.governance.meetings.services import answers
+from association.governance.meetings.services.meeting_emails import get_rate_limit_start
 from association.governance.meetings.services.meeting_state import (
     is_action_allowed,
     is_over,
     lock_meeting,
     log_meeting_action,
 )
+from association.governance.meetings.services.participants import get_holders_and_deputies
 from association.governance.meetings.services.vote_warnings import notify_vote_activity
 from association.governance.models import AgendaItem, Answer, Meeting, Participant, Resolution
 from cms.core.errors import BusinessRuleError
+from cms.core.models import AuditEntry
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
@@ -50,7 +54,9 @@ def cast_written_votes(
     by: Person | None = None,
     user: User | None = None,
 ) -> None:
-    """Record a member's votes, replacing earlier ones. The member is notified if staff enter them.
+    """Record a member's votes, replacing earlier ones.
+
+    The member is notified if staff enter them, or if they are changed through a link, which can be forwarded.
 
     Args:
         choices: For each of `get_texts_to_vote()`, as the voter read it: [FOR], [AGAINST], or [] to abstain.
@@ -58,8 +64,8 @@ def cast_written_votes(
         by: The representative who votes, or None for staff.
 
     Raises:
-        BusinessRuleError: Voting is closed, the member has no vote, the texts have changed, or staff would
-            replace votes that the member cast.
+        BusinessRuleError: Voting is closed, the member has no vote or has voted too often, the texts have
+            changed, or staff would replace votes that the member cast.
     """
     meeting = lock_meeting(participant.meeting)
     if not is_written_voting_open(meeting):
@@ -70,19 +76,50 @@ def cast_written_votes(
     texts = {text.pk: text.text for text in get_texts_to_vote(meeting)}
     if not texts or texts != {text.pk: text.text for text in choices}:
         raise BusinessRuleError("Les textes viennent d’être modifiés : relisez-les, puis votez de nouveau.")
+    _update_seat_holder(meeting, participant, by)
     by_staff, votes = via == Answer.Via.STAFF, participant.written_votes
     if by_staff and votes.valid().filter(by_staff=False).exists():
         raise BusinessRuleError("Ce membre a voté lui-même : lui seul peut modifier son vote.")
     former = dict(votes.valid().filter(by_staff=by_staff).values_list("resolution", "choice"))
     if former == {text.pk: choice for text, choice in choices.items()}:
         return
+    _check_rate_limit(meeting, participant, via)
+    earlier = dict(votes.valid().values_list("resolution", "choice"))
     for text, choice in choices.items():
         votes.update_or_create(
             resolution=text, defaults={"text": text.text, "choice": choice, "by_staff": by_staff}
         )
     if meeting.is_written:
         participant.answers.create(kind=Answer.Kind.VOTED, via=via, answered_by=user)
-    data = {"participant": participant.pk, "person": by and by.pk}
+    data = {"participant": participant.pk, "person": by and by.pk, "via": via}
     entry = log_meeting_action(meeting, "governance.vote_in_writing", user, data=data)
     if by_staff:
         notify_vote_activity(participant, None, f"written{entry.pk}", voted_in_writing=True)
+    elif via == Answer.Via.LINK and any(earlier.get(text.pk, new) != new for text, new in choices.items()):
+        notify_vote_activity(participant, None, f"written{entry.pk}", vote_replaced=True)
+
+
+def _update_seat_holder(meeting: Meeting, participant: Participant, voter: Person | None) -> None:
+    """Record a change of holder now, or the next update of the roll would delete the successor's votes."""
+    if not (participant.seat_id and voter) or voter == participant.person:
+        return
+    holder = get_holders_and_deputies(meeting, [participant])[0].holder
+    if holder != participant.person:
+        participant.written_votes.all().delete()
+        participant.voting_codes.all().delete()
+        participant.person = holder
+        participant.save(update_fields=["person"])
+
+
+def _check_rate_limit(meeting: Meeting, participant: Participant, via: str) -> None:
+    """Apply the limit on answers to written votes, because each change may send e-mails. Staff are exempt."""
+    entries = AuditEntry.objects.for_instance(meeting).filter(
+        action="governance.vote_in_writing",
+        data__participant=participant.pk,
+        data__via=via,
+        timestamp__gte=get_rate_limit_start(participant),
+    )
+    if via != Answer.Via.STAFF and entries.count() >= answers.MAX_ANSWERS:
+        raise BusinessRuleError(
+            "Vous avez modifié votre vote trop souvent : demandez un nouveau lien au réseau."
+        )
