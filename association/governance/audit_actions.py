@@ -29,7 +29,7 @@ MEETING_ACTION_LABELS = {
     "governance.invite_guest": "Invité ajouté",
     "governance.move_meeting": "Séance déplacée",
     "governance.remind": "Relance des réponses",
-    "governance.replace_links": "Lien de convocation remplacé",
+    "governance.replace_links": "Lien personnel remplacé",
     "governance.cancel_meeting": "Séance annulée",
     "governance.open_meeting": "Séance ouverte",
     "governance.name_officers": "Présidence, secrétariat ou assesseurs de la séance",

@@ -113,7 +113,7 @@ def test_each_state_offers_its_own_actions(secretary):
         "Préparer une élection",
         "Changer la date ou le lieu",
         "Ajouter un invité",
-        "Remplacer un lien de convocation",
+        "Remplacer un lien personnel",
         "Annuler la séance",
     ]
     member(get_participant(meeting, "Hôpitaux 1").college, "Hôpital Sud")

@@ -181,6 +181,14 @@ def test_members_but_not_guests_get_minutes_once_by_link(client, monkeypatch):
             minutes_distribution.send_minutes(meeting=meeting)
 
 
+def test_staff_replace_forwarded_link_to_minutes(client, secretary):
+    meeting = sign(hold(create_board_meeting()))
+    forwarded, member = link(MEMBER), meeting.participants.get(person__last_name="Roux")
+    secretary.post(meeting_action_url(meeting, "remplacer-un-lien"), {"participant": member.pk})
+    assert client.get(forwarded).status_code == 404
+    assert client.get(link(MEMBER)).status_code == 200
+
+
 @pytest.mark.parametrize("is_planned_first", [True, False])
 def test_latest_minutes_are_attached_to_next_meeting_only(is_planned_first):
     meeting = create_board_meeting()

@@ -38,9 +38,9 @@ class ParticipantForm(forms.Form):
 
 
 class ReplaceLinkView(MeetingActionView):
-    """The action that replaces a participant's convocation link after it was forwarded or lost."""
+    """The action that replaces a participant's link to the convocation or, later, to the minutes."""
 
-    slug, label, icon = "remplacer-un-lien", "Remplacer un lien de convocation", "link"
+    slug, label, icon = "remplacer-un-lien", "Remplacer un lien personnel", "link"
     meeting_action = MeetingAction.REPLACE_LINK
     form_class = ParticipantForm
     service = staticmethod(replace_links)
@@ -53,6 +53,15 @@ class ReplaceLinkView(MeetingActionView):
         "La réponse, le pouvoir, le vote et l’arrivée déjà enregistrés sont conservés : vérifiez-les avec la "
         "personne.",
     ]
+
+    @classmethod
+    def is_possible(cls, meeting):
+        return bool(meeting.minutes_sent_at) or super().is_possible(meeting)
+
+    def get_consequences(self):
+        if self.object.minutes_sent_at:
+            return [self.consequences[0], "Le membre reçoit un nouveau lien vers le procès-verbal."]
+        return super().get_consequences()
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"meeting": self.object}

@@ -1,4 +1,4 @@
-"""The replacement of personal convocation links that were forwarded or read by somebody else."""
+"""The replacement of personal links to a meeting that were forwarded or read by somebody else."""
 
 from __future__ import annotations
 
@@ -8,7 +8,12 @@ from django.db import transaction
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import meeting_emails
-from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
+from association.governance.meetings.services.meeting_state import (
+    check_action_allowed,
+    lock_meeting,
+    log_meeting_action,
+)
+from association.governance.meetings.services.minutes_distribution import get_minutes_recipients
 from association.governance.meetings.services.participants import get_holders_and_deputies
 from cms.core.errors import BusinessRuleError
 
@@ -22,22 +27,28 @@ def replace_links(*, meeting: Meeting, participant: Participant, user: User | No
     """Revoke the meeting links of a participant's representatives, and e-mail them new ones.
 
     They get a new link for every member they receive e-mails for. What was done with the old links is not
-    undone.
+    undone. Once the minutes are sent, the links to the minutes are the ones replaced.
 
     Raises:
-        BusinessRuleError: Nobody represents the participant, or the meeting is neither convened nor open.
+        BusinessRuleError: Nobody represents the participant, or the meeting has no link in use.
     """
-    meeting = lock_meeting(meeting, MeetingAction.REPLACE_LINK)
+    meeting = lock_meeting(meeting)
+    if not meeting.minutes_sent_at:
+        check_action_allowed(meeting, MeetingAction.REPLACE_LINK)
     people = get_holders_and_deputies(meeting, [participant])[0].everybody
     if not people:
         raise BusinessRuleError("Personne ne représente ce membre : il n’y a aucun lien à remplacer.")
-    meeting_emails.ConvocationLink.revoke(meeting, people)
+    if meeting.minutes_sent_at:
+        meeting_emails.MinutesLink.revoke(meeting, people)
+        kind, recipients = "minutes", get_minutes_recipients(meeting)
+    else:
+        meeting_emails.ConvocationLink.revoke(meeting, people)
+        kind, recipients = "new_link", meeting_emails.get_meeting_recipients(meeting)
+        recipients += meeting_emails.get_expected_deputies(meeting)
     data = {"participant": participant.pk, "people": [person.pk for person in people]}
     entry = log_meeting_action(meeting, "governance.replace_links", user, data=data)
-    write_to = meeting_emails.make_email_sender(meeting, "new_link", occasion=entry.pk)
-    for recipient in meeting_emails.get_meeting_recipients(meeting) + meeting_emails.get_expected_deputies(
-        meeting
-    ):
+    write_to = meeting_emails.make_email_sender(meeting, kind, occasion=entry.pk)
+    for recipient in recipients:
         if recipient.person in people and recipient.email and recipient.participant.invited_at:
             write_to(recipient)
     return meeting
