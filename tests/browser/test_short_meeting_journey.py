@@ -37,8 +37,8 @@ MINUTES = [
     "être signé cette semaine.",
     "La séance est présidée par Anne Martin. Le secrétariat de séance est assuré par Marc Petit.",
     "Présences et quorum",
-    "Présents (5) : Anne Martin, présidence ; Marc Petit, secrétariat ; Léa Roux, trésorerie ; Paul Vidal"
-    " ; Inès Faure.",
+    "Présents (5) : Anne Martin, présidence ; Marc Petit, secrétariat ; Léa Roux, trésorerie ; Inès Faure"
+    " ; Paul Vidal.",
     "À l’ouverture de la séance, le quorum est atteint : sur 5 membres ayant voix délibérative, 5 sont "
     "présents ; il en faut 3 (au moins la moitié de 5).",
     "Ordre du jour",

@@ -132,6 +132,11 @@ class Convocation:
         return self.is_upcoming and is_near and not self.meeting.is_written
 
     @property
+    def is_code_optional(self) -> bool:
+        """Return whether the arrival code is folded away: in a small body, the secretary ticks who came."""
+        return not (self.meeting.body.is_assembly or self.current_presence)
+
+    @property
     def can_vote_in_writing(self) -> bool:
         return self.participant.has_vote and is_written_voting_open(self.meeting) and self.can_answer
 

@@ -15,8 +15,10 @@ from association.governance.models import (
     Participant,
     Presence,
     Proxy,
+    Seat,
     WrittenVote,
 )
+from association.records.names import normalize_for_search
 from cms.core.french import french_time
 from cms.documents.blocks import Block, make_table
 
@@ -38,6 +40,7 @@ class AttendanceSummary:
             votes = WrittenVote.objects.counted_in(meeting)
             self.written_voter_ids = set(votes.values_list("participant", flat=True)) - self.presences.keys()
         self.opened, self.closed = meeting.opened_at, meeting.closed_at
+        self.is_remote = meeting.mode == Meeting.Mode.REMOTE
         self.has_real_times = not meeting.is_opened_afterwards
         #: By giver: who held each proxy and when, and the proxies that never counted.
         self.proxy_holders, self.uncounted_proxies = get_proxy_history(
@@ -100,8 +103,8 @@ class AttendanceSummary:
 
     def get_name_blocks(self) -> Iterator[Block]:
         """Yield the attendance of a small body, as one paragraph of names for each situation."""
-        present = []
-        for member, representative, times in map(self._get_attendee_row, self._get_attendees()):
+        present, attendees = [], sorted(self._get_attendees(), key=_get_rank)
+        for member, representative, times in map(self._get_attendee_row, attendees):
             present.append(
                 ", ".join(filter(None, [member, representative and f"que supplée {representative}", times]))
             )
@@ -145,7 +148,7 @@ class AttendanceSummary:
             self.named[participant.pk],
             participant.seat.get_office_display().lower() if participant.seat else "",
             "" if participant.has_vote else "sans droit de vote",
-            "à distance" if all(row.remote for row in rows) else "",
+            "à distance" if not self.is_remote and all(row.remote for row in rows) else "",
         ]
         return [
             ", ".join(filter(None, details)),
@@ -212,6 +215,13 @@ class AttendanceSummary:
             )  # They attended for another seat.
             and (participant.answer in (Answer.Kind.ABSENT, Answer.Kind.PROXY)) == excused
         ]
+
+
+def _get_rank(participant: Participant) -> tuple[int, str]:
+    """Return a sort key that puts the officers first, in order of office, then the others by name."""
+    office = participant.seat.office if participant.seat else ""
+    name = participant.person.last_name if participant.person else ""
+    return [*Seat.Office, ""].index(office), normalize_for_search(name)
 
 
 def _get_college_name(participant: Participant) -> str:

@@ -66,12 +66,11 @@ def get_signature_blocks(meeting: Meeting, note: str, signature: Approval | None
     """Return the signature boxes, each with a note such as « Date et signature », or none if nobody signs.
 
     Args:
-        signature: The chair's electronic signature, which fills the first box.
+        signature: The chair's electronic signature, which replaces the boxes to sign by hand.
     """
     rows = [(role, name, note) for role, name in meeting.get_signatures()]
     if signature:
-        others = rows[1:] if meeting.get_signers()[0] else rows
-        rows = [("La présidence de séance", signature.name, signature.statement), *others]
+        rows = [("La présidence de séance", signature.name, signature.statement)]
     if meeting.is_written:
         rows = [(role.removesuffix(" de séance"), *others) for role, *others in rows]
     return [Block("signatures", rows=rows)] if rows else []

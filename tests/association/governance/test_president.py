@@ -134,6 +134,15 @@ def test_signature_of_chair_is_printed_and_sealed_in_register(secretary):
     assert verify_register(meeting.body) is None
 
 
+def test_signature_is_main_action_until_it_is_given(secretary):
+    meeting = hold(create_board_meeting())
+    page = secretary.get(meeting.get_backoffice_url())
+    assert page.context["primary_action"]["label"] == "Faire signer le procès-verbal"
+    assert "Date et signature" not in read_pdf(sign(meeting).minutes)
+    assert "Faire signer" not in get_meeting_detail(secretary, meeting)
+    assert "signé, à approuver" in shown(secretary.get(reverse("wagtailadmin_home")))
+
+
 def test_chair_reads_minutes_on_page_and_as_pdf(client):
     approvals.request_approval(meeting=hold(create_board_meeting()), subject="minutes")
     page = client.get(link(PRESIDENT))

@@ -76,6 +76,7 @@ class PlanMeetingView(ActionView):
     consequences = [
         "La séance reprend l’ordre du jour habituel de l’instance, que vous pourrez modifier.",
         "Aucun e-mail n’est envoyé à cette étape : vous enverrez la convocation ensuite.",
+        "La date n’est pas fixée ? Lancez un « Sondage de dates » depuis la fiche de l’instance.",
         "Pour une séance déjà tenue, indiquez sa date : vous joindrez ensuite son procès-verbal signé.",
     ]
 

@@ -13,6 +13,10 @@ from cms.backoffice.views.inspection import Notice
 from cms.core.french import french_date
 
 Subject = Approval.Subject
+NEXT_STEPS_MESSAGE = (
+    "Faites signer le procès-verbal, en ligne ou sur papier. Il entrera au registre une fois approuvé, "
+    "généralement à la séance suivante."
+)
 
 
 def get_approval_notices(meeting: Meeting) -> list[Notice]:
@@ -20,7 +24,7 @@ def get_approval_notices(meeting: Meeting) -> list[Notice]:
     subject = {State.DRAFT: Subject.AGENDA, State.DRAFTED: Subject.MINUTES}.get(meeting.state)
     approval = subject and meeting.approvals.filter(subject=subject).select_related("person").first()
     if not approval:
-        return []
+        return [Notice(NEXT_STEPS_MESSAGE, "info")] if subject == Subject.MINUTES else []
     if approval.comment:
         return [Notice(f"{approval.person} demande une modification : « {approval.comment} »")]
     if approval.approved_at is None:
@@ -35,7 +39,6 @@ def get_approval_notices(meeting: Meeting) -> list[Notice]:
 class BaseRequestApprovalView(MeetingActionView):
     icon = "mail"
     subject = ""
-    success_message = "la demande est enregistrée."
 
     def get_consequences(self):
         person = approvals.get_approver(self.object, self.subject)
@@ -50,6 +53,7 @@ class BaseRequestApprovalView(MeetingActionView):
 class RequestAgendaApprovalView(BaseRequestApprovalView):
     slug, label = "faire-valider", "Faire valider l’ordre du jour"
     subject = Subject.AGENDA
+    success_message = "la validation de l’ordre du jour est demandée à la présidence."
     meeting_action = approvals.SUBJECT_ACTIONS[subject]
     consequences = ["Vous recevrez sa réponse par e-mail. Vous pouvez convoquer sans l’attendre."]
 
@@ -57,12 +61,20 @@ class RequestAgendaApprovalView(BaseRequestApprovalView):
 class RequestSignatureView(BaseRequestApprovalView):
     slug, label = "faire-signer", "Faire signer le procès-verbal"
     subject = Subject.MINUTES
+    is_primary = True
+    success_message = "la signature du procès-verbal est demandée à la présidence de séance."
     meeting_action = approvals.SUBJECT_ACTIONS[subject]
     consequences = [
         "Dès la signature, vous recevez un e-mail et le procès-verbal est envoyé aux membres, s’il ne l’a "
         "pas déjà été.",
         "Si vous modifiez ensuite le procès-verbal, il faudra le faire signer de nouveau.",
+        "Seule la présidence signe en ligne. Si vos statuts exigent deux signatures, faites plutôt signer le "
+        "PDF sur papier, et joignez-le lors de l’approbation.",
     ]
+
+    @classmethod
+    def is_possible(cls, meeting):
+        return super().is_possible(meeting) and not meeting.signature
 
 
 class SendMinutesView(NotifyParticipantsView):

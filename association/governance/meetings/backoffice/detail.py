@@ -54,7 +54,9 @@ class MeetingInspectView(RecordInspectView):
 
     def get_summary(self):
         meeting = self.object
-        return f"{meeting.get_state_display()} · {meeting.body} · {format_meeting_time(meeting)}"
+        is_signed = meeting.state == State.DRAFTED and meeting.signature
+        state = "Procès-verbal signé" if is_signed else meeting.get_state_display()
+        return f"{state} · {meeting.body} · {format_meeting_time(meeting)}"
 
     @property
     def header_buttons(self):
@@ -64,8 +66,10 @@ class MeetingInspectView(RecordInspectView):
                 ("Télécharger le procès-verbal", "minutes"),
                 ("Procès-verbal en Word", "minutes_in_word"),
             )
+            awaits_signature = meeting.state == State.DRAFTED and not meeting.signature
+            button_class = HeaderButton if awaits_signature else PrimaryButton
             return [
-                PrimaryButton(
+                button_class(
                     label,
                     url=reverse(f"meeting:{name}", args=[meeting.pk]),
                     icon_name="download",

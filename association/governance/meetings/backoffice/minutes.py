@@ -20,8 +20,8 @@ from cms.core.french import format_list
 
 PATIENT_SLOT_HELP_TEXT = "Indiquez qui a pris la parole, ou que personne ne l’a demandée."
 DRAFT_VISIBLE_WARNING = (
-    "Il est aussitôt visible par les membres dans Mon espace, avec la mention « projet » jusqu’à son "
-    "approbation. Pour le relire avant eux, téléchargez « Projet de procès-verbal » sur la page de la "
+    "Il est aussitôt visible par les membres dans Mon espace, avec la mention « projet » jusqu’à sa "
+    "signature. Pour le relire avant eux, téléchargez « Projet de procès-verbal » sur la page de la "
     "séance."
 )
 OUTDATED_SIGNATURE_WARNING = (
@@ -185,7 +185,7 @@ class GenerateMinutesView(BaseGenerateMinutesView):
             )
         if empty:
             points = "Un point n’a" if empty == 1 else f"{empty} points n’ont"
-            sentences.append(f"{points} pas de résumé : le procès-verbal indiquera « Rien à consigner ».")
+            sentences.append(f"{points} pas de résumé : seul l’ordre du jour en fera mention.")
         return sentences
 
 

@@ -230,10 +230,11 @@ def get_agenda_and_notice_problems(
     notice = (on - sent_on).days
     if is_short_notice(on=on, sent_on=sent_on, notice_days=rules.notice_days):
         earliest = sent_on + timedelta(days=rules.notice_days)
+        remaining = f"il n’en reste que {notice}" if notice > 0 else "il ne peut plus être respecté"
         problems.append(
             ConvocationProblem(
                 f"Le délai de convocation est de {format_count(rules.notice_days, 'jour')}"
-                f"{format_article_reference(rules.notice_article)} : il n’en reste que {max(notice, 0)}. "
+                f"{format_article_reference(rules.notice_article)} : {remaining}. "
                 f"Reportez la séance au {earliest:%d/%m/%Y}, ou indiquez le motif de l’urgence en "
                 "convoquant.",
                 blocking=False,
