@@ -195,7 +195,7 @@ def test_staff_replace_forwarded_link_to_minutes(client, secretary):
     forwarded, member = link(MEMBER), meeting.participants.get(person__last_name="Roux")
     secretary.post(meeting_action_url(meeting, "remplacer-un-lien"), {"participant": member.pk})
     assert client.get(forwarded).status_code == 404
-    assert client.get(link(MEMBER)).status_code == 200
+    assert client.get(link(MEMBER)).getvalue().startswith(b"%PDF")
 
 
 @pytest.mark.parametrize("is_planned_first", [True, False])
