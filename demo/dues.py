@@ -11,6 +11,7 @@ from association.finance.services.invoices import issue_credit_note
 from association.finance.services.payments import record_payment
 from association.membership.dues.services.dues import issue_call
 from association.membership.models import Due, DuesRate, DuesSettings, Membership
+from association.organisations.models import Organisation
 from cms.core.dated import today
 from demo.chance import seeded_random
 from demo.existing import update
@@ -35,6 +36,8 @@ YEARS = {
 #: The statuses given in rotation to the latest dues of fictitious members.
 PAYMENT_SCENARIOS = ("paid", "late", "reduced", "partly", "exempt", "paid", "to_call", "called", "paid")
 RECENT_CALL_DATES = date(2026, 11, 16), date(2027, 1, 31)
+#: A fictitious public body whose recent call is still to deposit on Chorus Pro.
+PUBLIC_BUYER = f"Centre de santé des Cévennes{DEMO_SUFFIX}"
 
 
 def make(colleges):
@@ -51,6 +54,9 @@ def make(colleges):
         article="Article 8 des statuts (démonstration) : « le droit de vote est suspendu tant que "
         "la cotisation n’est pas réglée »",
         grace_days=60,
+    )
+    Organisation.objects.filter(name=PUBLIC_BUYER).update(
+        sector=Organisation.Sector.PUBLIC, siret="00000000000018", service_code="FINANCES"
     )
     DuesRate.objects.bulk_create(
         [

@@ -59,7 +59,7 @@ def _bill_past_session(session):
     for payer in get_session_payers(session):
         if payer.can_be_issued(BillingDocumentKind.AGREEMENT):
             document = issue(
-                session=session, payer=payer.key, kind=BillingDocumentKind.AGREEMENT, on=before, sent=False
+                session=session, payer=payer.key, kind=BillingDocumentKind.AGREEMENT, on=before, send=False
             )
             accept_document(document=document, by=str(payer), on=before + timedelta(days=4))
     day = timezone.localdate(session.ends_at) + timedelta(days=5)
@@ -67,7 +67,7 @@ def _bill_past_session(session):
     for payer in get_session_payers(session):
         if payer.can_be_issued(BillingDocumentKind.INVOICE):
             document = issue(
-                session=session, payer=payer.key, kind=BillingDocumentKind.INVOICE, on=day, sent=False
+                session=session, payer=payer.key, kind=BillingDocumentKind.INVOICE, on=day, send=False
             )
             if payer.person:
                 individual_invoices.append(document)
@@ -98,10 +98,10 @@ def _bill_upcoming_session(session):
         if candidate.can_be_issued(BillingDocumentKind.AGREEMENT)
     ]
     for payer in payers[:3]:
-        issue(session=session, payer=payer.key, kind=BillingDocumentKind.QUOTE, on=day, sent=False)
+        issue(session=session, payer=payer.key, kind=BillingDocumentKind.QUOTE, on=day, send=False)
     for rank, payer in enumerate(payers[:5]):
         agreement = issue(
-            session=session, payer=payer.key, kind=BillingDocumentKind.AGREEMENT, on=day, sent=False
+            session=session, payer=payer.key, kind=BillingDocumentKind.AGREEMENT, on=day, send=False
         )
         if rank % 2:
             accept_document(document=agreement, by="Service formation", on=day + timedelta(days=4))

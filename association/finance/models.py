@@ -23,6 +23,9 @@ from cms.core.fields import CleanedField
 from cms.core.french import round_to_cents
 from cms.security.bank_details import BankDetailsAlertMixin
 
+#: The largest amount that euro_field() stores.
+MAX_AMOUNT = Decimal("9999999.99")
+
 
 def euro_field(label: str, **options: object) -> models.DecimalField:
     """Return a model field for an amount in euros, to the cent."""

@@ -49,6 +49,11 @@ class DatedQuerySet(models.QuerySet[Row]):
         return self.filter(end_on__isnull=True)
 
 
+def get_last_day(end_on: date) -> date:
+    """Return the last day included of a period, given its exclusive end."""
+    return end_on - timedelta(days=1)
+
+
 class Dated(models.Model):
     """An abstract model that is valid from `start_on` (included) to `end_on` (excluded)."""
 
@@ -63,7 +68,7 @@ class Dated(models.Model):
     @property
     def last_day(self) -> date | None:
         """The last day of the period, which is the day before `end_on`. Screens show and ask for this one."""
-        return self.end_on - timedelta(days=1) if self.end_on else None
+        return get_last_day(self.end_on) if self.end_on else None
 
     def is_active(self, on: date | None = None) -> bool:
         """Return whether the period includes a day."""

@@ -122,11 +122,11 @@ def test_absorbed_hospital_hands_over_its_people(secretary):
 
 def test_resignation_on_30_june_reduces_the_unpaid_dues(secretary, members):
     open_action(secretary, "Clinique de Dax", "Enregistrer une démission")
-    secretary.get_by_label("Date d’effet").fill("01/07/2026")
+    secretary.get_by_label("Membre jusqu’au").fill("30/06/2026")
     secretary.get_by_label("prorata").check()
     secretary.get_by_role("button", name="Enregistrer une démission").click()
     expect(secretary.get_by_text("la fin de l’adhésion est enregistrée")).to_be_visible()
-    due = Due.objects.with_account().get(membership=members[1])
+    due = Due.objects.with_balance().get(membership=members[1])
     assert due.membership.ended_on == date(2026, 7, 1)
     assert round(due.outstanding) == 248
 

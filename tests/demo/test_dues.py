@@ -1,15 +1,16 @@
 """Tests that the demo's dues and confirmations show no real establishment unfavourably."""
 
+from association.finance.models import Invoice
 from association.membership.dues.rules import DueState
 from association.membership.models import Confirmation, Due
-from demo.dues import YEARS
+from demo.dues import PUBLIC_BUYER, YEARS
 from demo.organisations import DEMO_SUFFIX
 from tests.demo.loaded import DemoTestCase
 
 
 class TestMembershipYear(DemoTestCase):
     def test_dues_and_confirmations(self):
-        dues = list(Due.objects.with_account().select_related("membership__organisation"))
+        dues = list(Due.objects.with_balance().select_related("membership__organisation"))
         assert {due.year for due in dues} == set(YEARS)
         unfavourable_states = {
             DueState.LATE,
@@ -22,6 +23,7 @@ class TestMembershipYear(DemoTestCase):
         assert all(name.endswith(DEMO_SUFFIX) for name in member_names), member_names
         states = {due.state for due in dues}
         assert states >= {DueState.PAID, DueState.LATE, DueState.EXEMPT, DueState.TO_CALL, DueState.NOTHING}
+        assert {invoice.organisation.name for invoice in Invoice.objects.to_deposit()} == {PUBLIC_BUYER}
         confirmations = Confirmation.objects.with_progress()
         share = confirmations.exclude(progress="silent").count() / confirmations.count()
         assert 0.35 < share < 0.65

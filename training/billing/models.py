@@ -9,6 +9,7 @@ from django.db.models import Q
 from django.urls import reverse
 
 from association.finance.models import InvoiceLine, euro_field
+from association.finance.querysets import CustomerRecordQuerySet
 from association.organisations.identifiers import clean_siret
 from association.organisations.models import Organisation
 from association.people.models import Person
@@ -16,7 +17,6 @@ from cms.core.account_field import account_field
 from cms.core.fields import CleanedField
 from cms.core.french import ZERO_EUROS
 from cms.storage.private_storage import private_storage
-from training.billing.querysets import BillingDocumentQuerySet
 from training.billing.rules import BillingDocumentKind, prorate
 from training.catalogue.models import CourseSession
 from training.catalogue.timetable import count_hours
@@ -171,7 +171,7 @@ class BillingDocument(models.Model):
     )
     issued_by = account_field("établi par")
 
-    objects = BillingDocumentQuerySet.as_manager()
+    objects = CustomerRecordQuerySet.as_manager()
 
     class Meta:
         verbose_name = "devis ou convention"

@@ -35,7 +35,7 @@ class InvoicesField(forms.ModelMultipleChoiceField):
 class PaymentForm(forms.Form):
     amount = amount_field("Montant reçu", help_text="En euros.")
     received_on = DatePickerField("Reçu le", initial=today)
-    means = forms.ChoiceField(label="Mode de paiement", choices=Payment.Means)
+    means = forms.ChoiceField(label="Moyen de paiement", choices=Payment.Means)
     reference = forms.CharField(
         label="Référence",
         max_length=100,

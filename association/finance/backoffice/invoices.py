@@ -81,12 +81,14 @@ class InvoiceInspectView(RecordInspectView):
             ("Document", lambda _: link("Télécharger (PDF)", pdf_url)),
             ("Objet", lambda _: link_to_record(origin, invoice.subject) if origin else invoice.subject),
             *("issued_on", "due_on"),
-            ("Reste à payer", lambda _: euros(invoice.outstanding) if invoice.outstanding else ""),
+            ("Reste dû", lambda _: euros(invoice.outstanding) if invoice.outstanding else ""),
             *("reminded_on", "deposited_on", "corrected_invoice", "reason", "issued_by"),
         ]
         customer = [
             ("Au nom de", lambda _: link_to_customer(invoice)),
-            *("customer_address", "siret", "service_code", "order_number", "email"),
+            *("customer_address", "siret", "service_code"),
+            ("N° d’engagement ou de commande", "order_number"),
+            "email",
             ("Compte", lambda _: link("Voir le compte du client", account_url)),
         ]
         lines = [[line.label, euros(line.total)] for line in invoice.lines.all()]
@@ -178,7 +180,7 @@ class InvoiceViewSet(RecordViewSet):
         EuroColumn("total", label="Montant", accessor=lambda row: row.sign(row.total), sort_key="total"),
         EuroColumn(
             "outstanding",
-            label="Reste à payer",
+            label="Reste dû",
             accessor=lambda row: row.outstanding or None,
             classname="bo-wide",
         ),
@@ -200,7 +202,7 @@ class InvoiceViewSet(RecordViewSet):
         ("TVA", lambda invoice: invoice.sign(invoice.vat)),
         ("Montant", lambda invoice: invoice.sign(invoice.total)),
         ("Payé", "paid"),
-        ("Reste à payer", "outstanding"),
+        ("Reste dû", "outstanding"),
         ("Échéance", "due_on"),
         ("Dernière relance", "reminded_on"),
         ("Statut", "status_display"),

@@ -15,7 +15,7 @@ from association.finance.bank import rules
 from association.finance.bank.models import BankLine, BankLineState
 from association.finance.bank.rules import Candidate, Transaction
 from association.finance.bank.statements import read_statement
-from association.finance.models import FinanceSettings, Invoice, Payment
+from association.finance.models import MAX_AMOUNT, FinanceSettings, Invoice, Payment
 from association.finance.services.invoices import lock_invoices
 from association.finance.services.payments import record_payment
 from cms.core import audit
@@ -24,8 +24,6 @@ from cms.core.french import ZERO_EUROS, euros
 
 if TYPE_CHECKING:
     from association.people.models import User
-
-MAX_PAYMENT = Decimal("9999999.99")
 
 
 @dataclass(frozen=True)
@@ -139,8 +137,8 @@ def _pay_invoices(
             f"Ces factures de plusieurs clients totalisent {euros(_get_outstanding(invoices))}, et non "
             f"{euros(amount)}. Enregistrez le paiement de chacun sur sa facture, puis cochez-les ici."
         )
-    if amount > MAX_PAYMENT and invoices:
-        raise BusinessRuleError(f"Un paiement ne peut pas dépasser {euros(MAX_PAYMENT)}.")
+    if amount > MAX_AMOUNT and invoices:
+        raise BusinessRuleError(f"Un paiement ne peut pas dépasser {euros(MAX_AMOUNT)}.")
     words = rules.get_words(line.label)
     is_only_payer = not is_shared and amount == line.amount  # A receipt must not name other customers.
     return [

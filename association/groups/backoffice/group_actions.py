@@ -57,7 +57,11 @@ class SuspendGroupForm(GroupTransitionForm):
 
 
 class CloseGroupForm(GroupTransitionForm):
-    on = DatePickerField("Clos le", initial=today, help_text="Premier jour où le groupe n’existe plus.")
+    on = LastDayField(
+        "Jusqu’au",
+        initial=today,
+        help_text="Dernier jour inclus. Pour un effet immédiat, indiquez la date d’hier.",
+    )
 
 
 class GroupStatusHistoryForm(forms.Form):
@@ -227,10 +231,9 @@ class CloseGroupView(BaseStopGroupView):
 
     def get_consequences(self):
         return [
-            "Le groupe existe jusqu’à la veille de cette date. Les rôles en cours prennent fin en même "
-            "temps.",
+            "Le groupe existe jusqu’au jour choisi inclus. Les rôles en cours prennent fin en même temps.",
             "Son historique, ses réunions et ses documents sont conservés. Vous pourrez le rouvrir.",
-            "Les réunions convoquées à partir de cette date sont annulées et les invités sont prévenus.",
+            "Les réunions convoquées après ce jour sont annulées et les invités sont prévenus.",
             *self.describe_convened_meetings(),
         ]
 

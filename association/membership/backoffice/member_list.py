@@ -17,6 +17,7 @@ from wagtail.admin.widgets.button import Button
 
 from association.finance.models import BankLine
 from association.membership.backoffice.activities import get_activities
+from association.membership.backoffice.requirements import get_missing_requirements
 from association.membership.models import Due, Membership
 from association.membership.representatives.models import Representative
 from association.membership.representatives.services import Recipient, get_organisation_recipients
@@ -123,6 +124,13 @@ class MemberListView(RecordIndexView):
         if user.has_perm(VIEW_DUES_PERMISSION):
             extra.append(EuroColumn("unpaid", label="Reste dû", accessor=get_unpaid_amount))
         return [*super().columns, *extra]
+
+    def get_table(self, object_list):
+        """Leave out the missing requirements if no row has any, unless the user chose the columns."""
+        table = super().get_table(object_list)
+        if "columns" not in self.request.GET and not any(map(get_missing_requirements, object_list)):
+            del table.columns["lacking"]
+        return table
 
     @cached_property
     def list_buttons(self):

@@ -259,7 +259,7 @@ class BaseEndMembershipView(MembershipTransition):
 
     def get_consequences(self):
         return [
-            "L’adhésion prend fin le jour choisi : l’organisation est membre jusqu’à la veille.",
+            "L’organisation reste membre jusqu’au jour choisi inclus.",
             REPRESENTATION_ENDS_NOTICE,
             "Son historique est conservé. Pour adhérer de nouveau, elle devra déposer une candidature.",
         ]
@@ -301,7 +301,7 @@ class RecordDissolutionView(BaseEndMembershipView):
     icon = "minus"
     kind = EventKind.DISSOLUTION
     permission_required = "change"
-    form_class = forms.OptionalReasonForm
+    form_class = forms.EndMembershipForm
     service = staticmethod(memberships.dissolve)
 
 
@@ -322,7 +322,7 @@ class RecordMergerView(BaseEndMembershipView):
         organisation, sentences = self.object.organisation, super().get_consequences()
         if count := organisation.affiliations.filter(ends_after_q(today())).count():
             sentences.append(
-                f"{format_count(count, 'poste transféré')} à l’organisation absorbante, à cette date."
+                f"{format_count(count, 'poste transféré')} à l’organisation absorbante, le lendemain."
             )
         if sites := [str(site) for site in organisation.sites.all()]:
             sentences.append(

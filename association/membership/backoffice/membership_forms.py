@@ -14,7 +14,7 @@ from association.organisations.backoffice.organisations import organisation_choo
 from association.organisations.models import Organisation
 from association.people.backoffice.fields import PersonField, validate_not_impostor
 from association.people.models import Person, PersonEmail
-from cms.backoffice.fields import DatePickerField
+from cms.backoffice.fields import DatePickerField, LastDayField
 from cms.core.french import euros, format_list
 
 
@@ -72,8 +72,17 @@ class ReinstatementForm(OptionalDecisionForm, OptionalReasonForm):
     """The form for lifting a suspension, in which only the date is required."""
 
 
-class ResignationForm(OptionalReasonForm):
-    """The details of a resignation letter, and the date on which the membership ends."""
+class EndMembershipForm(OptionalReasonForm):
+    on = LastDayField(
+        "Membre jusqu’au",
+        initial=timezone.localdate,
+        help_text="Dernier jour inclus : le 31 décembre pour un départ en fin d’année, hier pour un effet "
+        "immédiat.",
+    )
+
+
+class ResignationForm(EndMembershipForm):
+    """The details of a resignation letter, and the last day of the membership."""
 
     field_order = [
         "on",
@@ -88,12 +97,6 @@ class ResignationForm(OptionalReasonForm):
 
     letter_on = DatePickerField("Lettre du", required=False)
     received_on = DatePickerField("Reçue le", initial=timezone.localdate)
-    on = DatePickerField(
-        "Date d’effet",
-        initial=timezone.localdate,
-        help_text="L’organisation reste membre jusqu’à la veille. La date peut être future (fin d’année, "
-        "préavis).",
-    )
     signatory = forms.CharField(
         label="Signée par", max_length=120, required=False, help_text="Prénom et nom."
     )
@@ -101,12 +104,12 @@ class ResignationForm(OptionalReasonForm):
     letter = ScanField("Lettre numérisée")
 
 
-class MergerForm(OptionalReasonForm):
+class MergerForm(EndMembershipForm):
     field_order = ["into", "on", "unpaid_dues", "close", "reason"]
 
     into = forms.ModelChoiceField(label="Organisation absorbante", queryset=Organisation.objects.all())
     close = forms.BooleanField(
-        label="Fermer l’organisation absorbée à cette date",
+        label="Fermer l’organisation absorbée dès le lendemain",
         required=False,
         help_text="Ses RCP et ses offres de soins quittent alors les annuaires. Ses sites y restent.",
     )

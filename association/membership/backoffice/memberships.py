@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from django.db.models import Model
@@ -60,6 +59,7 @@ from cms.backoffice.trash.services import TRASH_RETENTION
 from cms.backoffice.uploaded_documents import document_response
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection, TimelineSection
 from cms.backoffice.viewsets import RecordViewSet
+from cms.core.dated import get_last_day
 from cms.core.french import euros, format_count, format_list, french_date
 
 if TYPE_CHECKING:
@@ -148,8 +148,6 @@ def get_delete_mistake_buttons(record: Model, user: User) -> list[Button]:
     return [Button(DeleteMistakeView.label, url=url, icon_name="bin", priority=90)]
 
 
-# A period's `end_on` is exclusive, but people expect to read its last day.
-ONE_DAY = timedelta(days=1)
 MEMBERSHIP_TAB = "Adhésion"
 
 
@@ -167,7 +165,7 @@ def get_membership_notices(membership: Membership, user: User) -> list[Notice]:
     if lacking := get_missing_requirements(membership):
         notices.append(Notice(f"Il manque : {format_list(lacking)}."))
     if membership.ended_on and membership.status in Status.open():
-        notices.append(Notice(f"Cette adhésion se termine le {french_date(membership.ended_on)}.", "info"))
+        notices.append(Notice(f"Cette adhésion se termine le {french_date(membership.last_day)}.", "info"))
     return notices
 
 
@@ -215,7 +213,7 @@ def colleges_section(periods: list[CollegePeriod]) -> TableSection:
         [
             link_to_record(period.college),
             french_date(period.start_on),
-            french_date(period.end_on - ONE_DAY) if period.end_on else "",
+            french_date(get_last_day(period.end_on)) if period.end_on else "",
             period.decision,
         ]
         for period in reversed(periods)
@@ -233,7 +231,7 @@ def dues_section(memberships: list[Membership]) -> TableSection:
             euros(due.outstanding),
             DueState(due.state).label,
         ]
-        for due in Due.objects.filter(membership__in=memberships).with_account()
+        for due in Due.objects.filter(membership__in=memberships).with_balance()
     ]
     headings = ["Année", "Montant", "Reçu", "Reste dû", "Statut"]
     return TableSection("Cotisations", headings, rows, "Aucune cotisation.")
@@ -319,7 +317,7 @@ class MembershipViewSet(CustomColumnsMixin, RecordViewSet):
         ("Collège", get_college_name),
         ("Statut", get_status_label),
         ("Membre depuis le", "active_from"),
-        ("Jusqu’au", "ended_on"),
+        ("Jusqu’au", "last_day"),
         ("Éléments manquants", format_missing_requirements),
         ("Entrée par le réseau", "territorial_network"),
         ("Type", "organisation.type"),

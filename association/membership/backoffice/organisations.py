@@ -199,7 +199,7 @@ class MemberOrganisationInspectView(OrganisationInspectView):
             ("Statut", membership.get_status_display()),
             ("Collège", membership.college_name),
             ("Membre depuis", format_start_date(membership.active_from)),
-            ("N’est plus membre à partir du", membership.ended_on),
+            ("Jusqu’au", membership.last_day),
             ("Titulaire", holders),
             ("E-mail du titulaire", holders and mailto(holders[0].preferred_email)),
             ("Entrée par le réseau", membership.territorial_network),
@@ -215,7 +215,7 @@ class MemberOrganisationViewSet(OrganisationViewSet):
     list_display = [
         *OrganisationViewSet.list_display,
         StatusTagColumn(
-            "standing",
+            "membership_status",
             label="Adhésion",
             accessor=get_membership_status_label,
             primary=lambda organisation: organisation.membership_status == Status.ACTIVE,

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
-from association.membership.rules.lifecycle import ENDING_EVENTS, EventKind
+from association.membership.rules.lifecycle import ENDING_EVENTS, EventKind, get_displayed_date
 from cms.backoffice.views.inspection import TimelineEvent
 
 if TYPE_CHECKING:
@@ -55,7 +55,7 @@ def build_event_entry(event: MembershipEvent, with_reasons: bool) -> TimelineEve
     )
     author = f" par {event.recorded_by}" if event.recorded_by else ""
     return TimelineEvent(
-        on=event.on,
+        on=get_displayed_date(event.kind, event.on),
         label=event.get_kind_display(),
         details=[text for text in texts if text],
         byline=f"Saisi le {event.recorded_at:%d/%m/%Y}{author}",

@@ -14,7 +14,7 @@ from django.db.models import F, OuterRef, Subquery
 from django.utils import timezone
 from import_export import resources
 
-from association.finance.models import Allocation, FinanceSettings, Invoice, Payment
+from association.finance.models import MAX_AMOUNT, Allocation, FinanceSettings, Invoice, Payment
 from association.finance.services.deletion import delete_invoices, delete_payments
 from association.finance.services.payments import record_payment
 from association.membership.dues.models import FIRST_YEAR, LAST_YEAR
@@ -44,7 +44,6 @@ if TYPE_CHECKING:
     from cms.imports.models import ImportEffect
 
 
-MAX_AMOUNT_EUROS = 9_999_999
 SETTLED = "settled"
 #: The words and abbreviations that spreadsheets commonly use for each payment method.
 PAYMENT_METHOD_SYNONYMS = {
@@ -103,7 +102,7 @@ class DueResource(resources.Resource):
     amount = Column(
         "Montant",
         "amount",
-        widget=EuroCellWidget(MAX_AMOUNT_EUROS),
+        widget=EuroCellWidget(int(MAX_AMOUNT)),
         help="En euros. Par défaut, le montant du collège pour cette année.",
         example="250,00",
         aliases=("cotisation", "montant dû"),
@@ -128,7 +127,7 @@ class DueResource(resources.Resource):
     paid = Column(
         "Reçu",
         "paid",
-        widget=PaidAmountWidget(MAX_AMOUNT_EUROS),
+        widget=PaidAmountWidget(int(MAX_AMOUNT)),
         help="Total reçu pour l’année, en euros, ou « oui » si tout est payé.",
         example="250,00",
         aliases=("payé", "réglé", "montant reçu", "montant payé"),
@@ -233,7 +232,7 @@ class DuesFormat(RecordFormat):
         delete_invoices(invoices)
 
     def export_rows(self):
-        dues = Due.objects.with_account().select_related("membership__organisation").order_by("year", "pk")
+        dues = Due.objects.with_balance().select_related("membership__organisation").order_by("year", "pk")
         dues = dues.prefetch_related("invoice__allocations__payment")
         data = DueResource().export([build_due_export_row(due) for due in dues])
         return data.headers, list(data)
@@ -261,7 +260,7 @@ def write_to_ledger(due: Due, values: dict, user: User | None) -> dict[str, obje
 
 def get_balances(effects: Iterable[ImportEffect]) -> dict[int, str]:
     """Return a text that changes whenever the ledger changes for an imported due, by its primary key."""
-    dues = Due.objects.filter(pk__in=[effect.object_id for effect in effects]).with_account()
+    dues = Due.objects.filter(pk__in=[effect.object_id for effect in effects]).with_balance()
     allocations = Allocation.objects.filter(invoice=OuterRef("invoice")).order_by("-pk").values("pk")
     dues = dues.annotate(last_allocation=Subquery(allocations[:1]), reminded_on=F("invoice__reminded_on"))
     return {due.pk: f"{due.paid} {due.outstanding} {due.last_allocation} {due.reminded_on}" for due in dues}
@@ -309,7 +308,7 @@ class DueReader(LineReader):
             all_memberships.select_related("organisation").prefetch_related("college_periods").order_by("pk")
         ):
             memberships[record.organisation_id].append(record)
-        recorded = Due.objects.filter(membership__in=all_memberships.order_by()).with_account()
+        recorded = Due.objects.filter(membership__in=all_memberships.order_by()).with_balance()
         dues = {(due.membership_id, due.year): due for due in recorded}
         for line_result, cells, organisation in zip(line_results, cells_list, organisations, strict=True):
             if not cells.get("year"):

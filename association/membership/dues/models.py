@@ -16,6 +16,7 @@ from association.membership.dues.querysets import DueQuerySet
 from association.membership.dues.rules import ArrearsRule
 from association.membership.models.colleges import College
 from association.membership.models.memberships import Membership
+from association.organisations.models import Organisation
 from cms.core.french import ZERO_EUROS, round_to_cents
 
 FIRST_YEAR, LAST_YEAR = 1901, 2200  # The French law on associations dates from 1901.
@@ -75,7 +76,7 @@ class Due(models.Model):
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
-    # Annotations of DueQuerySet.with_account().
+    # Annotations of DueQuerySet.with_balance().
     paid_sum: Decimal
     credited_sum: Decimal
     outstanding_sum: Decimal
@@ -106,18 +107,25 @@ class Due(models.Model):
 
     @property
     def paid(self) -> Decimal:
-        """The total paid, in euros. The due must be loaded through with_account()."""
+        """The total paid, in euros. The due must be loaded through with_balance()."""
         return round_to_cents(self.paid_sum)
 
     @property
     def net_amount(self) -> Decimal:
-        """The amount after all reductions. The due must be loaded through with_account()."""
+        """The amount after all reductions. The due must be loaded through with_balance()."""
         return self.amount - self.reduction - round_to_cents(self.credited_sum)
 
     @property
     def outstanding(self) -> Decimal:
-        """What is left to pay, called or not. The due must be loaded through with_account()."""
+        """What is left to pay, called or not. The due must be loaded through with_balance()."""
         return round_to_cents(self.outstanding_sum)
+
+    @property
+    def transferred_to(self) -> Organisation | None:
+        """The organisation that was invoiced for the balance when it absorbed the member, if any."""
+        if self.invoice and self.invoice.organisation_id != self.membership.organisation_id:
+            return self.invoice.organisation
+        return None
 
     def get_backoffice_url(self) -> str:
         return reverse("due:inspect", args=[self.pk])

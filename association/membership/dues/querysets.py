@@ -4,7 +4,7 @@ from datetime import date
 from typing import Self
 
 from django.db import models
-from django.db.models import Case, F, OuterRef, Subquery, Value, When
+from django.db.models import Case, F, OuterRef, Q, Subquery, Value, When
 from django.db.models.functions import Coalesce
 
 from association.finance.models import Invoice
@@ -13,7 +13,7 @@ from association.membership.dues.rules import DueState
 
 
 class DueQuerySet(models.QuerySet):
-    def with_account(self, on: date | None = None) -> Self:
+    def with_balance(self, on: date | None = None) -> Self:
         """Annotate the sums and dates of each due's invoice, and its `state`, a DueState value."""
         invoice = Invoice.objects.filter(pk=OuterRef("invoice")).with_balance(on).order_by()
         return self.annotate(
@@ -33,13 +33,19 @@ class DueQuerySet(models.QuerySet):
         )
 
     def in_state(self, *states: DueState, on: date | None = None) -> Self:
-        return self.with_account(on).filter(state__in=states)
+        return self.with_balance(on).filter(state__in=states)
 
     def to_call(self) -> Self:
-        """Return the dues that wait for their call."""
-        return self.filter(invoice=None, amount__gt=F("reduction"))
+        """Return the dues that await their call, except those of a year that begins after the membership."""
+        ends_after_new_year = Q(membership__ended_on__month__gt=1) | Q(membership__ended_on__day__gt=1)
+        is_owed = (
+            Q(membership__ended_on=None)
+            | Q(membership__ended_on__year__gt=F("year"))
+            | Q(ends_after_new_year, membership__ended_on__year=F("year"))
+        )
+        return self.filter(is_owed, invoice=None, amount__gt=F("reduction"))
 
     def owed(self, on: date | None = None) -> Self:
         """Return the dues that, on that date, were called and had a balance to pay, late or not."""
         called = self.filter(invoice__issued_on__lte=on or date.max)
-        return called.with_account(on).filter(outstanding_sum__gt=0)
+        return called.with_balance(on).filter(outstanding_sum__gt=0)

@@ -108,7 +108,7 @@ class OrganisationView(OrganisationPage, TemplateView):
                 membership.status, f"{membership.get_status_display()}."
             ),
             "since": membership.active_from,
-            "until": membership.ended_on,
+            "until": membership.last_day,
             "college": membership.college_name,
             "signatures": self.signatures(membership),
         }

@@ -148,7 +148,10 @@ class MembershipResource(resources.Resource):
         + ". Pour une fusion, utilisez la fiche de l’adhésion.",
     )
     ended_on = Column(
-        "Fin le", "ended_on", widget=DateCellWidget(), help=f"{DATE_FORMAT_HELP} Membre jusqu’à la veille."
+        "Fin le",
+        "ended_on",
+        widget=DateCellWidget(),
+        help=f"{DATE_FORMAT_HELP} Dernier jour de l’adhésion, inclus, ou date du refus.",
     )
     ending_decision = Column("Fin : décision", "ending_decision", widget=TextCellWidget(200))
     ending_reason = Column("Fin : motif", "ending_reason", widget=TextCellWidget())

@@ -22,7 +22,7 @@ from association.membership.rules.import_rows import (
     compute_additions,
     sort_in_lifecycle_order,
 )
-from association.membership.rules.lifecycle import EventKind
+from association.membership.rules.lifecycle import EventKind, get_effective_date
 from association.membership.services.membership_import import (
     CHILD_MODELS,
     MembershipPlan,
@@ -226,7 +226,8 @@ class MembershipReader(LineReader):
             (cells.get("ending"), "ended_on", "ending_decision", "ending_reason"),
         ):
             if kind and cells.get(day):
-                events.append(EventData(kind, cells[day], cells.get(decision) or "", cells.get(reason) or ""))
+                on = get_effective_date(kind, cells[day])
+                events.append(EventData(kind, on, cells.get(decision) or "", cells.get(reason) or ""))
         if bool(cells.get("ending")) != bool(cells.get("ended_on")):
             line_result.add_error(
                 "Indiquez à la fois la nature et la date de la fin d’adhésion.", "Fin : nature"

@@ -19,9 +19,9 @@ from association.membership.rules.import_rows import (
     MembershipHistory,
     SignatureData,
 )
-from association.membership.rules.lifecycle import ENDING_EVENTS, EventKind
+from association.membership.rules.lifecycle import ENDING_EVENTS, EventKind, get_displayed_date
 from association.organisations.models import Organisation, Partnership
-from cms.core.dated import has_ended
+from cms.core.dated import get_last_day, has_ended
 
 if TYPE_CHECKING:
     from cms.imports.formats import LineResult
@@ -98,7 +98,7 @@ class MembershipIndex:
         ends = [membership.history.ended_on for membership in self.lives[organisation.pk]]
         if ends and on < max(ends):
             line_result.add_error(
-                f"La précédente adhésion court jusqu’au {max(ends):%d/%m/%Y}.", "Candidature le"
+                f"La précédente adhésion court jusqu’au {get_last_day(max(ends)):%d/%m/%Y}.", "Candidature le"
             )
         for partnership in self.partnerships[organisation.pk]:
             if partnership.start_on <= on and not has_ended(partnership, on):
@@ -168,7 +168,7 @@ def build_membership_export_row(membership: Membership) -> SimpleNamespace:
     if ending:
         line |= {
             "ending": ending.kind,
-            "ended_on": ending.on,
+            "ended_on": get_displayed_date(ending.kind, ending.on),
             "ending_decision": ending.decision,
             "ending_reason": ending.reason,
         }

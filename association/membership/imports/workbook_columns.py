@@ -19,7 +19,10 @@ IDENTIFIERS = (REFERENCE, "N° FINESS", "N° SIRET", "N° RNA")
 #: Column of the organisations' format → column of the workbook, for those that identify an organisation.
 IDENTITY_HEADINGS = {"Raison sociale": NAME} | {heading: heading for heading in (*IDENTIFIERS, TOWN)}
 #: The fields of an organisation that only its own import sets.
-OMITTED_FIELDS = ("display_name", "parent_id", "latitude", "longitude", "closed_on", "source", "source_date")
+OMITTED_FIELDS = (
+    *("display_name", "parent_id", "latitude", "longitude", "closed_on", "source", "source_date"),
+    *("service_code", "order_number", "requires_service_code", "requires_order_number"),
+)
 ROLE_LABELS = {Representative.Kind.HOLDER: "Représentant", Representative.Kind.DEPUTY: "Suppléant"}
 #: Field of a person → the end of its heading, and the other headings that it has for the holder.
 PERSON_COLUMNS = {

@@ -14,7 +14,7 @@ from association.membership.leaving.models import ExclusionProcedure
 from association.membership.leaving.rules import SOURCE_STATES, ProcedureState, get_earliest_hearing_date
 from association.membership.models import MembershipRules
 from cms.backoffice.display import AbsoluteDateColumn
-from cms.backoffice.fields import DatePickerField, DateTimeField
+from cms.backoffice.fields import DatePickerField, DateTimeField, LastDayField
 from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView
@@ -46,10 +46,10 @@ class HearingAbsenceForm(HearingForm):
 class ExcludeMemberForm(forms.Form):
     decided_on = DatePickerField("Décidée le", initial=timezone.localdate)
     decision = forms.CharField(label="Décision", max_length=200, help_text="Instance, date et numéro.")
-    on = DatePickerField(
-        "Date d’effet",
+    on = LastDayField(
+        "Membre jusqu’au",
         initial=timezone.localdate,
-        help_text="Membre jusqu’à la veille.",
+        help_text="Dernier jour inclus. Pour un effet immédiat, indiquez la date d’hier.",
     )
 
 
@@ -138,7 +138,7 @@ class ExcludeMemberView(ProcedureTransitionView):
 
     def get_consequences(self):
         return [
-            "L’adhésion prend fin le jour choisi : l’organisation est membre jusqu’à la veille.",
+            "L’organisation reste membre jusqu’au jour choisi inclus.",
             (
                 "Le motif, l’audition et la décision restent dans son historique. "
                 "Aucun e-mail n’est envoyé : "

@@ -65,7 +65,7 @@ def record_resignation(
     if letter_on and letter_on > received_on:
         raise BusinessRuleError("La date de réception ne peut pas précéder la date de la lettre.")
     if letter_on and on < letter_on:
-        raise BusinessRuleError("La date d’effet ne peut pas précéder la date de la lettre.")
+        raise BusinessRuleError("La fin de l’adhésion ne peut pas précéder la date de la lettre.")
     membership = memberships.resign(membership=membership, on=on, reason=reason, user=user)
     Resignation.objects.create(
         membership=membership,
@@ -193,7 +193,7 @@ def exclude_member(
     if decided_on > timezone.localdate():
         raise BusinessRuleError("La date de la décision ne peut pas être dans le futur.")
     if on < decided_on:
-        raise BusinessRuleError("La date d’effet ne peut pas précéder la décision.")
+        raise BusinessRuleError("La fin de l’adhésion ne peut pas précéder la décision.")
     heard = "Entendu le" if procedure.state == ProcedureState.HEARD else "Absent à l’audition du"
     day = french_date(timezone.localdate(procedure.hearing_at))
     memberships.exclude(

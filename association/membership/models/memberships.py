@@ -11,7 +11,7 @@ from association.membership.querysets import MembershipQuerySet
 from association.membership.rules.lifecycle import EventKind, Status
 from association.organisations.models.organisations import Organisation
 from cms.core.account_field import account_field
-from cms.core.dated import DatedQuerySet
+from cms.core.dated import DatedQuerySet, get_last_day
 
 
 class Membership(models.Model):
@@ -67,6 +67,11 @@ class Membership(models.Model):
 
     def __str__(self):
         return str(self.organisation)
+
+    @property
+    def last_day(self) -> date | None:
+        """The last day of the membership, which is the day before `ended_on`. Screens show this one."""
+        return get_last_day(self.ended_on) if self.ended_on else None
 
     def get_backoffice_url(self) -> str:
         return reverse("organisation:inspect", args=[self.organisation_id])

@@ -14,17 +14,16 @@ from typing import cast
 from association.membership.rules.founding_texts import TextKind, format_signatory, get_missing_requirements
 from association.membership.rules.lifecycle import (
     ALLOWED_STATUSES_BY_EVENT,
+    DEPARTURE_EVENTS,
     ENDING_EVENTS,
     DatedEvent,
     EventKind,
     Status,
     compute_membership_state,
     get_activation_date,
+    get_displayed_date,
     get_end_date,
 )
-
-#: The events that may have a future date, as in the back office.
-EVENTS_ALLOWED_IN_FUTURE = frozenset(ENDING_EVENTS) - {EventKind.REFUSAL}
 
 
 @dataclass(frozen=True)
@@ -153,9 +152,10 @@ def _add_events(history: MembershipHistory, row: MembershipRowData, result: Memb
         elif saved is None:
             result.events.append(event)
         elif saved.on != event.on:
-            result.errors.append(
-                f"{label} : enregistrée le {_format_date(saved.on)}, et non le {_format_date(event.on)}."
+            saved_on, given_on = (
+                _format_date(get_displayed_date(row.kind, row.on)) for row in (saved, event)
             )
+            result.errors.append(f"{label} : enregistrée le {saved_on}, et non le {given_on}.")
         else:
             for new_text, saved_text in ((event.decision, saved.decision), (event.reason, saved.reason)):
                 if new_text and new_text != saved_text:
@@ -230,7 +230,7 @@ def _validate_event_sequence(
     past = list(history.events)
     for event in result.events:
         label = EventKind(event.kind).label
-        if event.on > today and event.kind not in EVENTS_ALLOWED_IN_FUTURE:
+        if event.on > today and event.kind not in DEPARTURE_EVENTS:
             yield f"{label} : le {_format_date(event.on)} est dans le futur."
             return
         if past and event.on < past[-1].on:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 
 from django.db.models import TextChoices
 
@@ -46,6 +46,8 @@ ENDING_EVENTS: dict[str, Status] = {
     EventKind.DISSOLUTION: Status.DISSOLVED,
     EventKind.MERGER: Status.MERGED,
 }
+#: The endings that people date by the last day of membership. They may be in the future.
+DEPARTURE_EVENTS = frozenset(ENDING_EVENTS) - {EventKind.REFUSAL}
 
 #: The statuses from which each event is allowed.
 ALLOWED_STATUSES_BY_EVENT: dict[str, frozenset[Status]] = {
@@ -91,6 +93,16 @@ def get_activation_date(
     start = max([admissions[0], *(signed[text] for text in required)])
     end = get_end_date(events)
     return None if end and end <= start else start
+
+
+def get_displayed_date(kind: str, on: date) -> date:
+    """Return the date that people give for an event. For a departure, it is the last day of membership."""
+    return on - timedelta(days=1) if kind in DEPARTURE_EVENTS else on
+
+
+def get_effective_date(kind: str, displayed_on: date) -> date:
+    """Return the day on which an event takes effect. This is the inverse of get_displayed_date()."""
+    return displayed_on + timedelta(days=1) if kind in DEPARTURE_EVENTS else displayed_on
 
 
 def get_end_date(events: Iterable[DatedEvent]) -> date | None:

@@ -21,6 +21,7 @@ from association.membership.rules.lifecycle import ALLOWED_STATUSES_BY_EVENT, EN
 from association.membership.services.statuses import compute_statuses
 from association.organisations.models import Organisation, Partnership
 from cms.core import audit
+from cms.core.dated import get_last_day
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -57,7 +58,7 @@ def apply_for_membership(
     last_end = organisation.memberships.order_by("-ended_on").values_list("ended_on", flat=True).first()
     if last_end and on < last_end:
         raise BusinessRuleError(
-            f"La précédente adhésion de « {organisation} » court jusqu’au {last_end:%d/%m/%Y}."
+            f"La précédente adhésion de « {organisation} » court jusqu’au {get_last_day(last_end):%d/%m/%Y}."
         )
     if Partnership.objects.active(on).filter(organisation=organisation).exists():
         raise BusinessRuleError(
@@ -320,7 +321,7 @@ def _check_no_end_date(membership: Membership) -> None:
         return
     has_ended = membership.ended_on <= timezone.localdate()
     verb = "est terminée depuis" if has_ended else "se termine déjà"
-    raise BusinessRuleError(f"Cette adhésion {verb} le {membership.ended_on:%d/%m/%Y}.")
+    raise BusinessRuleError(f"Cette adhésion {verb} le {membership.last_day:%d/%m/%Y}.")
 
 
 def _check_not_in_future(day: date) -> None:

@@ -378,6 +378,10 @@ class OrganisationViewSet(CustomColumnsMixin, RecordViewSet):
         ("Fermée le", "closed_on"),
         ("Activité suspendue à partir du", "suspended_from"),
         ("Reprise le", "suspended_until"),
+        ("Code service Chorus Pro", "service_code"),
+        ("N° d’engagement", "order_number"),
+        ("Exige un code service", "requires_service_code"),
+        ("Exige un n° d’engagement", "requires_order_number"),
     ]
 
     def get_queryset(self, request):

@@ -169,6 +169,21 @@ class OrganisationResource(resources.Resource):
         widget=YesNoCellWidget(),
         help="oui ou non.",
     )
+    service_code = Column(
+        "Code service Chorus Pro", "service_code", widget=TextCellWidget(100), aliases=("code service",)
+    )
+    order_number = Column(
+        "N° d’engagement",
+        "order_number",
+        widget=TextCellWidget(50),
+        help="Repris sur chaque nouvelle facture.",
+    )
+    requires_service_code = Column(
+        "Exige un code service", "requires_service_code", widget=YesNoCellWidget(), help="oui ou non."
+    )
+    requires_order_number = Column(
+        "Exige un n° d’engagement", "requires_order_number", widget=YesNoCellWidget(), help="oui ou non."
+    )
     street = Column("Adresse", "street", widget=TextCellWidget(200), example="1 avenue de l’Exemple")
     address_extra = Column("Complément d’adresse", "address_extra", widget=TextCellWidget(200))
     postcode = Column(

@@ -50,7 +50,7 @@ def count_signatures(year: ReportingYear) -> int:
 
 
 def get_dues_paid_ratio(year: ReportingYear) -> tuple[int, int]:
-    states = list(Due.objects.filter(year=year.number).with_account().values_list("state", flat=True))
+    states = list(Due.objects.filter(year=year.number).with_balance().values_list("state", flat=True))
     return states.count(DueState.PAID), sum(
         state not in (DueState.EXEMPT, DueState.NOTHING) for state in states
     )

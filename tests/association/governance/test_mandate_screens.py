@@ -229,7 +229,7 @@ def test_seat_start_date_must_be_plausible(secretary, board, day):
 def test_removed_seat_leaves_seat_list_and_stays_on_detail_page(secretary, board):
     removed_seat = seat(board, "Siège 56")
     ended_mandate = mandate(removed_seat)
-    secretary.post(reverse("seat:supprimer", args=[removed_seat.pk]), {"on": "01/05/2025"})
+    secretary.post(reverse("seat:supprimer", args=[removed_seat.pk]), {"on": "30/04/2025"})
     ended_mandate.refresh_from_db()
     assert ended_mandate.end_on == date(2025, 5, 1) and ended_mandate.end_reason == "seat"
     assert "Sièges supprimés" in read_detail_page(secretary, board)

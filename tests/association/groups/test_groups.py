@@ -102,7 +102,7 @@ def test_closing_group_ends_roles_and_keeps_history(staffer, thorax):
     ended_role = factories.group_role(thorax, end_on=date(2023, 1, 1))
     url = reverse("group:clore", args=[thorax.pk])
     assert "Les rôles en cours prennent fin en même temps" in shown(staffer.get(url))
-    staffer.post(url, {"on": "01/06/2025", "decision": "CA du 20 mai 2025"})
+    staffer.post(url, {"on": "31/05/2025", "decision": "CA du 20 mai 2025"})
     assert list(GroupRole.objects.order_by("pk").values_list("end_on", flat=True)) == [
         date(2025, 6, 1),
         date(2023, 1, 1),

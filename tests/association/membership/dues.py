@@ -17,7 +17,7 @@ def rate(college, amount="120.00", year=YEAR):
 
 
 def owing(amount="120.00", organisation=None, college=None, year=YEAR):
-    """Create a member and return its prepared due, annotated by `with_account()`."""
+    """Create a member and return its prepared due, annotated by `with_balance()`."""
     set_finance_settings()
     member = factories.member(organisation=organisation, college=college)
     period = member.college_periods.get()
@@ -35,4 +35,4 @@ def called(due_on=None, on=None, **fields):
 
 
 def read(due):
-    return Due.objects.with_account().select_related("membership__organisation", "college").get(pk=due.pk)
+    return Due.objects.with_balance().select_related("membership__organisation", "college").get(pk=due.pk)

@@ -133,6 +133,13 @@ def test_each_action_shows_confirmation_then_applies(staffer, slug, data, status
     assert membership.status == status
 
 
+def test_list_shows_missing_requirements_only_when_a_row_has_some(staffer):
+    member()
+    assert "lacking" not in staffer.get(reverse("membership:index")).context["table"].columns
+    candidate()
+    assert "lacking" in staffer.get(reverse("membership:index")).context["table"].columns
+
+
 def test_a_suspension_is_lifted(staffer):
     membership = member()
     memberships.suspend(membership=membership, on=date(2024, 5, 1), reason="Cotisation")

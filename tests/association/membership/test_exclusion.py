@@ -85,7 +85,7 @@ def test_exclusion_workflow_from_opening_to_decision(staffer, member):
     decided = {
         "decided_on": f"{today():%d/%m/%Y}",
         "decision": "CA du jour, n° 7",
-        "on": f"{today():%d/%m/%Y}",
+        "on": f"{today() - timedelta(days=1):%d/%m/%Y}",
     }
     staffer.post(address("radier", procedure), decided)
     member.refresh_from_db()
@@ -173,7 +173,11 @@ def test_member_who_left_meanwhile_is_not_excluded(procedure, member, staffer):
 
 
 def resignation_data(**changes):
-    days = {"letter_on": today() - timedelta(days=4), "received_on": today(), "on": today()}
+    days = {
+        "letter_on": today() - timedelta(days=4),
+        "received_on": today(),
+        "on": today() - timedelta(days=1),
+    }
     days = {name: f"{day:%d/%m/%Y}" for name, day in (days | changes).items()}
     return days | {"signatory": "Anne Petit", "capacity": "Directrice", "reason": ""}
 
@@ -210,7 +214,7 @@ def test_future_resignation_keeps_member_active(staffer, member):
     end = today() + timedelta(days=37)
     staffer.post(reverse("membership:resign", args=[member.pk]), resignation_data(on=end))
     member.refresh_from_db()
-    assert (member.status, member.ended_on) == ("active", end)
+    assert (member.status, member.last_day) == ("active", end)
 
 
 def test_member_view_permission_does_not_reveal_procedure(staff_client, procedure):

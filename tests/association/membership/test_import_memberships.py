@@ -93,7 +93,7 @@ def test_one_row_imports_full_membership_history(network):
     assert (membership.status, membership.active_from, membership.ended_on) == (
         "resigned",
         date(2024, 3, 15),
-        date(2024, 12, 31),
+        date(2025, 1, 1),
     )
     assert list(membership.events.values_list("kind", "recorded_by")) == [
         ("application", user.pk),
@@ -172,7 +172,7 @@ def test_imported_membership_end_ends_representations(network):
     factories.representative(organisation=network)
     resignation = {"Fin : nature": "Démission", "Fin le": "31/12/2024"}
     batch = imported(line(network, **ADMITTED, **SIGNED, **resignation))
-    assert network.representatives.get().end_on == date(2024, 12, 31)
+    assert network.representatives.get().last_day == date(2024, 12, 31)
     undo(batch=batch, user=None)
     assert network.representatives.get().end_on is None
 
@@ -189,7 +189,7 @@ def test_imported_membership_end_ends_representations(network):
         ({"Fin : nature": "Démission"}, "à la fois la nature et la date"),
         ({"Fin : nature": "Radiation", "Fin le": "01/02/2024"}, "Radiation impossible"),
         ({"Fin : nature": "Refus", "Fin le": "16/03/2024"} | ADMITTED, "Refus impossible"),
-        ({"Fin : nature": "Démission", "Fin le": "15/03/2024"} | ADMITTED | SIGNED, "doit être postérieure"),
+        ({"Fin : nature": "Démission", "Fin le": "14/03/2024"} | ADMITTED | SIGNED, "doit être postérieure"),
         (SIGNED | {"Convention : version": "9"}, "n’est pas enregistrée"),
         (SIGNED | {"Charte : signée le": ""}, "Indiquez la date de la signature"),
         (SIGNED | {"Charte : signée le": "31/12/2017"}, "n’a été adopté que le"),

@@ -1,11 +1,14 @@
 """Tests of the events that change several records of a member in one form."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
 
 from association.finance.models import Invoice
+from association.membership.dues.services.arrears import get_voting_right
+from association.membership.dues.services.dues import exempt_due, lift_exemption
+from association.membership.models import Due
 from association.membership.services import life_events
 from association.organisations.models import OrganisationContact
 from association.people.models import Person
@@ -79,7 +82,7 @@ def test_merger_moves_people_and_sites(staffer, member, director):
     newcomer = factories.affiliation(organisation=absorbed, start_on=date(2025, 9, 1)).person
     url = reverse("membership:merge", args=[member.pk])
     assert "3 postes transférés" in shown(staffer.get(url))
-    assert staffer.post(url, {"into": into.pk, "on": "01/07/2025", "close": "on"}).status_code == 302
+    assert staffer.post(url, {"into": into.pk, "on": "30/06/2025", "close": "on"}).status_code == 302
     absorbed.refresh_from_db()
     assert set(Person.objects.working_at(into)) == {director, at_both, newcomer}
     assert not Person.objects.working_at(absorbed).exists()
@@ -96,8 +99,8 @@ def test_merger_into_its_own_site_changes_nothing(member):
 
 
 def leave(client, slug, due, **data):
-    """Submit the form that ends the due's membership on 1 July, and return the response."""
-    data = {"on": "01/07/2025", "received_on": "02/06/2025"} | data
+    """Submit the form that ends the due's membership on 30 June, and return the response."""
+    data = {"on": "30/06/2025", "received_on": "02/06/2025"} | data
     return client.post(reverse(f"membership:{slug}", args=[due.membership_id]), data)
 
 
@@ -113,6 +116,8 @@ def test_resignation_settles_unpaid_dues(staffer, is_called, outcome, outstandin
     assert leave(staffer, "resign", due, unpaid_dues=outcome).status_code == 302
     due = dues.read(due)
     assert (due.outstanding, due.membership.ended_on) == (outstanding, DAY)
+    assert "Jusqu’au 30 juin 2025" in shown(staffer.get(due.membership.get_backoffice_url()))
+    assert "30/06/2025" in staffer.get(reverse("membership:index"), {"export": "csv"}).getvalue().decode()
 
 
 def test_rejected_resignation_leaves_dues_unchanged(staffer):
@@ -125,5 +130,11 @@ def test_merger_invoices_the_balance_to_the_absorbing_organisation(staffer):
     due, into = dues.called(year=2025, on=date(2025, 1, 6)), factories.OrganisationFactory()
     pay(due.invoice, amount=20)
     assert leave(staffer, "merge", due, unpaid_dues="transfer", into=into.pk).status_code == 302
-    assert dues.read(due).outstanding == 0
-    assert Invoice.objects.with_balance().get(organisation=into).outstanding == 100
+    unpaid = Invoice.objects.unpaid().get()
+    assert (unpaid.organisation, unpaid.outstanding) == (into, 100)
+    assert Due.objects.owed().get().net_amount == 100
+    assert get_voting_right(organisation=into, on=unpaid.due_on + timedelta(days=1)).overdue
+    assert unpaid.number in shown(staffer.get(due.get_backoffice_url()))
+    exempt_due(due=due, reason="Geste")
+    with pytest.raises(BusinessRuleError, match="après la fusion"):
+        lift_exemption(due=due)

@@ -45,7 +45,7 @@ def absorb(survivor, absorbed, **chosen):
     )
 
 
-def with_account(person, **fields):
+def with_balance(person, **fields):
     person.user = factories.UserFactory(**fields)
     person.save()
     PersonEmail.objects.create(person=person, address="commune@exemple.invalid", verified_at=timezone.now())
@@ -54,14 +54,14 @@ def with_account(person, **fields):
 
 def test_absorbed_records_account_moves_to_surviving_record(twice):
     survivor, absorbed = twice
-    account = with_account(absorbed)
+    account = with_balance(absorbed)
     absorb(survivor, absorbed)
     assert Person.objects.get().user == account
 
 
 @pytest.mark.parametrize("stays", ["survivor", "absorbed"])
 def test_second_account_is_closed_by_merge_and_reopened_by_undo(twice, stays):
-    accounts = [with_account(person) for person in twice]
+    accounts = [with_balance(person) for person in twice]
     merge_record = absorb(*twice, user=stays)
     linked, closed = accounts if stays == "survivor" else accounts[::-1]
     assert Person.objects.get().user == linked
@@ -74,7 +74,7 @@ def test_second_account_is_closed_by_merge_and_reopened_by_undo(twice, stays):
 
 
 def test_merge_never_closes_staff_account(twice):
-    accounts = [with_account(person) for person in twice]
+    accounts = [with_balance(person) for person in twice]
     grant_role(user=accounts[1], role=Role.TRAINING_MANAGER, by=None, start_on=date(2030, 1, 1))
     with pytest.raises(BusinessRuleError, match="a un rôle dans l’équipe"):
         absorb(*twice, user="survivor")
@@ -354,7 +354,7 @@ def test_concurrent_merges_apply_once(crossed):
 
 
 def test_undo_does_not_reopen_account_closed_by_administrator(twice, staff):
-    admin, (_, closed) = staff(Role.NETWORK_ADMINISTRATOR), [with_account(person) for person in twice]
+    admin, (_, closed) = staff(Role.NETWORK_ADMINISTRATOR), [with_balance(person) for person in twice]
     merge_record = absorb(*twice, user="survivor")
     close_account(user=reopen_account(user=closed, by=admin), by=admin)
     undo(merge=merge_record, user=None)
@@ -363,7 +363,7 @@ def test_undo_does_not_reopen_account_closed_by_administrator(twice, staff):
 
 def test_undoing_closes_no_account_that_the_merge_left_open(twice):
     """The security log is not reliable here: Wagtail's form reopens an account without logging it."""
-    account = with_account(twice[0])
+    account = with_balance(twice[0])
     grant_role(user=account, role=Role.NETWORK_ADMINISTRATOR, by=None)
     SecurityEvent.objects.create(kind=SecurityEvent.Kind.ACCOUNT_CLOSED, user=account)
     undo(merge=absorb(*twice), user=None)

@@ -1,5 +1,6 @@
 """Tests of the organisations spreadsheet: identifiers, links and the export/import round trip."""
 
+import csv
 from datetime import date
 from decimal import Decimal
 
@@ -177,3 +178,12 @@ def test_reimporting_export_changes_nothing(staffer, kind):
     Organisation.objects.all().delete()
     second_batch = upload("organisations", content, name=f"f.{kind}")
     assert set(states(second_batch)) == {"refused"}, "references that no longer exist are not reused"
+
+
+def test_buyer_references_are_exported_and_imported(staffer):
+    references = {"service_code": "DAF", "order_number": "EJ-12", "requires_order_number": True}
+    OrganisationFactory(**references)
+    export = staffer.get(reverse("organisation:index"), {"export": "csv"}).getvalue().decode("utf-8-sig")
+    Organisation.objects.update(service_code="", order_number="", requires_order_number=False)
+    imported(**next(csv.DictReader(export.splitlines(), delimiter=";")))
+    assert Organisation.objects.filter(**references).exists()

@@ -50,7 +50,7 @@ def eva():
     return person
 
 
-def with_account(address, **fields):
+def with_balance(address, **fields):
     account = factories.UserFactory(email=address)
     person = Person.objects.create(last_name="Durand", user=account, **fields)
     link_by_verified_address(user=account)
@@ -90,7 +90,7 @@ def test_person_merged_into_empty_record_is_notified_of_undo(eva):
 
 
 def test_namesake_with_closed_account_keeps_no_access(course):
-    victim, namesake = with_account(HERS), with_account(HIS, **NEWCOMER)
+    victim, namesake = with_balance(HERS), with_balance(HIS, **NEWCOMER)
     link = RegistrationLink(*signed_up(making.session(course), namesake)).token
     assert RegistrationLink.load(link)
     merged(victim, namesake)
@@ -100,7 +100,7 @@ def test_namesake_with_closed_account_keeps_no_access(course):
 
 
 def test_data_export_excludes_account_closed_by_merge(client, site):
-    namesake, victim = with_account(HIS), with_account(HERS)
+    namesake, victim = with_balance(HIS), with_balance(HERS)
     add_email(person=victim, address=HIS)
     merged(namesake, victim)
     client.force_login(namesake.user)
@@ -121,7 +121,7 @@ def test_erased_record_cannot_be_reassigned(staff_client, eva):
         "ne peut plus être modifiée" in administrator.post(f"/admin/person/edit/{eva.pk}/", follow=True).text
     )
     with pytest.raises(BusinessRuleError, match="effacée"):
-        merged(with_account(HIS), eva)
+        merged(with_balance(HIS), eva)
     assert "Cette fiche est effacée" in get_error_message(**EVA | {"Référence": eva.reference})
     assert eva.declarations.get().declarant_email_hash == ""
 
@@ -144,7 +144,7 @@ def test_declaration_is_bound_to_email_its_link_was_sent_to(client, site):
 
 
 def test_verification_applies_to_email_value_not_row():
-    person = with_account(HIS)
+    person = with_balance(HIS)
     row = add_email(person=person, address="aussi@exemple.invalid")
     email_verification.verify_person_email(
         person=person, token=EmailVerificationLink(row).token, user=person.user
@@ -163,7 +163,7 @@ def test_erasing_fake_record_does_not_cancel_warning(eva):
 
 @pytest.mark.parametrize("undone", [True, False])
 def test_erasure_of_kept_record_waits_until_merge_warning_is_sent(eva, undone):
-    namesake = with_account(HIS)
+    namesake = with_balance(HIS)
     merge = merged(namesake, eva)
     if undone:
         undo(merge=merge, user=None)
@@ -174,7 +174,7 @@ def test_erasure_of_kept_record_waits_until_merge_warning_is_sent(eva, undone):
 
 
 def test_person_with_secretariat_email_reads_own_paper_declaration():
-    person = with_account(HERS)
+    person = with_balance(HERS)
     set_preferred_email(email=add_email(person=person, address="secretariat@chu.invalid"))
     declaration = declare_interests(person=person, nothing_to_declare=True, source="paper")
     assert list(get_own_declarations(person.user)) == [declaration]
@@ -183,12 +183,12 @@ def test_person_with_secretariat_email_reads_own_paper_declaration():
 @pytest.fixture
 def stranger():
     """Return a function that creates an unconfirmed newcomer who signed up under Éva's name."""
-    return lambda: with_account(HIS, first_name="Éva-Marie", **NEWCOMER)
+    return lambda: with_balance(HIS, first_name="Éva-Marie", **NEWCOMER)
 
 
 @pytest.mark.parametrize("his_first", [True, False])
 def test_merge_proposes_trusted_account_and_name(stranger, his_first):
-    namesake, victim = stranger(), with_account(HERS, first_name="Eva")
+    namesake, victim = stranger(), with_balance(HERS, first_name="Eva")
     plan = plan_merge(get_mergeable(Person), *((namesake, victim) if his_first else (victim, namesake)))
     assert (plan.values["user_id"], plan.values["first_name"]) == (victim.user_id, "Eva")
 
@@ -209,7 +209,7 @@ def test_pending_erasure_request_blocks_merge(eva, stranger):
 
 
 def test_namesake_profile_data_is_flagged_and_not_published(stranger):
-    victim, namesake = with_account(HERS), stranger()
+    victim, namesake = with_balance(HERS), stranger()
     declare_interests(person=namesake, nothing_to_declare=True, source="online")
     PublicProfile.objects.create(person=namesake, slug="eva-durand", published=True)
     assert "a fourni une déclaration d’intérêts" in str(
@@ -236,8 +236,8 @@ def test_unconfirmed_person_cannot_be_sentinel_or_directory_contact(stranger):
 
 
 def test_confirming_namesake_shows_email_and_record_and_closes_no_account(client, site, staff):
-    victim = with_account(HERS, source=PersonEmail.FROM_APPLICATION, to_confirm=Person.ToConfirm.IDENTITY)
-    namesake = with_account(HIS, **NEWCOMER)
+    victim = with_balance(HERS, source=PersonEmail.FROM_APPLICATION, to_confirm=Person.ToConfirm.IDENTITY)
+    namesake = with_balance(HIS, **NEWCOMER)
     for person, name in ((victim, "Durand"), (namesake, "Durand-Roy")):
         person.first_name, person.last_name = "Éva", name
         person.save()
@@ -256,7 +256,7 @@ def test_person_temporarily_marked_departed_is_notified(eva):
 
 
 def test_undone_merge_leaves_no_namesake_access_or_request(eva):
-    namesake = with_account(HIS)
+    namesake = with_balance(HIS)
     merge, account = merged(eva, namesake), namesake.user
     added = add_email(person=eva, address="retour@exemple.invalid", source=PersonEmail.FROM_SPACE)
     email_verification.verify_person_email(person=eva, token=EmailVerificationLink(added).token, user=account)

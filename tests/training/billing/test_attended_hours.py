@@ -61,7 +61,7 @@ def hold(session, *patterns):
 
 def make(session, kind):
     [payer] = get_session_payers(session)
-    return issue(session=session, payer=payer.key, kind=kind, sent=False)
+    return issue(session=session, payer=payer.key, kind=kind, send=False)
 
 
 def squeeze(text):
@@ -161,7 +161,7 @@ def test_yearly_report_keeps_invoice_under_its_original_payer(session):
     [registration] = hold(session, "11")
     [payer] = get_session_payers(session)
     last_year = factories.today() - timedelta(days=366)
-    invoice = issue(session=session, payer=payer.key, kind="invoice", on=last_year, sent=False)
+    invoice = issue(session=session, payer=payer.key, kind="invoice", on=last_year, send=False)
     issue_credit_note(invoice=invoice, reason="Autre payeur")
     correct_fee(fee=registration.fee, payer="person")
     revenue = get_invoiced_fees(last_year.year)

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.html import escape
 
 from association.people.models import Person
 from association.privacy.services.purge import purge
@@ -18,7 +19,7 @@ from tests import factories
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
 from training.catalogue import agenda_source
-from training.catalogue.models import Course, CourseSession
+from training.catalogue.models import Course, CourseSession, Trainer
 from training.catalogue.offer import CourseSearch
 from training.catalogue.services import update_session_dates
 from training.quality import evidence, yearly_figures
@@ -95,6 +96,13 @@ def test_communication_officer_reaches_events_but_not_training(course, workshop,
     assert officer.get(reverse("registration:sign_up", args=[workshop.pk])).url == "/admin/"
     form = officer.post(reverse("coursesession:add"), {"course": course.pk}).context["form"]
     assert "course" in form.errors
+
+
+def test_communication_officer_chooses_speakers_from_a_list_of_names(workshop, staff_client):
+    speaker = Trainer.objects.create(person=factories.person(), qualifications="Oncologue")
+    page = staff_client(Role.COMMUNICATION_OFFICER).get(reverse("course:edit", args=[workshop.course_id]))
+    assert f'<option value="{speaker.pk}">{escape(speaker)}</option>' in page.text
+    assert reverse("trainer_chooser:choose") not in page.text
 
 
 def test_reading_training_through_another_role_does_not_let_the_officer_change_it(course, client, staff):

@@ -68,7 +68,7 @@ class SalesPart(DetailPart):
         sums = {
             "Places vendues": sum((payer.total for payer in self.payers), ZERO_EUROS),
             "Facturé": sum((invoice.sign(invoice.total) for invoice in invoices), ZERO_EUROS),
-            "Reste à payer": sum((invoice.outstanding for invoice in invoices), ZERO_EUROS),
+            "Reste dû": sum((invoice.outstanding for invoice in invoices), ZERO_EUROS),
         }
         return [FieldsSection("Facturation", [(label, euros(amount)) for label, amount in sums.items()])]
 

@@ -38,7 +38,7 @@ def issue(
     payer: str,
     kind: str,
     on: date | None = None,
-    sent: bool = True,
+    send: bool = True,
     user: User | None = None,
 ) -> BillingDocument | Invoice:
     """Issue a quote, agreement or invoice to one payer of a session.
@@ -49,7 +49,7 @@ def issue(
     Args:
         payer: The `Payer.key` of one of the session's payers.
         on: The issue date. Defaults to today.
-        sent: Whether to e-mail the document, if a recipient address is known.
+        send: Whether to e-mail the document, if a recipient address is known.
 
     Raises:
         BusinessRuleError: No payer has this key any more, the payer's details are incomplete, there is no
@@ -74,9 +74,9 @@ def issue(
         )
     check_seller()
     if kind == BillingDocumentKind.INVOICE:
-        return _issue_invoice(session, billed_party, fees, on, sent, user)
+        return _issue_invoice(session, billed_party, fees, on, send, user)
     document = _create_document(session, billed_party, fees, kind, on or today(), user)
-    if sent:
+    if send:
         send_document(document=document)
     return document
 

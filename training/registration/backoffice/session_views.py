@@ -1,6 +1,8 @@
 """Views on the registrations of one session: bulk actions, adding a person and notifying changes."""
 
 from django import forms
+from django.db.models import Exists, F, OuterRef, Q
+from django.db.models.functions import Coalesce
 from django.http import HttpResponseBase
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -8,19 +10,46 @@ from django.utils.functional import cached_property
 from wagtail.coreutils import multigetattr
 
 from association.meetings.emails import describe_email_count
+from association.organisations.models import Organisation
 from association.people.backoffice.fields import PersonField
+from association.people.models import Affiliation
 from cms.backoffice.transitions import ActionView
 from cms.core.errors import BusinessRuleError
+from cms.core.french import ZERO_EUROS
 from cms.documents.exports import spreadsheet_response
 from training.billing.backoffice.detail_sections import get_billing_statuses
 from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import CourseSession
 from training.registration.backoffice.answers import get_answer_columns
 from training.registration.question_fields import QuestionAndPayerFields
+from training.registration.rules.lifecycle import State
 from training.registration.services import bulk_actions, changes
 from training.registration.services.bulk_actions import BulkAction
 from training.registration.services.notifications import needs_phone_call
 from training.registration.services.registering import register_by_staff
+
+
+def get_price_warnings(session: CourseSession) -> dict[int, str]:
+    """Return a warning, by registration id, for each members' price that rests on an unconfirmed post."""
+    if not session.course.has_member_price:
+        return {}
+    members = Organisation.objects.members().values("pk")
+    confirmed_posts = Affiliation.objects.filter(
+        Q(end_on=None) | Q(end_on__gt=OuterRef("asked_at__date")),
+        person=OuterRef("person"),
+        person__to_confirm="",
+        organisation=OuterRef("organisation"),
+    )
+    rows = session.registrations.alias(
+        seat_price=Coalesce(F("fee__price") - F("fee__options_price"), ZERO_EUROS)
+    ).filter(
+        Q(organisation__in=members) | Q(organisation__parent__in=members),
+        ~Exists(confirmed_posts),
+        seat_price__lt=session.course.price,
+    )
+    return dict.fromkeys(
+        rows.exclude(state=State.CANCELLED).values_list("pk", flat=True), "prix adhérent, poste non confirmé"
+    )
 
 
 class CourseSessionMixin:
@@ -111,6 +140,8 @@ class SessionRegistrationsView(CourseSessionActionView):
             ("Prix", "agreed_price"),
             *get_answer_columns(self.session, registrations),
         ]
+        if warnings := get_price_warnings(self.session):
+            columns.append(("À vérifier", lambda row: warnings.get(row.pk, "")))
         rows = [
             [cell(row) if callable(cell) else multigetattr(row, cell) for _, cell in columns]
             for row in registrations
@@ -126,6 +157,8 @@ class SessionRegistrationsView(CourseSessionActionView):
         form = kwargs.get("form") or self.get_form()
         selected = set(form["registrations"].value() or ())
         billing_statuses = get_billing_statuses(self.session)
+        for pk, warning in get_price_warnings(self.session).items():
+            billing_statuses[pk] = " · ".join(filter(None, [billing_statuses.get(pk), warning]))
         rows = [(row, str(row.pk) in selected, billing_statuses.get(row.pk, "")) for row in self.rows]
         return super().get_context_data(**kwargs | {"form": form}) | {"rows": rows, "session": self.session}
 

@@ -157,7 +157,11 @@ class CorrectMandateForm(MandateForm):
 
 
 class CloseSeatForm(forms.Form):
-    on = DatePickerField("Supprimé le", initial=today, help_text="Premier jour où le siège n’existe plus.")
+    on = LastDayField(
+        "Jusqu’au",
+        initial=today,
+        help_text=f"{LAST_DAY_HELP} Pour un effet immédiat, indiquez la date d’hier.",
+    )
 
 
 def configure_organisation_field(field: forms.ModelChoiceField, seat: Seat) -> None:
@@ -288,7 +292,7 @@ class CloseSeatView(TransitionView):
     form_class = CloseSeatForm
     success_message = "le siège est supprimé."
     consequences = [
-        "Le siège existe jusqu’à la veille de cette date. Les mandats en cours prennent fin en même temps.",
+        "Le siège existe jusqu’au jour choisi inclus. Les mandats en cours prennent fin en même temps.",
         "Son historique est conservé : la composition aux dates passées reste inchangée.",
         HOLDERS_NOTIFIED_NOTE,
     ]

@@ -56,6 +56,11 @@ class DueInspectView(RecordInspectView):
                 "Cotisation",
                 [
                     ("Adhérent", lambda due: link_to_record(due.membership)),
+                    *(
+                        [("Facturée après la fusion à", "transferred_to")]
+                        if self.object.transferred_to
+                        else []
+                    ),
                     "year",
                     "college",
                     ("Tarif", format_amount),
@@ -196,7 +201,7 @@ class DueViewSet(RecordViewSet):
     ]
 
     def get_queryset(self, request):
-        dues = Due.objects.with_account().select_related("membership__organisation", "college", "invoice")
+        dues = Due.objects.with_balance().select_related("membership__organisation", "college", "invoice")
         return with_email_state(dues, "invoice")
 
     def get_urlpatterns(self):

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 from django import forms
 from django.utils import timezone
 
+from association.finance.backoffice.actions import ReasonForm, amount_field
 from association.finance.models import FinanceSettings, clean_iban
 from association.membership.dues.rules import DueState
 from association.membership.dues.services import dues
@@ -14,16 +15,9 @@ from cms.backoffice.transitions import TransitionView
 from cms.core.french import euros
 
 
-class DuesReasonForm(forms.Form):
-    reason = forms.CharField(label="Motif", max_length=300, help_text="Imprimé sur l’appel ou sur l’avoir.")
-
-
-class ReductionForm(DuesReasonForm):
-    amount = forms.DecimalField(
-        label="Nouveau montant",
-        max_digits=9,
-        decimal_places=2,
-        localize=True,
+class ReductionForm(ReasonForm):
+    amount = amount_field(
+        "Nouveau montant",
         help_text="En euros, pour toute l’année, paiements déjà reçus compris.",
     )
     field_order = ["amount"]
@@ -89,15 +83,16 @@ class DueTransitionView(TransitionView):
 
     def describe_delivery(self, document: str) -> str:
         """Return a sentence that says where a document will be e-mailed, or that it must be printed."""
-        if recipient := get_organisation_recipient(self.object.membership.organisation):
+        due = self.object
+        if recipient := get_organisation_recipient(due.transferred_to or due.membership.organisation):
             return f"Un e-mail sera envoyé à {recipient.address}, avec {document} en PDF."
         return f"Aucune adresse e-mail n’est connue : imprimez {document} pour l’envoyer par courrier."
 
     def describe_reduction(self) -> str:
         """Return a sentence that says how the member learns of a reduction."""
         if self.object.invoice_id:
-            return f"Un avoir est établi. {self.describe_delivery('l’avoir')}"
-        return "La cotisation n’est pas encore appelée : aucun e-mail n’est envoyé."
+            return f"Un avoir est établi, avec le motif. {self.describe_delivery('l’avoir')}"
+        return "La cotisation n’est pas encore appelée : aucun e-mail n’est envoyé. L’appel portera le motif."
 
 
 class CallDueView(PaymentInstructionsMixin, DueTransitionView):
@@ -143,7 +138,7 @@ class ReduceDueView(DueTransitionView):
 class ExemptFromDueView(DueTransitionView):
     slug, label, icon = "exonerer", "Exonérer", "minus"
     service = staticmethod(dues.exempt_due)
-    form_class = DuesReasonForm
+    form_class = ReasonForm
     allows_bulk = True
     success_message = "l’exonération est enregistrée."
 
@@ -162,7 +157,7 @@ class LiftExemptionView(DueTransitionView):
 
     @classmethod
     def is_possible(cls, due):
-        return due.state == DueState.EXEMPT
+        return due.state == DueState.EXEMPT and not due.transferred_to
 
     def get_consequences(self):
         return [f"Les {euros(self.object.amount)} sont de nouveau dus. Il restera à envoyer l’appel."]

@@ -76,7 +76,7 @@ def get_totals_by_college(
     year: int, department: Department | None = None
 ) -> tuple[list[tuple[College, DuesTotals]], DuesTotals]:
     """Return the totals of a year's dues for each college, and the grand total, in two queries."""
-    year_dues = Due.objects.filter(year=year).with_account()
+    year_dues = Due.objects.filter(year=year).with_balance()
     if department:
         year_dues = year_dues.filter(membership__organisation__department=department)
     by_college = {}
@@ -357,7 +357,7 @@ class CallAllView(forms.PaymentInstructionsMixin, DuesYearActionView):
 
     @cached_property
     def selected_dues(self) -> list[Due]:
-        uncalled = dues.get_dues_to_call(self.year).with_account().select_related("membership__organisation")
+        uncalled = dues.get_dues_to_call(self.year).with_balance().select_related("membership__organisation")
         return list(uncalled.order_by("membership__organisation__search_text", "pk"))
 
     def rows(self):

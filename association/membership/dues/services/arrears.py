@@ -19,7 +19,8 @@ def get_voting_right(*, organisation: Organisation, on: date | None = None) -> r
     """Return an organisation's arrears and right to vote on a date (today by default).
 
     Only the dues called and the payments received up to that date count, including those of its ended
-    memberships. The governance app calls this before a vote. Arrears never change a membership's status.
+    memberships and those that it took over in a merger. The governance app calls this before a vote. Arrears
+    never change a membership's status.
     """
     return get_voting_rights([organisation.pk], on=on)[organisation.pk]
 
@@ -30,8 +31,8 @@ def get_voting_rights(
     """Return the VotingRight of several organisations, given and keyed by primary key, in two queries."""
     on = on or today()
     unpaid: dict[int, list[rules.UnpaidDue]] = {pk: [] for pk in organisations}
-    owed = Due.objects.owed(on).filter(membership__organisation__in=unpaid).select_related("membership")
+    owed = Due.objects.owed(on).filter(invoice__organisation__in=unpaid).select_related("invoice")
     for due in owed if is_available(Due) else ():  # Nobody loses a vote over dues that staff cannot see.
-        unpaid[due.membership.organisation_id].append(rules.UnpaidDue(due.year, due.outstanding, due.due_on))
+        unpaid[due.invoice.organisation_id].append(rules.UnpaidDue(due.year, due.outstanding, due.due_on))
     rule = DuesSettings.current().arrears_rule
     return {pk: rules.evaluate_voting_right(unpaid_dues, rule, on) for pk, unpaid_dues in unpaid.items()}

@@ -10,7 +10,7 @@ from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from django.db import transaction
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from association.finance.models import FinanceSettings, Invoice, InvoiceLine
@@ -211,12 +211,8 @@ def _explain_empty_plan(plan: DuesPreparationPlan) -> str:
 
 
 def get_dues_to_call(year: int) -> QuerySet[Due]:
-    """Return a year's dues that are waiting for their call.
-
-    Memberships that ended on or before 1 January of that year are excluded.
-    """
-    ended_before_year = Q(membership__ended_on__lte=date(year, 1, 1))
-    return Due.objects.filter(year=year).to_call().exclude(ended_before_year)
+    """Return a year's dues that are waiting for their call."""
+    return Due.objects.filter(year=year).to_call()
 
 
 @transaction.atomic
@@ -371,11 +367,13 @@ def lift_exemption(*, due: Due, user: User | None = None) -> Due:
     """Revoke an exemption, so that the full amount is to call. A cancelled call stays in the ledger.
 
     Raises:
-        BusinessRuleError: The due is not exempt.
+        BusinessRuleError: The due is not exempt, or was transferred to another organisation.
     """
     due = lock_due(due)
     if due.state != DueState.EXEMPT:
         raise BusinessRuleError(f"« {due} » n’est pas exonérée.")
+    if due.transferred_to:
+        raise BusinessRuleError(f"« {due} » a été facturée à « {due.transferred_to} » après la fusion.")
     due.invoice, due.reduction, due.reduction_reason = None, ZERO_EUROS, ""
     due.save(update_fields=["invoice", "reduction", "reduction_reason", "updated_at"])
     audit.record(due, "membership.lift_exemption", user=user, changes={"amount": [ZERO_EUROS, due.amount]})
@@ -388,7 +386,7 @@ def _get_updatable_dues(year: int) -> QuerySet[Due]:
 
 
 def lock_due(due: Due) -> Due:
-    """Lock a due and its invoice until the end of the transaction, and reload it through with_account()."""
+    """Lock a due and its invoice until the end of the transaction, and reload it through with_balance()."""
     if invoice := Due.objects.select_for_update(of=("self",)).get(pk=due.pk).invoice:
         lock_invoices([invoice])
-    return Due.objects.with_account().select_related("membership__organisation", "college").get(pk=due.pk)
+    return Due.objects.with_balance().select_related("membership__organisation", "college").get(pk=due.pk)

@@ -10,10 +10,12 @@ from django.db.models import QuerySet, TextChoices
 
 from association.finance.models import InvoiceLine
 from association.finance.rules import Source
-from association.finance.services.invoices import Customer, issue_invoice, write_off
+from association.finance.services.invoices import Customer, issue_credit_note, issue_invoice, write_off
 from association.membership.dues.rules import prorate
 from association.membership.dues.services.dues import exempt_due, lock_due, reduce_due
 from association.membership.models import Due, Membership
+from cms.core import audit
+from cms.core.dated import get_last_day, today
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -29,7 +31,7 @@ class UnpaidDuesOutcome(TextChoices):
 
 def get_unpaid_dues(membership: Membership) -> QuerySet[Due]:
     """Return the dues of a membership that have a balance to pay, called or not, oldest first."""
-    return Due.objects.with_account().filter(membership=membership, outstanding_sum__gt=0).order_by("year")
+    return Due.objects.with_balance().filter(membership=membership, outstanding_sum__gt=0).order_by("year")
 
 
 @transaction.atomic
@@ -60,7 +62,7 @@ def settle_unpaid_dues(
             if amount < due.net_amount:
                 reduce_due(due=due, amount=amount, reason=reason, user=user)
         elif outcome == UnpaidDuesOutcome.WRITE_OFF:
-            reason = f"Fin de l’adhésion le {on:%d/%m/%Y}"
+            reason = f"Fin de l’adhésion le {get_last_day(on):%d/%m/%Y}"
             if due.invoice:
                 write_off(invoice=due.invoice, reason=reason, user=user)
             else:
@@ -70,10 +72,21 @@ def settle_unpaid_dues(
 
 
 def _transfer_due(due: Due, into: Organisation, user: User | None) -> None:
-    """Cancel the balance of a due, and invoice it to the organisation that takes over the debt."""
-    reason = f"Solde facturé à « {into} » après la fusion"
-    reduce_due(due=due, amount=due.net_amount - due.outstanding, reason=reason, user=user)
+    """Invoice the balance of a due to the organisation that takes over the debt, and cancel it on the call.
+
+    The due then follows the new invoice. What the call had settled is deducted from it, like a reduction.
+    """
+    if due.invoice:
+        reason = f"Solde facturé à « {into} » après la fusion"
+        issue_credit_note(invoice=due.invoice, amount=due.outstanding, reason=reason, user=user)
+        if due.amount - due.outstanding > due.reduction:
+            due.reduction = due.amount - due.outstanding
+            due.reduction_reason = f"Payé ou réduit avant la fusion, sur l’appel {due.invoice.number}"
     subject = f"Cotisation {due.year}"
     line = InvoiceLine(label=subject, description=f"Solde dû par « {due.membership} »", total=due.outstanding)
     customer = Customer.from_organisation(into)
-    issue_invoice(customer=customer, source=Source.DUES, subject=subject, lines=[line], user=user)
+    due.invoice = issue_invoice(
+        customer=customer, source=Source.DUES, subject=subject, lines=[line], user=user
+    )
+    due.save(update_fields=["invoice", "reduction", "reduction_reason", "updated_at"])
+    audit.record(due, "membership.call_due", user=user, changes={"called_on": [due.called_on, today()]})

@@ -17,6 +17,7 @@ from association.membership.models import Application, Membership, SignatureCamp
 from cms.backoffice import dashboard
 from cms.backoffice.display import display_value, link_to_record
 from cms.backoffice.views.inspection import SUMMARY_TAB, FieldsSection, Notice, TableSection
+from cms.core.dated import get_last_day
 from cms.core.dated import today as this_day
 from cms.core.french import french_date
 
@@ -93,7 +94,7 @@ def _resignation_section(membership: Membership) -> list[FieldsSection]:
     rows = [
         ("Lettre du", french_date(resignation.letter_on)),
         ("Reçue le", french_date(resignation.received_on)),
-        ("Date d’effet", french_date(resignation.effective_on)),
+        ("Membre jusqu’au", french_date(get_last_day(resignation.effective_on))),
         ("Signée par", ", ".join(part for part in (resignation.signatory, resignation.capacity) if part)),
     ]
     rows = [(label, value) for label, value in rows if value]
