@@ -102,7 +102,7 @@ def test_one_row_imports_full_membership_history(network):
     ]
     assert membership.signatures.count() == 2
     period = membership.college_periods.get()
-    assert (period.college.name, period.start_on, period.end_on) == (
+    assert (period.college.name, period.start_on, period.end_on - timedelta(days=1)) == (
         "Établissements",
         date(2024, 1, 10),
         date(2024, 12, 31),

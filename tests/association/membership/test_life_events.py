@@ -116,7 +116,12 @@ def test_resignation_settles_unpaid_dues(staffer, is_called, outcome, outstandin
     assert leave(staffer, "resign", due, unpaid_dues=outcome).status_code == 302
     due = dues.read(due)
     assert (due.outstanding, due.membership.ended_on) == (outstanding, DAY)
-    assert "Jusqu’au 30 juin 2025" in shown(staffer.get(due.membership.get_backoffice_url()))
+
+
+def test_record_and_export_show_the_last_day_that_was_typed(staffer, member):
+    staffer.post(reverse("membership:dissolve", args=[member.pk]), {"on": "30/06/2025"})
+    page = shown(staffer.get(member.get_backoffice_url()))
+    assert "30 juin 2025" in page and "juillet 2025" not in page
     assert "30/06/2025" in staffer.get(reverse("membership:index"), {"export": "csv"}).getvalue().decode()
 
 

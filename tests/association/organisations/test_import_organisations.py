@@ -185,5 +185,7 @@ def test_buyer_references_are_exported_and_imported(staffer):
     OrganisationFactory(**references)
     export = staffer.get(reverse("organisation:index"), {"export": "csv"}).getvalue().decode("utf-8-sig")
     Organisation.objects.update(service_code="", order_number="", requires_order_number=False)
-    imported(**next(csv.DictReader(export.splitlines(), delimiter=";")))
+    [row] = csv.DictReader(export.splitlines(), delimiter=";")
+    headings = ("Référence", "Code service Chorus Pro", "N° d’engagement", "Exige un n° d’engagement")
+    imported(**{heading: row[heading] for heading in headings})
     assert Organisation.objects.filter(**references).exists()

@@ -7,6 +7,7 @@ from django.forms import model_to_dict
 from django.urls import reverse
 from wagtail.test.utils.form_data import inline_formset, nested_form_data
 
+from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.training import making
@@ -66,14 +67,14 @@ def test_price_depends_on_membership_and_options(congress):
     assert choose(congress, 2, organisation=factories.OrganisationFactory()).agreed_price == 80
 
 
-def test_members_price_on_an_unconfirmed_post_is_pointed_out(congress, staffer):
-    member = factories.member().organisation
+def test_members_price_on_an_unconfirmed_post_is_pointed_out(congress, staff_client):
+    manager, member = staff_client(Role.TRAINING_MANAGER), factories.member().organisation
     choose(congress, 1, congress.lunch, organisation=member)
     factories.affiliation(choose(congress, 2, organisation=member).person, member)
     choose(congress, 3, organisation=factories.OrganisationFactory())
     url = reverse("registration:session", args=[congress.session.pk])
     for query in ({}, {"export": "csv"}):
-        assert staffer.get(url, query).getvalue().decode().count("prix adhérent, poste non confirmé") == 1
+        assert manager.get(url, query).getvalue().decode().count("prix adhérent, poste non confirmé") == 1
 
 
 def test_changing_choices_moves_place_and_adjusts_fee(congress):
