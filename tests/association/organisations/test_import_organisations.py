@@ -187,5 +187,5 @@ def test_buyer_references_are_exported_and_imported(staffer):
     Organisation.objects.update(service_code="", order_number="", requires_order_number=False)
     [row] = csv.DictReader(export.splitlines(), delimiter=";")
     headings = ("Référence", "Code service Chorus Pro", "N° d’engagement", "Exige un n° d’engagement")
-    imported(**{heading: row[heading] for heading in headings})
+    imported(**{heading: row[heading] for heading in ("Raison sociale", *headings)})
     assert Organisation.objects.filter(**references).exists()
