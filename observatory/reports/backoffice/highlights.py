@@ -36,6 +36,7 @@ from observatory.indicators.backoffice.actions import get_requested_year
 from observatory.indicators.models import Topic
 from observatory.models import Highlight, Report
 from observatory.reports import services
+from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import Course
 
 if TYPE_CHECKING:
@@ -169,7 +170,10 @@ class HighlightFromRecordView(EditHighlightView):
         self.is_page = self.kind.is_eligible is is_live
         if not (request.user.has_perm(MAY_STAR) and (self.is_page or can_view_model(self.kind.model))):
             raise PermissionDenied
-        self.record = get_object_or_404(self.kind.model, id=kwargs["pk"])
+        records = self.kind.model.objects.all()
+        if self.kind.model is Course:
+            records = filter_allowed(records, request.user, "view")
+        self.record = get_object_or_404(records, id=kwargs["pk"])
         if not self.kind.is_eligible(self.record) or (
             self.is_page and not self.record.permissions_for_user(request.user).can_edit()
         ):
