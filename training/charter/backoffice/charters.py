@@ -374,9 +374,11 @@ def received_amounts_panel(user: User) -> dashboard.DashboardPanel:
 
 
 @dashboard.register(permission="charter.review_fundingcharter", priority=dashboard.Priority.HIGH)
-def undeclared_companies_panel(user: User) -> dashboard.DashboardPanel:
+def undeclared_companies_panel(user: User) -> dashboard.DashboardPanel | None:
     """List the online courses whose text names a company, or whose seats one pays, outside their charter."""
     online = FundingCharter.objects.in_force()
+    if not online:
+        return None
     paid = {seat.course_id for seat in get_undeclared_seats(online)}
     suspect = online.filter(Q(pk__in=list(get_unreviewed_companies(online))) | Q(course__in=paid))
     return _build_panel("Entreprises absentes du registre", suspect, state=CharterState.PUBLISHED)
