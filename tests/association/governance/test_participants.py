@@ -138,7 +138,7 @@ def test_arrears_remove_vote_with_reason_if_statutes_require():
     debtor = called(due_on=date(2026, 3, 31)).membership.organisation
     meeting = create_draft_meeting(bodies()[Body.Kind.ASSEMBLY])
     assert [participant.has_vote for participant in build_participants(meeting)] == [True]
-    DuesSettings.objects.update(arrears_suspend_vote=True, article="Article 8")
+    DuesSettings.objects.create(arrears_suspend_vote=True, article="Article 8")
     (participant,) = build_participants(meeting)
     assert (
         participant.organisation == debtor
