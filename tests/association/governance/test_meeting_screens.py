@@ -98,6 +98,7 @@ def test_each_state_offers_its_own_actions(secretary):
     assert buttons(secretary, meeting) == [
         "Convoquer",
         "Ordre du jour",
+        "Résolutions types",
         "Préparer une résolution",
         "Préparer une élection",
         "Faire valider l’ordre du jour",
@@ -109,6 +110,7 @@ def test_each_state_offers_its_own_actions(secretary):
     assert buttons(secretary, meeting) == [
         "Ordre du jour",
         "Relancer",
+        "Résolutions types",
         "Préparer une résolution",
         "Préparer une élection",
         "Changer la date ou le lieu",
