@@ -263,4 +263,5 @@ def test_merge_updates_every_foreign_key_to_roll_entry():
         "elector_entries",
         "votes_to_cast",
         "voting_codes",
+        "written_votes",
     }

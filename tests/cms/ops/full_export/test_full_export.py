@@ -106,6 +106,7 @@ def test_export_excludes_secret_columns():
     secret = re.compile(r"password|token|digest|_hash$|^key|_key$")
     harmless = {
         "file_hash",
+        "content_hash",
         "address_hash",
         "holder_name_hash",
         "key_fingerprint",
