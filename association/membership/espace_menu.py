@@ -43,7 +43,8 @@ def pending_proposal_panels(request: HttpRequest) -> list[EspacePanel]:
 @register_espace_panel(order=35)
 def pending_confirmation_panels(request: HttpRequest) -> list[EspacePanel]:
     """Return a panel for each unanswered yearly confirmation of an organisation the user represents."""
-    organisation_ids = Organisation.objects.represented_by(request.user).order_by().values("pk")
+    if not (organisation_ids := get_represented_ids(request)):
+        return []
     unanswered = Confirmation.objects.unanswered().filter(
         organisation__in=organisation_ids, campaign__in=ConfirmationCampaign.objects.running()
     )

@@ -104,7 +104,7 @@ def test_assembly_without_quorum_is_reconvened(secretary, open_page, defects):
     tile = secretary.locator(".st-tile").first
     expect(tile).to_contain_text("Quorum non atteint")
     expect(tile).to_contain_text(f" : {required - 1}, il en faut {required}")
-    expect(tile).to_contain_text("1 représenté")
+    expect(tile).to_contain_text("1 est représenté")
     check_in_member(secretary, meeting, latecomer)
     expect(tile).to_contain_text("Quorum atteint")
     secretary.get_by_role("button", name="Ouvrir la séance").click()
