@@ -87,7 +87,7 @@ def test_course_is_signed_then_listed_in_public_register(course, enter, open_pag
 
     # The page explains what blocks publication.
     manager.goto(reverse("course:inspect", args=[course.pk]))
-    expect(manager.get_by_text(re.compile("Pas en ligne.*faites signer"))).to_be_visible()
+    expect(manager.get_by_text(re.compile("Pas en ligne.*n’est pas signé"))).to_be_visible()
     expect(manager.get_by_role("link", name="Indiquer le budget de la formation")).to_be_visible()
     sound(manager)
     manager.get_by_role("link", name="Voir le dossier de financement").click()
