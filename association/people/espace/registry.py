@@ -18,7 +18,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
 from enum import Enum
-from functools import cache, cached_property, wraps
+from functools import cached_property, wraps
 from itertools import islice
 from typing import Any
 
@@ -116,20 +116,24 @@ def get_navigation(request: HttpRequest) -> tuple[list[MenuLink], list[MenuLink]
 
     A section leads to its first visible entry. If it has only one, it takes that entry's label and has no
     tabs. Each `shown` may cost a query, so outside the current section only two visible entries are sought.
+    The entry of the current page is always visible.
     """
     entries = sorted(
         (entry for entry in _entries if is_url_available(entry.url_name)), key=lambda entry: entry.order
     )
-    is_shown = cache(lambda entry: entry.shown(request))
     current = max(
-        (entry for entry in entries if request.path.startswith(entry.url) and is_shown(entry)),
+        (entry for entry in entries if request.path.startswith(entry.url)),
         key=lambda entry: len(entry.url),
         default=None,
     )
     menu, tabs = [], []
     for section in Section:
         is_current = current is not None and current.section == section
-        visible = (entry for entry in entries if entry.section == section and is_shown(entry))
+        visible = (
+            entry
+            for entry in entries
+            if entry.section == section and (entry == current or entry.shown(request))
+        )
         links = [
             MenuLink(entry.label, entry.url, entry == current)
             for entry in islice(visible, None if is_current else 2)
