@@ -72,8 +72,9 @@ def get_session_entries(search: agenda.AgendaQuery, request: HttpRequest | None)
     if search.audiences:
         sessions = sessions.filter(course__audience__in=search.audiences)
     if search.theme:
+        if not (signed := Course.objects.filter(sessions__in=sessions.values("pk")).signed_programmes()):
+            return []
         slug = Theme.objects.filter(pk=search.theme).values_list("slug", flat=True).first()
-        signed = Course.objects.signed_programmes()
         sessions = sessions.filter(course__in=[key for key, item in signed.items() if slug in item.themes])
     listed = list(sessions[: search.limit])
     prefetch_related_objects([item for item in listed if has_several_parts(item)], "slots")

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable
 from html import unescape
 from typing import NamedTuple
 
-from django.db.models import F, QuerySet
+from django.db.models import F, QuerySet, Value
 from django.utils.html import strip_tags
 from django.utils.timezone import localdate
 
@@ -25,9 +25,6 @@ from training.registration.rules.lifecycle import State
 UNSIGNED_TEXT_FIELDS = (
     "summary", "programme", "price_note", "prerequisites", "evaluation", "complements",
     "accessibility_contact", "provider__name", "sessions__place", "sessions__address",
-)  # fmt: skip
-#: The same for the other rows of a course. Each relation is read apart, to avoid their cross product.
-RELATED_TEXT_FIELDS = (
     "sessions__slots__place", "sessions__slots__address", "team__subject",
     "sign_up_terms__questions__label", "sign_up_terms__questions__options__label",
 )  # fmt: skip
@@ -39,15 +36,15 @@ def _get_companies() -> dict[str, str | None]:
 
 
 def get_named_companies(course_ids: Collection[int]) -> dict[int, list[str]]:
-    """Return the companies that the public text of each course names, by course id, in three queries."""
-    companies = _get_companies()
+    """Return the companies that the public text of each course names, by course id, in one query."""
+    courses = Course.objects.filter(pk__in=course_ids).order_by()
+    selections = [courses.values_list("pk", name) for name in ("title", "objectives", *UNSIGNED_TEXT_FIELDS)]
+    # The names of the funders come in the same query, under an id that no course has.
+    funders = Funder.objects.filter(kind=Funder.Kind.INDUSTRY).order_by().values_list(Value(0), "name")
     texts: dict[int, set[str]] = defaultdict(set)
-    courses = Course.objects.filter(pk__in=course_ids)
-    for course_id, *values in courses.values_list("pk", "title", "objectives", *UNSIGNED_TEXT_FIELDS):
-        texts[course_id].update(filter(None, values))
-    first, *others = (courses.order_by().values_list("pk", lookup) for lookup in RELATED_TEXT_FIELDS)
-    for course_id, text in first.union(*others):
+    for course_id, text in funders.union(*selections):
         texts[course_id].add(text or "")
+    companies = sorted(texts[0])
     return {
         course_id: find_companies(" ; ".join(map(_to_plain_text, sorted(texts[course_id]))), companies)
         for course_id in course_ids
