@@ -84,10 +84,10 @@ def find_expired_invoices(cutoff: date) -> QuerySet[Invoice]:
         | Q(credit_notes__issued_on__gte=cutoff)
         | Q(write_offs__written_off_on__gte=cutoff)
     )
-    kept_payments = Payment.objects.filter(
+    recent_payments = Payment.objects.filter(
         Q(received_on__gte=cutoff) | Q(refunds__received_on__gte=cutoff) | Q(allocations__invoice__in=recent)
     )
-    settled = Allocation.objects.filter(payment__in=kept_payments).values("invoice")
+    settled = Allocation.objects.filter(payment__in=recent_payments).values("invoice")
     return Invoice.objects.filter(corrected_invoice=None).exclude(pk__in=recent).exclude(pk__in=settled)
 
 

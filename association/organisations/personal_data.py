@@ -21,8 +21,8 @@ def erase_from_organisations(rows: QuerySet, subject: Subject) -> None:
     Mentions(subject).redact_rows(rows, "notes", "source", "custom_values")
     for pk, values in rows.values_list("pk", "custom_values"):
         # The placeholder is not a valid number, so a value that was only a mention is removed.
-        kept = {key: value for key, value in values.items() if value != REDACTED_PLACEHOLDER}
-        rows.filter(pk=pk).update(custom_values=kept)
+        remaining = {key: value for key, value in values.items() if value != REDACTED_PLACEHOLDER}
+        rows.filter(pk=pk).update(custom_values=remaining)
     rows.filter(email__in=subject.emails).update(email="")
 
 

@@ -197,5 +197,5 @@ def _check_currency(currency: str | None) -> None:
 def _join(*texts: str | None) -> str:
     """Join the texts that describe a transaction, except those that another one repeats."""
     parts = list(dict.fromkeys(normalize_line(text or "") for text in texts))
-    kept = [part for part in parts if not any(part in other for other in parts if other != part)]
-    return " ".join(kept)[:MAX_LABEL_LENGTH] or NO_LABEL
+    distinct = [part for part in parts if not any(part in other for other in parts if other != part)]
+    return " ".join(distinct)[:MAX_LABEL_LENGTH] or NO_LABEL

@@ -101,8 +101,8 @@ def allocate_payment(*, payment: Payment, invoices: Sequence[Invoice], user: Use
     locked = lock_invoices([*invoices, *dropped])
     payment.allocations.filter(invoice__in=dropped).delete()
     audit.record_all(dropped, "finance.deallocate", user=user)
-    kept = [invoice for invoice in locked if invoice not in dropped]
-    _allocate(payment, _lock_payment(payment).credit, kept, user)
+    to_settle = [invoice for invoice in locked if invoice not in dropped]
+    _allocate(payment, _lock_payment(payment).credit, to_settle, user)
 
 
 @transaction.atomic

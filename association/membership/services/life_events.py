@@ -166,10 +166,12 @@ def _move_post(post: Affiliation, into: Organisation, on: date, user: User | Non
         ends_after_q(start_on), organisation=into, function=post.function
     ).first()
     if existing is None:
-        kept = {
+        details = {
             name: getattr(post, name)
             for name in ("function", "service", "practice_mode", "main", "end_on", "source")
         }
-        affiliations.begin_affiliation(person=person, organisation=into, start_on=start_on, user=user, **kept)
+        affiliations.begin_affiliation(
+            person=person, organisation=into, start_on=start_on, user=user, **details
+        )
     elif post.main and post.end_on is None and existing.end_on is None:
         affiliations.set_main_affiliation(affiliation=existing, user=user)
