@@ -1,8 +1,8 @@
-"""The menu, footer, helpline and home page links, and sample blocks on a few pages."""
+"""The menu, footer and helpline, and sample blocks on a few pages."""
 
 from decimal import Decimal
 
-from cms.site.pages.models import FormPage, HomePage, MenuAndFooterSettings, NetworkSettings, StandardPage
+from cms.site.pages.models import FormPage, MenuAndFooterSettings, NetworkSettings, StandardPage
 from demo import body
 from demo.existing import update
 from demo.pathway_pages import FORMS
@@ -57,27 +57,6 @@ FOOTER_LINKS = [
     ("Lettres d’information", "lettres"),
     ("Plan du site", "plan-du-site"),
 ]
-#: The links of each part of the home page.
-HOME_LINKS = {
-    "patients_links": [
-        ("Par où commencer", "patients-et-proches"),
-        ("Se faire aider", "se-faire-aider"),
-        ("Comprendre son médicament", "medicaments"),
-        ("Trouver de l’aide près de chez soi", "aide"),
-        ("Trouver un établissement autorisé", "etablissements"),
-    ],
-    "professionals_links": [
-        ("Le parcours de soins, étape par étape", "parcours-de-soins"),
-        ("Quelle RCP pour ce dossier ?", "rcp"),
-        ("Les référentiels", "referentiels"),
-        ("Outils et documents à télécharger", "bibliotheque"),
-    ],
-    "key_links": [
-        ("Nous écrire, nous appeler", "contact"),
-        ("Ce que fait le réseau", "missions"),
-        ("L’équipe", "equipe"),
-    ],
-}
 ONCOMIP = "Oncomip, présentation publique du réseau, 2016"
 #: Name, address, telephone, latitude and longitude of the town.
 ANTENNAS = [
@@ -140,7 +119,6 @@ def _set_navigation():
             ("account", {"kind": "peertube", "url": "https://peertube.demo.invalid/"}),
         ],
     )
-    update(HomePage.objects.get(), **{name: _link_blocks(*links) for name, links in HOME_LINKS.items()})
 
 
 def _add_sample_blocks(contact, missions):
@@ -176,10 +154,6 @@ def _add_sample_blocks(contact, missions):
 
 def _links(*links):
     return [{"label": apply_typography(label), "page": body.page(slug), "url": ""} for label, slug in links]
-
-
-def _link_blocks(*links):
-    return [("link", link) for link in _links(*links)]
 
 
 def _existing_blocks(page):

@@ -37,6 +37,7 @@ from demo import (
     group_works,
     groups,
     guidelines,
+    home,
     images,
     joining,
     long_news,
@@ -212,6 +213,7 @@ def _make(begin):
     sentinels.make(observer)
     steering.make(administrator, officer)
     frame.make()
+    home.make()
     traffic.make()
     begin("Rapports d’activité")
     reports.make(observer, administrator)

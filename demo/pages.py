@@ -28,13 +28,6 @@ def make(author):
     _bodies(author)
     _about_the_network(author, network, members)
     _publish_legal_pages(home)
-    update(
-        HomePage.objects.get(),
-        headline=apply_typography(texts.HEADLINE),
-        introduction=apply_typography(texts.INTRODUCTION),
-        patients_text=apply_typography(texts.PATIENTS),
-        professionals_text=apply_typography(texts.PROFESSIONALS),
-    )
     return NewsIndexPage.objects.get()
 
 

@@ -69,6 +69,8 @@ def get_session_entries(search: agenda.AgendaQuery, request: HttpRequest | None)
     if not catalogue_url:
         return []
     sessions = get_agenda_sessions(search)
+    if not search.with_training:
+        sessions = sessions.filter(course__kind=Course.Kind.EVENT)
     if search.audiences:
         sessions = sessions.filter(course__audience__in=search.audiences)
     if search.theme:

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 #: The public fields indexed on every page type that has them. A type lists others in `searched_fields`.
-DEFAULT_SEARCHED_FIELDS = ("headline", "introduction", "intro", "summary", "body")
+DEFAULT_SEARCHED_FIELDS = ("introduction", "intro", "summary", "body")
 
 
 def get_searchable_text(page: Page, fields: Iterable[str] = DEFAULT_SEARCHED_FIELDS) -> str:

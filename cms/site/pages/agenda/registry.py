@@ -91,6 +91,7 @@ class AgendaQuery:
         past: Select the finished entries instead, latest first.
         audiences: The Audience values to include. Empty means all of them.
         theme: The primary key of a Theme to filter by, or None.
+        with_training: False leaves out the training sessions, and keeps the events.
     """
 
     now: datetime
@@ -98,6 +99,7 @@ class AgendaQuery:
     audiences: tuple[str, ...] = ()
     theme: int | None = None
     limit: int = MAX_AGENDA_ENTRIES
+    with_training: bool = True
 
 
 @dataclass(frozen=True)

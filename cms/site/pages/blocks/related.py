@@ -1,21 +1,27 @@
 """A block of links to related pages of the site."""
 
+from copy import copy
+
+from django.db.models import Q
 from wagtail import blocks
+from wagtail.models import Page
 
 from cms.site.pages.blocks.groups import LINKS_BLOCK_GROUP
-from cms.site.pages.navigation import get_public_page_ids
+from cms.site.pages.navigation import filter_public_pages, get_public_page_ids
 
 
 class OpenPageChooserBlock(blocks.PageChooserBlock):
-    """A page chooser that sets `is_open` (live and unrestricted) on all chosen pages with one query."""
+    """A page chooser that loads all chosen pages and their `is_open` (live and unrestricted) in one query."""
 
     def bulk_to_python(self, values):
-        pages = super().bulk_to_python(values)
-        public_ids = get_public_page_ids(page for page in pages if page)
-        for page in pages:
-            if page:
-                page.is_open = page.pk in public_ids
-        return pages
+        chosen = Page.objects.filter(pk__in=values)
+        pages = chosen.annotate(is_open=Q(pk__in=filter_public_pages(chosen).values("pk"))).in_bulk()
+        return [copy(pages.get(pk)) for pk in values]
+
+
+def is_page_public(page: Page) -> bool:
+    """Return whether a chosen page is public. Only a preview of unsaved changes needs a query."""
+    return page.is_open if hasattr(page, "is_open") else bool(get_public_page_ids([page]))
 
 
 class RelatedPagesBlock(blocks.StructBlock):
@@ -32,10 +38,5 @@ class RelatedPagesBlock(blocks.StructBlock):
 
     def get_context(self, value, parent_context=None):
         """Build the context, silently omitting pages that are unpublished or restricted."""
-        pages = [page for page in value["pages"] if page]
-        if not all(hasattr(page, "is_open") for page in pages):  # This is a preview of unsaved changes.
-            public_ids = get_public_page_ids(pages)
-            pages = [page for page in pages if page.pk in public_ids]
-        else:
-            pages = [page for page in pages if page.is_open]
+        pages = [page for page in value["pages"] if page and is_page_public(page)]
         return super().get_context(value, parent_context) | {"pages": pages}

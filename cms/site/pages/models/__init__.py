@@ -9,7 +9,7 @@ from cms.site.pages.models.base import BasePage, IntroducedPage
 from cms.site.pages.models.events import EventIndexPage, EventPage
 from cms.site.pages.models.form import FormField, FormPage
 from cms.site.pages.models.generated_pages import PersonalDataPage, SiteMapPage
-from cms.site.pages.models.home import HomePage
+from cms.site.pages.models.home import HomePage, LandingPage
 from cms.site.pages.models.listings import FaqPage, LinksPage, PressPage, TeamPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.models.news import NewsIndexPage, NewsPage
@@ -28,6 +28,7 @@ __all__ = [
     "FormPage",
     "HomePage",
     "IntroducedPage",
+    "LandingPage",
     "LinksPage",
     "NetworkSettings",
     "NewsCategory",

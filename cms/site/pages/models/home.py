@@ -1,86 +1,102 @@
-"""The home page: introduction, links for patients and professionals, panels of other apps, latest news."""
+"""The pages that editors compose from full-width blocks: the home page and the landing pages."""
 
-from django.db import models
+from __future__ import annotations
+
+from itertools import groupby
+from typing import TYPE_CHECKING
+
 from django.http import HttpRequest
-from wagtail.admin.panels import MultiFieldPanel
-from wagtail.fields import StreamField
 
-from cms.site.pages import home_links
-from cms.site.pages.blocks import LinkBlock
+from cms.site.pages.blocks.sections import COMPOSED_PAGE_BLOCKS, SectionBlock
 from cms.site.pages.fields import BodyField
-from cms.site.pages.home_panels import get_home_panels
 from cms.site.pages.models.base import BasePage
-from cms.site.pages.models.news import NewsPage
 
-MAX_LATEST_NEWS = 3
-
-
-AUDIENCE_SECTION_HELP = "Ce bloc s’affiche dès qu’il contient un lien valide."
+if TYPE_CHECKING:
+    from wagtail.images.models import Image
 
 
-class HomePage(BasePage):
-    headline = models.CharField(
-        "phrase d’accueil", max_length=120, blank=True, help_text="Par défaut : le nom du réseau."
-    )
-    introduction = models.TextField("présentation", blank=True)
-    patients_title = models.CharField("titre", max_length=60, default="Patients et proches")
-    patients_text = models.TextField("texte", max_length=300, blank=True)
-    patients_links = StreamField(
-        [("link", LinkBlock())], verbose_name="liens", blank=True, max_num=4, collapsed=True
-    )
-    professionals_title = models.CharField("titre", max_length=60, default="Professionnels de santé")
-    professionals_text = models.TextField("texte", max_length=300, blank=True)
-    professionals_links = StreamField(
-        [("link", LinkBlock())], verbose_name="liens", blank=True, max_num=4, collapsed=True
-    )
-
-    key_links = BodyField(
-        [("link", LinkBlock())],
-        verbose_name="accès rapides",
+def make_body_field(default: object) -> BodyField:
+    return BodyField(
+        COMPOSED_PAGE_BLOCKS,
+        verbose_name="blocs",
         blank=True,
-        max_num=6,
-        help_text="Les liens les plus demandés, affichés sous les blocs Patients et Professionnels.",
+        default=default,
+        collapsed=True,
+        block_counts={"hero": {"max_num": 1}, "sign_up": {"max_num": 1}},
+        help_text="Déplacez les blocs avec les flèches ou la poignée. La prévisualisation suit vos changements.",
     )
+
+
+def get_default_home_blocks() -> list[tuple[str, dict]]:
+    audiences = [{"title": "Patients et proches", "kind": "patients"}, {"title": "Professionnels de santé"}]
+    return [
+        ("hero", {"show_search": True}),
+        ("audiences", {"audiences": audiences}),
+        *((name, {}) for name in ("news", "agenda", "map")),
+    ]
+
+
+def get_default_landing_blocks() -> list[tuple[str, dict]]:
+    return [("hero", {})]
+
+
+class ComposedPage(BasePage):
+    """The abstract base of a page whose `body` is made of sections. Its hero describes it when shared."""
+
+    api_fields = ["body"]
+    content_panels = [*BasePage.content_panels, "body"]
+
+    class Meta:
+        abstract = True
+
+    def get_context(self, request, *args, **kwargs):
+        runs = groupby(self.body, key=lambda block: isinstance(block.block, SectionBlock))
+        return super().get_context(request, *args, **kwargs) | {
+            "block_runs": [(is_section, list(run)) for is_section, run in runs],
+            "block_types": {block.block_type for block in self.body},
+        }
+
+    @property
+    def raw_hero(self) -> dict:
+        """The stored values of the hero block, which are read without a query. Empty if there is none."""
+        return next((block["value"] for block in self.body.raw_data if block["type"] == "hero"), {})
+
+    @property
+    def image_id(self) -> int | None:
+        return self.raw_hero.get("image")
+
+    @property
+    def metadata_description(self) -> str:
+        return self.search_description or self.raw_hero.get("text") or ""
+
+    @property
+    def metadata_image(self) -> Image | None:
+        hero = self.body.first_block_by_name("hero")
+        return self.share_image or (hero and hero.value["image"])
+
+
+class HomePage(ComposedPage):
+    body = make_body_field(get_default_home_blocks)
 
     search_kind = None  # The home page is not a search result: every search starts from it.
 
     template = "pages/home_page.html"
-    api_fields = ["headline", "introduction"]
     parent_page_types = ["wagtailcore.Page"]
     max_count = 1
-    content_panels = [
-        *BasePage.content_panels,
-        "headline",
-        "introduction",
-        MultiFieldPanel(
-            ["patients_title", "patients_text", "patients_links"],
-            heading="Bloc Patients et proches",
-            help_text=AUDIENCE_SECTION_HELP,
-        ),
-        MultiFieldPanel(
-            ["professionals_title", "professionals_text", "professionals_links"],
-            heading="Bloc Professionnels",
-            help_text=AUDIENCE_SECTION_HELP,
-        ),
-        "key_links",
-    ]
 
     class Meta:
         verbose_name = "page d’accueil"
 
-    def get_context(self, request, *args, **kwargs):
-        news = list(NewsPage.objects.descendant_of(self).for_listing()[:MAX_LATEST_NEWS])
-        patients, professionals, quick = home_links.get_visible_links(
-            self.patients_links, self.professionals_links, self.key_links
-        )
-        return super().get_context(request, *args, **kwargs) | {
-            "patients_links": patients,
-            "professionals_links": professionals,
-            "quick_links": quick,
-            "panels": get_home_panels(request),
-            "latest_news": news,
-            "news_url": news[0].index_url(request) if news else "",
-        }
-
     def breadcrumbs(self, request: HttpRequest) -> list[tuple[str, str | None]]:
         return []
+
+
+class LandingPage(ComposedPage):
+    body = make_body_field(get_default_landing_blocks)
+
+    template = "pages/landing_page.html"
+    page_description = "Pour un congrès ou une campagne : grande photo, colonnes, programme, inscription…"
+
+    class Meta:
+        verbose_name = "page vitrine"
+        verbose_name_plural = "pages vitrines"
