@@ -37,7 +37,7 @@ def make():
         "text": "Soutien psychologique, activité physique, aide sociale : des équipes vous accueillent.",
         "links": _links([("Trouver de l’aide", "aide"), ("Nous écrire", "contact")]),
     }
-    partners = Partnership.objects.order_by("pk").values_list("organisation__name", flat=True)[:5]
+    partners = Partnership.objects.select_related("organisation").order_by("pk")[:5]
     update(
         HomePage.objects.get(),
         body=[
@@ -49,7 +49,7 @@ def make():
             ("agenda", {}),
             ("courses", {}),
             ("map", {"text": "Hôpitaux, cliniques, soignants de ville et associations de patients."}),
-            ("logos", {"logos": [{"name": name} for name in partners]}),
+            ("logos", {"logos": [{"name": str(partner.organisation)} for partner in partners]}),
         ],
     )
 

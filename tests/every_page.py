@@ -38,10 +38,11 @@ from tests.public_site import (
     publish,
     soon,
 )
+from tests.section_blocks import campaign_sections, congress_sections
 from tests.shared_data import built_once
 from tests.steering import making as steering
 from tests.training import making as teaching
-from training.catalogue.models import CataloguePage
+from training.catalogue.models import CataloguePage, Course
 from training.charter.models import FundingRegisterPage
 
 #: One field of each type that FIELDS in tests/cms/site/pages/test_form_pages.py does not cover.
@@ -82,6 +83,7 @@ def whole_site():
         *governance(site),
         *training(site),
         *newsletters(site),
+        *landing_pages(site),
     ]
     fill_home_and_layout(site)
     index_rebuild.rebuild()
@@ -107,14 +109,25 @@ def texts(site):
     return [site.missions.url, *(page.url for page in created)]
 
 
+def landing_pages(site):
+    """Create landing pages that have between them the sections that the home page lacks."""
+    bodies = {
+        "campagne": campaign_sections(TOO_LONG, pages=[site.about, site.missions]),
+        "congres": congress_sections(course=Course.objects.filter(sessions__isnull=False).first()),
+    }
+    return [
+        publish(site.home, pages.LandingPage(title="Journée régionale", slug=slug, body=body)).url
+        for slug, body in bodies.items()
+    ]
+
+
 def fill_home_and_layout(site):
     """Fill the home page and the site layout with everything they can show."""
     links = [("link", {"label": LONG[:80], "page": site.members, "url": ""})] * 4
     home = pages.HomePage.objects.get()
-    home.headline, home.introduction = LONG[:120], LONG
-    home.patients_text = home.professionals_text = LONG
-    home.patients_links = home.professionals_links = links
-    home.key_links = links
+    home.body[0].value.update(title=LONG[:120], text=LONG)
+    lists = [{"title": LONG[:60], "text": LONG, "links": [value for _, value in links]}] * 3
+    home.body[1] = ("audiences", {"audiences": lists})
     home.save_revision().publish()
     network = pages.NetworkSettings.objects.get()
     network.helpline_label, network.helpline_number = "Une question ?", "0536490001"

@@ -34,9 +34,8 @@ PLAIN_BLOCKS = [
 @built_once
 def make_site():
     """Publish the home page and one page of each basic type; the lists are empty."""
-    home = HomePage(
-        title="Accueil", slug="site", headline="Relier ceux qui soignent", introduction="Le réseau."
-    )
+    home = HomePage(title="Accueil", slug="site")
+    home.body[0].value.update(title="Relier ceux qui soignent", text="Le réseau.")
     Page.objects.get(depth=1).add_child(instance=home)
     about = add(home, StandardPage(title="Le réseau", slug="le-reseau", show_in_menus=True))
     missions = add(

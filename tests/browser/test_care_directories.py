@@ -14,6 +14,7 @@ from cms.site.pages.models import HomePage
 from tests.browser.conftest import NARROW
 from tests.care import making
 from tests.public_site import make_territory
+from tests.section_blocks import audiences
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 RODEZ = {"city": "Rodez", "postcode": "12000", "department_id": "12"}
@@ -68,7 +69,7 @@ def test_a_gp_finds_the_board_in_three_taps_and_adds_it_to_their_calendar(open_p
         "page": site.home.get_children().get(slug="rcp"),
         "url": "",
     }
-    home.professionals_links = [("link", link)]
+    home.body[1] = audiences(link, title="Professionnels de santé")
     home.save_revision().publish()
     with clock_at(2027, 6, 2, 9):
         rodez = making.facility("Hôpital du Rouergue", **RODEZ)

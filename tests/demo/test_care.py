@@ -14,13 +14,10 @@ class TestCare(DemoTestCase):
         return [page.specific for page in descendants]
 
     def test_home_page_entry_points_lead_to_distinct_sections(self):
-        home = HomePage.objects.get()
-        for links, slug in (
-            (home.patients_links, "patients-et-proches"),
-            (home.professionals_links, "parcours-de-soins"),
-        ):
-            assert links[0].value["page"].slug == slug
-            assert links[0].value["page"].get_children().count() >= 5
+        audiences = HomePage.objects.get().body.first_block_by_name("audiences").value["audiences"]
+        sections = [audience["links"][0]["page"] for audience in audiences]
+        assert [page.slug for page in sections] == ["patients-et-proches", "parcours-de-soins"]
+        assert all(page.get_children().count() >= 5 for page in sections)
 
     def test_every_care_page_has_medical_disclaimer(self):
         pages = self.pages()

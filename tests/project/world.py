@@ -150,6 +150,7 @@ def kinds_of_pages():
     )
     for page in (
         pages.FaqPage(title="Questions", slug="questions"),
+        pages.LandingPage(title="Congrès", slug="congres"),
         pages.LinksPage(title="Liens", slug="liens"),
         pages.TeamPage(title="Équipe", slug="equipe"),
         pages.PressPage(title="Presse", slug="presse"),

@@ -28,8 +28,9 @@ def get_home_page_edit_url() -> str:
     get_home_page_edit_url,
     rank=80,
     permission="wagtailcore.publish_page",
-    description="Une photo, quelques phrases, et les liens que patients et professionnels cherchent d’abord. Les "
-    "autres pages (agenda, documents, groupes…) se créent dans « Site », « Rubriques du site ».",
+    description="Une photo, quelques phrases, et les liens que patients et professionnels cherchent "
+    "d’abord. Les autres pages (agenda, documents, groupes…) se créent dans "
+    "« Site », « Rubriques du site ».",
 )
 def has_home_page_introduction() -> bool:
     return any(home.raw_hero.get("text") or home.image_id for home in HomePage.objects.all())

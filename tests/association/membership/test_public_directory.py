@@ -306,7 +306,7 @@ def test_the_home_page_counts_the_members(client, site, colleges):
     add_member("D", users)
     page = client.get("/").text
     assert "4 adhérents" in page
-    assert 'href="/adherents/?college=publics"' in page
+    assert 'href="/adherents/#carte"' in page
 
 
 def test_partners_are_listed_separately(client, site):

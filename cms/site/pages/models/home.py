@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from itertools import groupby
 from typing import TYPE_CHECKING
 
@@ -15,7 +16,7 @@ if TYPE_CHECKING:
     from wagtail.images.models import Image
 
 
-def make_body_field(default: object) -> BodyField:
+def make_body_field(default: Callable[[], list[dict]]) -> BodyField:
     return BodyField(
         COMPOSED_PAGE_BLOCKS,
         verbose_name="blocs",
@@ -23,21 +24,21 @@ def make_body_field(default: object) -> BodyField:
         default=default,
         collapsed=True,
         block_counts={"hero": {"max_num": 1}, "sign_up": {"max_num": 1}},
-        help_text="Déplacez les blocs avec les flèches ou la poignée. La prévisualisation suit vos changements.",
+        help_text="Déplacez les blocs avec les flèches ou la poignée.",
     )
 
 
-def get_default_home_blocks() -> list[tuple[str, dict]]:
+def get_default_home_blocks() -> list[dict]:
     audiences = [{"title": "Patients et proches", "kind": "patients"}, {"title": "Professionnels de santé"}]
     return [
-        ("hero", {"show_search": True}),
-        ("audiences", {"audiences": audiences}),
-        *((name, {}) for name in ("news", "agenda", "map")),
+        {"type": "hero", "value": {"show_search": True}},
+        {"type": "audiences", "value": {"audiences": audiences}},
+        *({"type": name, "value": {}} for name in ("news", "agenda", "courses", "map")),
     ]
 
 
-def get_default_landing_blocks() -> list[tuple[str, dict]]:
-    return [("hero", {})]
+def get_default_landing_blocks() -> list[dict]:
+    return [{"type": "hero", "value": {}}]
 
 
 class ComposedPage(BasePage):

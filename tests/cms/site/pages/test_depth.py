@@ -24,6 +24,8 @@ WITH_EVERY_BLOCK = (
     "/referentiels/referentiel-0/",
     "/referentiels/referentiel-0/versions/1/",
     "/lettres/numero/",
+    "/campagne/",
+    "/congres/",
 )
 #: Feeds and other machine-readable URLs. The sample site has more than one page of news and events.
 FILES = (

@@ -6,6 +6,7 @@ from wagtail.models import Page, Site
 
 from cms.site.pages.models import HomePage, StandardPage
 from tests.public_site import add, add_news, picture, reserve
+from tests.section_blocks import audiences, link
 
 
 def test_new_site_home_page_renders_without_content(client, db):
@@ -18,8 +19,7 @@ def test_new_site_home_page_renders_without_content(client, db):
 
 
 def test_home_page_shows_two_entry_points_and_latest_news(client, site):
-    site.home.patients_text = "Trouver un lieu de soins."
-    site.home.patients_links = [("link", {"label": "Nos missions", "page": site.missions, "url": ""})]
+    site.home.body[1] = audiences(link("Nos missions", site.missions), text="Trouver un lieu de soins.")
     site.home.save_revision().publish()
     add_news(site, 5)
     page = client.get("/").text

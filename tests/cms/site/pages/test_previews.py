@@ -104,9 +104,10 @@ def test_page_with_empty_blocks_can_be_previewed(site, model):
 def test_preview_does_not_change_live_page(client, site, model):
     page = stored(model, site)
     add_news(site, 2)
-    field_name = "headline" if model is pages.HomePage else "title"
     before = heading(client.get(page.url).text) if page.live else ""
-    setattr(page, field_name, "Changé et pas encore publié")
+    page.title = "Changé et pas encore publié"
+    if model is pages.HomePage:
+        page.body[0].value["title"] = page.title
     assert any("Changé et pas encore publié" in text for text in render_previews(page))
     if page.live:
         assert heading(client.get(page.url).text) == before

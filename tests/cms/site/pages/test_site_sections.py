@@ -15,7 +15,7 @@ from tests.public_site import publish
 
 SCREEN = "/admin/rubriques/"
 #: Page types that are created individually or at installation, and are not sections.
-NO_SECTIONS = {"HomePage", "StandardPage", "FormPage", "PersonalDataPage", "DossierPage"}
+NO_SECTIONS = {"HomePage", "LandingPage", "StandardPage", "FormPage", "PersonalDataPage", "DossierPage"}
 
 
 @pytest.fixture

@@ -1,0 +1,94 @@
+"""Tests of the sections of the home page and of the landing pages."""
+
+from datetime import timedelta
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.utils import timezone
+
+from cms.core.modules import Module, ModuleSwitch
+from cms.site.pages.blocks.sections import BannerBlock, get_course_choices
+from cms.site.pages.models import EventIndexPage, HomePage, LandingPage, StandardPage
+from tests.public_site import add, add_news, picture, publish, reserve
+from tests.section_blocks import audiences, compose, link
+from tests.training import making as teaching
+from training.catalogue.models import CataloguePage
+
+
+@pytest.fixture
+def course(site):
+    add(site.home, CataloguePage(title="Formations", slug="formations"))
+    course = teaching.course("Annoncer un cancer")
+    for days in (10, 20):
+        teaching.session(course, days=days)
+    teaching.online(course)
+    return course
+
+
+def test_links_lead_to_their_page_or_url(client, site):
+    compose(site.home, audiences(link("Missions", site.missions), link("Ailleurs", url="https://a.invalid/")))
+    text = client.get("/").text
+    assert f'href="{site.missions.url}">Missions' in text
+    assert 'href="https://a.invalid/">Ailleurs' in text
+    assert text.count("<h1") == 1, "A page without a hero still has a heading."
+
+
+def test_non_public_pages_are_neither_linked_nor_featured(client, site):
+    draft = add(site.home, StandardPage(title="Secret un", slug="brouillon", live=False))
+    private = publish(site.home, StandardPage(title="Secret deux", slug="reservee"))
+    deleted = publish(site.home, StandardPage(title="Secret trois", slug="partie"))
+    reserve(private)
+    links = [link(page.title, page) for page in (draft, private, deleted)]
+    compose(site.home, ("hero", {"links": links}), audiences(*links), ("featured", {"items": links}))
+    deleted.delete()
+    text = client.get("/").text
+    assert not any(part in text for part in ("Secret", 'href=""', "À la une", 'class="door'))
+
+
+def test_featured_page_brings_its_image_and_summary(client, site):
+    news = add_news(site, 1, image=picture("Pont"))
+    landing = add(site.home, LandingPage(title="Congrès", slug="congres"))
+    photo = picture("Salle")
+    compose(landing, ("hero", {"text": "À Albi.", "image": photo}))
+    compose(site.home, ("featured", {"items": [{"page": news.page_ptr}, {"page": landing.page_ptr}]}))
+    text = client.get("/").text
+    assert all(part in text for part in ("Résumé 0", "/Pont", "À Albi.", "/Salle"))
+    assert LandingPage.objects.get().metadata_image == photo
+
+
+@pytest.mark.parametrize(("first", "last", "is_shown"), [(0, 0, True), (1, 2, False), (-2, -1, False)])
+def test_banner_shows_between_its_dates_and_always_in_preview(client, site, first, last, is_shown):
+    first_day, last_day = (timezone.localdate() + timedelta(days=days) for days in (first, last))
+    compose(site.home, ("banner", {"title": "Octobre rose", "first_day": first_day, "last_day": last_day}))
+    assert ("Octobre rose" in client.get("/").text) is is_shown
+    assert "Octobre rose" in HomePage.objects.get().make_preview_request().render().text
+
+
+def test_banner_cannot_end_before_it_starts():
+    block = BannerBlock()
+    with pytest.raises(ValidationError) as error:
+        block.clean(block.to_python({"title": "Mars", "first_day": "2027-03-02", "last_day": "2027-03-01"}))
+    assert list(error.value.block_errors) == ["last_day"]
+
+
+def test_course_is_listed_once_beside_the_agenda(client, site, course):
+    add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
+    compose(site.home, ("agenda", {}), ("courses", {}))
+    assert client.get("/").text.count("Annoncer un cancer") == 1
+
+
+def test_sign_up_shows_the_form_of_a_public_course_only(client, site, course):
+    draft = teaching.course("En préparation")
+    assert get_course_choices() == [(course.pk, "Annoncer un cancer")]
+    compose(site.home, ("sign_up", {"course": course.pk}))
+    assert "M’inscrire" in client.get("/").text
+    compose(site.home, ("sign_up", {"course": draft.pk}))
+    text = client.get("/").text
+    assert "Les inscriptions ne sont pas ouvertes." in text
+    assert "En préparation" not in text
+
+
+def test_courses_disappear_with_their_module(client, site, course):
+    compose(site.home, ("courses", {}), ("sign_up", {"course": course.pk}))
+    ModuleSwitch.objects.update_or_create(module=Module.TRAINING, defaults={"is_enabled": False})
+    assert "Annoncer un cancer" not in client.get("/").text
