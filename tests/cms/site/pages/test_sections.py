@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from cms.core.modules import Module, ModuleSwitch
+from cms.core.modules import Module
 from cms.site.pages.blocks.sections import BannerBlock, get_course_choices
 from cms.site.pages.models import EventIndexPage, HomePage, LandingPage, StandardPage
 from tests.public_site import add, add_news, picture, publish, reserve
@@ -39,7 +39,8 @@ def test_non_public_pages_are_neither_linked_nor_featured(client, site):
     deleted = publish(site.home, StandardPage(title="Secret trois", slug="partie"))
     reserve(private)
     links = [link(page.title, page) for page in (draft, private, deleted)]
-    compose(site.home, ("hero", {"links": links}), audiences(*links), ("featured", {"items": links}))
+    items = [{"page": page} for page in (draft, private, deleted)]
+    compose(site.home, ("hero", {"links": links}), audiences(*links), ("featured", {"items": items}))
     deleted.delete()
     text = client.get("/").text
     assert not any(part in text for part in ("Secret", 'href=""', "À la une", 'class="door'))
@@ -88,7 +89,7 @@ def test_sign_up_shows_the_form_of_a_public_course_only(client, site, course):
     assert "En préparation" not in text
 
 
-def test_courses_disappear_with_their_module(client, site, course):
+def test_courses_disappear_with_their_module(client, site, course, switch_off):
     compose(site.home, ("courses", {}), ("sign_up", {"course": course.pk}))
-    ModuleSwitch.objects.update_or_create(module=Module.TRAINING, defaults={"is_enabled": False})
+    switch_off(Module.TRAINING)
     assert "Annoncer un cancer" not in client.get("/").text
