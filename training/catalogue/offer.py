@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
-from django.db.models import Prefetch, QuerySet, prefetch_related_objects
+from django.db.models import Prefetch, QuerySet, Subquery, prefetch_related_objects
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.dates import MONTHS
@@ -206,7 +206,7 @@ def get_offered_courses(
     return offered
 
 
-def get_offered_course(slug: str, now: datetime) -> OfferedCourse | None:
+def get_offered_course(slug: str | Subquery, now: datetime) -> OfferedCourse | None:
     """Return the course with this slug, with its sessions since a year ago, or None if it is not online."""
     matches = get_offered_courses(Course.objects.filter(slug=slug), now, now - PAST_SESSIONS_WINDOW)
     offered = next(iter(matches.values()), None)

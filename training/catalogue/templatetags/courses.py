@@ -1,6 +1,7 @@
 """The template tags of the site's sections about courses, whose app cannot import this one."""
 
 from django import template
+from django.db.models import Subquery
 from django.utils import timezone
 
 from training.catalogue.agenda_source import get_catalogue_url
@@ -32,6 +33,6 @@ def next_courses(context) -> dict | None:
 def course_offer(context, course_id: int | str | None) -> dict | None:
     """Return the catalogue's URL and an OfferedCourse, or None unless both are public."""
     url = get_catalogue_url(context["request"])
-    slug = url and course_id and Course.objects.filter(pk=course_id).values_list("slug", flat=True).first()
-    offered = slug and get_offered_course(slug, timezone.now())
+    slug = Subquery(Course.objects.filter(pk=course_id or None).values("slug"))
+    offered = url and get_offered_course(slug, timezone.now())
     return {"url": url, "offered": offered} if offered else None

@@ -33,7 +33,7 @@ def get_default_home_blocks() -> list[dict]:
     return [
         {"type": "hero", "value": {"show_search": True}},
         {"type": "audiences", "value": {"audiences": audiences}},
-        *({"type": name, "value": {}} for name in ("news", "agenda", "courses", "map")),
+        *({"type": name, "value": {}} for name in ("news", "agenda", "map")),
     ]
 
 
