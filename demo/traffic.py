@@ -11,6 +11,7 @@ from wagtail.documents.models import Document
 from wagtail.models import Page
 
 from cms.site.pages.navigation import filter_public_pages
+from cms.site.search.failed_searches import add_failed_searches
 from cms.site.traffic.downloads import DOCUMENT_KIND_CODE
 from cms.site.traffic.models import Downloads, HistoricalFigure, MonthlyVisitors, PageVisits
 from demo.chance import seeded_random
@@ -36,6 +37,7 @@ def make():
     PageVisits.objects.bulk_create(_visits(months))
     Downloads.objects.bulk_create(_downloads(months))
     MonthlyVisitors.objects.bulk_create(_visitors(months[:-1]))
+    add_failed_searches({"postiche": 14, "cure thermale": 9, "droit à l’oubli": 6, "onco-coiffure": 2})
 
 
 def _earlier():

@@ -75,6 +75,7 @@ SITE = Section(
     ),
     Subject(
         Screen("Fréquentation", "traffic_report", "traffic.view_pagevisits", "statistiques visites audience"),
+        make_settings_screen("Recherche du site", "search.searchsettings", "synonymes abréviations sigles"),
         Screen("Chiffres antérieurs", "chiffres-anterieurs:index", "traffic.view_historicalfigure"),
         make_import_screen("traffic"),
     ),

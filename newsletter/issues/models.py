@@ -23,6 +23,7 @@ from cms.site.pages.fields import BodyField, optional_foreign_key
 from cms.site.pages.models import BasePage
 from cms.site.pages.navigation import filter_public_pages
 from cms.site.pages.pagination import paginate
+from cms.site.pages.search_kinds import NEWSLETTER_SEARCH_KIND
 from newsletter.issues.blocks import ISSUE_BLOCKS
 from newsletter.issues.editor_actions import EditorActionsPanel
 from newsletter.issues.issue_content import build_issue_sections
@@ -222,6 +223,7 @@ class IssuePage(BasePage):
     parent_page_types = ["issues.NewsletterIndexPage"]
     subpage_types = []
     listed_in_site_map = False
+    search_kind = NEWSLETTER_SEARCH_KIND
     searched_fields = ("subject", "preheader", "body")
     content_panels = [
         *BasePage.content_panels,

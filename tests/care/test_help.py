@@ -13,7 +13,7 @@ from care.sharing import leaflets
 from care.sharing.services import check_printed_leaflets
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings
-from cms.site.search.synonyms import get_synonyms
+from cms.site.search.synonyms import find_synonyms, get_default_table
 from newsletter.issues.issue_content import SECTION_BUILDERS
 from tests import factories
 from tests.care import making
@@ -107,7 +107,7 @@ def test_empty_result_gives_the_number_of_the_network_and_of_cancer_info(client,
 
 
 def test_site_search_does_not_map_mourir_to_palliative_care():
-    assert get_synonyms(["mourir"]) == ()
+    assert not list(find_synonyms(["mourir"], get_default_table()))
 
 
 @pytest.mark.search_index

@@ -14,6 +14,7 @@ class SearchKind:
         icon: The name of an SVG file in templates/icons, without its extension.
         personal: Whether the results are people, who can be searched for but are never listed (see
             cms.site.search.persons).
+        is_archive: Whether the results rank after all the others, however well they match.
     """
 
     slug: str
@@ -21,6 +22,7 @@ class SearchKind:
     order: int
     icon: str = "document"
     personal: bool = False
+    is_archive: bool = False
 
     @property
     def icon_template(self) -> str:
@@ -30,3 +32,4 @@ class SearchKind:
 PAGE_SEARCH_KIND = SearchKind("pages", "Pages", order=30)
 EVENT_SEARCH_KIND = SearchKind("rendez-vous", "Rendez-vous", order=75, icon="calendar")
 NEWS_SEARCH_KIND = SearchKind("actualites", "Actualités", order=80)
+NEWSLETTER_SEARCH_KIND = SearchKind("newsletters", "Newsletters", order=90, is_archive=True)

@@ -1,9 +1,15 @@
-"""The search index: its entries, and the vocabulary of their words."""
+"""The search index and its vocabulary, the synonyms, and the searches that found nothing."""
 
+from django import forms
 from django.db import models
+from wagtail.admin.panels import FieldPanel, Panel
+from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 from wagtail.search import index
 
 from cms.site.pages.audiences import Audience
+from cms.site.search.synonyms import get_default_table, validate_table
+
+MAX_FAILED_SEARCHES_SHOWN = 30
 
 
 class SearchEntry(index.Indexed, models.Model):
@@ -66,3 +72,56 @@ class SearchWord(models.Model):
 
     def __str__(self):
         return self.display
+
+
+class FailedSearch(models.Model):
+    """The number of times that visitors searched for a text in vain. It records nothing about them."""
+
+    text = models.CharField("recherche", max_length=100, unique=True)
+    count = models.PositiveIntegerField("nombre", default=0)
+    last_searched_on = models.DateField("dernière fois")
+
+    class Meta:
+        verbose_name = "recherche sans résultat"
+        verbose_name_plural = "recherches sans résultat"
+        default_permissions = ()
+        ordering = ["-count", "-last_searched_on", "-pk"]
+
+    def __str__(self):
+        return self.text
+
+
+class FailedSearchesPanel(Panel):
+    class BoundPanel(Panel.BoundPanel):
+        template_name = "backoffice/site/failed_searches.html"
+
+        def get_context_data(self, parent_context=None):
+            searches = FailedSearch.objects.all()[:MAX_FAILED_SEARCHES_SHOWN]
+            return super().get_context_data(parent_context) | {"searches": searches}
+
+
+@register_setting(icon="search")
+class SearchSettings(BaseGenericSetting):
+    """The synonym table (see cms.site.search.synonyms), edited below the searches that found nothing."""
+
+    synonyms = models.TextField(
+        "synonymes et abréviations",
+        blank=True,
+        default=get_default_table,
+        validators=[validate_table],
+        help_text="Une règle par ligne. « HAD = hospitalisation à domicile » : chacun trouve aussi l’autre. "
+        "« cheveux, perruque > socio-esthétique » : les mots de gauche trouvent aussi ceux de droite.",
+    )
+
+    panels = [
+        FailedSearchesPanel(heading="Recherches sans résultat"),
+        FieldPanel("synonyms", widget=forms.Textarea({"rows": 20, "spellcheck": "false"})),
+    ]
+
+    class Meta:
+        verbose_name = "recherche du site"
+
+    @classmethod
+    def get_synonym_table(cls) -> str:
+        """Return the table in force. Unlike load(), this never writes to the database."""
+        return (cls.objects.first() or cls()).synonyms

@@ -1,4 +1,4 @@
-"""The personal data in the search index: copies of published content, removed along with it."""
+"""The personal data of the search: copies of published content, and names that visitors searched for."""
 
 from cms.privacy.table_policies import Erasure, declare_table
 
@@ -12,4 +12,12 @@ declare_table(
     "pages qui la citent.",
     texts=("title", "text"),
     export_columns={"Titre": "title", "Adresse": "url"},
+)
+declare_table(
+    "search.FailedSearch",
+    "Recherches sans résultat qui citent la personne",
+    purpose="Améliorer la recherche du site",
+    retention="Trois mois après la dernière recherche",
+    erasure=Erasure.DELETE,
+    texts=("text",),
 )

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
+from itertools import pairwise, product
 from typing import TYPE_CHECKING
 
 from wagtail.search.query import Or, SearchQuery
@@ -72,6 +73,11 @@ class SearchResults:
         """The terms that no entry contains, as they were typed."""
         typed = {normalize_word(word): word for word in WORD_PATTERN.findall(self.parameters.text)}
         return [typed.get(term, term) for term in self.interpretation.unknown]
+
+    @property
+    def has_failed(self) -> bool:
+        """Whether no entry has all the terms, whatever the filters."""
+        return bool(self.parameters.terms) and not (self.unfiltered and self.matches_all_terms)
 
     @property
     def is_capped(self) -> bool:
@@ -153,32 +159,47 @@ def _apply_facets(results: SearchResults, rows: list[tuple]) -> SearchResults:
 def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tuple], tuple]:
     """Return the sort key that ranks rows.
 
-    The criteria are, in order: terms in the title (a synonym counts for less), a title with no other words,
-    the order of the result types, no notice (« Retiré »), then the latest date. The sort is stable, so ties
-    keep the database's relevance order.
+    Archives come last. The other criteria are, in order: terms in the title, a title with no other words,
+    optional terms in the title, terms that follow each other in the title, the order of the result types,
+    no notice (« Retiré »), not only for professionals, then the latest date. The sort is stable, so ties keep
+    the database's relevance order.
     """
-    kind_order = {slug: rank for rank, slug in enumerate(registry.get_kinds())}
+    kinds, groups = registry.get_kinds(), interpretation.groups
+    kind_order = {slug: rank for rank, slug in enumerate(kinds)}
+    archives = {slug for slug, kind in kinds.items() if kind.is_archive}
+    expected_words = interpretation.words | spelling.OPTIONAL_WORDS
+    word_pairs = {pair for left, right in pairwise(groups) for pair in product(left.words, right.words)}
 
     def rank(row):
-        _, kind, _, _, title, day, notice = row
-        title_words = set(title.split())
-        title_scores = [_get_title_score(title_words, group) for group in interpretation.groups]
-        has_extra_words = len(title_words - STOP_WORDS) > sum(map(bool, title_scores))
-        order = kind_order.get(kind, len(kind_order))
-        return (-sum(title_scores), has_extra_words, order, bool(notice), -(day or date.min).toordinal())
+        _, kind, audience, _, title, day, notice = row
+        words = [word for word in title.split() if word not in STOP_WORDS]
+        title_words = set(words)
+        score = sum(_get_title_score(title_words, group) for group in groups)
+        return (
+            kind in archives,
+            -score,
+            not (score and title_words <= expected_words),
+            not score or title_words.isdisjoint(interpretation.optional),
+            word_pairs.isdisjoint(pairwise(words)),
+            kind_order.get(kind, len(kind_order)),
+            bool(notice),
+            audience == Audience.PROFESSIONALS,
+            -(day or date.min).toordinal(),
+        )
 
     return rank
 
 
 def _get_title_score(title_words: set[str], group: spelling.TermExpansion) -> int:
-    """Return 2 if the title contains the term, 1 if it contains a synonym, and 0 otherwise."""
-    return (
-        2
-        if not title_words.isdisjoint(group.words)
-        else 1
-        if not title_words.isdisjoint(group.synonyms)
-        else 0
+    """Return 2 if the title contains the term or an equivalent, 1 for another synonym, and 0 otherwise."""
+    if not title_words.isdisjoint(group.words):
+        return 2
+    scores = (
+        2 if is_equivalent else 1
+        for expression, is_equivalent in group.synonyms.items()
+        if not any(map(title_words.isdisjoint, expression))
     )
+    return max(scores, default=0)
 
 
 def _kind_choices(parameters: SearchParameters, counts: Counter[str]) -> tuple[FacetChoice, ...]:

@@ -5,26 +5,32 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from wagtail.search.query import And, Or, PlainText, SearchQuery
 
+from cms.core import shared_cache
 from cms.core.words import (
     find_closest_word,
     get_inflected_forms,
     get_max_edit_distance,
     normalize_word,
+    tokenize_text,
 )
 from cms.site.search import vocabulary
 from cms.site.search.french_words import is_french_word
-from cms.site.search.synonyms import get_synonyms
-
-if TYPE_CHECKING:
-    from cms.site.search.models import SearchWord
-
+from cms.site.search.models import SearchSettings, SearchWord
+from cms.site.search.synonyms import find_synonyms
 
 #: A word in at most this many entries may be a typo for a similar word that is this many times more frequent.
 MAX_RARE_WORD_ENTRIES, MIN_FREQUENCY_RATIO = 2, 10
+#: These words do not narrow a search on a cancer site. Next to other terms, they only break ties.
+OPTIONAL_WORDS = frozenset(
+    tokenize_text("cancer cancers k tumeur tumeurs chez près cherche trouver faire quoi quand combien")
+)
+MAX_SYNONYMS_PER_TERM = 20
+
+#: The indexed forms of each word of an expression. An entry matches if it has one form of every word.
+Expression = tuple[tuple[str, ...], ...]
 
 
 @dataclass(frozen=True)
@@ -33,19 +39,26 @@ class TermExpansion:
 
     Attributes:
         words: The term's inflected forms, completions or corrections.
-        synonyms: Its synonyms.
+        synonyms: The expressions that may replace it, and whether each one means exactly the same.
         corrected: The site's spelling of the term, if it was mistyped.
     """
 
     term: str
     words: tuple[str, ...]
-    synonyms: tuple[str, ...] = ()
+    synonyms: Mapping[Expression, bool] = field(default_factory=dict)
     corrected: str = ""
 
     @property
     def query(self) -> SearchQuery:
-        words = [PlainText(word) for word in (*self.words, *self.synonyms)]
-        return words[0] if len(words) == 1 else Or(words)
+        synonyms = [
+            _combine(And, [_combine(Or, [PlainText(word) for word in forms]) for forms in expression])
+            for expression in self.synonyms
+        ]
+        return _combine(Or, [*map(PlainText, self.words), *synonyms])
+
+
+def _combine(operator: type[And] | type[Or], queries: list[SearchQuery]) -> SearchQuery:
+    return queries[0] if len(queries) == 1 else operator(queries)
 
 
 @dataclass(frozen=True)
@@ -55,11 +68,13 @@ class QueryInterpretation:
     Attributes:
         groups: The expansion of each term that is searched for.
         unknown: The terms that match no indexed word, even approximately.
+        optional: The terms that an entry need not contain (OPTIONAL_WORDS).
         known_words: The SearchWord of each inflected form and synonym that is in the vocabulary, by word.
     """
 
     groups: tuple[TermExpansion, ...] = ()
     unknown: tuple[str, ...] = ()
+    optional: frozenset[str] = frozenset()
     known_words: dict = field(default_factory=dict, compare=False)
 
     @property
@@ -67,12 +82,12 @@ class QueryInterpretation:
         return any(group.corrected for group in self.groups)
 
     def query(self, operator: type[And] | type[Or] = And) -> SearchQuery:
-        queries = [group.query for group in self.groups]
-        return queries[0] if len(queries) == 1 else operator(queries)
+        return _combine(operator, [group.query for group in self.groups])
 
     @cached_property
     def words(self) -> frozenset[str]:
-        return frozenset(word for group in self.groups for word in (*group.words, *group.synonyms))
+        expressions = (expression for group in self.groups for expression in ([group.words], *group.synonyms))
+        return frozenset(word for expression in expressions for forms in expression for word in forms)
 
     @cached_property
     def rarest_words(self) -> frozenset[str]:
@@ -97,21 +112,21 @@ def apply_corrections(text: str, corrections: Mapping[str, str]) -> str:
 
 
 def interpret_terms(terms: Sequence[str]) -> QueryInterpretation:
-    """Match normalized terms with the vocabulary, in one query, or two if a term is unknown."""
-    variants = {term: get_inflected_forms(term) for term in terms}
-    synonyms = {term: get_synonyms(words) for term, words in variants.items()}
-    known = vocabulary.get_known_words(
-        {word for words in (*variants.values(), *synonyms.values()) for word in words}
-    )
-    present, synonyms = (
-        {term: tuple(word for word in words if word in known) for term, words in words_by_term.items()}
-        for words_by_term in (variants, synonyms)
-    )
-    # Short words and numbers are not in the vocabulary, so they are searched for unchanged.
-    for term, words in present.items():
-        if not words and not vocabulary.is_vocabulary_word(term):
-            present[term] = (term,)
-    missing = [term for term, words in present.items() if not words and not synonyms[term]]
+    """Match normalized terms with the synonym table and the vocabulary."""
+    table = shared_cache.cached("search.synonyms", SearchSettings.get_synonym_table)
+    rules = list(find_synonyms(terms, table))
+    optional = frozenset() if OPTIONAL_WORDS.issuperset(terms) else OPTIONAL_WORDS.intersection(terms)
+    terms = [term for term in terms if term not in optional]
+    words = {*terms, *(word for rule in rules for word in rule.found)}
+    known = vocabulary.get_known_words({form for word in words for form in get_inflected_forms(word)})
+    present = {word: _get_indexed_forms(word, known) for word in words}
+    synonyms: dict[str, dict[Expression, bool]] = {term: {} for term in terms}
+    for rule in rules:
+        expression = tuple(present[word] for word in rule.found)
+        for term in rule.typed:
+            if all(expression) and term in synonyms and len(synonyms[term]) < MAX_SYNONYMS_PER_TERM:
+                synonyms[term][expression] = rule.is_equivalent or synonyms[term].get(expression, False)
+    missing = [term for term in terms if not present[term] and not synonyms[term]]
     similar_words = vocabulary.find_similar_words(missing) if missing else {}
     groups, unknown = [], []
     for term in terms:
@@ -124,7 +139,13 @@ def interpret_terms(terms: Sequence[str]) -> QueryInterpretation:
             groups.append(group)
         else:
             unknown.append(term)
-    return QueryInterpretation(tuple(groups), tuple(unknown), known)
+    return QueryInterpretation(tuple(groups), tuple(unknown), optional, known)
+
+
+def _get_indexed_forms(word: str, known: Mapping[str, SearchWord]) -> tuple[str, ...]:
+    """Return the inflected forms of a word that the vocabulary has. It has no short words or numbers."""
+    forms = tuple(form for form in get_inflected_forms(word) if form in known)
+    return forms if forms or vocabulary.is_vocabulary_word(word) else (word,)
 
 
 def _complete_or_correct(term: str, candidates: Mapping[str, SearchWord]) -> TermExpansion | None:

@@ -1,64 +1,83 @@
-"""Search synonyms: for example, « subvention » also finds « financement »."""
+"""Pure functions on the synonym table that staff edit, which has one rule per line.
 
-from collections.abc import Iterable
-
-from cms.core.words import get_inflected_forms, tokenize_text
-
-#: Each line lists words that visitors type, a colon, then words that the relevant pages may use instead.
-SYNONYM_TABLE = """
-dirige dirigeant directeur directrice président présidente présidence : gouvernance instances
-gouverne élus administrateurs : gouvernance instances
-subvention budget argent financeur finance sponsor mécène paie : financement
-aide secours soutien : accompagnement écoute
-écoute parler psychologue moral : soutien accompagnement
-rdv : consultation
-docteur : médecin
-clinique hôpital : établissement
-chimio chimiothérapie : anticancéreux traitement médicament
-cachet comprimé pilule : médicament
-rayons : radiothérapie
-rcp : concertation
-emploi poste recrutement : recrutement emploi
-adhérer rejoindre : adhésion adhérents
-newsletter : lettre
-lettre : newsletter
-sein : mammaire
-mammaire : sein
-poumon : pulmonaire thoracique
-pulmonaire bronches : poumon
-côlon intestin : colorectal digestif
-foie : hépatique digestif
-rein : rénal
-rénal : rein
-cerveau : cérébral
-peau : mélanome cutané
-sang leucémie : hématologie
-gorge bouche langue : orl
-enfant : pédiatrie
-vieux âge : gériatrie oncogériatrie
-stérilité enceinte bébé : fertilité
-douleur mal : antalgique support
-cheveux perruque : support
+HAD = hospitalisation à domicile        each expression finds the others
+cheveux, perruque > socio-esthétique    those on the left also find those on the right, ranked lower
 """
 
+import re
+from collections.abc import Iterator, Sequence
+from functools import cache, lru_cache
+from itertools import permutations, product
+from pathlib import Path
+from typing import NamedTuple
 
-def _parse_synonym_table(table: str) -> dict[str, tuple[str, ...]]:
-    synonyms = {}
-    for line in table.strip().splitlines():
-        typed_words, site_words = (tokenize_text(part) for part in line.split(":"))
-        for word in typed_words:
-            synonyms[word] = tuple(
-                dict.fromkeys(
-                    [*synonyms.get(word, ()), *(synonym for synonym in site_words if synonym != word)]
-                )
-            )
+from django.core.exceptions import ValidationError
+
+from cms.core.words import get_inflected_forms, get_search_terms
+
+#: A longer line would make a query that the database may refuse.
+MAX_EXPRESSIONS_PER_LINE = 20
+
+
+class Synonym(NamedTuple):
+    """A search for the `typed` terms also finds the entries that have all the `found` terms."""
+
+    typed: tuple[str, ...]
+    found: tuple[str, ...]
+    is_equivalent: bool
+
+
+@cache
+def get_default_table() -> str:
+    """Return the synonym table that a new site starts with."""
+    return Path(__file__).with_name("default_synonyms.txt").read_text("utf-8").strip()
+
+
+def parse_line(line: str) -> list[Synonym]:
+    """Return the synonyms that one line declares, or none if it is malformed."""
+    sides = [
+        [tuple(terms) for expression in re.split("[,;=]", side) if (terms := get_search_terms(expression))]
+        for side in line.split(">")
+    ]
+    if sum(map(len, sides)) > MAX_EXPRESSIONS_PER_LINE:
+        return []
+    if len(sides) == 1 and "=" in line:
+        return [Synonym(typed, found, True) for typed, found in permutations(sides[0], 2)]
+    if len(sides) == 2:
+        return [Synonym(typed, found, False) for typed, found in product(*sides) if typed != found]
+    return []
+
+
+def validate_table(table: str) -> None:
+    """Raise a ValidationError that quotes each malformed line."""
+    errors = [
+        f"Corrigez la ligne « {line.strip()} » : écrivez de 2 à {MAX_EXPRESSIONS_PER_LINE} mots ou "
+        "expressions, reliés par = ou par un seul >."
+        for line in table.splitlines()
+        if line.strip() and not parse_line(line)
+    ]
+    if errors:
+        raise ValidationError(errors)
+
+
+def find_synonyms(terms: Sequence[str], table: str) -> Iterator[Synonym]:
+    """Yield the synonyms of the words and expressions in a search, with `typed` spelled as in the search."""
+    forms = [get_inflected_forms(term) for term in terms]
+    synonyms_by_first_word = _parse_table(table)
+    for start, first_forms in enumerate(forms):
+        for form in first_forms:
+            for synonym in synonyms_by_first_word.get(form, ()):
+                end = start + len(synonym.typed)
+                if end <= len(terms) and all(
+                    word in forms[position] for position, word in enumerate(synonym.typed, start)
+                ):
+                    yield synonym._replace(typed=tuple(terms[start:end]))
+
+
+@lru_cache(maxsize=1)
+def _parse_table(table: str) -> dict[str, list[Synonym]]:
+    synonyms: dict[str, list[Synonym]] = {}
+    for line in table.splitlines():
+        for synonym in parse_line(line):
+            synonyms.setdefault(synonym.typed[0], []).append(synonym)
     return synonyms
-
-
-_SYNONYMS = _parse_synonym_table(SYNONYM_TABLE)
-
-
-def get_synonyms(variants: Iterable[str]) -> tuple[str, ...]:
-    """Return the normalized, inflected synonyms of a word, given its inflected forms. Most have none."""
-    synonyms = (synonym for word in variants for synonym in _SYNONYMS.get(word, ()))
-    return tuple(dict.fromkeys(form for synonym in synonyms for form in get_inflected_forms(synonym)))

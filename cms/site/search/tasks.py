@@ -6,12 +6,13 @@ from django_tasks import task
 from cms.core.modules import modules_changed
 from cms.ops.jobs.recovery import resumable
 from cms.ops.jobs.registry import periodic
-from cms.site.search import index_rebuild
+from cms.site.search import failed_searches, index_rebuild
 
 
 @periodic("rebuild_search", label="Vérification de la recherche du site", cron="0 5 * * *")
 def rebuild_search() -> None:
     index_rebuild.rebuild()
+    failed_searches.delete_obsolete_searches()
 
 
 @resumable

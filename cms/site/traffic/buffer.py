@@ -6,6 +6,7 @@ about the visitor. The job in tasks.py loads the files into the database (buffer
 
     p 12 2026-11-24        page 12 was visited on that day
     d documents 7 2026-11  document 7 was downloaded in that month
+    s cong%C3%A9           a search for « congé » found nothing
 """
 
 import logging
@@ -13,6 +14,7 @@ import os
 import threading
 import uuid
 from pathlib import Path
+from urllib.parse import quote
 
 from django.conf import settings
 from django.utils import timezone
@@ -44,6 +46,11 @@ def record_visit(page_id: int) -> bool:
 def record_download(kind: str, object_id: int) -> bool:
     """Record a download this month, and return whether it was written."""
     return _append(f"d {kind} {object_id:d} {timezone.localdate():%Y-%m}\n")
+
+
+def record_failed_search(text: str) -> bool:
+    """Record a search that found nothing, and return whether it was written."""
+    return _append(f"s {quote(text)}\n")
 
 
 def _append(line: str) -> bool:

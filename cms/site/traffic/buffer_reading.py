@@ -11,12 +11,14 @@ from collections import Counter
 from collections.abc import Iterable
 from datetime import date, timedelta
 from pathlib import Path
+from urllib.parse import unquote
 
 from django.db import connection, transaction
 from django.utils import timezone
 from wagtail.models import Page
 
 from cms.site.pages.navigation import filter_public_pages
+from cms.site.search.failed_searches import add_failed_searches, clean_failed_search
 from cms.site.traffic import buffer
 from cms.site.traffic.downloads import get_download_kinds
 from cms.site.traffic.models import BufferFile
@@ -80,12 +82,14 @@ def _lock_progress(path: Path) -> BufferFile | None:
 
 def count_lines(lines: Iterable[bytes]) -> None:
     """Add buffer lines to the counts. Malformed lines, non-public pages and unknown kinds are ignored."""
-    visits, downloads = Counter(), Counter()
+    visits, downloads, searches = Counter(), Counter(), Counter()
     for line in lines:
         if match := VISIT_LINE_PATTERN.fullmatch(line):
             visits[int(match[1]), match[2].decode()] += 1
         elif match := DOWNLOAD_LINE_PATTERN.fullmatch(line):
             downloads[match[1].decode(), int(match[2]), f"{match[3].decode()}-01"] += 1
+        elif line.startswith(b"s ") and (text := clean_failed_search(unquote(line[2:]))):
+            searches[text] += 1
     public_ids = _filter_public_page_ids({page for page, _ in visits})
     download_kinds = get_download_kinds()
     # Every reader writes the rows in the same order, to avoid deadlocks.
@@ -101,6 +105,8 @@ def count_lines(lines: Iterable[bytes]) -> None:
             if key[0] in download_kinds and _is_iso_date(key[2])
         ],
     )
+    if searches:
+        add_failed_searches(searches)
 
 
 def _execute_many(statement: str, rows: list[tuple]) -> None:

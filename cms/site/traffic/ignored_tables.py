@@ -8,4 +8,5 @@ register_ignored_tables(
     "traffic_monthlyvisitors",
     "traffic_bufferfile",
     "traffic_historicalfigure",
+    "search_failedsearch",
 )

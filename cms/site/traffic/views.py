@@ -1,4 +1,4 @@
-"""The beacon endpoint that pages call to count a visit. It sets no cookie."""
+"""The beacon endpoint that pages call to count a visit or a failed search. It sets no cookie."""
 
 import re
 from urllib.parse import urlsplit
@@ -8,12 +8,13 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST
 
+from cms.site.search.failed_searches import clean_failed_search
 from cms.site.traffic import buffer, monthly_visitors
 from cms.site.traffic.rules import has_tracking_opt_out, is_prefetch, is_robot
 from cms.site.traffic.visit_filters import VisitRateLimiter, get_visitor_ip, is_staff
 
-BODY_PATTERN = re.compile(rb"page=([1-9]\d{0,9})")
-MAX_BODY_BYTES = 64
+BODY_PATTERN = re.compile(rb"page=([1-9]\d{0,9})|search=(.+)")
+MAX_BODY_BYTES = 512
 
 rate_limiter = VisitRateLimiter()
 
@@ -24,7 +25,7 @@ rate_limiter = VisitRateLimiter()
 @require_POST
 @never_cache
 def record_visit_beacon(request: HttpRequest) -> HttpResponse:
-    """Record a page visit.
+    """Record a page visit, or a search that found nothing.
 
     The status is 204 whether or not the visit is counted, and 4xx for a request that is cross-origin,
     malformed or over the rate limit.
@@ -44,8 +45,11 @@ def record_visit_beacon(request: HttpRequest) -> HttpResponse:
         return HttpResponse(status=204)
     if rate_limiter.is_exceeded_by(ip_address):
         return HttpResponse(status=429)
-    buffer.record_visit(int(match[1]))
-    monthly_visitors.count_visitor(ip_address, user_agent)
+    if match[1]:
+        buffer.record_visit(int(match[1]))
+        monthly_visitors.count_visitor(ip_address, user_agent)
+    elif text := clean_failed_search(match[2].decode(errors="ignore")):
+        buffer.record_failed_search(text)
     return HttpResponse(status=204)
 
 

@@ -4,7 +4,9 @@ from datetime import date
 
 import pytest
 
-from cms.site.search.models import SearchEntry
+from cms.site.pages.audiences import Audience
+from cms.site.pages.search_kinds import NEWSLETTER_SEARCH_KIND
+from cms.site.search.models import SearchEntry, SearchSettings
 from cms.site.search.ranking import run_search
 from cms.site.search.views import SearchParameters
 from tests.cms.site.search.making import GUIDELINES, NEWS_SEARCH_KIND
@@ -103,6 +105,44 @@ def test_ties_are_ordered_by_kind(shelf):
     shelf.put("Chirurgie", kind=GUIDELINES)
     shelf.store()
     assert get_result_kinds("chirurgie") == ["referentiels", "pages", "actualites"]
+
+
+@pytest.mark.parametrize("asked", ["prostate", "cancer de la prostate", "k prostate"])
+def test_the_word_cancer_is_not_required(shelf, search_titles, asked):
+    shelf.put("Chirurgie de la prostate")
+    shelf.put("Cancer de la prostate")
+    shelf.put("Cancer du sein")
+    shelf.store()
+    assert search_titles(q=asked) == ["Cancer de la prostate", "Chirurgie de la prostate"]
+    assert len(search_titles(q="cancer")) == 2
+
+
+@pytest.mark.parametrize(
+    ("asked", "titles"),
+    [
+        ("pac", {"Le PAC", "Les chambres implantables"}),
+        ("une chambre implantable", {"Le PAC", "Les chambres implantables"}),
+        ("chambre", {"Les chambres implantables", "Chambre seule"}),
+        ("postiches", {"Postiche", "Prothèse capillaire"}),
+        ("prothèse capillaire", {"Prothèse capillaire"}),
+    ],
+)
+def test_synonyms_match_whole_expressions_in_their_direction(shelf, search_titles, asked, titles):
+    SearchSettings.objects.create(synonyms="PAC = chambre implantable\r\npostiche > prothèse capillaire")
+    for title in ("Le PAC", "Les chambres implantables", "Chambre seule", "Postiche", "Prothèse capillaire"):
+        shelf.put(title)
+    shelf.store()
+    assert set(search_titles(q=asked)) == titles
+
+
+def test_patients_come_before_professionals_and_newsletters_come_last(shelf, search_titles):
+    shelf.put("Démotinib", kind=NEWSLETTER_SEARCH_KIND)
+    shelf.put("Démotinib : prendre", audience=Audience.PATIENTS)
+    shelf.put("Démotinib : prescrire", audience=Audience.PROFESSIONALS)
+    shelf.put("Brève", "Le démotinib.", kind=NEWS_SEARCH_KIND)
+    shelf.store()
+    titles = search_titles(q="démotinib")
+    assert titles == ["Démotinib : prendre", "Démotinib : prescrire", "Brève", "Démotinib"]
 
 
 def test_the_latest_news_come_first(shelf, search_titles):

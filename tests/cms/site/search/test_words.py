@@ -1,6 +1,7 @@
 """Tests of word normalization, typo correction and excerpts."""
 
 import pytest
+from django.core.exceptions import ValidationError
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -12,6 +13,7 @@ from cms.core.words import (
     get_search_terms,
     tokenize_text,
 )
+from cms.site.search.synonyms import get_default_table, validate_table
 from cms.site.search.views import highlight_words, make_excerpt
 
 LETTERS = st.text("abcdé", max_size=9)
@@ -76,6 +78,14 @@ def test_unusual_words_do_not_crash(text):
     for word in get_search_terms(text):
         assert find_closest_word(word, {"cancer": 1}) in (None, "cancer")
         assert get_max_edit_distance(word) in (0, 1, 2)
+
+
+@pytest.mark.parametrize("line", ["PPS", "PPS, HAD", "PPS =", "> HAD", "a > b > c", "mot = " * 21])
+def test_malformed_synonym_line_is_the_only_one_reported(line):
+    with pytest.raises(ValidationError) as error:
+        validate_table(f"{get_default_table()}\n\n{line}")
+    [message] = error.value.messages
+    assert line.strip() in message
 
 
 def test_excerpt_is_escaped_and_highlighted():
