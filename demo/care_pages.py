@@ -6,6 +6,8 @@ from cms.site.pages.models import HomePage, StandardPage
 from demo import care_drawings, pathway_pages, patients_pages
 from demo.news import NOT_FOR_CARE
 from demo.writing import add_page, demo_warning
+from knowledge.cancers.default_pages import create_default_pages
+from knowledge.models import CancerIndexPage
 
 
 class Section:
@@ -38,4 +40,9 @@ def make(author):
     pictures = care_drawings.make(author)
     patients_pages.make(Section(author, "patients"), pictures)
     pathway_pages.make(Section(author, "professionals"), pictures)
+    index = add_page(
+        HomePage.objects.get(), author, CancerIndexPage, "Par cancer", "cancers",
+        "Choisissez un cancer pour voir les soins et les ressources de la région.", published_at=timezone.now(),
+    )  # fmt: skip
+    create_default_pages(index)
     return pictures

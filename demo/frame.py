@@ -13,6 +13,7 @@ MENU = [
     ("Patients et proches", "patients-et-proches", [
         ("Vous venez d’apprendre un cancer", "apres-l-annonce"),
         ("Préparer son rendez-vous", "preparer-son-rendez-vous"),
+        ("Votre cancer", "cancers"),
         ("Où être soigné", "etablissements"),
         ("Trouver de l’aide près de chez soi", "aide"),
         ("Se faire aider", "se-faire-aider"),
@@ -22,6 +23,7 @@ MENU = [
         ("Questions fréquentes", "questions-frequentes"),
     ]),
     ("Professionnels", None, [
+        ("Ressources par cancer", "cancers"),
         ("Trouver une RCP", "rcp"),
         ("Parcours de soins", "parcours-de-soins"),
         ("Référentiels", "referentiels"),
@@ -37,7 +39,7 @@ MENU = [
         ("Missions", "missions"),
         ("Gouvernance", "gouvernance"),
         ("Qui dirige le réseau", "instances"),
-        ("Qui paie les formations", "financement-formations"),
+        ("Qui nous finance", "qui-nous-finance"),
         ("Projets et études", "projets"),
         ("Chiffres et rapports", "observatoire"),
         ("Histoire", "histoire"),

@@ -9,8 +9,8 @@ QUESTIONS = [
          "Des personnes morales : établissements, centres de coordination, unions de professionnels, "
          "associations d’usagers. La page « Adhérents » montre les membres et la façon de le devenir."),
         ("Qui finance le réseau ?",
-         "Sur un site réel, on trouve ici les financeurs et les montants. La démonstration n’en "
-         "invente pas."),
+         "Des subventions et les cotisations de ses membres. La page « Qui nous finance » donne les "
+         "financeurs et les montants."),
     ]),
     ("Patients et proches", [
         ("Comment trouver un établissement autorisé près de chez moi ?",

@@ -1,6 +1,6 @@
 """Fictitious projects, agreements, funders and routines for the management screens."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from django.core.files.base import ContentFile
 from django.utils.text import slugify
@@ -17,7 +17,16 @@ from demo.drugs import document, render_demo_pdf
 from demo.writing import add_page, apply_typography
 from newsletter.issues.models import Newsletter
 from steering.acknowledgements import services as acknowledgements
-from steering.models import Agreement, Call, Disclosure, Project, ProjectsPage, PublicationSchedule, WatchItem
+from steering.models import (
+    Agreement,
+    Call,
+    Disclosure,
+    FundersPage,
+    Project,
+    ProjectsPage,
+    PublicationSchedule,
+    WatchItem,
+)
 
 INVENTED = "Démonstration : ce document est inventé."
 FUNDER = "Fondation de l’Exemple (fictive)"
@@ -46,6 +55,14 @@ PROJECTS = (
     "Le médecin traitant assure une consultation sur deux.",
      [("lancement", -700)], []),
 )  # fmt: skip
+#: (funder, title, purpose, euros, years from the current one).
+GRANTS = (
+    ("Agence de santé de l’Exemple", "Fonctionnement du réseau",
+     "L’équipe de coordination, les référentiels et le dossier communicant.", 1_240_000, 0),
+    ("Institut de l’Exemple", "Accès aux soins de support", "L’annuaire des aides et ses dépliants.", 60_000, 0),
+    ("Agence de santé de l’Exemple", "Fonctionnement du réseau",
+     "L’équipe de coordination, les référentiels et le dossier communicant.", 1_195_000, -1),
+)  # fmt: skip
 WATCH = (
     ("Une recommandation imaginaire sur les soins de support", "Institut de l’Exemple", 3),
     ("Un décret fictif modifie les seuils d’activité", "Journal de l’Exemple", 12),
@@ -70,6 +87,7 @@ def make(director, officer):
     )
     projects = _projects(leads, content)
     _agreements(projects["projet"], leads, director, content)
+    _funders(director, officer, content)
     Call.objects.create(title="Innover en cancérologie", funder=FUNDER, closes_on=day(18), owner=director)
     Call.objects.create(
         title="Études en région", funder=FUNDER, closes_on=day(-600), project=projects["etude"],
@@ -135,7 +153,7 @@ def _agreements(project, leads, director, content):
     for kind, title, start, last, terms in (
         ("label", "Label du réseau", -1000, 95,
         {"other_parties": "Autorités nationale et régionale (démonstration)"}),
-        ("subvention", "Subvention des réunions à distance", -400, 330, {"amount": 85_000,
+        ("subvention", "Subvention des réunions à distance", -400, 330, {"amount": 85_000, "public": True,
         "project": project}),
         ("hebergement", "Hébergement du site", -800, -435, {"other_parties": "Hébergeur fictif",
         "renews_tacitly": True}),
@@ -154,6 +172,20 @@ def _agreements(project, leads, director, content):
             **{"other_parties": FUNDER} | terms,
         )  # fmt: skip
         created.attachments.create(title="Texte signé", file=ContentFile(content, f"{kind}.pdf"))
+
+
+def _funders(director, officer, content):
+    add_page(
+        HomePage.objects.get(), officer, FundersPage, "Qui nous finance", "qui-nous-finance",
+        "Le réseau vit de subventions et des cotisations de ses membres. Voici ses financeurs et les montants.",
+    )  # fmt: skip
+    for funder, title, purpose, amount, years in GRANTS:
+        year = today().year + years
+        grant = Agreement.objects.create(
+            kind="subvention", title=f"{title} en {year}", other_parties=funder, purpose=purpose, amount=amount,
+            start_on=date(year, 1, 1), last_on=date(year, 12, 31), not_renewed=True, public=True, owner=director,
+        )  # fmt: skip
+        grant.attachments.create(title="Texte signé", file=ContentFile(content, "subvention.pdf"))
 
 
 def _founding_texts(director, content):

@@ -8,6 +8,7 @@ class KnowledgeConfig(AppConfig):
 
     def ready(self):
         from knowledge import validated_files
+        from knowledge.cancers import default_pages as default_pages  # Importing it connects a signal.
         from knowledge.guidelines import review_workflow
         from knowledge.library import version_files as version_files  # Importing it connects signals.
 

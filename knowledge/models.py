@@ -1,5 +1,6 @@
 """The models and page types of the knowledge app, imported from its subpackages."""
 
+from knowledge.cancers.models import CancerIndexPage, CancerPage
 from knowledge.drugs.models.drug_index import DrugIndexPage
 from knowledge.drugs.models.drug_sheets import DrugSheetPage
 from knowledge.drugs.models.drugs import Drug
@@ -21,6 +22,8 @@ from knowledge.library.models.versions import DocumentVersion
 from knowledge.other_networks.models import OtherNetwork, SharedItem
 
 __all__ = [
+    "CancerIndexPage",
+    "CancerPage",
     "DocumentVersion",
     "DossierPage",
     "Drug",

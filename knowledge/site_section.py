@@ -1,9 +1,19 @@
-"""The main pages of the site for guidelines, drug sheets and the library."""
+"""The main pages of the site for cancers, guidelines, drug sheets and the library."""
 
 from cms.site.pages import site_sections
-from knowledge.models import DrugIndexPage, GuidelineIndexPage, LibraryPage
+from knowledge.models import CancerIndexPage, DrugIndexPage, GuidelineIndexPage, LibraryPage
 
 for section in (
+    site_sections.SiteSection(
+        CancerIndexPage,
+        title="Par cancer",
+        slug="cancers",
+        description="Une page par cancer : référentiels, RCP, établissements, médicaments, aides et "
+        "formations. Ces pages sont mises en ligne avec la rubrique.",
+        order=11,
+        in_menus=True,
+        values={"introduction": "Choisissez un cancer pour voir les soins et les ressources de la région."},
+    ),
     site_sections.SiteSection(
         GuidelineIndexPage,
         title="Référentiels",

@@ -2,6 +2,6 @@
 
 The subpackages cover agreements (Agreement), projects and calls for projects (Project, Call), read
 acknowledgements (AcknowledgementRound), the log of data disclosures (Disclosure), and the editorial calendar
-and news monitoring (PublicationSchedule, WatchItem). ProjectsPage shows the public projects. tasks.py sends
+and news monitoring (PublicationSchedule, WatchItem). ProjectsPage and FundersPage are public. tasks.py sends
 the reminders.
 """

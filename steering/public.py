@@ -1,4 +1,4 @@
-"""The public page that lists projects, hosted units and linked networks."""
+"""The public pages of the projects (with hosted units and linked networks) and of the funders."""
 
 from django.db.models import Q
 from django.shortcuts import get_object_or_404
@@ -8,10 +8,13 @@ from care.page_urls import get_public_page_url
 from cms.backoffice.uploaded_documents import document_response
 from cms.core.dated import today
 from cms.core.french import euros
+from cms.site.pages.fields import BodyField
 from cms.site.pages.models.base import IntroducedPage
+from cms.site.pages.site_sections import get_section_page
 from steering.agreements.models import Agreement
 from steering.attachments import Attachment
 from steering.projects.models import Phase, Project
+from training.charter.models import FundingRegisterPage
 
 
 class ProjectsPage(RoutablePageMixin, IntroducedPage):
@@ -62,3 +65,30 @@ class ProjectsPage(RoutablePageMixin, IntroducedPage):
     def attachment(self, request, pk):
         attachment = get_object_or_404(Attachment, pk=pk, public=True, project__public=True)
         return document_response(attachment.file, attachment.title)
+
+
+class FundersPage(IntroducedPage):
+    """The funding agreements that staff made public. It shows no total, because their periods differ."""
+
+    body = BodyField(verbose_name="texte", blank=True, help_text="Affiché sous la liste des financements.")
+
+    template = "steering/funders.html"
+    max_count = 1
+    subpage_types = []
+    content_panels = [*IntroducedPage.content_panels, "body"]
+
+    class Meta:
+        verbose_name = "page des financeurs"
+
+    def get_context(self, request, *args, **kwargs):
+        agreements = Agreement.objects.filter(
+            public=True, kind__in=Agreement.FUNDING_KINDS, start_on__lte=today()
+        ).select_related("organisation")
+        ended = [agreement for agreement in agreements if agreement.ends_on and agreement.ends_on < today()]
+        running = [agreement for agreement in agreements if agreement not in ended]
+        running.sort(key=lambda agreement: agreement.amount or 0, reverse=True)
+        periods = (("Financements en cours", running), ("Financements terminés", ended))
+        return super().get_context(request, *args, **kwargs) | {
+            "periods": [(heading, rows) for heading, rows in periods if rows],
+            "register_page": get_section_page(request, FundingRegisterPage),
+        }

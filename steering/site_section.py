@@ -1,7 +1,7 @@
-"""Registration of the projects page as a section of the site."""
+"""Registration of the pages of the projects and of the funders as sections of the site."""
 
 from cms.site.pages.site_sections import SiteSection, register
-from steering.models import ProjectsPage
+from steering.models import FundersPage, ProjectsPage
 
 register(
     SiteSection(
@@ -11,5 +11,15 @@ register(
         description="Les projets, études et évaluations que le réseau rend publics, ses unités et "
         "ses réseaux liés.",
         order=16,
+    )
+)
+register(
+    SiteSection(
+        FundersPage,
+        title="Qui nous finance",
+        slug="qui-nous-finance",
+        description="Les subventions, labels et partenariats dont la case « Sur le site » est cochée.",
+        order=17,
+        values={"introduction": "Les organismes qui financent le réseau, avec les montants et leur objet."},
     )
 )

@@ -15,7 +15,8 @@ from cms.site.pages import models as pages
 from cms.site.pages.blocks.menu_and_footer import SOCIAL_NETWORKS
 from cms.site.pages.models import NewsCategory, StandardPage, Theme
 from cms.site.search import index_rebuild
-from knowledge.models import DossierPage, LibraryPage, Resource
+from knowledge.cancers.default_pages import create_default_pages
+from knowledge.models import CancerIndexPage, DossierPage, LibraryPage, Resource
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from tests import factories
 from tests.association.governance import making as governing
@@ -82,6 +83,7 @@ def whole_site():
         *governance(site),
         *training(site),
         *newsletters(site),
+        *cancers(site),
     ]
     fill_home_and_layout(site)
     index_rebuild.rebuild()
@@ -286,6 +288,16 @@ def library_and_dossiers(site):
     empty = DossierPage(title="Dossier vide", slug="dossier-vide")
     dossiers = [publish(site.resources, dossier).url for dossier in (full, empty)]
     return [library.url, f"{library.url}?nature=form", *dossiers]
+
+
+def cancers(site):
+    """Create the default cancer pages, and return the URLs of their index and of three of them."""
+    index = add(site.home, CancerIndexPage(title="Par cancer", slug="cancers"))
+    create_default_pages(index)
+    return [
+        index.url,
+        *(f"{index.url}{slug}/" for slug in ("cancers-digestifs", "cancer-du-poumon", "sarcomes")),
+    ]
 
 
 def crisis(site):

@@ -53,6 +53,12 @@ def get_need_condition(need: Need, *, professional: bool = False) -> Q:
     return Q(kind__in=need.kinds) | Q(pk__in=offering.values("careservice"))
 
 
+def get_site_condition(site: TumourSite) -> Q:
+    """Return the filter that selects the services for a tumour site. One that names no site covers all."""
+    site_links = CareService.sites.through.objects.values("careservice")
+    return Q(pk__in=site_links.filter(tumoursite=site)) | ~Q(pk__in=site_links)
+
+
 @dataclass
 class ServiceResult:
     """A care service in the search results.
@@ -159,9 +165,7 @@ class ServiceSearch:
         if self.kind:
             condition &= Q(kind=self.kind.code)
         if self.site:
-            # A service that names no tumour site covers all of them.
-            site_links = CareService.sites.through.objects.values("careservice")
-            condition &= Q(pk__in=site_links.filter(tumoursite=self.site)) | ~Q(pk__in=site_links)
+            condition &= get_site_condition(self.site)
         if self.free:
             condition &= Q(price=CareService.Price.FREE)
         if self.at_home:

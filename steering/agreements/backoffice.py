@@ -18,7 +18,7 @@ from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import Notice
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
-from cms.core.french import euros, french_date
+from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
 from observatory.reports.backoffice.editions import ResolutionChoiceField
 from steering.agreements import services
@@ -44,7 +44,8 @@ class AgreementForm(KindDependentForm):
     KINDS_SHOWING_FIELD = {
         **dict.fromkeys(("organisation", "other_parties", "signed_on", "renews_tacitly"), SIGNED_KINDS),
         **dict.fromkeys(("amount", "project"), KINDS_WITH_AMOUNT),
-        **dict.fromkeys(("procedure", "public"), Agreement.PUBLIC_KINDS),
+        "procedure": Agreement.PUBLIC_KINDS,
+        "public": (*Agreement.PUBLIC_KINDS, *Agreement.FUNDING_KINDS),
     }
     KINDS_REQUIRING_FIELD = {
         "person": (Kind.APPOINTMENT, *Agreement.PUBLIC_KINDS),
@@ -53,6 +54,14 @@ class AgreementForm(KindDependentForm):
     FIELD_LABELS_BY_KIND = {"person": {Kind.APPOINTMENT: "Personne nommée", Kind.UNIT: "Coordination"}}
 
     decision = decision_field()
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        if "public" in self.fields and self.instance.kind in Agreement.FUNDING_KINDS:
+            self.fields["public"].help_text = (
+                "Les signataires, l’intitulé, l’objet, le montant et les dates sont affichés sur la page "
+                "« Qui nous finance »."
+            )
 
 
 class AgreementCreateView(KindCreateView):
@@ -226,7 +235,7 @@ class AgreementViewSet(RecordViewSet):
             "Contenu",
             [
                 "organisation", "other_parties", ("Personne", "person"), "purpose", "procedure",
-                ("Montant", lambda agreement: "" if agreement.amount is None else euros(agreement.amount)),
+                ("Montant", "amount_display"),
                 "project", "decision",
                 ("Prise par", lambda agreement: agreement.decision and agreement.decision.item.meeting),
                 ("Décision", "decided_by"), ("Sur le site", lambda agreement: agreement.public or ""),

@@ -20,6 +20,7 @@ from care.entries.models.entries import optional_date_field
 from cms.backoffice.fields import validate_plausible_date
 from cms.core.account_field import account_field
 from cms.core.dated import today
+from cms.core.french import euros
 from cms.reminders import get_due_reminder
 from steering import agreement_terms
 from steering.fields import amount_field, long_text_field, optional_foreign_key
@@ -57,8 +58,9 @@ class Agreement(models.Model):
         Kind.DATA: "Avec un registre, un observatoire, une équipe de recherche.",
         Kind.APPOINTMENT: "Le coordonnateur du réseau, et la décision qui le nomme.",
     }
-    #: The kinds that the public site may show.
+    #: The kinds that the page of the projects may show, and those that the page of the funders may show.
     PUBLIC_KINDS = (Kind.UNIT, Kind.NETWORK)
+    FUNDING_KINDS = (Kind.GRANT, Kind.LABEL, Kind.PARTNERSHIP)
 
     kind = models.CharField("nature", max_length=12, choices=Kind, editable=False)
     title = models.CharField("intitulé", max_length=160)
@@ -148,6 +150,10 @@ class Agreement(models.Model):
     def parties(self) -> str:
         named = self.person if self.kind == self.Kind.APPOINTMENT else self.organisation
         return ", ".join(str(party) for party in (named, self.other_parties) if party)
+
+    @property
+    def amount_display(self) -> str:
+        return "" if self.amount is None else euros(self.amount)
 
     @property
     def ends_on(self) -> date | None:

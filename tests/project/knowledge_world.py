@@ -7,7 +7,7 @@ from wagtail.actions.publish_page_revision import PublishPageRevisionAction
 from wagtail.documents.models import Document
 from wagtail.models import Page
 
-from cms.site.pages.models import HomePage
+from cms.site.pages.models import HomePage, Theme
 from knowledge import models as knowledge
 from tests import factories
 
@@ -77,6 +77,12 @@ def knowledge_pages():
     index = home.add_child(instance=knowledge.DrugIndexPage(title="Fiches", slug="fiches"))
     index.add_child(
         instance=knowledge.DrugSheetPage(title="Démotinib", slug="demotinib", drug=drug, variant="patients")
+    )
+    cancers = home.add_child(instance=knowledge.CancerIndexPage(title="Par cancer", slug="cancers"))
+    cancers.add_child(
+        instance=knowledge.CancerPage(
+            title="Cancer du sein", localisation=Theme.objects.get(slug="senologie")
+        )
     )
     home.add_child(instance=knowledge.DossierPage(title="Dossier", slug="dossier"))
     home.add_child(instance=knowledge.LibraryPage(title="Bibliothèque", slug="bibliotheque"))

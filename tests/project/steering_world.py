@@ -26,6 +26,7 @@ UNPUBLISHED = "garde-par-la-direction"
 def build(canary):
     home = HomePage.objects.get()
     making.page(home)
+    making.funders_page(home)
     project = making.project(public=True, lead=factories.person(last_name=canary))
     project.attachments.create(title="Rapport", file=ContentFile(making.PDF, "a.pdf"), public=True)
     making.project(title=UNPUBLISHED)

@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from cms.mail.models import Message
-from steering.models import Agreement, Project, ProjectsPage
+from steering.models import Agreement, FundersPage, Project, ProjectsPage
 from tests import factories
 
 PDF = b"%PDF-1.4\n%%EOF"
@@ -15,6 +15,10 @@ def day(days):
 
 def page(home):
     return home.add_child(instance=ProjectsPage(title="Projets", slug="projets"))
+
+
+def funders_page(home):
+    return home.add_child(instance=FundersPage(title="Qui nous finance", slug="qui-nous-finance"))
 
 
 def agreement(**values):
@@ -46,4 +50,8 @@ def every_page(home, text):
         public_project.steps.create(title=text[:250])
         public_project.partners.create(organisation=factories.OrganisationFactory())
         agreement(kind="unite", public=True, project=public_project, amount=10, purpose=text)
-    return ["/projets/", f"/projets/{public_project.pk}/"]
+        agreement(
+            kind="subvention", public=True, organisation=factories.OrganisationFactory(), amount=10**6,
+            purpose=text, last_on=day(index - 1),
+        )  # fmt: skip
+    return ["/projets/", f"/projets/{public_project.pk}/", funders_page(home).url]

@@ -113,3 +113,16 @@ def test_call_outcome_requires_prior_application_and_amount(director):
     )
     director.post("/admin/call/new/", form_data | {"granted_amount": 0, "submitted_on": day(-10)})
     assert Call.objects.get().status_display == "Refusé"
+
+
+def test_funders_page_lists_only_public_funding_that_has_started(client, site):
+    page = making.funders_page(site.home)
+    grant = {"kind": "subvention", "public": True, "amount": 1000}
+    small = making.agreement(**grant, last_on=day(0))
+    large = making.agreement(**grant | {"amount": 85_000}, last_on=day(-10), renews_tacitly=True)
+    ended = making.agreement(**grant, last_on=day(-1))
+    for hidden in ({"public": False}, {"start_on": day(1)}, {"kind": "unite"}):
+        making.agreement(**grant | hidden)
+    response = client.get(page.url)
+    assert [rows for _, rows in response.context["periods"]] == [[large, small], [ended]]
+    assert large.amount_display in response.text

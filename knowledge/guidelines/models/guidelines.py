@@ -34,6 +34,7 @@ from cms.site.pages.search_text import DEFAULT_SEARCHED_FIELDS
 from knowledge import api_fields, search_kinds
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION
 from knowledge.guidelines import blocks, guideline_pdf, public_page
+from knowledge.guidelines.directory_links import get_directory_links
 from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.page_permissions import GuidelinePagePermissions
 from knowledge.guidelines.rules import PublicStatus, State
@@ -263,6 +264,10 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
     def search_themes(self) -> tuple[int, ...]:
         """Return the IDs of the page's themes and of its localisation (cancer site)."""
         return (*super().search_themes(), *([self.localisation_id] if self.localisation_id else []))
+
+    def get_context(self, request, *args, **kwargs):
+        links = get_directory_links(self.localisation_id, request)
+        return super().get_context(request, *args, **kwargs) | {"directory_links": links}
 
     @path("")
     def read(self, request):

@@ -1,0 +1,112 @@
+"""The page of a cancer site, and the section that lists these pages."""
+
+from django.db import models
+from django.db.models import Q
+from django.utils import timezone
+from wagtail.admin.panels import MultiFieldPanel
+from wagtail.models import Page
+
+from association.organisations.models import TumourSite
+from care.cancer_sites import get_care_offer
+from care.facilities.rules import Organ
+from cms.site.pages.fields import BodyField, optional_foreign_key
+from cms.site.pages.models import IntroducedPage, Theme
+from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.site_sections import get_section_page
+from knowledge import search_kinds
+from knowledge.drugs.models.drug_index import DrugIndexPage
+from knowledge.drugs.models.drugs import Drug
+from knowledge.guidelines.guideline_search import is_withdrawn
+
+
+class CancerIndexPage(IntroducedPage):
+    template = "knowledge/cancer_index_page.html"
+    max_count = 1
+    subpage_types = ["knowledge.CancerPage"]
+    add_label = "Ajouter un cancer"
+
+    class Meta:
+        verbose_name = "rubrique des cancers"
+
+    def route(self, request, path_components):
+        """Route to a cancer's page, loading it with its theme and its tumour site in one query."""
+        if len(path_components) == 1:
+            pages = CancerPage.objects.child_of(self).select_related("localisation", "tumour_site")
+            if page := pages.filter(slug=path_components[0]).first():
+                request.pages_walked = (*getattr(request, "pages_walked", ()), self)
+                return page.route(request, [])
+        return super().route(request, path_components)
+
+    def get_context(self, request, *args, **kwargs):
+        cancers = filter_public_pages(CancerPage.objects.child_of(self)).defer_streamfields().order_by("path")
+        return super().get_context(request, *args, **kwargs) | {"cancers": cancers}
+
+
+class CancerPage(IntroducedPage):
+    localisation = models.ForeignKey(
+        Theme,
+        models.PROTECT,
+        null=True,
+        related_name="+",
+        limit_choices_to={"kind": Theme.Kind.LOCALISATION},
+        verbose_name="localisation",
+        help_text="Pour les référentiels, les fiches médicament et les formations.",
+    )
+    tumour_site = optional_foreign_key(
+        TumourSite,
+        "localisation dans les annuaires",
+        help_text="Pour les RCP, les essais et les associations.",
+    )
+    organ = models.CharField(
+        "organe opéré",
+        max_length=20,
+        choices=Organ,
+        blank=True,
+        help_text="Pour les établissements. Laissez vide si cette chirurgie n’a pas d’autorisation propre.",
+    )
+    body = BodyField(verbose_name="texte", blank=True)
+
+    template = "knowledge/cancer_page.html"
+    api_fields = ["introduction", "body"]
+    parent_page_types = ["knowledge.CancerIndexPage"]
+    subpage_types = []
+    search_kind = search_kinds.CANCER_SEARCH_KIND
+    content_panels = [
+        *IntroducedPage.content_panels,
+        MultiFieldPanel(
+            ["localisation", "tumour_site", "organ"], heading="Contenus affichés automatiquement"
+        ),
+        "body",
+    ]
+
+    class Meta:
+        verbose_name = "page d’un cancer"
+        verbose_name_plural = "pages des cancers"
+
+    def search_themes(self) -> tuple[int, ...]:
+        return (self.localisation_id,) if self.localisation_id else ()
+
+    def get_context(self, request, *args, **kwargs):
+        pages = self.get_related_pages()
+        sheets = [page.drugsheetpage for page in pages if hasattr(page, "drugsheetpage")]
+        guidelines = [page.guidelinepage for page in pages if hasattr(page, "guidelinepage")]
+        for guideline in guidelines:
+            guideline.public_status = guideline.lifecycle.public_status_on(timezone.localdate())
+        return super().get_context(request, *args, **kwargs) | {
+            "guidelines": [row for row in guidelines if row.public_status and not is_withdrawn(row)],
+            "sheets": sorted(sheets, key=lambda sheet: (sheet.drug.search_text, sheet.variant)),
+            "drug_index": get_section_page(request, DrugIndexPage),
+            "offer": get_care_offer(self.tumour_site, self.organ),
+        }
+
+    def get_related_pages(self) -> list[Page]:
+        """Return the public guidelines and drug sheets about this cancer, in one query."""
+        if not self.localisation_id:
+            return []
+        drugs = Drug.objects.filter(localisations=self.localisation_id)
+        pages = Page.objects.filter(
+            Q(guidelinepage__localisation=self.localisation_id) | Q(drugsheetpage__drug__in=drugs)
+        ).select_related(
+            "guidelinepage__lifecycle__current_version", "guidelinepage__localisation", "drugsheetpage__drug"
+        )
+        return list(filter_public_pages(pages).order_by("title"))
