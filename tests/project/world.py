@@ -50,6 +50,7 @@ from cms.mail.services import AttachmentFile, queue_raw_email
 from cms.site.editorial.models import Crisis, CrisisPage, ExternalURL, PageLink
 from cms.site.pages import models as pages
 from cms.site.pages.models import HomePage, NewsIndexPage, NewsPage, StandardPage
+from cms.site.search.models import SearchSettings
 from cms.site.traffic.models import HistoricalFigure
 from tests import factories
 from tests.association.finance import factories as finance_factories
@@ -116,6 +117,7 @@ def site_pages():
     pages.NetworkSettings.load()
     pages.MenuAndFooterSettings.load()
     pages.AlertBanner.load()
+    SearchSettings.load()
     organisations.TerritorySettings.load()
     Site.objects.update(root_page=home)
     news_index = home.add_child(instance=NewsIndexPage(title="Actualités", slug="actualites"))

@@ -14,6 +14,7 @@ class SearchKind:
         icon: The name of an SVG file in templates/icons, without its extension.
         personal: Whether the results are people, who can be searched for but are never listed (see
             cms.site.search.persons).
+        is_featured: Whether a result ranks first when its title has every term, or a synonym of it.
         is_archive: Whether the results rank after all the others, however well they match.
     """
 
@@ -22,6 +23,7 @@ class SearchKind:
     order: int
     icon: str = "document"
     personal: bool = False
+    is_featured: bool = False
     is_archive: bool = False
 
     @property

@@ -159,13 +159,14 @@ def _apply_facets(results: SearchResults, rows: list[tuple]) -> SearchResults:
 def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tuple], tuple]:
     """Return the sort key that ranks rows.
 
-    Archives come last. The other criteria are, in order: terms in the title, a title with no other words,
-    optional terms in the title, terms that follow each other in the title, the order of the result types,
-    no notice (« Retiré »), not only for professionals, then the latest date. The sort is stable, so ties keep
-    the database's relevance order.
+    Featured types come first and archives last. The other criteria are, in order: terms in the title, a title
+    with no other words, optional terms in the title, terms that follow each other in the title, the order of
+    the result types, no notice (« Retiré »), not only for professionals, then the latest date. The sort is
+    stable, so ties keep the database's relevance order.
     """
     kinds, groups = registry.get_kinds(), interpretation.groups
     kind_order = {slug: rank for rank, slug in enumerate(kinds)}
+    featured = {slug for slug, kind in kinds.items() if kind.is_featured}
     archives = {slug for slug, kind in kinds.items() if kind.is_archive}
     expected_words = interpretation.words | spelling.OPTIONAL_WORDS
     word_pairs = {pair for left, right in pairwise(groups) for pair in product(left.words, right.words)}
@@ -174,8 +175,10 @@ def _make_sort_key(interpretation: spelling.QueryInterpretation) -> Callable[[tu
         _, kind, audience, _, title, day, notice = row
         words = [word for word in title.split() if word not in STOP_WORDS]
         title_words = set(words)
-        score = sum(_get_title_score(title_words, group) for group in groups)
+        scores = [_get_title_score(title_words, group) for group in groups]
+        score = sum(scores)
         return (
+            not (kind in featured and all(scores)),
             kind in archives,
             -score,
             not (score and title_words <= expected_words),

@@ -9,6 +9,7 @@ from cms.site.pages.search_kinds import NEWSLETTER_SEARCH_KIND
 from cms.site.search.models import SearchEntry, SearchSettings
 from cms.site.search.ranking import run_search
 from cms.site.search.views import SearchParameters
+from knowledge.search_kinds import CANCER_SEARCH_KIND
 from tests.cms.site.search.making import GUIDELINES, NEWS_SEARCH_KIND
 
 pytestmark = pytest.mark.both_databases
@@ -133,6 +134,14 @@ def test_synonyms_match_whole_expressions_in_their_direction(shelf, search_title
         shelf.put(title)
     shelf.store()
     assert set(search_titles(q=asked)) == titles
+
+
+def test_cancer_page_comes_first_only_when_its_title_answers_the_search(shelf, search_titles):
+    shelf.put("Second avis, côlon")
+    shelf.put("Cancers digestifs", "Demander un avis.", kind=CANCER_SEARCH_KIND)
+    shelf.store()
+    assert search_titles(q="côlon") == ["Cancers digestifs", "Second avis, côlon"]
+    assert search_titles(q="avis côlon") == ["Second avis, côlon", "Cancers digestifs"]
 
 
 def test_patients_come_before_professionals_and_newsletters_come_last(shelf, search_titles):
