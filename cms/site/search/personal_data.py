@@ -16,7 +16,7 @@ declare_table(
 declare_table(
     "search.FailedSearch",
     "Recherches sans résultat qui citent la personne",
-    purpose="Améliorer la recherche du site",
+    purpose="Permettre de rechercher les contenus publiés",
     retention="Trois mois après la dernière recherche",
     erasure=Erasure.DELETE,
     texts=("text",),
