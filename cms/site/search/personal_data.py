@@ -1,6 +1,6 @@
 """The personal data of the search: copies of published content, and names that visitors searched for."""
 
-from cms.privacy.table_policies import Erasure, declare_table
+from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
 
 declare_table(
     "search.SearchEntry",
@@ -21,3 +21,4 @@ declare_table(
     erasure=Erasure.DELETE,
     texts=("text",),
 )
+declare_no_personal_data("search", SearchSettings="synonyms and abbreviations of common words")
