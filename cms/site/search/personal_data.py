@@ -1,6 +1,6 @@
-"""The personal data in the search index: copies of published content, removed along with it."""
+"""The personal data of the search: copies of published content, and names that visitors searched for."""
 
-from cms.privacy.table_policies import Erasure, declare_table
+from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
 
 declare_table(
     "search.SearchEntry",
@@ -13,3 +13,12 @@ declare_table(
     texts=("title", "text"),
     export_columns={"Titre": "title", "Adresse": "url"},
 )
+declare_table(
+    "search.FailedSearch",
+    "Recherches sans résultat qui citent la personne",
+    purpose="Permettre de rechercher les contenus publiés",
+    retention="Trois mois après la dernière recherche",
+    erasure=Erasure.DELETE,
+    texts=("text",),
+)
+declare_no_personal_data("search", SearchSettings="synonyms and abbreviations of common words")

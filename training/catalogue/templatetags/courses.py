@@ -4,9 +4,12 @@ from django import template
 from django.db.models import Subquery
 from django.utils import timezone
 
+from cms.site.pages.models import Theme
+from cms.site.pages.navigation import MenuItem
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.offer import get_offered_course
+from training.catalogue.public_courses import SignedProgramme
 
 register = template.Library()
 
@@ -36,3 +39,18 @@ def course_offer(context, course_id: int | str | None) -> dict | None:
     slug = Subquery(Course.objects.filter(pk=course_id or None).values("slug"))
     offered = url and get_offered_course(slug, timezone.now())
     return {"url": url, "offered": offered} if offered else None
+
+
+@register.simple_tag(takes_context=True)
+def courses_about(context: template.Context, theme: Theme | None) -> list[MenuItem]:
+    """Return links to the online courses whose signed programme has a theme, if the catalogue is public."""
+    catalogue_url = theme and get_catalogue_url(context["request"])
+    if not catalogue_url:
+        return []
+    rows = Course.objects.training().online().order_by("slug").values_list("slug", "charters__content")
+    programmes = {slug: SignedProgramme.from_content(content) for slug, content in rows}
+    return [
+        MenuItem(programme.title, f"{catalogue_url}{slug}/")
+        for slug, programme in programmes.items()
+        if theme.slug in programme.themes
+    ]
