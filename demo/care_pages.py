@@ -42,7 +42,8 @@ def make(author):
     pathway_pages.make(Section(author, "professionals"), pictures)
     index = add_page(
         HomePage.objects.get(), author, CancerIndexPage, "Par cancer", "cancers",
-        "Choisissez un cancer pour voir les soins et les ressources de la région.", published_at=timezone.now(),
+        "Choisissez un cancer pour voir les soins et les ressources de la région.",
+        published_at=timezone.now(),
     )  # fmt: skip
     create_default_pages(index)
     return pictures

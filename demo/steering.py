@@ -59,7 +59,8 @@ PROJECTS = (
 GRANTS = (
     ("Agence de santé de l’Exemple", "Fonctionnement du réseau",
      "L’équipe de coordination, les référentiels et le dossier communicant.", 1_240_000, 0),
-    ("Institut de l’Exemple", "Accès aux soins de support", "L’annuaire des aides et ses dépliants.", 60_000, 0),
+    ("Institut de l’Exemple", "Accès aux soins de support",
+     "L’annuaire des aides et ses dépliants.", 60_000, 0),
     ("Agence de santé de l’Exemple", "Fonctionnement du réseau",
      "L’équipe de coordination, les référentiels et le dossier communicant.", 1_195_000, -1),
 )  # fmt: skip
@@ -177,13 +178,14 @@ def _agreements(project, leads, director, content):
 def _funders(director, officer, content):
     add_page(
         HomePage.objects.get(), officer, FundersPage, "Qui nous finance", "qui-nous-finance",
-        "Le réseau vit de subventions et des cotisations de ses membres. Voici ses financeurs et les montants.",
+        "Le réseau vit de subventions et des cotisations de ses membres. Voici ses financeurs.",
     )  # fmt: skip
     for funder, title, purpose, amount, years in GRANTS:
         year = today().year + years
         grant = Agreement.objects.create(
-            kind="subvention", title=f"{title} en {year}", other_parties=funder, purpose=purpose, amount=amount,
-            start_on=date(year, 1, 1), last_on=date(year, 12, 31), not_renewed=True, public=True, owner=director,
+            kind="subvention", title=f"{title} en {year}", other_parties=funder, purpose=purpose,
+            amount=amount, owner=director,
+            start_on=date(year, 1, 1), last_on=date(year, 12, 31), not_renewed=True, public=True,
         )  # fmt: skip
         grant.attachments.create(title="Texte signé", file=ContentFile(content, "subvention.pdf"))
 
