@@ -15,6 +15,9 @@ from care.care_services.models import CareService
 from care.care_services.search import ServiceSearch, get_site_condition
 from care.facilities.rules import LICENCES_BY_ORGAN
 
+#: The kinds of services that patients do not contact themselves.
+PROFESSIONAL_KINDS = ("tumorotheques", "emrc")
+
 
 @dataclass(frozen=True)
 class CareOffer:
@@ -23,7 +26,7 @@ class CareOffer:
     Attributes:
         facility_count: The number of facilities licensed for the surgery of the organ.
         board_departments: The (code, name) of the departments that have a board, by code.
-        services: (kind, number of services), for the kinds that are listed by tumour site.
+        services: (kind, number of services), for the patients' services that are listed by tumour site.
     """
 
     facility_count: int
@@ -54,5 +57,9 @@ def get_care_offer(site: TumourSite | None, organ: str) -> CareOffer:
         facility_count=counts["facility"],
         board_count=counts["board"],
         board_departments=sorted({(code, name) for _, code, name in rows if code}),
-        services=[(kind, counts[kind.code]) for kind in kinds if counts[kind.code]],
+        services=[
+            (kind, counts[kind.code])
+            for kind in kinds
+            if counts[kind.code] and kind.code not in PROFESSIONAL_KINDS
+        ],
     )

@@ -51,13 +51,16 @@ def test_default_pages_are_created_at_first_publication_only(index):
 
 
 def test_page_gathers_its_own_cancer_from_the_modules_that_are_on(client, guideline, switch_off):
-    assert count_page_queries(client, URL) <= MAX_PUBLIC_PAGE_QUERIES
     assert " thorax" not in client.get(URL).text
     for off in TEXTS_BY_MODULE:
         switch_off(off)
         html = client.get(URL).text
         for module, texts in TEXTS_BY_MODULE.items():
             assert [text in html for text in texts] == [module != off] * len(texts), (off, module)
+
+
+def test_full_page_meets_query_budget(client, guideline):
+    assert count_page_queries(client, URL) <= MAX_PUBLIC_PAGE_QUERIES
 
 
 def test_page_leaves_out_withdrawn_guideline(client, site, index):
