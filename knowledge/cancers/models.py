@@ -43,13 +43,10 @@ class CancerIndexPage(IntroducedPage):
 
 
 class CancerPage(IntroducedPage):
-    localisation = models.ForeignKey(
+    localisation = optional_foreign_key(
         Theme,
-        models.PROTECT,
-        null=True,
-        related_name="+",
+        "localisation",
         limit_choices_to={"kind": Theme.Kind.LOCALISATION},
-        verbose_name="localisation",
         help_text="Pour les référentiels, les fiches médicament et les formations.",
     )
     tumour_site = optional_foreign_key(
