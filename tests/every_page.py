@@ -84,8 +84,8 @@ def whole_site():
         *governance(site),
         *training(site),
         *newsletters(site),
-        *landing_pages(site),
         *cancers(site),
+        *landing_pages(site),
     ]
     fill_home_and_layout(site)
     index_rebuild.rebuild()
