@@ -71,6 +71,10 @@ bench-vote: $(VENV)/.dev ## 200 voters on their telephones, then 2,000, beside a
 	$(BENCH).bench_vote
 	BENCH_VOTERS=2000 BENCH_ROUNDS=1 $(BENCH).bench_vote
 
+.PHONY: bench-wordpress
+bench-wordpress: $(VENV)/.dev ## The import of a WordPress site of 600 posts and 1,100 files
+	$(BENCH).bench_wordpress
+
 .PHONY: drill-gate
 drill-gate: $(VENV)/.dev ## Send hundreds of files with hidden patients and 100 honest ones, then look for traces
 	$(TEST_ENV) $(BIN)/python -m benchmarks.drill_gate

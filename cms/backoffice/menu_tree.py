@@ -44,6 +44,7 @@ SITE = Section(
         Screen("Suivi des pages", "editorial_follow_up", EDIT_PAGES, "brouillons responsable"),
         Screen("Liens morts", "editorial_links", EDIT_PAGES, "cassés 404"),
         Screen("Redirections", "wagtailredirects:index", "wagtailredirects.change_redirect", "anciennes URL"),
+        Screen("Import WordPress", "wordpress:index", "wordpress.add_wordpressimport", "ancien site migrer"),
         Screen("Historique", "wagtailadmin_reports:site_history", EDIT_PAGES, "journal modifications"),
         make_settings_screen("Droits de publication", "editorial.publishingrules", "qui publie relecture"),
     ),

@@ -45,6 +45,7 @@ INSTALLED_APPS = [
     "cms.site.traffic.apps.TrafficConfig",
     "cms.site.page_cache.apps.PageCacheConfig",
     "cms.site.editorial.apps.EditorialConfig",
+    "cms.site.wordpress.apps.WordPressConfig",
     "cms.ops.full_export.apps.FullExportConfig",
     "association.custom_fields.apps.CustomFieldsConfig",
     "association.merging.apps.MergingConfig",
@@ -130,6 +131,7 @@ MIDDLEWARE = [
     "association.people.accounts.group_restrictions.GroupRestrictionMiddleware",
     "cms.backoffice.middleware.ExportLogMiddleware",
     "cms.security.middleware.HeavyDocumentMiddleware",
+    "cms.site.wordpress.middleware.WordPressRedirectMiddleware",
     "cms.security.middleware.RedirectMiddleware",
 ]
 

@@ -225,6 +225,7 @@ VALUES = (
         ("/admin/crisis/arreter-les-emails/", "pk"): lambda: crisis_on().pk,
         ("/admin/crisis/mettre-a-jour/", "pk"): lambda: crisis_on().pk,
         ("/admin/crisis/terminer/", "pk"): lambda: crisis_on().pk,
+        ("/admin/wordpress/", "pk"): lambda: get_first_row("wordpress.WordPressImport").pk,
         ("/admin/groups/", "pk"): lambda: pk(Group),
         ("/admin/users/", "pk"): lambda: pk(User),
         ("/admin/equipe/", "pk"): lambda: get_first_row(RoleAssignment).user_id,

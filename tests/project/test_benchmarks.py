@@ -34,6 +34,7 @@ EXPECTED = {
     "site": {"home.served_by_nginx": True, "search.served_by_nginx": False},
     "start": {},
     "vote": {"counted": 12, "lost": 0, "double": 0},
+    "wordpress": {"posts": 12, "files": 22},
 }
 
 

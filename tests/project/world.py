@@ -51,6 +51,7 @@ from cms.site.editorial.models import Crisis, CrisisPage, ExternalURL, PageLink
 from cms.site.pages import models as pages
 from cms.site.pages.models import HomePage, NewsIndexPage, NewsPage, StandardPage
 from cms.site.traffic.models import HistoricalFigure
+from cms.site.wordpress.models import WordPressImport
 from tests import factories
 from tests.association.finance import factories as finance_factories
 from tests.association.finance.factories import identify_network
@@ -135,6 +136,7 @@ def site_pages():
         restriction_type=PageViewRestriction.PASSWORD,
         password="essai",
     )
+    WordPressImport.objects.create(site="exemple.invalid", counts=["1 page"])
     Redirect.objects.create(old_path="/ancien", redirect_page=home)
     EditingSession.objects.create(user=author, content_object=page, last_seen_at=factories.now())
 

@@ -6,6 +6,7 @@ Wagtail opens any file it receives: a 1 kB workbook that declares a million rows
 import csv
 import io
 
+from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
@@ -41,7 +42,12 @@ def _convert_to_csv(name: str, content: bytes) -> bytes:
     table = read_table(detect_file_kind(content), content, max_text=MAX_SMALL_FILE_TEXT_LENGTH)
     if len(table.lines) * len(table.headings) > MAX_CELLS:
         raise BusinessRuleError(TOO_LONG)
-    rows = [[line.cells[heading] for heading in table.headings] for line in table.lines]
+    rows = [[_make_absolute(line.cells[heading]) for heading in table.headings] for line in table.lines]
     output = io.StringIO()
     csv.writer(output).writerows([table.headings, *rows])
     return output.getvalue().encode()
+
+
+def _make_absolute(cell: object) -> object:
+    """Turn a path of this site into a full URL, the only form that Wagtail accepts as a destination."""
+    return f"{settings.SITE_URL}{cell}" if isinstance(cell, str) and cell.startswith("/") else cell

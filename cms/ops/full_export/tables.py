@@ -37,6 +37,7 @@ INTERNAL_APP_LABELS = {
     "outbox",
     "search",
     "security",
+    "wordpress",
 }
 #: The third-party models that hold content of the network.
 THIRD_PARTY_MODELS = ("wagtaildocs.Document", "wagtailimages.Image", "wagtailforms.FormSubmission",

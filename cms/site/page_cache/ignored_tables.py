@@ -25,6 +25,7 @@ BACKGROUND_WORKER_TABLES = (
     "outbox_message",
     "outbox_messageevent",
     "outbox_attachment",
+    "wordpress_wordpressimport",
 )
 #: These are written on each action, and read only in the back office.
 LOG_TABLES = ("core_auditentry", "security_securityevent")

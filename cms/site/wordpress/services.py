@@ -1,0 +1,244 @@
+"""Services that preview, run and undo a WordPress import."""
+
+from __future__ import annotations
+
+import zipfile
+from collections.abc import Iterable
+from contextlib import suppress
+from datetime import timedelta
+from functools import partial
+from io import BytesIO
+from typing import IO, TYPE_CHECKING
+
+from django.core.files.base import ContentFile, File
+from django.core.files.storage import storages
+from django.db import transaction
+from django.db.models import Model, ProtectedError
+from django.utils import timezone
+from django_tasks import task
+from wagtail.contrib.redirects.models import Redirect
+from wagtail.models import Page, ReferenceIndex
+
+from cms.backoffice.file_types import CORRUPT_ARCHIVE_ERRORS
+from cms.core import audit
+from cms.core.errors import BusinessRuleError
+from cms.core.french import format_count
+from cms.imports.bounded_reading import IMPORT_LIMITS, read_with_limits
+from cms.ops.jobs.recovery import RecoveryOutcome, on_recovery, resumable
+from cms.site.pages.models import NewsCategory, NewsPage
+from cms.site.pages.renditions import create_renditions
+from cms.site.pages.site_section_creation import NO_HOME_PAGE_MESSAGE
+from cms.site.pages.site_sections import get_home_page
+from cms.site.wordpress.importer import Importer
+from cms.site.wordpress.models import UPLOADS_FOLDER, ImportedItem, WordPressImport
+from cms.site.wordpress.plan import Plan
+from cms.site.wordpress.wxr import read_export
+
+if TYPE_CHECKING:
+    from django.contrib.auth.models import _User as User
+
+
+Status = WordPressImport.Status
+PREVIEW_RETENTION = timedelta(days=7)
+#: The flag of a ZIP entry whose name is declared to be in UTF-8.
+UTF_8_FLAG = 0x800
+
+
+def create_import(*, export: File, archive: File | None, user: User) -> WordPressImport:
+    """Store an export and the archive of its uploads, with a preview. Nothing is added to the site.
+
+    Raises:
+        BusinessRuleError: One of the files cannot be read.
+    """
+    if archive is None:
+        zipfile.ZipFile(empty := BytesIO(), "w").close()
+        archive = ContentFile(empty.getvalue())
+    members = _open_archive(archive).namelist()
+    source = read_with_limits(IMPORT_LIMITS, partial(read_export, export.read()))
+    keys = _get_imported_keys(ImportedItem.objects.filter(batch__site=source.site))
+    counts, notes = read_with_limits(IMPORT_LIMITS, lambda: Plan(source, members, keys).preview())
+    batch = WordPressImport.objects.create(
+        site=source.site, counts=counts, notes=_group_notes(notes), created_by=user
+    )
+    for name, file in zip(batch.file_names, (export, archive), strict=True):
+        storages["private"].delete(name)
+        storages["private"].save(name, file)
+    return batch
+
+
+def _open_archive(file: IO[bytes] | File) -> zipfile.ZipFile:
+    """Open an archive, and correct the accents of the names that macOS and Linux do not flag as UTF-8."""
+    try:
+        archive = zipfile.ZipFile(file)
+    except CORRUPT_ARCHIVE_ERRORS:
+        raise BusinessRuleError("L’archive n’est pas un fichier ZIP, ou elle est incomplète.") from None
+    for entry in archive.infolist():
+        if not entry.flag_bits & UTF_8_FLAG:
+            with suppress(UnicodeError):
+                entry.filename = entry.filename.encode("cp437").decode()
+                archive.NameToInfo[entry.filename] = entry
+    return archive
+
+
+def _get_imported_keys(items: Iterable[ImportedItem]) -> set[str]:
+    """Return the keys of these items, except those of the pages that an interrupted import left empty."""
+    return {item.key for item in items if item.revision_id or not item.key.startswith("post:")}
+
+
+def _group_notes(notes: Iterable[tuple[str, str, str]], page_ids: dict[str, int] | None = None) -> list[dict]:
+    """Group notes by subject, with the page that each subject became."""
+    groups: dict[tuple[str, str], dict] = {}
+    for key, subject, message in notes:
+        empty = {"subject": subject, "page_id": (page_ids or {}).get(key), "messages": []}
+        groups.setdefault((key, subject), empty)["messages"].append(message)
+    return list(groups.values())
+
+
+@transaction.atomic
+def start_import(*, batch: WordPressImport, user: User) -> None:
+    """Queue a previewed import.
+
+    Raises:
+        BusinessRuleError: It has already been started, another one is in progress, or there is no home page.
+    """
+    if get_home_page() is None:
+        raise BusinessRuleError(NO_HOME_PAGE_MESSAGE)
+    _begin(batch, [Status.READY], Status.RUNNING)
+    audit.record(batch, "wordpress.import", user=user)
+    transaction.on_commit(partial(run_import.enqueue, batch.pk))
+
+
+@transaction.atomic
+def start_undo(*, batch: WordPressImport, user: User) -> None:
+    """Queue the undoing of an import.
+
+    Raises:
+        BusinessRuleError: It has not run or is already undone, or another one is in progress.
+    """
+    _begin(batch, [Status.DONE, Status.FAILED], Status.UNDOING)
+    audit.record(batch, "wordpress.undo", user=user)
+    transaction.on_commit(partial(run_undo.enqueue, batch.pk))
+
+
+def _begin(batch: WordPressImport, allowed: list[WordPressImport.Status], status: str) -> None:
+    """Change the status of an import. All imports are locked, because only one may be in progress."""
+    if any(other.is_processing for other in WordPressImport.objects.select_for_update()):
+        raise BusinessRuleError("Un import ou une annulation est déjà en cours : attendez sa fin.")
+    rows = WordPressImport.objects.filter(pk=batch.pk, status__in=allowed)
+    if not rows.update(status=status, steps_done=0, steps_total=0):
+        raise BusinessRuleError("Cette opération a déjà été faite.")
+
+
+@resumable
+@task(backend="background")
+def run_import(batch_id: int) -> None:
+    """Import in the background. After a crash, what was already imported is skipped."""
+    if batch := WordPressImport.objects.filter(pk=batch_id, status=Status.RUNNING).first():
+        try:
+            _import(batch)
+        finally:
+            _mark_failed(batch_id)
+            delete_unused_files()
+
+
+def _import(batch: WordPressImport) -> None:
+    export_file, archive_file = map(storages["private"].open, batch.file_names)
+    with export_file, archive_file:
+        archive = _open_archive(archive_file)
+        keys = _get_imported_keys(ImportedItem.objects.filter(batch__site=batch.site).exclude(batch=batch))
+        plan = Plan(read_export(export_file.read()), archive.namelist(), keys)
+        importer = Importer(batch, plan, archive)
+        importer.run()
+    page_ids = {post.key: importer.items[post.key].object_id for post in plan.posts}
+    batch.status, batch.counts = Status.DONE, importer.get_counts()
+    batch.notes = _group_notes(plan.notes, page_ids)
+    batch.save()
+    newest_first = [page_id for key, page_id in reversed(page_ids.items()) if key not in keys]
+    resize_images.enqueue(newest_first)
+
+
+@resumable
+@task(backend="background")
+def resize_images(page_ids: list[int]) -> None:
+    """Create the renditions of a few pages, then queue the others, so that other tasks do not wait long."""
+    for page in Page.objects.live().filter(pk__in=page_ids[:5]).specific():
+        create_renditions(page)
+    if page_ids[5:]:
+        resize_images.enqueue(page_ids[5:])
+
+
+@resumable
+@task(backend="background")
+def run_undo(batch_id: int) -> None:
+    """Delete what an import created, except what has been edited or used since."""
+    if batch := WordPressImport.objects.filter(pk=batch_id, status=Status.UNDOING).first():
+        try:
+            _undo(batch)
+        finally:
+            _mark_failed(batch_id)
+
+
+def _undo(batch: WordPressImport) -> None:
+    # In the reverse order of creation, a page comes before its parent, its category and its files.
+    items = list(batch.items.order_by("-pk"))
+    items.sort(key=lambda item: item.key.startswith("redirect:"))
+    notes, page_ids = [], {}
+    for done, item in enumerate(items):
+        with transaction.atomic():
+            WordPressImport.objects.filter(pk=batch.pk).update(steps_done=done, steps_total=len(items))
+            record = item.record
+            if not (reason := record and _delete_unless_needed(record, item)):
+                item.delete()
+            elif not isinstance(record, Redirect):
+                notes.append((item.key, str(record), reason))
+                page_ids |= {item.key: record.pk} if isinstance(record, Page) else {}
+    batch.status, batch.notes = Status.UNDONE, _group_notes(notes, page_ids)
+    batch.counts = [format_count(len(items) - batch.items.count(), "élément supprimé")]
+    batch.save()
+
+
+def _delete_unless_needed(record: Model, item: ImportedItem) -> str:
+    """Delete an imported record, or return the French reason why it is kept."""
+    if isinstance(record, Page):
+        if record.latest_revision_id != item.revision_id:
+            return "Cette page est conservée, car elle a été modifiée depuis l’import."
+        if record.get_children().exists():
+            return "Cette page est conservée, car elle contient d’autres pages."
+    elif isinstance(record, Redirect):
+        if record.redirect_page_id:  # The redirects of deleted pages were deleted with them.
+            return "Sa page est conservée."
+    elif isinstance(record, NewsCategory):
+        if NewsPage.objects.filter(category=record).exists():
+            return "Cette catégorie est conservée, car une actualité l’utilise."
+    elif ReferenceIndex.get_references_to(record).exists():
+        return "Ce fichier est conservé, car le site l’utilise."
+    try:
+        with transaction.atomic():
+            record.delete()
+    except ProtectedError:
+        return "Cet élément est conservé, car une autre fiche en dépend."
+    return ""
+
+
+@on_recovery(run_import)
+@on_recovery(run_undo)
+def handle_recovery(recovery: RecoveryOutcome, batch_id: int) -> None:
+    if not recovery.resumed:
+        _mark_failed(batch_id)
+
+
+def _mark_failed(batch_id: int) -> None:
+    """Mark an import as interrupted, unless its task has finished."""
+    unfinished = WordPressImport.objects.filter(pk=batch_id, status__in=[Status.RUNNING, Status.UNDOING])
+    unfinished.update(status=Status.FAILED, counts=[], notes=[])
+
+
+def delete_unused_files() -> None:
+    """Delete week-old previews, and the uploads that no import needs: they hold commenters' addresses."""
+    expired_at = timezone.now() - PREVIEW_RETENTION
+    WordPressImport.objects.filter(status=Status.READY, created_at__lt=expired_at).delete()
+    with suppress(FileNotFoundError):  # The folder does not exist until the first import.
+        names = {f"{UPLOADS_FOLDER}/{name}" for name in storages["private"].listdir(UPLOADS_FOLDER)[1]}
+        waiting = WordPressImport.objects.filter(status__in=[Status.READY, Status.RUNNING])
+        for name in names.difference(*(batch.file_names for batch in waiting)):
+            storages["private"].delete(name)

@@ -1,0 +1,111 @@
+"""The screens of a WordPress import: upload, then preview, progress and report on one page, and undo."""
+
+from django import forms
+from django.http import JsonResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.views.generic import View
+from wagtail.admin.views.generic import PermissionCheckedMixin
+
+from cms.backoffice.transitions import ActionView
+from cms.site.wordpress import services
+from cms.site.wordpress.models import WordPressImport
+
+MAX_EXPORT_BYTES = 100 * 1024 * 1024
+
+
+class UploadForm(forms.Form):
+    export = forms.FileField(
+        label="Export WordPress (.xml)",
+        help_text="Dans WordPress : Outils › Exporter › Tout le contenu.",
+        widget=forms.FileInput({"accept": ".xml"}),
+    )
+    archive = forms.FileField(
+        label="Images et documents (.zip)",
+        required=False,
+        help_text="Le dossier wp-content/uploads, compressé : 4 Go au plus. Votre hébergeur peut le fournir.",
+        widget=forms.FileInput({"accept": ".zip"}),
+    )
+
+    def clean_export(self):
+        if self.cleaned_data["export"].size > MAX_EXPORT_BYTES:
+            raise forms.ValidationError("Ce fichier dépasse 100 Mo : exportez le site en plusieurs fois.")
+        return self.cleaned_data["export"]
+
+
+class ImportActionView(ActionView):
+    model = WordPressImport
+    permission_required = "add"
+    index_url_name = "wordpress:index"
+    inspect_url_name = "wordpress:detail"
+    shows_success_message = False
+
+
+class UploadView(ImportActionView):
+    label = "Importer un site WordPress"
+    button_label = "Voir l’aperçu"
+    form_class = UploadForm
+    template_name = "wordpress/upload.html"
+
+    def perform(self, data):
+        return services.create_import(**data, user=self.request.user)
+
+    def get_extra_breadcrumbs(self):
+        return []
+
+    def get_context_data(self, **kwargs):
+        return super().get_context_data(batches=WordPressImport.objects.defer("notes")[:20], **kwargs)
+
+
+class BatchView(ImportActionView):
+    """The base view of the actions on one import."""
+
+    def dispatch(self, request, *args, **kwargs):
+        if self.user_has_permission(self.permission_required):
+            self.batch = get_object_or_404(WordPressImport, pk=kwargs["pk"])
+        return super().dispatch(request, *args, **kwargs)
+
+    def get_page_subtitle(self):
+        return self.batch.site
+
+
+class DetailView(BatchView):
+    label = "Import WordPress"
+    template_name = "wordpress/detail.html"
+
+    def post(self, request, *args, **kwargs):
+        if self.batch.status != WordPressImport.Status.READY:  # A second click shows the progress.
+            return redirect(self.get_detail_url(self.batch))
+        return super().post(request, *args, **kwargs)
+
+    def perform(self, data):
+        services.start_import(batch=self.batch, user=self.request.user)
+        return self.batch
+
+    def get_context_data(self, **kwargs):
+        return super().get_context_data(batch=self.batch, **kwargs)
+
+
+class UndoView(BatchView):
+    label = "Annuler l’import"
+    is_destructive = True
+    consequences = (
+        "Les pages, les fichiers, les catégories et les redirections créés par cet import sont supprimés, "
+        "sans passer par la corbeille.",
+        "Les pages modifiées depuis, et les fichiers que le site utilise encore, sont conservés.",
+    )
+
+    def perform(self, data):
+        services.start_undo(batch=self.batch, user=self.request.user)
+
+    def get_back_url(self):
+        return reverse(self.inspect_url_name, args=[self.batch.pk])
+
+
+class ProgressView(PermissionCheckedMixin, View):
+    model = WordPressImport
+    permission_required = "add"
+
+    def get(self, request, pk):
+        batch = get_object_or_404(WordPressImport.objects.defer("notes"), pk=pk)
+        return JsonResponse({"waiting": batch.is_processing, "done": batch.steps_done, "total": batch.steps_total})

@@ -1,0 +1,93 @@
+"""Tests of running, repeating and undoing a WordPress import. tests/browser checks the old URLs."""
+
+from datetime import date
+
+import pytest
+from django.core.files.storage import storages
+from wagtail.contrib.redirects.models import Redirect
+from wagtail.documents.models import Document
+from wagtail.images.models import Image
+from wagtail.models import Page
+
+from cms.core.errors import BusinessRuleError
+from cms.site.pages.models import NewsCategory, NewsPage, StandardPage
+from cms.site.pages.public_documents import get_public_documents
+from cms.site.wordpress import services
+from cms.site.wordpress.importer import Importer
+from tests import factories
+from tests.public_site import make_site
+from tests.wordpress_export import make_site_files
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def run(db, django_capture_on_commit_callbacks):
+    """Return a function that imports the sample site."""
+    make_site()
+
+    def run():
+        user = factories.UserFactory()
+        batch = services.create_import(**make_site_files(), user=user)
+        services.start_import(batch=batch, user=user)
+        with django_capture_on_commit_callbacks(execute=True):
+            services.run_import.call(batch.pk)
+        batch.refresh_from_db()
+        return batch
+
+    return run
+
+
+def count_records():
+    return [model.objects.count() for model in (Page, Image, Document, Redirect, NewsCategory)]
+
+
+def test_import_creates_pages_and_files_and_reports_the_rest(run):
+    batch = run()
+    assert batch.counts[:5] == ["2 actualités", "3 pages", "3 brouillons", "1 image", "3 documents"]
+    news = NewsPage.objects.get(slug="sein")
+    assert (news.title, news.published_on, news.category.name) == ("Sein & ovaire", date(2024, 3, 12), "Sein")
+    assert news.image.description == "L’équipe"
+    assert [block.block_type for block in news.body] == ["paragraph", "picture", "document", "table"]
+    for page in NewsPage.objects.all():
+        page.body.stream_block.clean(page.body)  # An editor can save it again.
+    assert {page.slug for page in Page.objects.not_live()} == {"projet", "bureau", "protege"}
+    assert {document.title for document in get_public_documents()} == {"Référentiel sein", "le programme"}
+    for reported in ("latest-posts", "contact-form-7", "tribe_events", "faux.pdf", "perdu.pdf", "gravity_forms"):
+        assert reported in str(batch.notes)
+    assert "/mentions-legales-2/" in str(batch.notes)
+    assert not any(map(storages["private"].exists, batch.file_names))
+    with pytest.raises(BusinessRuleError):
+        services.start_import(batch=batch, user=batch.created_by)
+
+
+def test_second_import_duplicates_nothing_and_restores_nothing(run):
+    run()
+    NewsPage.objects.get(slug="journee").delete()
+    before = count_records()
+    assert (run().counts, count_records()) == ([], before)
+
+
+def test_interrupted_import_is_finished_by_the_next(run, monkeypatch):
+    with monkeypatch.context() as patch, pytest.raises(ZeroDivisionError):
+        patch.setattr(Importer, "fill_page", lambda *args: 1 / 0)
+        run()
+    run()
+    assert NewsPage.objects.live().get(title="Journée régionale").body
+
+
+@pytest.mark.parametrize(("edited", "kept"), [("", [0, 0, 0, 0, 0]), ("histoire", [2, 0, 0, 0, 0]), ("sein", [1, 1, 1, 2, 1])])
+def test_undo_keeps_only_what_was_edited_and_what_it_needs(run, edited, kept):
+    before = count_records()
+    batch = run()
+    for page in Page.objects.type(NewsPage, StandardPage).filter(slug=edited).specific():
+        page.save_revision()
+    services.start_undo(batch=batch, user=batch.created_by)
+    services.run_undo.call(batch.pk)
+    assert [after - count for after, count in zip(count_records(), before, strict=True)] == kept
+
+
+def test_redirect_typed_for_a_post_number_wins_over_the_home_page_only(client, db):
+    Redirect.add_redirect("/?p=1241", make_site().missions)
+    assert client.get("/?utm_source=lettre&p=1241").url == "/le-reseau/missions/"
+    assert client.get("/?p=7").status_code == client.get("/le-reseau/?p=1241").status_code == 200
