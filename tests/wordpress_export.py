@@ -22,7 +22,7 @@ class="wp-image-20"/><figcaption class="wp-element-caption">À Albi</figcaption>
 
 <!-- wp:file {{"id":21}} -->
 <div class="wp-block-file"><a href="{UPLOADS}/2024/03/referentiel-sein-2024.pdf">Référentiel sein</a><a
-href="{UPLOADS}/2024/03/referentiel-sein-2024.pdf" class="wp-block-file__button" download>Télécharger</a></div>
+href="{UPLOADS}/2024/03/referentiel-sein-2024.pdf" download>Télécharger</a></div>
 <!-- /wp:file -->
 
 <!-- wp:table -->
@@ -47,7 +47,9 @@ https://www.youtube.com/watch?v=exemple
 [contact-form-7 id="5" title="Inscription"]"""
 
 
-def make_item(number, title, path, content="", *, kind="post", status="publish", parent=0, password="", extra=""):
+def make_item(
+    number, title, path, content="", *, kind="post", status="publish", parent=0, password="", extra=""
+):
     """Return an <item>. `path` is its permalink, without the host."""
     slug = "" if "?" in path else path.strip("/").rpartition("/")[2]
     return f"""<item>
@@ -75,7 +77,9 @@ def make_item(number, title, path, content="", *, kind="post", status="publish",
 
 
 def make_meta(key, value):
-    return f"<wp:postmeta><wp:meta_key>{key}</wp:meta_key><wp:meta_value>{value}</wp:meta_value></wp:postmeta>"
+    return (
+        f"<wp:postmeta><wp:meta_key>{key}</wp:meta_key><wp:meta_value>{value}</wp:meta_value></wp:postmeta>"
+    )
 
 
 def make_attachment(number, path, extra=""):
@@ -132,7 +136,9 @@ def make_site_files():
         make_attachment(23, "2024/03/faux.pdf"),
         make_attachment(24, "2024/03/perdu.pdf"),
     ]
-    files = dict.fromkeys(["2024/03/referentiel-sein-2024.pdf", "2024/03/budget.pdf", "ftp/programmé.pdf"], PDF)
+    files = dict.fromkeys(
+        ["2024/03/referentiel-sein-2024.pdf", "2024/03/budget.pdf", "ftp/programmé.pdf"], PDF
+    )
     files |= dict.fromkeys(["2024/03/equipe.png", "2024/03/equipe-300x200.png"], png())
     files |= {"2024/03/faux.pdf": b"<html>", "gravity_forms/cv.pdf": PDF}
     return {"export": make_export(items), "archive": make_archive(files)}

@@ -42,7 +42,8 @@ def test_wordpress_site_is_imported_with_its_old_urls_then_undone(site, enter, o
     services.run_import.call(WordPressImport.objects.get().pk)
     expect(page.get_by_role("link", name="Journée régionale")).to_be_visible()
     sound(page, fits=True)
-    page.set_viewport_size({"width": 1280, "height": 1400}); page.screenshot(path="/tmp/wp2.png")  # TMP
+    page.set_viewport_size({"width": 1280, "height": 1400})
+    page.screenshot(path="/tmp/wp2.png")  # TMP
 
     visitor = open_page()
     for old_url, new_url in OLD_URLS.items():

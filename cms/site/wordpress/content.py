@@ -29,6 +29,11 @@ REMOVED_TAGS = {
 VIDEO_URL_PATTERN = re.compile(r"https?://([\w-]+\.)?(youtube(-nocookie)?|youtu|vimeo|dailymotion)\.\w+/\S+")
 SAFE_URL_PATTERN = re.compile(r"https?://|mailto:|tel:|/|#", re.IGNORECASE)
 EDGE_SPACE_PATTERN = re.compile(r"^(?:\s|<br/>)+|(?<!\s)(?:\s|<br/>)+$")
+#: The text of a table that is neither in its caption nor in a cell of one of its rows.
+STRAY_TEXT_XPATH = (
+    "self::*[count(.//text()[normalize-space()]) > "
+    "count((caption | tr/td | tr/th | */tr/td | */tr/th)//text()[normalize-space()])]"
+)
 
 Block = tuple[str, object]
 
@@ -90,11 +95,11 @@ class Converter:
             yield from self.make_paragraph(self.render_children(element), HEADING_TAGS[tag])
         elif tag in ("ul", "ol") and not classes & {"blocks-gallery-grid", "wp-block-gallery"}:
             yield from self.make_paragraph(self.render_list(element), "")
-        elif tag == "table":
+        elif tag == "table" and not element.xpath(STRAY_TEXT_XPATH):
             yield from self.convert_table(element)
         elif tag == "blockquote" and not element.xpath(".//a | .//img | .//li") and _get_text(element):
             author = _pop_text(element, "cite")[:120]
-            yield "quote", {"text": _get_text(element).strip("«»“”\" \u00a0"), "author": author}
+            yield "quote", {"text": _get_text(element).strip('«»“”" \u00a0'), "author": author}
         elif tag == "details" and not element.xpath(".//table | .//details"):
             title = _pop_text(element, "summary")[:160] or "En savoir plus"
             blocks = list(self.convert_children(element))
@@ -108,9 +113,14 @@ class Converter:
         elif len(element.findall(".//img")) == 1 and (tag == "figure" or "wp-caption" in classes):
             yield from self.convert_figure(element)
         else:
-            if tag == "a":  # A link around several paragraphs is repeated before them.
-                yield self.make_link(element.get("href", ""), "En savoir plus")
-            yield from self.convert_children(element)
+            yield from self.convert_container(element)
+
+    def convert_container(self, element: HtmlElement) -> Iterator[Block]:
+        if element.tag == "table":
+            self.warn("Un tableau mal formé devient une suite de paragraphes.")
+        if element.tag == "a" and element.get("href"):  # A link around several paragraphs goes before them.
+            yield self.make_link(element.get("href"), "En savoir plus")
+        yield from self.convert_children(element)
 
     def convert_figure(self, figure: HtmlElement) -> Iterator[Block]:
         """Yield a picture, with the figure's text as its caption unless it is long or contains a link."""
@@ -127,7 +137,9 @@ class Converter:
         caption = _pop_text(table, "caption")
         rows = [row.xpath("td | th") for row in table.xpath("tr | */tr")]
         is_grid = 2 <= len(rows) <= MAX_TABLE_ROWS and 2 <= len(rows[0]) <= MAX_TABLE_COLUMNS
-        is_plain = not table.xpath(".//a[@href] | .//img | .//iframe | .//table | .//*[@colspan>1 or @rowspan>1]")
+        is_plain = not table.xpath(
+            ".//a[@href] | .//img | .//iframe | .//table | .//*[@colspan>1 or @rowspan>1]"
+        )
         if is_grid and is_plain and len({len(row) for row in rows}) == 1:
             cells = "\n".join("\t".join(_get_text(cell) or "–" for cell in row) for row in rows)
             yield "table", {"caption": caption[:160] or "Tableau", "cells": cells, "row_titles": False}
@@ -212,7 +224,9 @@ class Converter:
         if target.kind == "document":
             return "document", {"title": "", "documents": [target.pk]}
         if VIDEO_URL_PATTERN.fullmatch(target.url):
-            watch_url = re.sub(r"youtube(?:-nocookie)?\.com/embed/([\w-]+).*", r"youtube.com/watch?v=\1", target.url)
+            watch_url = re.sub(
+                r"youtube(?:-nocookie)?\.com/embed/([\w-]+).*", r"youtube.com/watch?v=\1", target.url
+            )
             return "video", {"title": title[:120] or "Vidéo", "url": watch_url}
         if not target.kind:
             self.warn(f"Le contenu intégré {target.url[:150]} devient un lien.")

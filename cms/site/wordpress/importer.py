@@ -61,7 +61,9 @@ class Importer:
         ]
         for done, (step, source) in enumerate(steps):
             if done % 10 == 0:
-                WordPressImport.objects.filter(pk=self.batch.pk).update(steps_done=done, steps_total=len(steps))
+                WordPressImport.objects.filter(pk=self.batch.pk).update(
+                    steps_done=done, steps_total=len(steps)
+                )
             step(source)
         for old_path, link in dict(self.get_archive_redirects()).items():
             self.add_redirect(old_path, link)
@@ -74,7 +76,9 @@ class Importer:
         return format_counts(Counter(kinds.get(key) or key.partition(":")[0] for key in keys))
 
     def remember(self, key: str, record: Model, post: Post | None = None) -> None:
-        self.items[key] = self.batch.items.create(key=key, record=record, post_id=post and post.id)
+        self.items[key] = self.batch.items.create(
+            key=key, record=record, post_id=post and post.id, post_modified_at=post and post.modified
+        )
 
     def get_record(self, key: str) -> Model | None:
         """Return what a key was imported as, or None if it was not imported or has been deleted."""
@@ -86,7 +90,9 @@ class Importer:
             return
         try:
             upload = self.read_file(file)
-            record = self.make_image(upload, file) if file.kind == "image" else self.make_document(upload, file)
+            record = (
+                self.make_image(upload, file) if file.kind == "image" else self.make_document(upload, file)
+            )
         except ValidationError as error:
             self.plan.warn(file, f"Fichier refusé. {error.messages[0]}")
             return
@@ -190,8 +196,13 @@ class Importer:
         image = self.get_record(file.key) if file and file.kind == "image" else None
         if post.type == "post":
             opening = next((block["value"] for block in body if block["type"] == "paragraph"), "")
-            page.summary = shorten(post.excerpt or html_to_text(opening.partition("</p>")[0]), 300, placeholder="…")
-            page.image, page.published_on = image, post.date.date() if post.date and post.status != "draft" else None
+            page.summary = shorten(
+                post.excerpt or html_to_text(opening.partition("</p>")[0]), 300, placeholder="…"
+            )
+            page.image, page.published_on = (
+                image,
+                post.date.date() if post.date and post.status != "draft" else None,
+            )
         else:
             page.share_image, page.introduction = image, shorten(post.excerpt, 400, placeholder="…")
         page.body = page.body.stream_block.to_python(body)
@@ -214,12 +225,14 @@ class Importer:
             self.add_redirect(old_path, f"/?attachment_id={post.id}")
         elif page := self.get_record(post.key):
             if not self.add_redirect(old_path, page):
-                self.plan.warn(post, f"L’adresse {link.path} est déjà prise. Ce contenu est à {_get_path(page)}.")
+                self.plan.warn(
+                    post, f"L’adresse {link.path} est déjà prise. Ce contenu est à {_get_path(page)}."
+                )
             for slug in post.meta.get("_wp_old_slug", []):
                 self.add_redirect(f"{old_path.rpartition('/')[0]}/{slug}", page)
 
     def get_archive_redirects(self) -> Iterator[tuple[str, str]]:
-        """Yield the old and new paths of the lists of articles, by category, tag and date, and of the feed."""
+        """Yield the old and new paths of the feed and of the lists by category, tag and date."""
         export = self.plan.export
         posts = [post for post in self.plan.posts if post.type == "post" and post.is_public]
         if not posts:

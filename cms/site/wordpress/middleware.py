@@ -35,7 +35,9 @@ def _redirect_number(request: HttpRequest) -> HttpResponse | None:
         if number.isdecimal() and len(number) <= 18:
             redirect = get_redirect(request, f"/?{name}={number}")
             if redirect and redirect.link:
-                response_class = HttpResponsePermanentRedirect if redirect.is_permanent else HttpResponseRedirect
+                response_class = (
+                    HttpResponsePermanentRedirect if redirect.is_permanent else HttpResponseRedirect
+                )
                 return response_class(redirect.link)
             return _redirect_to(ImportedItem.objects.filter(post_id=int(number)).first())
     return None

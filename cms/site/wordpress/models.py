@@ -64,6 +64,7 @@ class ImportedItem(models.Model):
     #: "post:12", "file:2024/03/guide.pdf", "category:rcp" or "redirect:/2024/03/un-article".
     key = models.CharField("identifiant", max_length=500, db_index=True)
     post_id = models.BigIntegerField("numéro dans WordPress", null=True, db_index=True)
+    post_modified_at = models.DateTimeField("modifié dans WordPress le", null=True)
     content_type = models.ForeignKey(ContentType, models.CASCADE, related_name="+")
     object_id = models.BigIntegerField()
     record = GenericForeignKey()

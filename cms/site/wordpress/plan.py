@@ -2,8 +2,9 @@
 
 import re
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
+from datetime import datetime
 from functools import partial
 from html import unescape
 from pathlib import PurePosixPath
@@ -26,13 +27,18 @@ ID_PARAMETERS = ("p", "page_id", "attachment_id")
 VARIANT_PATTERN = re.compile(r"(-\d+x\d+|-scaled|-rotated|-e\d{13})(?=\.(?i:jpe?g|png|gif|webp|avif)$)")
 URL_ATTRIBUTE_PATTERN = re.compile(r"""\b(?:href|src|data)=(?:"([^"]*)"|'([^']*)')|>\s*(https?://[^\s<]+)""")
 LINK_PATTERN = re.compile(r'<a [^<>]*?href="([^"]*)"[^<>]*>(.{1,300}?)</a>')
-VAGUE_LABEL_PATTERN = re.compile(r"\b(ici|t[ée]l[ée]charg\w*|cliquez|lien|savoir plus|https?)\b", re.IGNORECASE)
+VAGUE_LABEL_PATTERN = re.compile(
+    r"\b(ici|t[ée]l[ée]charg\w*|cliquez|lien|savoir plus|https?)\b", re.IGNORECASE
+)
 #: The post types that hold settings, or content that is imported with the pages that use it.
-TECHNICAL_TYPE_PATTERN = re.compile(r"attachment|revision|custom_css|customize_changeset|oembed_cache|(wp_|acf-).*")
+TECHNICAL_TYPE_PATTERN = re.compile(
+    r"attachment|revision|custom_css|customize_changeset|oembed_cache|(wp_|acf-).*"
+)
 STATUS_NOTES = {
     "private": "Contenu privé dans WordPress : il reste en brouillon.",
     "future": "Publication programmée dans WordPress : elle reste en brouillon, à programmer de nouveau.",
 }
+CHANGED_NOTE = "Ce contenu a été modifié dans WordPress depuis son import : reportez la modification ici."
 COUNT_LABELS = {
     "post": "actualité",
     "page": "page",
@@ -75,7 +81,9 @@ class File:
         titles = [self.attachment.title if self.attachment else "", self.description, *labels]
         words = normalize_line(re.sub("[-_]", " ", stem))
         default = words[:1].upper() + words[1:] or "Sans titre"
-        return next((title for title in titles if title not in ("", stem) and not is_file_name(title)), default)[:255]
+        return next(
+            (title for title in titles if title not in ("", stem) and not is_file_name(title)), default
+        )[:255]
 
     @property
     def is_private(self) -> bool:
@@ -106,29 +114,36 @@ class Plan:
 
     Args:
         members: The names of the files in the archive.
-        imported_keys: The keys of the items that earlier imports of this site created.
+        imported_keys: What earlier imports of this site created, with the WordPress date of the last change.
 
     Attributes:
         posts: The articles and the pages, each after its parent.
         notes: The (key, subject, French message) of each thing to check, in an ordered set.
     """
 
-    def __init__(self, export: Export, members: Iterable[str], imported_keys: Collection[str] = ()) -> None:
+    def __init__(
+        self, export: Export, members: Iterable[str], imported_keys: Mapping[str, datetime | None]
+    ) -> None:
         self.export, self.imported_keys = export, imported_keys
         self.notes: dict[tuple[str, str, str], None] = {}
-        self.posts = sorted(self._select_posts(), key=lambda post: (self._get_depth(post), post.order, post.id))
+        self.posts = sorted(
+            self._select_posts(), key=lambda post: (self._get_depth(post), post.order, post.id)
+        )
         self.html = {post.id: expand_content(post, export, partial(self.warn, post)) for post in self.posts}
         links = ((urlsplit(post.link), post) for post in self.posts)
         self.posts_by_path = {unquote(link.path).rstrip("/"): post for link, post in links if not link.query}
         self.files: dict[str, File] = {}
         self._select_files(members)
+        self._check_files()
 
     def warn(self, subject: Post | File | str, message: str) -> None:
         """Add a note to the report, unless it is about something that an earlier import dealt with."""
         if isinstance(subject, str):
             self.notes["", subject, message] = None
         elif subject.key not in self.imported_keys:
-            self.notes[subject.key, subject.title if isinstance(subject, Post) else subject.path, message] = None
+            self.notes[subject.key, subject.title if isinstance(subject, Post) else subject.path, message] = (
+                None
+            )
 
     def _select_posts(self) -> Iterable[Post]:
         for post in self.export.posts.values():
@@ -145,6 +160,8 @@ class Plan:
                 yield post
 
     def _warn_about_settings(self, post: Post) -> None:
+        if self.imported_keys.get(post.key, post.modified) != post.modified:
+            self.notes[post.key, post.title, CHANGED_NOTE] = None
         if post.status in STATUS_NOTES:
             self.warn(post, STATUS_NOTES[post.status])
         if post.has_password:
@@ -158,7 +175,9 @@ class Plan:
         if post.link.rstrip("/") == self.export.url:
             self.warn(post, "L’ancienne page d’accueil devient une page ordinaire.")
         if len(post.categories) > 1:
-            self.warn(post, f"Seule la première catégorie est gardée : {', '.join(post.categories.values())}.")
+            self.warn(
+                post, f"Seule la première catégorie est gardée : {', '.join(post.categories.values())}."
+            )
         if post.tags:
             self.warn("Étiquettes", "Elles ne sont pas reprises : leurs adresses mènent aux actualités.")
 
@@ -178,7 +197,9 @@ class Plan:
         for member in members:
             if not re.search(r"(^|/)(\.|__MACOSX|index\.(php|html)$)|/$", member):
                 name = normalize_unicode("NFC", member).replace("\\", "/")
-                members_by_path[re.sub(r"^(.*?/)??uploads/|^[^/]+/(?=\d{4}/\d\d/)", "", name, count=1)] = member
+                members_by_path[re.sub(r"^(.*?/)??uploads/|^[^/]+/(?=\d{4}/\d\d/)", "", name, count=1)] = (
+                    member
+                )
         for post in self.export.posts.values():
             if post.type == "attachment":
                 path = unquote(post.file_url).partition(UPLOADS_PATH)[2] or post.get_meta("_wp_attached_file")
@@ -189,9 +210,15 @@ class Plan:
         for post in self.posts:
             self._record_file_uses(post, members_by_path)
         originals = {get_upload_paths(UPLOADS_PATH + path)[-1] for path in self.files}
-        unused = (path for path in members_by_path if get_upload_paths(UPLOADS_PATH + path)[-1] not in originals)
+        unused = (
+            path for path in members_by_path if get_upload_paths(UPLOADS_PATH + path)[-1] not in originals
+        )
         for folder, count in Counter(str(PurePosixPath(path).parent) for path in unused).items():
-            self.warn(f"Dossier {folder}", f"Fichiers non repris, car aucun contenu ne les utilise : {count}.")
+            self.warn(
+                f"Dossier {folder}", f"Fichiers non repris, car aucun contenu ne les utilise : {count}."
+            )
+
+    def _check_files(self) -> None:
         extensions = [*settings.WAGTAILIMAGES_EXTENSIONS, *settings.WAGTAILDOCS_EXTENSIONS]
         for file in self.files.values():
             if not file.member:
@@ -203,7 +230,9 @@ class Plan:
                 self.warn(file, "Aucun contenu publié n’utilise ce document : il est réservé à l’équipe.")
 
     def _record_file_uses(self, post: Post, members_by_path: dict[str, str]) -> None:
-        labels = {url: html_to_text(label) for url, label in reversed(LINK_PATTERN.findall(self.html[post.id]))}
+        labels = {
+            url: html_to_text(label) for url, label in reversed(LINK_PATTERN.findall(self.html[post.id]))
+        }
         for url in map("".join, URL_ATTRIBUTE_PATTERN.findall(f">{self.html[post.id]}")):
             local_url = self._localize(unescape(url), post)
             file = self._find(local_url)
@@ -217,7 +246,9 @@ class Plan:
     def _localize(self, url: str, post: Post) -> str:
         """Return a URL of the old site without its host, and any other URL in its absolute form."""
         try:
-            parts = urlsplit(url if url.startswith("#") else urljoin(post.link or self.export.url, url.strip()))
+            parts = urlsplit(
+                url if url.startswith("#") else urljoin(post.link or self.export.url, url.strip())
+            )
         except ValueError:
             return ""
         if (parts.hostname or "").removeprefix("www.") == re.split("[/:]", self.export.site)[0]:
@@ -230,14 +261,20 @@ class Plan:
         parts = urlsplit(local_url)
         path = unquote(parts.path)
         for name, value in parse_qsl(parts.query):
-            if name in ID_PARAMETERS and value.isdecimal() and (post := self.export.posts.get(int(value[:18]))):
+            if (
+                name in ID_PARAMETERS
+                and value.isdecimal()
+                and (post := self.export.posts.get(int(value[:18])))
+            ):
                 return self.get_file(post.id) or post
         files = (self.files[upload] for upload in get_upload_paths(path) if upload in self.files)
         return next(files, None) or (self.posts_by_path.get(path.rstrip("/")) if path != "/" else None)
 
     def get_file(self, post_id: int) -> File | None:
         """Return the file of the media library that has this number."""
-        return next((file for file in self.files.values() if file.attachment and file.attachment.id == post_id), None)
+        return next(
+            (file for file in self.files.values() if file.attachment and file.attachment.id == post_id), None
+        )
 
     def convert(self, post: Post, get_pk: Callable[[Post | File], int | None]) -> list[dict]:
         """Return the body of a post. `get_pk` gives the primary key of what a post or a file became."""
@@ -251,7 +288,9 @@ class Plan:
                 return Target(url)
             if isinstance(source, Post):
                 return Target(url, "page", pk, source.title)
-            return Target(url, source.kind, pk, source.description if source.kind == "image" else source.title)
+            return Target(
+                url, source.kind, pk, source.description if source.kind == "image" else source.title
+            )
 
         return Converter(resolve, partial(self.warn, post)).convert(self.html[post.id])
 

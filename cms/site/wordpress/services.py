@@ -5,7 +5,7 @@ from __future__ import annotations
 import zipfile
 from collections.abc import Iterable
 from contextlib import suppress
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 from io import BytesIO
 from typing import IO, TYPE_CHECKING
@@ -80,9 +80,13 @@ def _open_archive(file: IO[bytes] | File) -> zipfile.ZipFile:
     return archive
 
 
-def _get_imported_keys(items: Iterable[ImportedItem]) -> set[str]:
-    """Return the keys of these items, except those of the pages that an interrupted import left empty."""
-    return {item.key for item in items if item.revision_id or not item.key.startswith("post:")}
+def _get_imported_keys(items: Iterable[ImportedItem]) -> dict[str, datetime | None]:
+    """Return the WordPress date of each item by key, except for pages that an interruption left empty."""
+    return {
+        item.key: item.post_modified_at
+        for item in items
+        if item.revision_id or not item.key.startswith("post:")
+    }
 
 
 def _group_notes(notes: Iterable[tuple[str, str, str]], page_ids: dict[str, int] | None = None) -> list[dict]:

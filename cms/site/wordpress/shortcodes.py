@@ -59,7 +59,9 @@ def _expand_shortcode(match: re.Match[str], post: Post, export: Export, warn: Ca
         return "" if is_closing else _render_gallery([*map(int, ids)] or attached, export, warn)
     if name in MEDIA_SHORTCODES:
         return f'<embed src="{escape(urls[0])}"></embed>' if urls else "<hr>"
-    if LAYOUT_PATTERN.fullmatch(name) and (is_closing or attributes or "_" in name or f"[/{name}]" in match.string):
+    if LAYOUT_PATTERN.fullmatch(name) and (
+        is_closing or attributes or "_" in name or f"[/{name}]" in match.string
+    ):
         return "<hr>"
     if not (attributes or re.search("[a-z][_-][a-z]", name) or f"[/{name}]" in match.string):
         return match[0]  # This is ordinary text in brackets, such as "[sic]".

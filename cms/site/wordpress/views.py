@@ -108,4 +108,6 @@ class ProgressView(PermissionCheckedMixin, View):
 
     def get(self, request, pk):
         batch = get_object_or_404(WordPressImport.objects.defer("notes"), pk=pk)
-        return JsonResponse({"waiting": batch.is_processing, "done": batch.steps_done, "total": batch.steps_total})
+        return JsonResponse(
+            {"waiting": batch.is_processing, "done": batch.steps_done, "total": batch.steps_total}
+        )

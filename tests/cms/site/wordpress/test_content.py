@@ -13,8 +13,12 @@ from tests.wordpress_export import SITE, UPLOADS, make_attachment, make_export, 
 
 def convert(content):
     """Return the (type, value) of each block, and the notes on one line."""
-    items = [make_item(1, "Essai", "/essai/", content), make_attachment(2, "a-scaled.png"), make_attachment(3, "b.pdf")]
-    plan = Plan(read_export(make_export(items).read()), ["a-scaled.png", "b.pdf"])
+    items = [
+        make_item(1, "Essai", "/essai/", content),
+        make_attachment(2, "a-scaled.png"),
+        make_attachment(3, "b.pdf"),
+    ]
+    plan = Plan(read_export(make_export(items).read()), ["a-scaled.png", "b.pdf"], {})
     blocks = plan.convert(plan.posts[0], lambda source: 7)
     return [(block["type"], block["value"]) for block in blocks], " ".join(note[2] for note in plan.notes)
 
@@ -23,14 +27,22 @@ def convert(content):
     ("content", "html", "note"),
     [
         ("Un\ndeux\n\nTrois [1] [sic]", "<p>Un<br/>deux</p><p>Trois [1] [sic]</p>", ""),
-        ("<h1>A</h1>\n<ul>\n<li>b<ol><li>c</li></ol></li>\n</ul>", "<h2>A</h2><ul><li>b<ol><li>c</li></ol></li></ul>", ""),
+        (
+            "<h1>A</h1>\n<ul>\n<li>b<ol><li>c</li></ol></li>\n</ul>",
+            "<h2>A</h2><ul><li>b<ol><li>c</li></ol></li></ul>",
+            "",
+        ),
         ("10<sup>9</sup> et PSA < 4", "<p>10<sup>9</sup> et PSA &lt; 4</p>", ""),
         ("<del>50</del>5 mg", "<p>5 mg</p>", "barré"),
         ('<a href="javascript:x()" onclick="x()">a</a><script>x()</script>', "<p>a</p>", "script"),
         (f'<a href="{SITE}/essai">a</a>', '<p><a linktype="page" id="7">a</a></p>', ""),
         (f'<a href="{SITE}//ailleurs.invalid/">a</a>', '<p><a href="/ailleurs.invalid/">a</a></p>', ""),
         (f'<a href="{UPLOADS}/c.pdf">c</a>', '<p><a href="/wp-content/uploads/c.pdf">c</a></p>', "manquant"),
-        ('[vc_row][vc_column width="1/2"]a[/vc_column][vc_column]b[/vc_column][/vc_row]', "<p>a</p><p>b</p>", ""),
+        (
+            '[vc_row][vc_column width="1/2"]a[/vc_column][vc_column]b[/vc_column][/vc_row]',
+            "<p>a</p><p>b</p>",
+            "",
+        ),
         ('[toggle title="T"]a[/toggle]', "<h3>T</h3><p>a</p>", "[toggle"),
         ('[button url="https://x.invalid/"]a[/button]', '<p><a href="https://x.invalid/">a</a></p>', ""),
         (
@@ -63,13 +75,29 @@ def test_markup_becomes_its_block(content, kind):
     assert ([block[0] for block in blocks], notes) == ([kind], "")
 
 
-TAGS = ["p", "b", "a href='/x'", "ul", "li", "h2", "table", "tr", "td", "figure", "details", "div", "blockquote"]
+TAGS = [
+    "p",
+    "b",
+    "a href='/x'",
+    "ul",
+    "li",
+    "h2",
+    "table",
+    "tr",
+    "td",
+    "figure",
+    "details",
+    "div",
+    "blockquote",
+]
 FRAGMENTS = [*(f"<{tag}>" for tag in TAGS), *(f"</{tag.split()[0]}>" for tag in TAGS), "\n\n", " mot "]
 
 
 @given(st.lists(st.sampled_from([*FRAGMENTS, *[" mot "] * 8]), max_size=14).map("".join))
 def test_no_word_is_lost_whatever_the_nesting(content):
-    assert str(convert(content)[0]).count("mot") == lxml.html.fromstring(f"<body>.{content}").text_content().count("mot")
+    assert str(convert(content)[0]).count("mot") == lxml.html.fromstring(
+        f"<body>.{content}"
+    ).text_content().count("mot")
 
 
 @pytest.mark.parametrize("content", [b"", b"a;b", b"<rss><channel/></rss>", make_export([]).read()[:-20]])

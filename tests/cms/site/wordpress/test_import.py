@@ -9,11 +9,13 @@ from wagtail.documents.models import Document
 from wagtail.images.models import Image
 from wagtail.models import Page
 
+from cms.backoffice.imports.redirect_import import _convert_to_csv
 from cms.core.errors import BusinessRuleError
 from cms.site.pages.models import NewsCategory, NewsPage, StandardPage
 from cms.site.pages.public_documents import get_public_documents
 from cms.site.wordpress import services
 from cms.site.wordpress.importer import Importer
+from cms.site.wordpress.models import ImportedItem
 from tests import factories
 from tests.public_site import make_site
 from tests.wordpress_export import make_site_files
@@ -53,7 +55,14 @@ def test_import_creates_pages_and_files_and_reports_the_rest(run):
         page.body.stream_block.clean(page.body)  # An editor can save it again.
     assert {page.slug for page in Page.objects.not_live()} == {"projet", "bureau", "protege"}
     assert {document.title for document in get_public_documents()} == {"Référentiel sein", "le programme"}
-    for reported in ("latest-posts", "contact-form-7", "tribe_events", "faux.pdf", "perdu.pdf", "gravity_forms"):
+    for reported in (
+        "latest-posts",
+        "contact-form-7",
+        "tribe_events",
+        "faux.pdf",
+        "perdu.pdf",
+        "gravity_forms",
+    ):
         assert reported in str(batch.notes)
     assert "/mentions-legales-2/" in str(batch.notes)
     assert not any(map(storages["private"].exists, batch.file_names))
@@ -65,7 +74,10 @@ def test_second_import_duplicates_nothing_and_restores_nothing(run):
     run()
     NewsPage.objects.get(slug="journee").delete()
     before = count_records()
-    assert (run().counts, count_records()) == ([], before)
+    ImportedItem.objects.filter(key="post:15").update(post_modified_at=None)
+    batch = run()
+    assert (batch.counts, count_records()) == ([], before)
+    assert [note["subject"] for note in batch.notes if "depuis son import" in str(note)] == ["Réseau"]
 
 
 def test_interrupted_import_is_finished_by_the_next(run, monkeypatch):
@@ -76,7 +88,9 @@ def test_interrupted_import_is_finished_by_the_next(run, monkeypatch):
     assert NewsPage.objects.live().get(title="Journée régionale").body
 
 
-@pytest.mark.parametrize(("edited", "kept"), [("", [0, 0, 0, 0, 0]), ("histoire", [2, 0, 0, 0, 0]), ("sein", [1, 1, 1, 2, 1])])
+@pytest.mark.parametrize(
+    ("edited", "kept"), [("", [0, 0, 0, 0, 0]), ("histoire", [2, 0, 0, 0, 0]), ("sein", [1, 1, 1, 2, 1])]
+)
 def test_undo_keeps_only_what_was_edited_and_what_it_needs(run, edited, kept):
     before = count_records()
     batch = run()
@@ -91,3 +105,9 @@ def test_redirect_typed_for_a_post_number_wins_over_the_home_page_only(client, d
     Redirect.add_redirect("/?p=1241", make_site().missions)
     assert client.get("/?utm_source=lettre&p=1241").url == "/le-reseau/missions/"
     assert client.get("/?p=7").status_code == client.get("/le-reseau/?p=1241").status_code == 200
+
+
+def test_redirect_import_accepts_a_path_as_destination(settings):
+    settings.SITE_URL = "https://reseau.invalid"
+    content = _convert_to_csv("redirections.csv", b"de;vers\n/blog/;/actualites/\n")
+    assert content.split()[1] == b"https://reseau.invalid/blog/,https://reseau.invalid/actualites/"
