@@ -34,7 +34,6 @@ def test_wordpress_site_is_imported_with_its_old_urls_then_undone(site, enter, o
         payload = {"name": file.name, "mimeType": "application/octet-stream", "buffer": file.read()}
         page.locator(f"[name={name}]").set_input_files(payload)
     sound(page)
-    page.screenshot(path="/tmp/wp1.png")  # TMP
     page.get_by_role("button", name="Voir l’aperçu").click()
     expect(page.locator("main")).to_contain_text("2 actualités")
     page.get_by_role("button", name="Lancer l’import").click()
@@ -42,8 +41,6 @@ def test_wordpress_site_is_imported_with_its_old_urls_then_undone(site, enter, o
     services.run_import.call(WordPressImport.objects.get().pk)
     expect(page.get_by_role("link", name="Journée régionale")).to_be_visible()
     sound(page, fits=True)
-    page.set_viewport_size({"width": 1280, "height": 1400})
-    page.screenshot(path="/tmp/wp2.png")  # TMP
 
     visitor = open_page()
     for old_url, new_url in OLD_URLS.items():
@@ -55,7 +52,6 @@ def test_wordpress_site_is_imported_with_its_old_urls_then_undone(site, enter, o
     for url in ("/bureau/", "/2024/03/protege/", "/wp-content/uploads/2024/03/budget.pdf"):
         assert visitor.request.get(url).status == 404, url
     visitor.goto("/2024/03/journee/")
-    visitor.screenshot(path="/tmp/wp3.png", full_page=True)  # TMP
     visitor.get_by_role("link", name="l’article").click()
     expect(visitor.get_by_role("link", name="notre histoire")).to_have_attribute("href", "/reseau/histoire/")
     sound(visitor)
