@@ -31,7 +31,6 @@ from wagtail.models import Collection, CollectionViewRestriction, Page
 
 from cms.backoffice.file_types import CORRUPT_ARCHIVE_ERRORS
 from cms.core.cleaners import fold_text
-from cms.core.rich_text import html_to_text
 from cms.site.pages.image_uploads import SafeImageField
 from cms.site.pages.models import NewsCategory, NewsIndexPage, NewsPage, StandardPage
 from cms.site.pages.site_section_creation import create_missing_sections
@@ -195,14 +194,8 @@ class Importer:
         file = self.plan.get_file(int(thumbnail_id)) if thumbnail_id.isdecimal() else None
         image = self.get_record(file.key) if file and file.kind == "image" else None
         if post.type == "post":
-            opening = next((block["value"] for block in body if block["type"] == "paragraph"), "")
-            page.summary = shorten(
-                post.excerpt or html_to_text(opening.partition("</p>")[0]), 300, placeholder="…"
-            )
-            page.image, page.published_on = (
-                image,
-                post.date.date() if post.date and post.status != "draft" else None,
-            )
+            page.summary, page.image = shorten(post.excerpt, 300, placeholder="…"), image
+            page.published_on = post.date.date() if post.date and post.status != "draft" else None
         else:
             page.share_image, page.introduction = image, shorten(post.excerpt, 400, placeholder="…")
         page.body = page.body.stream_block.to_python(body)

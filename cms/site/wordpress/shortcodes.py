@@ -49,6 +49,7 @@ def _mark_line_breaks(html: str) -> str:
 
 def _expand_shortcode(match: re.Match[str], post: Post, export: Export, warn: Callable[[str], None]) -> str:
     is_closing, name = bool(match[1]), match[2]
+    is_enclosing = f"[/{name}]" in match.string
     attributes = {key: "".join(values) for key, *values in ATTRIBUTE_PATTERN.findall(match[3] or "")}
     urls = [value for value in attributes.values() if value.startswith(("http://", "https://", "/"))]
     if name in ("caption", "wp_caption"):
@@ -59,18 +60,16 @@ def _expand_shortcode(match: re.Match[str], post: Post, export: Export, warn: Ca
         return "" if is_closing else _render_gallery([*map(int, ids)] or attached, export, warn)
     if name in MEDIA_SHORTCODES:
         return f'<embed src="{escape(urls[0])}"></embed>' if urls else "<hr>"
-    if LAYOUT_PATTERN.fullmatch(name) and (
-        is_closing or attributes or "_" in name or f"[/{name}]" in match.string
-    ):
+    if LAYOUT_PATTERN.fullmatch(name) and (is_closing or attributes or "_" in name or is_enclosing):
         return "<hr>"
-    if not (attributes or re.search("[a-z][_-][a-z]", name) or f"[/{name}]" in match.string):
+    if not (attributes or re.search("[a-z][_-][a-z]", name) or is_enclosing):
         return match[0]  # This is ordinary text in brackets, such as "[sic]".
-    if name.endswith("button") and urls and f"[/{name}]" in match.string:
+    if name.endswith("button") and urls and is_enclosing:
         return f'<a href="{escape(urls[0])}">'
     if is_closing:
         return "</a>" if name.endswith("button") else ""
     warn(f"Le code court {match[0][:150]} n’a pas d’équivalent : seul le texte qu’il entoure est repris.")
-    return f"<h3>{escape(attributes['title'])}</h3>" if attributes.get("title") else ""
+    return f"<h3>{escape(attributes['title'])}</h3>" if is_enclosing and attributes.get("title") else ""
 
 
 def _render_gallery(ids: list[int], export: Export, warn: Callable[[str], None]) -> str:
