@@ -85,6 +85,7 @@ urlpatterns = [
     path("avis-partenaire/", include("training.quality.public.partner_opinion")),
     path("accueil-formation/", include("training.quality.public.welcome_documents")),
     path("espace/lettres/", include("newsletter.audiences.espace")),
+    path("lettre/lien/", include("newsletter.sending.tracked_links")),
     path("lettre/avis/", include("newsletter.sending.relay_webhook")),
     path("lettre/", include("newsletter.audiences.public")),
     path("espace/factures/", include("association.finance.espace")),

@@ -9,6 +9,8 @@ from wagtail.images import get_image_model
 from association.organisations.models import Department
 from association.people.models import Person, Specialty
 from cms.site.pages.models import EventIndexPage, HomePage, NewsPage
+from cms.site.traffic.downloads import LINK_KIND_CODE
+from cms.site.traffic.models import Downloads
 from demo.chance import seeded_random
 from demo.moments import local_datetime, without_auto_now_add
 from demo.newsletter_texts import CONTACTS, NETWORK, NEXT, TRAININGS
@@ -20,7 +22,8 @@ from newsletter.issues.email import render_issue_email
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.issues.services import save_as_template
 from newsletter.sending.models import Bounce, Campaign, Delivery
-from newsletter.sending.services.preparing import build_delivery, compute_fingerprint
+from newsletter.sending.services.preparing import build_delivery
+from newsletter.sending.tracked_links import store_links
 from training.catalogue.models import Course
 
 ONCOLOGY = ("SM36", "SM37", "SM45")
@@ -142,7 +145,7 @@ def _create_sent_campaign(issue, segments, author):
     campaign = Campaign(
         issue=issue, state=Campaign.State.SENT, subject=content.subject,
         preheader=content.preheader, html=content.html, text=content.text, candidate_count=len(everybody),
-        fingerprint=compute_fingerprint(content, everybody), prepared_at=moment, approved_by=author,
+        released_at=moment, prepared_at=moment, approved_by=author,
         approved_at=moment, remaining_start_at=moment, failures_reviewed_at=moment, created_at=moment,
         ended_at=moment + timedelta(minutes=4),
     )  # fmt: skip
@@ -156,6 +159,13 @@ def _create_sent_campaign(issue, segments, author):
         row.smtp_code, row.reply = (550, "5.1.1 Unknown user") if refused else (250, "OK")
         row.attempts, row.settled_at = 1, moment + timedelta(seconds=rank / 5)
     rows = Delivery.objects.bulk_create(rows)
+    store_links(campaign)
+    clicks_rng = seeded_random(f"clics {issue.slug}")
+    Downloads.objects.bulk_create(
+        Downloads(kind=LINK_KIND_CODE, object_id=link.pk, month=moment.date().replace(day=1),
+                  count=round(len(rows) * clicks_rng.uniform(0.02, 0.12)))
+        for link in campaign.links.all()
+    )  # fmt: skip
     bounced = [row for row in rows if row.state == Delivery.State.ACCEPTED and rng.random() < 0.01]
     Bounce.objects.bulk_create(
         [Bounce(delivery=row, kind="full", status="5.2.2", at=row.settled_at) for row in bounced]

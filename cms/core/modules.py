@@ -97,11 +97,12 @@ PACKAGES = {
     Module.LEAFLETS: ("care.sharing.models", "care.sharing.services"),
 }
 
-#: What keeps working while its module is off: opting out, the bounces of all e-mails, and purges.
+#: What keeps working while its module is off: opting out, links in e-mails, their bounces, and purges.
 ALWAYS_ON = (
     "newsletter.audiences.public.SubscriptionPreferencesView",
     "newsletter.audiences.public.UnsubscribeView",
     "newsletter.sending.relay_webhook",
+    "newsletter.sending.tracked_links",
     "care.care_services.services.service_contacts.purge_old_listing_requests",
     "care.entries.services.error_reports.delete_old_error_reports",
 )

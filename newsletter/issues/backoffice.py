@@ -6,6 +6,7 @@ from datetime import datetime, time
 from typing import TYPE_CHECKING
 
 from django import forms
+from django.db.models import Max, Q
 from django.http import Http404
 from django.shortcuts import redirect
 from django.urls import path, reverse
@@ -136,7 +137,8 @@ class NewsletterInspectView(RecordInspectView):
         return buttons
 
     def get_sections(self):
-        issues = self.object.issues.order_by("-number")[:20]
+        scheduled_at = Max("campaigns__scheduled_at", filter=Q(campaigns__state="scheduled"))
+        issues = self.object.issues.annotate(scheduled_at=scheduled_at).order_by("-number")[:20]
         # A newsletter sent to the professionals concerned needs no subscribers: "0" would only alarm.
         subscribers = ("Abonnés", lambda newsletter: count_subscribers(newsletter) or "")
         return [
@@ -146,9 +148,9 @@ class NewsletterInspectView(RecordInspectView):
             ),
             TableSection(
                 "Numéros",
-                ["N°", "Titre", "Publié"],
+                ["N°", "Titre", "Statut"],
                 [
-                    [str(issue.number or ""), _format_edit_link(issue), _format_publication_date(issue)]
+                    [str(issue.number or ""), _format_edit_link(issue), _format_status(issue)]
                     for issue in issues
                 ],
                 "Aucun pour l’instant.",
@@ -160,8 +162,11 @@ def _format_edit_link(issue: IssuePage) -> str:
     return format_html('<a href="{}">{}</a>', get_issue_edit_url(issue), issue.title)
 
 
-def _format_publication_date(issue: IssuePage) -> str:
-    return french_date(issue.first_published_at) if issue.live and issue.first_published_at else "Brouillon"
+def _format_status(issue: IssuePage) -> str:
+    if issue.scheduled_at:
+        return f"Programmé le {french_date(issue.scheduled_at, 'j F Y à H:i')}"
+    is_published = issue.live and issue.first_published_at
+    return f"Publié le {french_date(issue.first_published_at)}" if is_published else "Brouillon"
 
 
 def get_new_issue_url() -> str | None:
@@ -323,12 +328,17 @@ class IssueTitleForm(forms.Form):
         label="Titre du nouveau numéro",
         max_length=MAX_TITLE_LENGTH,
         help_text="Sert aussi d’objet de l’e-mail par défaut.",
+        widget=forms.TextInput({"autofocus": True}),
     )
 
 
 class CreateIssueForm(IssueTitleForm):
     newsletter = forms.ModelChoiceField(label="Newsletter", queryset=Newsletter.objects.filter(in_use=True))
     field_order = ["newsletter", "title"]
+
+
+class DuplicateIssueForm(IssueTitleForm):
+    keeps_featured = forms.BooleanField(label="Garder les pages et les formations citées", required=False)
 
 
 class CanAddIssueMixin:
@@ -379,7 +389,7 @@ class CreateIssueView(CanAddIssueMixin, ActionView):
 
 class DuplicateIssueView(CanAddIssueMixin, IssueActionView):
     label, icon = "Dupliquer", "copy"
-    form_class = IssueTitleForm
+    form_class = DuplicateIssueForm
     consequences = (
         "Un brouillon reprend les textes, l’image et les blocs de ce numéro, sous le numéro suivant.",
         "Le texte d’aperçu n’est pas copié : pensez à le rédiger.",
@@ -389,7 +399,7 @@ class DuplicateIssueView(CanAddIssueMixin, IssueActionView):
         return get_issue_edit_url(record)
 
     def perform(self, data):
-        return services.duplicate_issue(issue=self.issue, title=data["title"], user=self.request.user)
+        return services.duplicate_issue(issue=self.issue, **data, user=self.request.user)
 
 
 class SaveAsTemplateView(IssueActionView):

@@ -103,7 +103,7 @@ class AgendaBlock(blocks.StructBlock):
         label = "Agenda"
         icon = "date"
         group = FROM_SITE
-        description = "Les prochains événements du site. La liste est générée à la préparation de l’envoi."
+        description = "Les prochains événements du site. La liste est générée au moment de l’envoi."
 
 
 class DirectoryNewsBlock(blocks.StructBlock):
@@ -120,6 +120,17 @@ class DirectoryNewsBlock(blocks.StructBlock):
         )
 
 
+class PictureBlock(blocks.StructBlock):
+    image = ImageChooserBlock(label="image")
+    caption = blocks.CharBlock(label="légende", required=False, max_length=200)
+
+    class Meta:
+        label = "Image"
+        icon = "image"
+        group = TEXT_BLOCK_GROUP
+        description = "Une photographie ou une affiche, sans recadrage."
+
+
 class DividerBlock(blocks.StaticBlock):
     class Meta:
         label = "Séparation"
@@ -131,6 +142,7 @@ class DividerBlock(blocks.StaticBlock):
 
 ISSUE_BLOCKS = [
     ("editorial", EditorialBlock()),
+    ("picture", PictureBlock()),
     ("picks", PicksBlock()),
     ("trainings", TrainingsBlock()),
     ("agenda", AgendaBlock()),

@@ -5,6 +5,9 @@ from typing import NamedTuple
 from django.urls import reverse
 from wagtail.admin.panels import Panel
 
+#: The permission to test, send and schedule an issue.
+SEND_PERMISSION = "sending.approve_campaign"
+
 
 class EditorAction(NamedTuple):
     """A button of the issue editor.
@@ -18,7 +21,6 @@ class EditorAction(NamedTuple):
     label: str
     icon: str
     permission: str = ""
-    main: bool = False
 
 
 EDITOR_ACTIONS = (
@@ -27,16 +29,17 @@ EDITOR_ACTIONS = (
     EditorAction(
         "issue_save_as_template", "Enregistrer comme modèle", "clipboard-list", "issues.change_newsletter"
     ),
-    EditorAction("issue_send_test", "Envoyer un test", "view", "sending.add_campaign"),
-    EditorAction("issue_prepare_campaign", "Préparer l’envoi", "mail", "sending.add_campaign", main=True),
 )
 
 
 class EditorActionsPanel(Panel):
-    """Panel that shows the action buttons once the issue has been saved."""
+    """Panel that shows the action buttons of a saved issue, the state of its sending and its results."""
 
     class BoundPanel(Panel.BoundPanel):
         template_name = "backoffice/issues/editor_actions.html"
+
+        class Media:
+            css = {"all": ["css/backoffice-newsletters.css"]}
 
         def get_context_data(self, parent_context=None):
             issue, user = self.instance, self.request.user
@@ -45,4 +48,7 @@ class EditorActionsPanel(Panel):
                 for action in EDITOR_ACTIONS
                 if issue.pk and (not action.permission or user.has_perm(action.permission))
             ]
-            return super().get_context_data(parent_context) | {"actions": actions}
+            return super().get_context_data(parent_context) | {
+                "actions": actions,
+                "can_send": user.has_perm(SEND_PERMISSION),
+            }

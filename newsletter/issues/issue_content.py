@@ -68,7 +68,7 @@ class IssueSection:
     """A block of an issue, ready to be rendered.
 
     Attributes:
-        kind: The layout that the templates use: text, items, people, figures, button or divider.
+        kind: The layout that the templates use: text, picture, items, people, figures, button or divider.
     """
 
     kind: str
@@ -101,6 +101,12 @@ def _render_rich_text(value):
 
 def _build_text_section(value, now):
     return IssueSection("text", value["title"], _render_rich_text(value["text"]), value["signature"])
+
+
+def _build_picture_section(value, now):
+    image = value["image"]
+    items = (SectionItem(image.title, image=image, alt=image.description),) if image else ()
+    return IssueSection("picture", note=value["caption"], items=items)
 
 
 def _build_pages_section(value, now):
@@ -168,7 +174,7 @@ def _build_course_item(pick, offered, catalogue_url):
 
 
 def _build_agenda_section(value, now):
-    until = now + timedelta(weeks=value["weeks"])
+    until = now + timedelta(weeks=value["weeks"] or 0)  # A draft may leave a required field empty.
     entries = [
         entry
         for entry in agenda.get_entries(agenda.AgendaQuery(now=now))
@@ -188,7 +194,7 @@ def _build_agenda_section(value, now):
 
 def _build_directories_section(value, now):
     last = timezone.localdate(now)
-    first = last - timedelta(weeks=value["weeks"])
+    first = last - timedelta(weeks=value["weeks"] or 0)
     changes = [(news, url) for news, url in get_news_with_urls(first) if news.on <= last]
     items = [
         SectionItem(str(news.entry), url, overline=news.description)
@@ -248,6 +254,7 @@ def _build_button_section(value, now):
 
 SECTION_BUILDERS: dict[str, Callable] = {
     "editorial": _build_text_section,
+    "picture": _build_picture_section,
     "picks": _build_pages_section,
     "trainings": _build_courses_section,
     "agenda": _build_agenda_section,

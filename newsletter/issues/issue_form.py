@@ -6,6 +6,12 @@ from cms.site.pages.forms import PageForm
 class IssueForm(PageForm):
     """Page form that requires a preheader on publication, since the issue could not be sent without one."""
 
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        # The recipients of a campaign were selected for this newsletter.
+        if self.instance.pk and self.instance.campaigns.exclude(state="cancelled").exists():
+            self.fields["newsletter"].disabled = True
+
     def clean(self):
         cleaned = super().clean()
         if not self.is_deferred_validation and not cleaned.get("preheader"):

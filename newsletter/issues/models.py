@@ -5,6 +5,7 @@ from __future__ import annotations
 from urllib.parse import urlsplit
 
 from django.conf import settings
+from django.contrib.auth.models import AbstractUser
 from django.core.exceptions import ValidationError
 from django.db import models, transaction
 from django.db.models import QuerySet
@@ -12,7 +13,7 @@ from django.http import Http404
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
-from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, MultiFieldPanel
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.fields import RichTextField
 
@@ -24,7 +25,7 @@ from cms.site.pages.models import BasePage
 from cms.site.pages.navigation import filter_public_pages
 from cms.site.pages.pagination import paginate
 from newsletter.issues.blocks import ISSUE_BLOCKS
-from newsletter.issues.editor_actions import EditorActionsPanel
+from newsletter.issues.editor_actions import SEND_PERMISSION, EditorActionsPanel
 from newsletter.issues.issue_content import build_issue_sections
 from newsletter.issues.issue_form import IssueForm
 from newsletter.issues.merge_tags import fill_merge_tags
@@ -189,6 +190,9 @@ class NewsletterIndexPage(RoutablePageMixin, BasePage):
         )
 
 
+SCHEDULED_ISSUE_MESSAGE = "L’envoi de ce numéro est programmé : seules les personnes qui envoient les newsletters peuvent le modifier."
+
+
 class IssuePage(BasePage):
     """An issue of a newsletter, which is a page of the site and the source of the e-mail."""
 
@@ -232,6 +236,11 @@ class IssuePage(BasePage):
         ),
         FieldPanel("picture"),
         FieldPanel("body"),
+        MultiFieldPanel(
+            [HelpPanel(template="backoffice/issues/sending_panel.html")],
+            heading="Test et envoi",
+            permission=SEND_PERMISSION,
+        ),
     ]
 
     class Meta:
@@ -278,6 +287,11 @@ class IssuePage(BasePage):
         self.assign_number()
         if self.number == 0:
             raise ValidationError({"number": "Le numéro doit être supérieur ou égal à 1."})
+
+    def is_reserved_to_senders(self, user: AbstractUser) -> bool:
+        """Return whether a change by this user would be sent, although the user may not send newsletters."""
+        waiting = self.campaigns.filter(state__in=("scheduled", "paused"), released_at=None)
+        return not user.has_perm(SEND_PERMISSION) and waiting.exists()
 
     def assign_number(self) -> None:
         """Fill in an empty number with the one already saved, or else with the newsletter's next number.

@@ -9,7 +9,7 @@ grant(
     "issues.add_newsletter",
     "issues.change_newsletter",
     "issues.view_newsletter",
-    "wagtailimages.choose_image",
+    *(f"wagtailimages.{verb}_image" for verb in ("add", "change", "choose")),
     "wagtaildocs.choose_document",
 )
 grant_on_subtree(

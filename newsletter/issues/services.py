@@ -23,7 +23,7 @@ from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.models import DrugSheetPage, GuidelinePage
 from newsletter.issues.blocks import MAX_ITEMS_PER_BLOCK
 from newsletter.issues.issue_content import get_featured_ids
-from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
+from newsletter.issues.models import SCHEDULED_ISSUE_MESSAGE, IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.sending.services.past_campaigns import (
     get_issue_ids_received_by_audience,
     get_latest_campaign_per_audience,
@@ -68,12 +68,17 @@ def create_issue(
 
 
 @transaction.atomic
-def duplicate_issue(*, issue: IssuePage, title: str, user: User | None = None) -> IssuePage:
-    """Create the next issue from the body and picture of another's latest draft, with its restrictions."""
+def duplicate_issue(
+    *, issue: IssuePage, title: str, keeps_featured: bool = False, user: User | None = None
+) -> IssuePage:
+    """Create the next issue from the body and picture of another's latest draft, with its restrictions.
+
+    Args:
+        keeps_featured: Whether to copy the featured pages and courses too.
+    """
     draft = issue.get_latest_revision_as_object()
-    copy = create_issue(
-        newsletter=draft.newsletter, title=title, user=user, body=draft.body, picture=draft.picture
-    )
+    body = draft.body if keeps_featured else _empty_featured_blocks(draft.body)
+    copy = create_issue(newsletter=draft.newsletter, title=title, user=user, body=body, picture=draft.picture)
     copy = cast(IssuePage, copy)  # The index page exists, since it is the parent of `issue`.
     copy_restrictions(issue, copy)
     return copy
@@ -87,21 +92,21 @@ def save_as_template(*, issue: IssuePage, user: User | None = None) -> Newslette
     """
     draft = issue.get_latest_revision_as_object()
     newsletter = type(draft.newsletter).objects.select_for_update(of=("self",)).get(pk=draft.newsletter_id)
-    newsletter.issue_template = [
-        (block.block_type, get_emptied_value(block))
-        if block.block_type in FEATURED_LIST_FIELDS
-        else (block.block_type, block.value)
-        for block in draft.body
-    ]
+    newsletter.issue_template = _empty_featured_blocks(draft.body)
     newsletter.picture = draft.picture or newsletter.picture
     newsletter.save(update_fields=["issue_template", "picture"])
     audit.record(newsletter, "issues.model", user=user)
     return newsletter
 
 
-def get_emptied_value(block: StreamValue.StreamChild) -> dict:
-    """Return the value of a block of featured content, with its title and without its items."""
-    return {"title": block.value["title"], FEATURED_LIST_FIELDS[block.block_type]: []}
+def _empty_featured_blocks(body: StreamValue) -> list[tuple[str, object]]:
+    """Return the blocks of a body. Those of featured content keep their title and lose their items."""
+    return [
+        (block.block_type, {"title": block.value["title"], FEATURED_LIST_FIELDS[block.block_type]: []})
+        if block.block_type in FEATURED_LIST_FIELDS
+        else (block.block_type, block.value)
+        for block in body
+    ]
 
 
 # The code below finds the content that readers have not received yet (« Ajouter des contenus »).
@@ -223,6 +228,8 @@ def add_content(
     """
     if user and issue.permissions_for_user(user).page_locked():
         raise BusinessRuleError("Ce numéro est verrouillé : rien n’a été ajouté.")
+    if user and issue.is_reserved_to_senders(user):
+        raise BusinessRuleError(SCHEDULED_ISSUE_MESSAGE)
     if not pages and not courses:
         raise BusinessRuleError("Rien n’est coché : rien n’a été ajouté.")
     draft = issue.get_latest_revision_as_object()

@@ -115,13 +115,11 @@ class CrisisAlertPart(CrisisPart):
         issue.owner = user
         issue.clean()
         ensure_live_index_page(user).add_child(instance=issue)
-        issue.save_revision(user=user).publish(user=user, skip_permission_checks=True)
+        issue.save_revision(user=user)
         campaign = prepare_campaign(
             issue=IssuePage.objects.get(pk=issue.pk), kinds=announcement.audiences, user=user
         )
-        campaign = apply_campaign_action(
-            campaign=campaign, action=CampaignAction.APPROVE, fingerprint=campaign.fingerprint, user=user
-        )
+        campaign = apply_campaign_action(campaign=campaign, action=CampaignAction.APPROVE, user=user)
         if campaign.is_in_first_batch:
             send_to_all_now(campaign=campaign, user=user)
 

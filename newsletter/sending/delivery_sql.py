@@ -6,7 +6,8 @@ Building these statements with the ORM each time took longer than sending the e-
 from functools import cache
 
 #: Matches a recipient who is suppressed, or who opted out after the campaign was prepared. The choices of a
-#: contact are recorded for the person who has its address, even if that person was added since.
+#: contact are recorded for the person who has its address, even if that person was added since. A crisis
+#: alert does not rest on consent (GDPR art. 6.1.e), so withdrawing consent does not stop it.
 HAS_OPTED_OUT = """(
     EXISTS (
         SELECT 1 FROM audiences_suppression
@@ -38,7 +39,10 @@ HAS_OPTED_OUT = """(
     OR EXISTS (
         SELECT 1 FROM people_consent
         JOIN sending_campaign ON sending_campaign.id = sending_delivery.campaign_id
+        JOIN issues_issuepage ON issues_issuepage.page_ptr_id = sending_campaign.issue_id
+        JOIN issues_newsletter ON issues_newsletter.id = issues_issuepage.newsletter_id
         WHERE people_consent.person_id = sending_delivery.person_id AND people_consent.purpose = 'newsletters'
+            AND NOT issues_newsletter.is_for_crises
             AND NOT people_consent.given AND people_consent.at > sending_campaign.prepared_at
     )
 )"""

@@ -20,11 +20,10 @@ from cms.mail.rules import clean_header_text, to_envelope_address
 from newsletter.audiences.services import links
 from newsletter.issues.merge_tags import PERSONAL_TAGS, fill_merge_tags, split_on_tags
 from newsletter.sending.models import Campaign, Delivery
+from newsletter.sending.tracked_links import rewrite_links
 
 #: The name of the queue of newsletters. It is signed into bounce addresses, and must not change.
 NEWSLETTER_QUEUE_NAME = "letter"
-#: This token makes the links of a test copy invalid, so that trying them unsubscribes nobody.
-TEST_COPY_TOKEN = "essai"  # noqa: S105
 SOFT_LINE_BREAK = b"=\r\n"
 
 #: An address appears in both parts of an e-mail, and many recipients share a reason for receiving it.
@@ -61,33 +60,28 @@ class CampaignEmailBuilder:
     def __init__(self, campaign: Campaign) -> None:
         self.campaign = campaign
         self.text = EncodedTemplate.from_text(campaign.text)
-        self.html = EncodedTemplate.from_text(campaign.html, html=True)
+        self.html = EncodedTemplate.from_text(rewrite_links(campaign), html=True)
         self.sender = to_envelope_address(parseaddr(settings.NEWSLETTER_FROM_EMAIL)[1])
         self.host = self.sender.rpartition("@")[2]
         self.subject_is_personal = len(split_on_tags(campaign.subject)) > 1
         self.shared_subject = self.subject({})
         self.shared_headers = self.headers()
 
-    def message(self, delivery: Delivery, address: str, *, copy: bool = False) -> bytes:
+    def message(self, delivery: Delivery, address: str) -> bytes:
         """Return the raw e-mail of a delivery, which is identical at every attempt.
 
         Args:
             address: The recipient's address, as given in the SMTP envelope.
-            copy: Build a test copy, whose links and bounces do not affect the real recipient.
         """
         reader = ("p", delivery.person_id) if delivery.person_id else ("c", delivery.contact_id)
-        token = (
-            TEST_COPY_TOKEN
-            if copy
-            else links.sign_recipient_token(*reader, self.campaign.issue.newsletter_id, delivery.address)
-        )
+        token = links.sign_recipient_token(*reader, self.campaign.issue.newsletter_id, delivery.address)
         values = delivery.values | links.get_footer_links(token)
         personal_headers = {
             "Subject": self.subject(values) if self.subject_is_personal else self.shared_subject,
             "To": address,
             "Message-ID": f"<c{self.campaign.pk}.d{delivery.pk}@{self.host}>",
             "List-Unsubscribe": f"<{values['desabonnement']}>",
-            **({} if copy else bounces.get_relay_header(NEWSLETTER_QUEUE_NAME, delivery.pk)),
+            **bounces.get_relay_header(NEWSLETTER_QUEUE_NAME, delivery.pk),
         }
         return mime.build_message(
             self.shared_headers | personal_headers,

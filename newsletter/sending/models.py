@@ -1,4 +1,4 @@
-"""Models for campaigns, their deliveries, rate limits and bounces."""
+"""Models for campaigns, their links, deliveries, rate limits and bounces."""
 
 from datetime import datetime
 from typing import Self
@@ -28,7 +28,7 @@ class CampaignQuerySet(models.QuerySet):
 class Campaign(models.Model):
     """The sending of one issue to one audience.
 
-    The content and the recipients are frozen when it is prepared: editing the page afterwards has no effect.
+    The recipients are frozen when it is prepared, and the content when it is released.
     """
 
     State = CampaignState
@@ -41,8 +41,6 @@ class Campaign(models.Model):
     preheader = models.CharField("texte d’aperçu", max_length=200, blank=True)
     html = models.TextField("e-mail")
     text = models.TextField("texte seul")
-    #: The SHA-256 hash of what is approved: the content and the recipients.
-    fingerprint = models.CharField(max_length=64, editable=False)
     candidate_count = models.PositiveIntegerField("personnes ciblées", default=0)
     prepared_at = models.DateTimeField("préparé le", null=True)
     approved_by = models.ForeignKey(
@@ -50,6 +48,8 @@ class Campaign(models.Model):
     )
     approved_at = models.DateTimeField("approuvé le", null=True)
     scheduled_at = models.DateTimeField("date d’envoi", null=True, blank=True)
+    #: When the issue was published and its content frozen, just before the first e-mail.
+    released_at = models.DateTimeField(null=True, editable=False)
     #: When sending to the remaining recipients starts. Empty until the first batch has been sent.
     remaining_start_at = models.DateTimeField(null=True, editable=False)
     #: Staff have reviewed the failures before this time, so they do not count towards an automatic pause.
@@ -89,13 +89,6 @@ class Campaign(models.Model):
         return self.scheduled_at or self.approved_at
 
     @property
-    def is_outdated(self) -> bool:
-        """Whether the issue was published again after preparation, while sending has not started."""
-        published = self.issue.last_published_at
-        is_pending = self.state in (self.State.PREPARED, self.State.SCHEDULED)
-        return is_pending and published is not None and published > self.prepared_at
-
-    @property
     def is_in_first_batch(self) -> bool:
         """Whether sending is still limited to the first batch, or in the delay that follows it."""
         is_sending = self.state == self.State.SENDING
@@ -103,6 +96,24 @@ class Campaign(models.Model):
 
     def get_backoffice_url(self):
         return reverse("campaign:inspect", args=[self.pk])
+
+
+class TrackedLink(models.Model):
+    """A link of a campaign's e-mail. Its short URL is the same for all recipients, so it identifies nobody."""
+
+    campaign = models.ForeignKey(Campaign, models.CASCADE, related_name="links", verbose_name="envoi")
+    key = models.CharField("clé", max_length=16, unique=True)
+    url = models.TextField("destination")
+    label = models.CharField("texte", max_length=200, blank=True)
+
+    class Meta:
+        verbose_name = "lien d’une newsletter"
+        verbose_name_plural = "liens des newsletters"
+        ordering = ["id"]
+        default_permissions = ()
+
+    def __str__(self):
+        return self.label or self.url
 
 
 class Delivery(QueuedEmail):

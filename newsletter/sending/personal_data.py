@@ -61,7 +61,11 @@ declare_table(
     is_history=True,
     hidden=("address_hash", "values", "lease_owner", "lease_until"),
 )
-declare_no_personal_data("sending", Campaign="a newsletter and how many received it")
+declare_no_personal_data(
+    "sending",
+    Campaign="a newsletter and how many received it",
+    TrackedLink="a link, the same for all readers",
+)
 declare_retention(
     "sending.deliveries",
     "Destinataires des newsletters",

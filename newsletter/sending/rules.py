@@ -94,6 +94,9 @@ def check_dmarc(domain: str, txt_records: list[str] | None) -> DomainCheck:
         text = f"v=DMARC1; p=none; rua=mailto:dmarc@{domain}"
         return DomainCheck(title, "bad", f"{message} Pour commencer :", (f"_dmarc.{domain}", text))
     policy = policies[0].get("p", "").lower()
+    if policy not in ("none", "quarantine", "reject"):
+        message = "L’enregistrement n’a pas de règle valide. Ajoutez « p=none » après « v=DMARC1; »."
+        return DomainCheck(title, "bad", message)
     if policy == "none":
         message = (
             "Publié, mais ne bloque encore aucun e-mail. Passez à « p=quarantine » une fois les rapports lus."

@@ -63,11 +63,6 @@ def readers(newsletter):
     return people
 
 
-def publish_issue(page):
-    page.get_by_role("button", name="Publier", exact=True).click()
-    expect(page.locator(".messages")).to_contain_text("publiée")
-
-
 def write_issue(page, newsletter, title=TITLE):
     """Create a newsletter issue and save it as a draft."""
     page.goto(newsletter.get_backoffice_url())
@@ -75,7 +70,6 @@ def write_issue(page, newsletter, title=TITLE):
     page.get_by_label("Titre du nouveau numéro").fill(title)
     page.get_by_role("button", name="Écrire un numéro").click()
     page.get_by_label("Texte d’aperçu").fill("Et ce qui ne change pas")
-    page.locator("footer .w-dropdown").get_by_role("button").first.click()
     page.get_by_role("button", name="Enregistrer le brouillon").click()
     expect(page.locator(".messages")).to_contain_text(title)
 
@@ -109,15 +103,6 @@ def write_segment(page, sound):
     expect(page.get_by_text("Gard (30)")).to_be_visible()
 
 
-def prepare(page, issue_url):
-    page.goto(issue_url)
-    page.get_by_role("link", name="Préparer l’envoi").click()
-    expect(page.get_by_text("Aucun problème détecté")).to_be_visible()
-    page.get_by_label("Oncologues et radiothérapeutes du Gard").check()
-    page.get_by_role("button", name="Préparer l’envoi").click()
-    expect(page.get_by_text("À approuver")).to_be_visible()
-
-
 def test_newsletter_is_built_from_site_news_and_delivered(
     newsletter, readers, enter, open_page, sound, sink, tmp_path
 ):
@@ -128,19 +113,17 @@ def test_newsletter_is_built_from_site_news_and_delivered(
     expect(page.get_by_label("Le service déménage")).to_be_checked()
     sound(page, fits=True)
     page.get_by_role("button", name="Ajouter des contenus").click()
-    publish_issue(page)
 
     write_segment(page, sound)
-    prepare(page, issue_url)
-    sound(page, fits=True)
-    page.get_by_role("link", name="Envoyer maintenant").click()
+    page.goto(issue_url)
+    page.get_by_label("Oncologues et radiothérapeutes du Gard").check()
+    page.get_by_role("button", name="Envoyer ou programmer").click()
     expect(page.get_by_text("2 personnes recevront")).to_be_visible()
     sound(page, fits=True)
     page.get_by_role("button", name="Envoyer maintenant").click()
     expect(page.get_by_text("0 sur 2")).to_be_visible()
     assert drain(newsletter_queue) == 2
-    expect(page.get_by_text("2 sur 2")).to_be_visible()  # The page polls.
-    expect(page.get_by_text("Envoyé", exact=True)).to_be_visible()
+    expect(page.get_by_text("Envoyé, le")).to_be_visible()  # The page polls.
 
     messages = [email.message_from_bytes(raw, policy=policy.default) for raw in sink.taken]
     assert sorted(message["To"] for message in messages) == ["a@chu.invalid", "b@chu.invalid"]

@@ -1,25 +1,36 @@
-"""A monthly newsletter is copied from the last one, sent to two groups, then to those who missed it."""
+"""A monthly newsletter goes from the last issue to its results on one screen, with the clicks counted."""
+
+import email
+from datetime import timedelta
+from email import policy
 
 import pytest
+from django.utils import timezone
 from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role, sync_roles
 from cms.mail.sender import drain
+from cms.site.traffic.tasks import load_traffic_counts
 from newsletter.audiences.models import Contact, Segment
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.sending.mail_queue import newsletter_queue
-from tests.newsletter.conftest import journalists
+from newsletter.sending.models import Campaign
+from newsletter.sending.services.campaign_actions import send_issue, start_due_campaigns
+from tests.cms.site.traffic.conftest import FIREFOX
+from tests.newsletter.conftest import add_news, journalists
 from tests.newsletter.conftest import sink as sink
 from tests.public_site import make_site, publish
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+MAX_CLICKS = 10
 
 
 @pytest.fixture
-def march(live_server, settings):
-    """The published March issue, with five journalists and one partner as contacts."""
+def march(live_server, settings, sink):
+    """The March issue, sent to five journalists and one partner, and a news item published since."""
     settings.SITE_URL = live_server.url
-    index_page = publish(make_site().home, NewsletterIndexPage(title="Lettres", slug="lettres"))
+    site = make_site()
+    index_page = publish(site.home, NewsletterIndexPage(title="Lettres", slug="lettres"))
     sync_roles()
     newsletter = Newsletter.objects.create(
         name="La lettre", slug="la-lettre", description="Ce qui change.", reply_to="a@exemple.invalid",
@@ -31,32 +42,62 @@ def march(live_server, settings):
     Contact.objects.create(address="ars@exemple.invalid", kind="partner", source="Convention")
     text = {"title": "", "text": "<p>[[salutation]] voici le mois.</p>", "signature": ""}
     issue = IssuePage(title="Mars", newsletter=newsletter, preheader="À lire", body=[("editorial", text)])
-    return publish(index_page, issue)
+    send_issue(issue=publish(index_page, issue), segments=Segment.objects.all())
+    drain(newsletter_queue)
+    add_news(site, "Le service déménage", "Au deuxième étage.")
+    return issue
 
 
-def send(page, *groups):
-    for group in groups:
-        page.get_by_label(group, exact=True).check()
-    page.get_by_role("button", name="Préparer l’envoi").click()
-    page.get_by_role("link", name="Envoyer maintenant").click()
-    page.get_by_role("button", name="Envoyer maintenant").click()
-    expect(page.get_by_text("En cours d’envoi")).to_be_visible()
-    return drain(newsletter_queue)
+def test_next_issue_is_written_tested_and_scheduled_in_ten_clicks(march, enter, open_page, sink, sound):
+    page, clicks = enter(Role.NEWSLETTER_MANAGER), []
 
+    def click(name, role="button"):
+        clicks.append(name)
+        page.get_by_role(role, name=name, exact=True).click()
 
-def test_newsletter_is_copied_sent_and_resent_to_missed_recipients(march, enter, sink):
-    page = enter(Role.NEWSLETTER_MANAGER)
-    page.goto(f"/admin/lettres/{march.pk}/copie/")
-    page.get_by_label("Titre du nouveau numéro").fill("Avril")
-    page.get_by_role("button", name="Dupliquer").click()
-    page.get_by_label("Texte d’aperçu").fill("Ce qui change en avril")
-    page.get_by_role("button", name="Publier", exact=True).click()
-    expect(page.locator(".messages")).to_contain_text("publiée")
+    def fill(label, text):
+        clicks.append(label)
+        page.get_by_label(label).fill(text)
 
-    april = IssuePage.objects.get(title="Avril")
-    page.goto(f"/admin/lettres/{april.pk}/envoi/")
-    assert send(page, "Presse", "Partenaires") == 6
-    journalists("nouvelle@presse.invalid")
-    page.get_by_role("link", name="Envoyer à d’autres").click()
-    expect(page.get_by_text("6 personnes ont déjà reçu ce numéro")).to_be_visible()
-    assert send(page) == 1
+    page.goto(f"/admin/pages/{march.pk}/edit/")
+    click("Dupliquer", "link")
+    expect(page.get_by_label("Titre du nouveau numéro")).to_be_focused()
+    page.keyboard.type("Avril")
+    click("Dupliquer")
+    click("Ajouter des contenus", "link")
+    click("Ajouter des contenus")
+    fill("Texte d’aperçu", "Ce qui change en avril")
+    click("Envoyer un test")
+    expect(page.get_by_text("Un test est en cours d’envoi")).to_be_visible()
+    fill("Date d’envoi", f"{timezone.localdate() + timedelta(days=5)}T09:00")
+    page.screenshot(path="/tmp/l1.png")  # TMP
+    click("Envoyer ou programmer")
+    expect(page.get_by_text("6 personnes recevront")).to_be_visible()
+    sound(page, fits=True)
+    page.screenshot(path="/tmp/l2.png")  # TMP
+    click("Programmer l’envoi")
+    expect(page.get_by_text("La dernière version enregistrée sera alors envoyée")).to_be_visible()
+    assert len(clicks) <= MAX_CLICKS
+    page.screenshot(path="/tmp/l3.png")  # TMP
+
+    april, visitor = IssuePage.objects.get(title="Avril"), open_page()
+    assert visitor.goto(april.url).status == 404
+    page.get_by_label("Objet de l’e-mail").fill("Avril, corrigé")
+    page.get_by_role("button", name="Enregistrer le brouillon").click()
+    expect(page.get_by_text("Ce brouillon n’est pas visible")).to_be_visible()
+    start_due_campaigns(Campaign.objects.get(issue=april).scheduled_at)
+    assert drain(newsletter_queue) == 6
+    assert visitor.goto(april.url).ok
+    received = email.message_from_bytes(sink.taken[-1], policy=policy.default)
+    assert received["Subject"] == "Avril, corrigé"
+
+    visitor.set_content(received.get_body(("html",)).get_content())
+    link = visitor.get_by_role("link", name="Le service déménage").get_attribute("href")
+    assert "Au deuxième étage" in visitor.request.get(link, headers={"User-Agent": FIREFOX}).text()
+    load_traffic_counts()
+    page.reload()
+    expect(page.get_by_role("row", name="Le service déménage 1")).to_be_visible()
+    page.screenshot(path="/tmp/l4.png")  # TMP
+    page.set_viewport_size({"width": 390, "height": 900})  # TMP
+    page.wait_for_timeout(500)
+    page.screenshot(path="/tmp/l5.png")  # TMP

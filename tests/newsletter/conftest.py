@@ -98,9 +98,7 @@ def manager(staff_client):
 
 def approved(campaign, user=None):
     """Approve a mailing so that sending starts."""
-    return apply_campaign_action(
-        campaign=campaign, action=CampaignAction.APPROVE, fingerprint=campaign.fingerprint, user=user
-    )
+    return apply_campaign_action(campaign=campaign, action=CampaignAction.APPROVE, user=user)
 
 
 def add_news(site, title, summary=""):

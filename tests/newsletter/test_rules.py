@@ -158,6 +158,7 @@ def test_subtly_invalid_dns_records_are_reported():
     assert rules.check_spf("a.fr", ["v=spf1 mx +all"]).state == "bad"
     assert "révoquée" in rules.check_dkim("a.fr", "k1", ["v=DKIM1; p="]).message
     assert rules.check_dmarc("a.fr", ["v=DMARC1; p=none"]).state == "warning"
+    assert rules.check_dmarc("a.fr", ["v=DMARC1; rua=mailto:a@a.fr"]).state == "bad"
     assert rules.check_spf("a.fr", None).message.startswith("Le DNS ne répond pas")
 
 

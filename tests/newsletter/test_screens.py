@@ -8,7 +8,7 @@ from association.people.services.consents import record_consent
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.mail.sender import drain
-from cms.site.traffic.models import PageVisits
+from cms.site.traffic.models import Downloads
 from newsletter.audiences.models import Contact, Segment, SubscriptionPreference, Suppression
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.recipients import NO_ADDRESS, get_recipients
@@ -131,14 +131,17 @@ def test_mailing_results_are_displayed_and_exported(manager, sent, reader, newsl
         is_subscribed=False,
         source=SubscriptionPreference.Source.ONE_CLICK,
     )
-    PageVisits.objects.create(page=sent.issue, day=timezone.localdate(), count=42)
+    record_delivery_bounce(delivery=Delivery.objects.get().pk, kind="policy", status="5.7.1")
+    Downloads.objects.create(
+        kind="links", object_id=sent.links.first().pk, month=timezone.localdate(), count=42
+    )
     page = manager.get(reverse("newsletter_results")).text
     assert "Tout change en mars" in page
     for figure in ("42", "1"):
         assert f'<td class="bo-number">{figure}</td>' in page
     response = manager.get(reverse("newsletter_results"), {"export": "csv", "lettre": newsletter.pk})
     line = b"".join(response.streaming_content).decode("utf-8-sig").splitlines()[1]
-    assert line.split(";")[4:] == ["1", "0", "1", "0", "0", "1", "42", "0"]
+    assert line.split(";")[4:] == ["0", "0", "1", "0", "0", "1", "42"]
     assert manager.get(reverse("newsletter_results"), {"export": "doc"}).status_code == 400
 
 

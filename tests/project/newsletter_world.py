@@ -6,8 +6,9 @@ from newsletter.audiences.services import links
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.suppression_list import suppress
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
-from newsletter.sending.models import Campaign, RateLimit
+from newsletter.sending.models import Campaign, RateLimit, TrackedLink
 from newsletter.sending.services.preparing import prepare_campaign
+from newsletter.sending.tracked_links import store_links
 
 
 def build(canary):
@@ -33,7 +34,7 @@ def build(canary):
     Segment.objects.create(name="Un segment", contacts=["press"])
     suppress(address="parti@exemple.invalid", reason="gone", evidence=f"{canary} courrier")
     RateLimit.objects.create(domains="fournisseur.invalid", per_minute=60)
-    prepare_campaign(issue=issue)
+    store_links(prepare_campaign(issue=issue))
 
 
 def reader_token():
@@ -55,5 +56,6 @@ URL_PARAMETERS = {
     ("/lettre/confirmer/", "token"): lambda: links.make_subscription_token(
         "a@exemple.invalid", Newsletter.objects.get()
     ),
+    ("/lettre/lien/", "key"): lambda: TrackedLink.objects.get().key,
     ("/lettre/", "token"): reader_token,
 }

@@ -22,6 +22,8 @@ from cms.site.traffic.rules import is_download
 from cms.site.traffic.visit_filters import is_staff
 
 DOCUMENT_KIND_CODE = "documents"
+#: Clicks on the links of newsletters are counted like downloads, but are left out of the site's figures.
+LINK_KIND_CODE = "links"
 KIND_CODE_PATTERN = re.compile(r"[a-z-]{1,20}")
 
 
@@ -90,4 +92,5 @@ def get_document_titles(keys: set[int]) -> dict[int, tuple[str, str]]:
 
 
 register_kind(DownloadKind(DOCUMENT_KIND_CODE, "Document", get_titles=get_document_titles))
+register_kind(DownloadKind(LINK_KIND_CODE, "Lien", get_titles=lambda keys: {}))
 document_served.connect(count_document, dispatch_uid="traffic.downloads")

@@ -14,7 +14,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from wagtail.models import Page
 
-from cms.site.traffic.downloads import get_download_kinds
+from cms.site.traffic.downloads import LINK_KIND_CODE, get_download_kinds
 from cms.site.traffic.models import Downloads, HistoricalFigure, MonthlyVisitors, PageVisits
 from cms.site.traffic.rules import get_percent_shares
 
@@ -221,12 +221,18 @@ def get_measured_years() -> dict[str, dict[int, tuple[int, str]]]:
     }
 
 
+def _get_rows(model: type[Model]) -> QuerySet:
+    """Return the rows of a table of counts, without the clicks of newsletters."""
+    rows = model.objects.all()
+    return rows.exclude(kind=LINK_KIND_CODE) if model is Downloads else rows
+
+
 def _filter_by_period(period: MonthRange, model: type[Model], date_field: str) -> QuerySet:
-    return model.objects.filter(**{f"{date_field}__gte": period.start, f"{date_field}__lt": period.end})
+    return _get_rows(model).filter(**{f"{date_field}__gte": period.start, f"{date_field}__lt": period.end})
 
 
 def _sum_by_year(model: type[Model], date_field: str) -> dict[int, tuple[int, str]]:
-    counted = model.objects.annotate(year=ExtractYear(date_field)).values_list("year")
+    counted = _get_rows(model).annotate(year=ExtractYear(date_field)).values_list("year")
     totals = {}
     for number, total, first in counted.annotate(Sum("count"), Min(date_field)).order_by("year"):
         partial_note = "" if totals or first.month == 1 else f"depuis {date_format(first, 'F')}"

@@ -1,4 +1,4 @@
-"""Back-office list of campaigns (« Envois ») and their detail page, which shows live progress."""
+"""Back-office list of campaigns (« Envois ») and their delivery report."""
 
 from __future__ import annotations
 
@@ -29,13 +29,13 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_count, format_thousands, french_date, french_time
 from cms.documents import exports
 from cms.mail.preview import make_preview_response
+from newsletter.issues.backoffice import get_issue_edit_url
 from newsletter.issues.email import EmailContent, personalize_with_sample
 from newsletter.issues.models import Newsletter
-from newsletter.sending.backoffice.actions import CAMPAIGN_ACTION_VIEWS, OUTDATED_WARNING
+from newsletter.sending.backoffice.actions import CAMPAIGN_ACTION_VIEWS
 from newsletter.sending.models import Bounce, Campaign, Delivery
 from newsletter.sending.rules import get_next_office_time, is_office_time
 from newsletter.sending.services.progress import CampaignProgress, get_campaign_progress
-from newsletter.sending.services.results import get_campaign_results
 
 MAX_LISTED_DELIVERIES = 50
 
@@ -50,51 +50,49 @@ class ProgressSection:
     template_name = "backoffice/sending/progress.html"
 
 
+def get_campaign_notices(campaign: Campaign) -> list[Notice]:
+    """Return the message that says why a campaign is waiting, if it is."""
+    if campaign.pause_reason:
+        message = (
+            f"{campaign.pause_reason} L’envoi a été suspendu automatiquement : vérifiez les erreurs "
+            "avant de le reprendre."
+        )
+        return [Notice(message)]
+    if campaign.is_in_first_batch:
+        remaining_start_at = campaign.remaining_start_at
+        when = (
+            f"les autres à {french_time(remaining_start_at)}"
+            if remaining_start_at
+            else "les autres dix minutes après"
+        )
+        return [Notice(f"Quelques destinataires reçoivent la newsletter en premier, {when}.", "info")]
+    if campaign.state == Campaign.State.SCHEDULED:
+        message = (
+            f"L’envoi est programmé le {french_date(campaign.scheduled_at, 'j F Y à H:i')}. La dernière "
+            "version enregistrée sera alors envoyée et publiée sur le site."
+        )
+        return [Notice(message, "info")]
+    now = timezone.localtime()
+    follows_office_hours = (
+        campaign.state == Campaign.State.SENDING
+        and campaign.issue.newsletter.sending_hours == Newsletter.SendingHours.OFFICE
+    )
+    if follows_office_hours and not is_office_time(now):
+        opens = get_next_office_time(now)
+        return [Notice(f"L’envoi reprendra {format_long_date(opens)}, à {french_time(opens)}.", "info")]
+    return []
+
+
 class CampaignInspectView(RecordInspectView):
     def get_summary(self):
         return self.object.get_state_display()
 
     def get_notices(self):
-        campaign = self.object
-        if campaign.pause_reason:
-            message = (
-                f"{campaign.pause_reason} L’envoi a été suspendu automatiquement : vérifiez les erreurs "
-                "avant de le reprendre."
-            )
-            return [Notice(message)]
-        if campaign.is_outdated:
-            return [Notice(OUTDATED_WARNING)]
-        if campaign.is_in_first_batch:
-            remaining_start_at = campaign.remaining_start_at
-            when = (
-                f"les autres à {french_time(remaining_start_at)}"
-                if remaining_start_at
-                else "les autres dix minutes après"
-            )
-            return [Notice(f"Quelques destinataires reçoivent la newsletter en premier, {when}.", "info")]
-        if campaign.state == Campaign.State.SCHEDULED:
-            return [
-                Notice(
-                    f"L’envoi est programmé le {french_date(campaign.scheduled_at, 'j F Y à H:i')}.", "info"
-                )
-            ]
-        now = timezone.localtime()
-        follows_office_hours = (
-            campaign.state == Campaign.State.SENDING
-            and campaign.issue.newsletter.sending_hours == Newsletter.SendingHours.OFFICE
-        )
-        if follows_office_hours and not is_office_time(now):
-            opens = get_next_office_time(now)
-            return [Notice(f"L’envoi reprendra {format_long_date(opens)}, à {french_time(opens)}.", "info")]
-        return []
+        return get_campaign_notices(self.object)
 
     @property
     def header_buttons(self):
-        """Offer to send the same issue to people who have not received it, once the campaign is sent."""
-        if self.object.state != Campaign.State.SENT or not self.request.user.has_perm("sending.add_campaign"):
-            return []
-        url = reverse("issue_prepare_campaign", args=[self.object.issue_id])
-        return [HeaderButton("Envoyer à d’autres", url=url, icon_name="mail")]
+        return [HeaderButton("Ouvrir le numéro", url=get_issue_edit_url(self.object.issue), icon_name="edit")]
 
     def get_sections(self):
         campaign, current_progress = self.object, get_campaign_progress(self.object)
@@ -110,27 +108,12 @@ class CampaignInspectView(RecordInspectView):
                 ["issue", ("Cible", "audience"), "subject", "preheader", "approved_by", "approved_at"],
             ),
             FieldsSection("Destinataires", rows),
-            *self.get_results_sections(),
             EmailPreviewSection(reverse("campaign:preview", args=[campaign.pk])),
             *self.get_delivery_sections(Delivery.State.UNCERTAIN, "À vérifier", "reply"),
             *self.get_delivery_sections(Delivery.State.REJECTED, "Refusés par les serveurs", "reply"),
             *self.get_bounce_sections(),
             *self.get_exclusion_sections(),
         ]
-
-    def get_results_sections(self):
-        if self.object.approved_at is None:
-            return []
-        results = get_campaign_results([self.object])[self.object.pk]
-        return [
-            FieldsSection("Résultats", [
-                ("Rebonds", format_thousands(results.bounced)),
-                ("Plaintes", format_thousands(results.complaints)),
-                ("Désabonnements depuis l’envoi", format_thousands(results.opt_outs)),
-                ("Lectures en ligne", format_thousands(results.page_views)),
-                ("Téléchargements", format_thousands(results.downloads)),
-            ])
-        ]  # fmt: skip
 
     def get_delivery_sections(self, state: str, heading: str, reason_field: str) -> list[TableSection]:
         """Return a section with the first deliveries in a state, if any. Uncertain ones are all listed."""

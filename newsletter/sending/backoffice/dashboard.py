@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from django.db.models import Count, Max, Q, QuerySet
+from django.db.models import Count, Max, Q
 from django.urls import reverse
 from django.utils import timezone
 
@@ -21,24 +21,14 @@ State = Campaign.State
 POLICY_BOUNCE_PERIOD = timedelta(days=7)
 
 
-def _build_panel(
-    title: str, campaigns: QuerySet[Campaign], *, is_urgent: bool = False
-) -> dashboard.DashboardPanel:
-    rows = list(campaigns.select_related("issue").defer("html", "text").order_by("-pk"))
-    lines = [(row.subject, row.get_backoffice_url()) for row in rows[:5]]
-    return dashboard.DashboardPanel(title, len(rows), reverse("campaign:index"), lines, is_urgent=is_urgent)
-
-
-@dashboard.register(permission="sending.approve_campaign")
-def campaigns_to_approve(user: User) -> dashboard.DashboardPanel:
-    return _build_panel("Newsletters prêtes à envoyer", Campaign.objects.filter(state=State.PREPARED))
-
-
 @dashboard.register(permission="sending.approve_campaign", priority=dashboard.Priority.HIGH)
 def campaigns_needing_attention(user: User) -> dashboard.DashboardPanel:
     stopped = Q(state=State.PAUSED) & ~Q(pause_reason="")
     waiting = Campaign.objects.filter(Q(state=State.SETTLING) | stopped)
-    return _build_panel("Envois suspendus ou à vérifier", waiting, is_urgent=True)
+    rows = list(waiting.defer("html", "text").order_by("-pk"))
+    lines = [(row.subject, row.get_backoffice_url()) for row in rows[:5]]
+    title = "Envois suspendus ou à vérifier"
+    return dashboard.DashboardPanel(title, len(rows), reverse("campaign:index"), lines, is_urgent=True)
 
 
 @dashboard.register(permission="sending.approve_campaign")

@@ -1,4 +1,4 @@
-"""Report of campaign results (« Résultats des lettres »): deliveries, bounces, opt-outs and page views."""
+"""Report of campaign results (« Résultats des lettres »): deliveries, bounces, opt-outs and clicks."""
 
 from dataclasses import dataclass
 
@@ -16,7 +16,7 @@ from newsletter.sending.services.results import CampaignResults, get_campaign_re
 MAX_LISTED_CAMPAIGNS = 24
 COLUMN_HEADINGS = [
     "Newsletter", "Numéro", "Objet", "Date d’envoi", "Délivrés", "Refusés", "Rebonds", "Plaintes",
-    "À vérifier", "Désabonnements", "Lectures en ligne", "Téléchargements",
+    "À vérifier", "Désabonnements", "Clics",
 ]  # fmt: skip
 
 
@@ -98,8 +98,8 @@ class ResultsReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
 
 def _get_export_values(results: CampaignResults) -> list[int]:
     return [
-        results.sent, results.refused, results.bounced, results.complaints, results.uncertain,
-        results.opt_outs, results.page_views, results.downloads,
+        results.delivered, results.refused, results.bounced, results.complaints, results.uncertain,
+        results.opt_outs, results.clicks,
     ]  # fmt: skip
 
 

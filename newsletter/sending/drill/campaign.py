@@ -48,7 +48,7 @@ def start_drill_campaign(number: int, *, paragraphs: int = 1) -> Campaign:
     campaign = prepare_campaign(
         issue=issue, segments=[Segment.objects.create(name="Exercice", contacts=["press"])]
     )
-    apply_campaign_action(campaign=campaign, action=CampaignAction.APPROVE, fingerprint=campaign.fingerprint)
+    apply_campaign_action(campaign=campaign, action=CampaignAction.APPROVE)
     campaign.refresh_from_db()
     return send_to_all_now(campaign=campaign) if campaign.is_in_first_batch else campaign
 

@@ -2,24 +2,83 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import datetime
 from typing import TYPE_CHECKING
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
+from django.utils.text import Truncator
 
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
+from newsletter.issues.models import IssuePage
 from newsletter.sending.models import Campaign, Delivery
 from newsletter.sending.rules import CAMPAIGN_TRANSITIONS, CampaignAction, is_action_allowed
+from newsletter.sending.services.preparing import prepare_campaign, render_checked_email
 from newsletter.sending.services.safeguards import pause_automatically
+from newsletter.sending.tracked_links import store_links
 
 if TYPE_CHECKING:
     from association.people.models import User
+    from newsletter.audiences.models import Segment
 
 
 State = Delivery.State
-UNPUBLISHED_ISSUE_MESSAGE = "Ce numéro n’est plus publié : le lien « Voir en ligne » ne fonctionnerait pas."
+
+
+@transaction.atomic
+def send_issue(
+    *,
+    issue: IssuePage,
+    segments: Collection[Segment] = (),
+    scheduled_at: datetime | None = None,
+    user: User | None = None,
+) -> Campaign:
+    """Send the latest draft of an issue now, or schedule it. This replaces any earlier schedule.
+
+    Raises:
+        BusinessRuleError: See prepare_campaign() and apply_campaign_action().
+    """
+    for earlier in issue.campaigns.select_for_update(of=("self",)).filter(state=Campaign.State.SCHEDULED):
+        apply_campaign_action(campaign=earlier, action=CampaignAction.CANCEL, user=user)
+    campaign = prepare_campaign(issue=issue.get_latest_revision_as_object(), segments=segments, user=user)
+    action = CampaignAction.SCHEDULE if scheduled_at else CampaignAction.APPROVE
+    return apply_campaign_action(campaign=campaign, action=action, scheduled_at=scheduled_at, user=user)
+
+
+@transaction.atomic
+def release_campaign(campaign: Campaign) -> None:
+    """Publish the latest draft of a campaign's issue and make it the e-mail, unless this was done already.
+
+    Raises:
+        BusinessRuleError: The issue was withdrawn from the site, or fails a preflight check.
+    """
+    issue = IssuePage.objects.select_for_update().get(pk=campaign.issue_id)
+    _check_not_withdrawn(issue)
+    if campaign.released_at:
+        return
+    draft, now, user = issue.get_latest_revision_as_object(), timezone.now(), campaign.approved_by
+    content = render_checked_email(draft, now)
+    if not issue.live or issue.has_unpublished_changes:
+        draft.go_live_at = None
+        try:
+            draft.save_revision(user=user).publish(user=user, skip_permission_checks=True)
+        except ValidationError as error:
+            raise BusinessRuleError(" ".join(error.messages)) from error
+    campaign.subject, campaign.preheader = content.subject, content.preheader
+    campaign.html, campaign.text, campaign.released_at = content.html, content.text, now
+    campaign.save(update_fields=["subject", "preheader", "html", "text", "released_at"])
+    store_links(campaign)
+
+
+def _check_not_withdrawn(issue: IssuePage) -> None:
+    if issue.first_published_at and not issue.live:
+        raise BusinessRuleError(
+            "Ce numéro n’est plus publié : le lien « Voir en ligne » ne fonctionnerait pas. "
+            "Publiez-le de nouveau."
+        )
 
 
 @transaction.atomic
@@ -28,7 +87,6 @@ def apply_campaign_action(
     campaign: Campaign,
     action: CampaignAction,
     user: User | None = None,
-    fingerprint: str = "",
     scheduled_at: datetime | None = None,
 ) -> Campaign:
     """Apply an action to a campaign, add it to the audit log, and return the updated campaign.
@@ -36,32 +94,24 @@ def apply_campaign_action(
     A pause or a cancellation takes effect before the next e-mail of each SMTP connection.
 
     Args:
-        fingerprint: The fingerprint of the campaign as it was displayed. Required to approve or schedule.
         scheduled_at: The aware start time, when scheduling.
 
     Raises:
-        BusinessRuleError: The state does not allow the action, the issue is no longer published, or the
-            fingerprint differs.
+        BusinessRuleError: The state does not allow the action, or the issue cannot be released.
     """
     campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
     if not is_action_allowed(campaign.state, action):
         raise BusinessRuleError(f"Cet envoi est maintenant « {campaign.get_state_display().lower()} ».")
-    if (
-        action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE, CampaignAction.RESUME)
-        and not campaign.issue.live
-    ):
-        raise BusinessRuleError(f"{UNPUBLISHED_ISSUE_MESSAGE} Publiez-le de nouveau.")
     if action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE):
-        if fingerprint != campaign.fingerprint:
-            raise BusinessRuleError(
-                "L’envoi a changé depuis l’ouverture de cette page : vérifiez-le avant de l’approuver."
-            )
+        _check_not_withdrawn(campaign.issue)
         campaign.approved_by, campaign.approved_at, campaign.scheduled_at = user, timezone.now(), scheduled_at
         if not campaign.deliveries.filter(is_in_first_batch=True).exists():
             campaign.remaining_start_at = campaign.approved_at
     if action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE, CampaignAction.RESUME):
         campaign.failures_reviewed_at, campaign.pause_reason = timezone.now(), ""
     campaign.state = CAMPAIGN_TRANSITIONS[action][1]
+    if campaign.state == Campaign.State.SENDING:
+        release_campaign(campaign)
     if action == CampaignAction.CANCEL:
         campaign.ended_at = timezone.now()
         campaign.deliveries.filter(state__in=(State.QUEUED, State.CLAIMED)).update(
@@ -92,14 +142,18 @@ def send_to_all_now(*, campaign: Campaign, user: User | None = None) -> Campaign
 def start_due_campaigns(now: datetime | None = None) -> int:
     """Start the scheduled campaigns that are due, and return their number.
 
-    A campaign whose issue is no longer published is paused at once.
+    A campaign that cannot be released is paused at once, and its issue stays a draft.
     """
     due = Campaign.objects.filter(state=Campaign.State.SCHEDULED, scheduled_at__lte=now or timezone.now())
-    unpublished = list(due.filter(issue__live=False))
-    number = due.update(state=Campaign.State.SENDING)
-    for campaign in unpublished:
-        pause_automatically(campaign, UNPUBLISHED_ISSUE_MESSAGE)
-    return number
+    campaigns = list(due.select_for_update(of=("self",)))
+    for campaign in campaigns:
+        campaign.state = Campaign.State.SENDING
+        campaign.save(update_fields=["state"])
+        try:
+            release_campaign(campaign)
+        except BusinessRuleError as error:
+            pause_automatically(campaign, Truncator(str(error)).chars(300))
+    return len(campaigns)
 
 
 @transaction.atomic

@@ -5,6 +5,7 @@ Audiences are kept apart, because an issue sent to four people does not show wha
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from django.db.models import Count, Q
@@ -12,6 +13,7 @@ from django.db.models import Count, Q
 from newsletter.sending.models import Campaign, Delivery
 
 if TYPE_CHECKING:
+    from newsletter.audiences.models import Segment
     from newsletter.issues.models import IssuePage, Newsletter
 
 
@@ -22,16 +24,16 @@ SENT_STATES = (Delivery.State.ACCEPTED, Delivery.State.UNCERTAIN)
 
 
 def get_latest_campaign_per_audience(
-    newsletter: Newsletter, before: Campaign | None = None
+    newsletter: Newsletter, before: IssuePage | None = None
 ) -> list[Campaign]:
     """Return the latest campaign to each audience of a newsletter, the largest (the usual one) first.
 
     Args:
-        before: A campaign whose issue is left out.
+        before: An issue whose campaigns are left out.
     """
     recent = Campaign.objects.started().filter(issue__newsletter=newsletter).order_by("-approved_at", "-pk")
     if before:
-        recent = recent.exclude(issue=before.issue_id)
+        recent = recent.exclude(issue=before.pk)
     by_audience: dict[str, Campaign] = {}
     for campaign in (
         recent.select_related("issue").prefetch_related("segments").defer("html", "text")[:MAX_PAST_CAMPAIGNS]
@@ -62,14 +64,9 @@ def count_issue_recipients(issue: IssuePage | int) -> int:
     return deliveries.order_by().values("address_hash").distinct().count()
 
 
-def count_previous_recipients(campaign: Campaign) -> int:
+def count_previous_recipients(issue: IssuePage, segments: Iterable[Segment]) -> int:
     """Count the recipients of the previous issue sent to the same audience, or return 0 if there is none."""
-    issue_by_audience = {
-        previous.audience: previous.issue_id
-        for previous in get_latest_campaign_per_audience(campaign.issue.newsletter, campaign)
-    }
-    return (
-        count_issue_recipients(issue_by_audience[campaign.audience])
-        if campaign.audience in issue_by_audience
-        else 0
-    )
+    for previous in get_latest_campaign_per_audience(issue.newsletter, issue):
+        if set(previous.segments.all()) == set(segments):
+            return count_issue_recipients(previous.issue_id)
+    return 0

@@ -1,4 +1,4 @@
-"""Preparation of a campaign, which freezes its content and its recipients, with the reason for each."""
+"""Preparation of a campaign, which freezes its recipients, with the reason for each."""
 
 from __future__ import annotations
 
@@ -58,28 +58,19 @@ def prepare_campaign(
         kinds: The kinds of recipients to keep (keys of KIND_LABELS).
 
     Raises:
-        BusinessRuleError: The issue is unpublished, fails a preflight check or has an unfinished campaign;
+        BusinessRuleError: The issue fails a preflight check or has an unfinished campaign;
             the suppression key is missing; or nobody would receive it.
     """
     wait_for_erasures()
     # The lock keeps anybody from stopping or starting a campaign of this issue in the meantime.
     list(Campaign.objects.select_for_update(of=("self",)).filter(issue=issue).order_by("pk").values("pk"))
-    if not issue.live:
-        raise BusinessRuleError("Ce numéro n’est pas publié : publiez-le d’abord.")
     now = timezone.now()
-    content = render_issue_email(issue, now)
-    if errors := [item.text for item in run_preflight_checks(issue, content, now) if item.is_blocking]:
-        raise BusinessRuleError(" ".join(errors))
+    content = render_checked_email(issue, now)
     check_suppression_key()
     selected = [
         recipient for recipient in get_recipients(issue.newsletter, *segments) if recipient.kind in kinds
     ]
-    candidates = _exclude_previous_recipients(issue, selected)
-    if not any(not item.exclusion_reason for item in candidates):
-        already_received = any(
-            item.exclusion_reason in ALREADY_RECEIVED_REASONS.values() for item in candidates
-        )
-        raise BusinessRuleError(ALL_RECEIVED_MESSAGE if already_received else NO_RECIPIENTS_MESSAGE)
+    candidates = exclude_previous_recipients(issue, selected)
     campaign = _create_campaign(issue, content, candidates, now)
     campaign.segments.set(segments)
     rows = [build_delivery(campaign, item) for item in candidates]
@@ -93,11 +84,23 @@ def prepare_campaign(
     return campaign
 
 
-def _exclude_previous_recipients(issue: IssuePage, candidates: list[Recipient]) -> list[Recipient]:
+def render_checked_email(issue: IssuePage, now: datetime) -> EmailContent:
+    """Render the e-mail of an issue.
+
+    Raises:
+        BusinessRuleError: The issue fails a blocking preflight check.
+    """
+    content = render_issue_email(issue, now)
+    if errors := [item.text for item in run_preflight_checks(issue, content, now) if item.is_blocking]:
+        raise BusinessRuleError(" ".join(errors))
+    return content
+
+
+def exclude_previous_recipients(issue: IssuePage, candidates: list[Recipient]) -> list[Recipient]:
     """Mark as excluded the candidates who received the issue, or may have, from an earlier campaign.
 
     Raises:
-        BusinessRuleError: Some e-mails of an earlier campaign are still being sent.
+        BusinessRuleError: Some e-mails of an earlier campaign are still being sent, or nobody is left.
     """
     earlier = Delivery.objects.filter(campaign__issue=issue)
     if earlier.filter(state=State.SENDING).exists():
@@ -108,17 +111,23 @@ def _exclude_previous_recipients(issue: IssuePage, candidates: list[Recipient]) 
     received = earlier.filter(state__in=ALREADY_RECEIVED_REASONS).exclude(bounces__kind__in=NOT_RECEIVED)
     for address, person, contact, state in received.values_list("address_hash", "person", "contact", "state"):
         reasons |= dict.fromkeys((address, (person, contact)), ALREADY_RECEIVED_REASONS[state])
-    if not reasons:
-        return candidates
-    return [
+    candidates = [
         replace(
             recipient,
             exclusion_reason=recipient.exclusion_reason
             or reasons.get((recipient.person, recipient.contact))
             or reasons.get(address_hash(recipient.address), ""),
         )
+        if reasons
+        else recipient
         for recipient in candidates
     ]
+    if all(item.exclusion_reason for item in candidates):
+        already_received = any(
+            item.exclusion_reason in ALREADY_RECEIVED_REASONS.values() for item in candidates
+        )
+        raise BusinessRuleError(ALL_RECEIVED_MESSAGE if already_received else NO_RECIPIENTS_MESSAGE)
+    return candidates
 
 
 def _create_campaign(
@@ -139,20 +148,9 @@ def _create_campaign(
                 text=content.text,
                 candidate_count=len(candidates),
                 prepared_at=now,
-                fingerprint=compute_fingerprint(content, candidates),
             )
     except IntegrityError as error:
-        raise BusinessRuleError("Un envoi de ce numéro n’est pas terminé : consultez « Envois ».") from error
-
-
-def compute_fingerprint(content: EmailContent, candidates: Iterable[Recipient]) -> str:
-    """Return the SHA-256 hash of what is approved. It changes if the content or any recipient does."""
-    digest = hashlib.sha256()
-    for text in (content.subject, content.preheader, content.html, content.text):
-        digest.update(text.encode() + b"\0")
-    for recipient in candidates:
-        digest.update(f"{recipient.address}\0{bool(recipient.exclusion_reason)}\n".encode())
-    return digest.hexdigest()
+        raise BusinessRuleError("Un envoi de ce numéro n’est pas terminé.") from error
 
 
 def build_delivery(campaign: Campaign, recipient: Recipient) -> Delivery:

@@ -1,7 +1,4 @@
-"""Campaign results: deliveries, bounces, opt-outs and views on the site.
-
-The e-mails have no open tracking. Views come from the site's ordinary traffic statistics.
-"""
+"""Campaign results: deliveries, bounces, opt-outs and clicks. The e-mails have no open tracking."""
 
 from __future__ import annotations
 
@@ -9,20 +6,13 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING
 
-from django.db.models import Count, Q, Sum
-from django.utils import timezone
+from django.db.models import Count, Q
 
 from cms.mail.bounce_reports import BounceKind
-from cms.site.traffic.downloads import DOCUMENT_KIND_CODE
-from cms.site.traffic.models import Downloads, PageVisits
 from newsletter.audiences.models import SubscriptionPreference
 from newsletter.sending.models import Bounce, Campaign, Delivery
-
-if TYPE_CHECKING:
-    from newsletter.issues.models import IssuePage
-
+from newsletter.sending.tracked_links import get_links_with_clicks
 
 State = Delivery.State
 
@@ -32,10 +22,9 @@ class CampaignResults:
     """The totals of one campaign.
 
     Attributes:
-        bounced: Bounces, not counting complaints.
+        bounced: E-mails that were accepted and then bounced, not counting complaints.
         opt_outs: Opt-outs from the newsletter, or from all of them, between this campaign and the next.
-        page_views: Views of the issue's page on the site.
-        downloads: Downloads of the issue's documents, from the month of sending onwards.
+        clicks: Clicks on all the links together. A reader who clicks twice counts twice.
     """
 
     sent: int = 0
@@ -44,8 +33,7 @@ class CampaignResults:
     bounced: int = 0
     complaints: int = 0
     opt_outs: int = 0
-    page_views: int = 0
-    downloads: int = 0
+    clicks: int = 0
 
     @property
     def delivered(self) -> int:
@@ -59,27 +47,28 @@ def get_campaign_results(campaigns: Iterable[Campaign]) -> dict[int, CampaignRes
     rows = Delivery.objects.filter(campaign__in=campaigns).order_by()
     for campaign_id, state, number in rows.values_list("campaign", "state").annotate(Count("pk")):
         states[campaign_id][state] = number
-    bounces: dict[int, Counter[str]] = defaultdict(Counter)
-    bounce_rows = Bounce.objects.filter(delivery__campaign__in=campaigns).order_by()
-    for campaign_id, kind, number in bounce_rows.values_list("delivery__campaign", "kind").annotate(
-        Count("delivery", distinct=True)
-    ):
-        bounces[campaign_id][kind] = number
-    opt_outs, reads, downloads = (
-        _count_opt_outs(campaigns),
-        _count_page_views(campaigns),
-        _count_downloads(campaigns),
+    bounces = Bounce.objects.filter(delivery__campaign__in=campaigns).order_by()
+    is_complaint = Q(kind=BounceKind.COMPLAINT)
+    bounced, complaints = (
+        dict(rows.values_list("delivery__campaign").annotate(Count("delivery", distinct=True)))
+        for rows in (
+            bounces.filter(~is_complaint, delivery__state=State.ACCEPTED),
+            bounces.filter(is_complaint),
+        )
     )
+    opt_outs = _count_opt_outs(campaigns)
+    clicks: Counter[int] = Counter()
+    for link in get_links_with_clicks(campaigns):
+        clicks[link.campaign_id] += link.clicks
     return {
         item.pk: CampaignResults(
             sent=states[item.pk][State.ACCEPTED],
             refused=states[item.pk][State.REJECTED],
             uncertain=states[item.pk][State.UNCERTAIN],
-            bounced=sum(number for kind, number in bounces[item.pk].items() if kind != BounceKind.COMPLAINT),
-            complaints=bounces[item.pk][BounceKind.COMPLAINT],
+            bounced=bounced.get(item.pk, 0),
+            complaints=complaints.get(item.pk, 0),
             opt_outs=opt_outs[item.pk],
-            page_views=reads.get(item.issue_id, 0),
-            downloads=downloads[item.pk],
+            clicks=clicks[item.pk],
         )
         for item in campaigns
     }
@@ -131,37 +120,3 @@ def _get_last_campaign_before(
     return max(
         ((at, campaign_id) for at, campaign_id in campaigns if at and at <= moment), default=(None, None)
     )[1]
-
-
-def _count_page_views(campaigns: list[Campaign]) -> dict[int, int]:
-    rows = PageVisits.objects.filter(page__in=[campaign.issue_id for campaign in campaigns]).order_by()
-    return dict(rows.values_list("page").annotate(Sum("count")))
-
-
-def _get_document_ids(issue: IssuePage) -> set[int]:
-    """Return the IDs of an issue's documents from the raw body, to avoid the queries that load its blocks."""
-    blocks = [block["value"] for block in issue.body.raw_data if block["type"] == "documents"]
-    items = [item for block in blocks for item in block["documents"]]
-    return {item["value"] if isinstance(item, dict) else item for item in items} - {None}
-
-
-def _count_downloads(campaigns: list[Campaign]) -> Counter[int]:
-    """Count, by campaign ID, the downloads of its documents from the month of sending onwards."""
-    documents = {
-        campaign.pk: _get_document_ids(campaign.issue) for campaign in campaigns if campaign.began_at
-    }
-    totals: Counter[int] = Counter()
-    all_ids = set().union(*documents.values())
-    if not all_ids:
-        return totals
-    rows = Downloads.objects.filter(kind=DOCUMENT_KIND_CODE, object_id__in=all_ids)
-    monthly_counts = list(rows.values_list("object_id", "month", "count"))
-    for campaign in campaigns:
-        if document_ids := documents.get(campaign.pk):
-            since = timezone.localdate(campaign.began_at).replace(day=1)
-            totals[campaign.pk] = sum(
-                number
-                for document_id, month, number in monthly_counts
-                if document_id in document_ids and month >= since
-            )
-    return totals

@@ -10,6 +10,7 @@ from django.utils import timezone
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from newsletter.sending.models import Campaign, Delivery
+from newsletter.sending.services.campaign_actions import release_campaign
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -26,13 +27,15 @@ def resolve_uncertain_deliveries(*, campaign: Campaign, resend: bool, user: User
         resend: Whether to resend them. They keep their Message-ID.
 
     Raises:
-        BusinessRuleError: No delivery is uncertain.
+        BusinessRuleError: No delivery is uncertain, or the issue cannot be released.
     """
     campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
     uncertain = campaign.deliveries.filter(state=State.UNCERTAIN)
     number = uncertain.count()
     if not number:
         raise BusinessRuleError("Aucun e-mail n’est à vérifier.")
+    if not campaign.released_at:  # A restore undid the release of a scheduled campaign.
+        release_campaign(campaign)
     if resend:
         uncertain.update(state=State.QUEUED, lease_owner="", lease_until=None, settled_at=None)
         campaign.state, campaign.ended_at = Campaign.State.SENDING, None

@@ -82,10 +82,10 @@ def test_issue_sent_to_several_groups_reaches_nobody_twice(issue, press, partner
     with pytest.raises(BusinessRuleError, match="ont déjà reçu ce numéro"):
         prepare_campaign(issue=issue, segments=[press])
     journalists("nouvelle@presse.invalid")
-    url = reverse("issue_prepare_campaign", args=[issue.pk])
-    assert "il ne sera envoyé qu’aux autres" in manager.get(url).text
-    response = manager.post(url, {"segments": [press.pk, partners.pk]}, follow=True)
-    campaign = response.context["object"]
+    url = reverse("issue_send", args=[issue.pk], query={"segments": [press.pk, partners.pk]})
+    assert "Exclus, numéro déjà reçu" in manager.get(url).text
+    response = manager.post(url, follow=True)
+    campaign = issue.campaigns.first()
     queued = campaign.deliveries.filter(state="queued").values_list("address", flat=True)
     assert set(queued) == {"nouvelle@presse.invalid", "ars@exemple.invalid"}
     assert "Partenaires, Presse" in response.text
@@ -94,18 +94,13 @@ def test_issue_sent_to_several_groups_reaches_nobody_twice(issue, press, partner
 def test_previous_recipient_count_comes_from_same_audience(site, newsletter, issue, press, partners, sink):
     sent(issue, press)
     sent(issue_about(site, newsletter, "Partenaires"), partners)
-    assert (
-        count_previous_recipients(
-            prepare_campaign(issue=issue_about(site, newsletter, "Avril"), segments=[press])
-        )
-        == 5
-    )
+    assert count_previous_recipients(issue_about(site, newsletter, "Avril"), [press]) == 5
 
 
 def test_duplicated_issue_flags_content_already_sent(manager, issue):
     url = reverse("issue_duplicate", args=[issue.pk])
     assert url in manager.get(reverse("wagtailadmin_pages:edit", args=[issue.pk])).text
-    manager.post(url, {"title": "Tout change en avril"})
+    manager.post(url, {"title": "Tout change en avril", "keeps_featured": "on"})
     copy = IssuePage.objects.get(title="Tout change en avril")
     assert (copy.live, copy.number, copy.preheader) == (False, issue.number + 1, "")
     assert [block.block_type for block in copy.body] == ["editorial", "picks"]

@@ -35,9 +35,7 @@ def restored():
 
 
 def scheduled(campaign, hour):
-    apply_campaign_action(
-        campaign=campaign, action=CampaignAction.SCHEDULE, fingerprint=campaign.fingerprint, scheduled_at=hour
-    )
+    apply_campaign_action(campaign=campaign, action=CampaignAction.SCHEDULE, scheduled_at=hour)
 
 
 @pytest.mark.parametrize("was", ["under way", "paused", "due"])

@@ -57,16 +57,6 @@ def test_stopped_mailing_is_resent_only_to_remaining_recipients(issue, press, si
     assert drain(newsletter_queue) == 2
 
 
-def test_issue_republished_after_preparation_shows_outdated_text_warning(issue, press, manager):
-    campaign = prepare_campaign(issue=issue, segments=[press])
-    approve = reverse("campaign:envoyer", args=[campaign.pk])
-    assert "l’ancien texte" not in manager.get(approve).text
-    issue.save_revision().publish()
-    assert "l’ancien texte" in manager.get(approve).text
-    assert "l’ancien texte" in manager.get(campaign.get_backoffice_url()).text
-    assert "n’est pas terminé" in manager.get(reverse("issue_prepare_campaign", args=[issue.pk])).text
-
-
 def test_mailing_can_be_rescheduled(issue, press):
     campaign = prepare_campaign(issue=issue, segments=[press])
     for hours in (2, 3):
@@ -74,7 +64,6 @@ def test_mailing_can_be_rescheduled(issue, press):
         campaign = apply_campaign_action(
             campaign=campaign,
             action=CampaignAction.SCHEDULE,
-            fingerprint=campaign.fingerprint,
             scheduled_at=scheduled_at,
         )
     assert (campaign.state, campaign.scheduled_at) == ("scheduled", scheduled_at)

@@ -26,7 +26,7 @@ from newsletter.sending.services.campaign_actions import (
     send_to_all_now,
     start_due_campaigns,
 )
-from newsletter.sending.services.past_campaigns import count_previous_recipients
+from newsletter.sending.services.past_campaigns import get_latest_campaign_per_audience
 from newsletter.sending.services.preparing import prepare_campaign
 from newsletter.sending.services.progress import get_campaign_progress
 from tests.newsletter.conftest import approved, journalists
@@ -53,7 +53,6 @@ def scheduled(issue, press):
     return apply_campaign_action(
         campaign=campaign,
         action=CampaignAction.SCHEDULE,
-        fingerprint=campaign.fingerprint,
         scheduled_at=later,
     )
 
@@ -234,8 +233,8 @@ def test_remaining_time_is_estimated_from_recent_rate(mailing, sink):
     assert get_campaign_progress(campaign, now).minutes_left == 2
 
 
-def test_mailing_cancelled_before_schedule_counts_as_never_sent(manager, scheduled, issue, press):
+def test_mailing_cancelled_before_schedule_counts_as_never_sent(manager, scheduled, issue):
     assert list(Campaign.objects.started()) == []
     apply_campaign_action(campaign=scheduled, action=CampaignAction.CANCEL)
-    assert count_previous_recipients(prepare_campaign(issue=issue, segments=[press])) == 0
+    assert get_latest_campaign_per_audience(issue.newsletter) == []
     assert scheduled.subject not in manager.get(reverse("newsletter_results")).text

@@ -1,7 +1,6 @@
 """Tests that a mailing reaches each recipient once, with correct headers, and honours opt-outs."""
 
 import email
-import re
 from datetime import timedelta
 from email import policy
 from unittest.mock import Mock
@@ -13,7 +12,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.people.models import Profession
-from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.mail.sender import QueueSender, drain
@@ -189,11 +187,6 @@ def test_message_deferred_after_cancellation_stays_cancelled(campaign, sink):
     assert set(states(campaign).values()) == {"cancelled"}
 
 
-def test_approval_is_rejected_if_content_changed(campaign):
-    with pytest.raises(BusinessRuleError, match="vérifiez-le"):
-        apply_campaign_action(campaign=campaign, action=CampaignAction.APPROVE, fingerprint="0" * 64)
-
-
 def test_missing_reply_marks_message_uncertain_without_retry(campaign, sink):
     sink.script_replies("dot", "take, drop")
     send(campaign)
@@ -269,33 +262,6 @@ def test_issue_with_unfinished_mailing_cannot_be_prepared_again(issue, segment, 
 # The back office.
 
 
-def test_issue_is_tested_prepared_approved_and_tracked(manager, issue, segment, sink):
-    edit = reverse("wagtailadmin_pages:edit", args=[issue.pk])
-    assert "Préparer l’envoi" in manager.get(edit).text
-    test_url = reverse("issue_send_test", args=[issue.pk])
-    assert "n’est pas une adresse" in manager.post(test_url, {"to": "la directrice"}).text
-    manager.post(test_url, {"to": "moi@exemple.invalid, directrice@exemple.invalid"})
-    test_emails = Message.objects.filter(kind="sending.trial")
-    assert {message.address for message in test_emails} == {
-        "moi@exemple.invalid",
-        "directrice@exemple.invalid",
-    }
-    assert test_emails[0].subject.startswith("[Test]")
-    prepare_url = reverse("issue_prepare_campaign", args=[issue.pk])
-    assert "Aucun problème détecté" in manager.get(prepare_url).text
-    response = manager.post(prepare_url, {"segments": [segment.pk]}, follow=True)
-    campaign = Campaign.objects.get()
-    assert "À approuver" in response.text
-    approve = reverse("campaign:envoyer", args=[campaign.pk])
-    assert "5 personnes recevront" in manager.get(approve).text.replace("5 p", "5 p")
-    assert "personnes du réseau (5)." in manager.get(approve).text
-    manager.post(approve, {"fingerprint": campaign.fingerprint})
-    drain(newsletter_queue)
-    assert "<strong>5</strong> sur 5" in manager.get(reverse("campaign:progress", args=[campaign.pk])).text
-    assert "Envoyé" in manager.get(campaign.get_backoffice_url()).text
-    assert manager.get(reverse("campaign:index")).status_code == 200
-
-
 def test_staff_resolve_uncertain_messages(manager, campaign, sink):
     sink.script_replies("dot", "take, drop")
     send(campaign)
@@ -311,21 +277,6 @@ def test_messages_go_to_local_mailbox_when_sending_is_disabled(campaign, setting
     assert (received.subject, received.state) == ("Tout change en mars", "accepted")
     assert "Bonjour Dr Éva Noël0," in received.text
     assert "Bonjour Dr Éva Noël0," in received.html
-
-
-def test_copy_is_identical_to_recipient_message(client, staff, campaign, sink):
-    manager = staff(Role.NEWSLETTER_MANAGER)
-    client.force_login(manager)
-    copy_url = reverse("campaign:exemplaire", args=[campaign.pk])
-    client.post(copy_url, {"reader": "noel3"})
-    assert f"RCPT TO:<{manager.email}>".lower() in [line.lower() for line in sink.commands]
-    assert "Aucun destinataire de cet envoi" in client.post(copy_url, {"reader": "inconnu"}).text
-    send(campaign)
-    copied, *sent = sink.taken
-    original = next(raw for raw in sent if b"To: pro3@" in raw)
-    links = re.compile(rb"/lettre/(stop|choix)/[^/]*/", re.DOTALL)
-    dates = re.compile(rb"Date: .*")
-    assert dates.sub(b"", links.sub(b"", copied)) == dates.sub(b"", links.sub(b"", original))
 
 
 def test_name_cannot_inject_header_or_html(issue, sink):

@@ -1,0 +1,211 @@
+"""Testing, sending and scheduling from the page editor of an issue.
+
+The buttons of the « Test et envoi » panel submit the editor's own form, so Wagtail saves the draft first.
+"""
+
+from collections import Counter
+from urllib.parse import urlencode
+
+from django import forms
+from django.contrib.messages import get_messages
+from django.core.exceptions import ValidationError
+from django.core.validators import validate_email
+from django.http import HttpRequest, HttpResponse, QueryDict
+from django.shortcuts import redirect
+from django.urls import path, reverse
+from django.utils import timezone
+from wagtail import hooks
+from wagtail.admin import messages
+from wagtail.admin.action_menu import PublishMenuItem
+from wagtail.models import Page
+
+from cms.backoffice.fields import DateTimeField
+from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
+from cms.core.errors import BusinessRuleError
+from cms.core.french import format_large_count, format_thousands, french_date
+from newsletter.audiences.models import Segment
+from newsletter.audiences.services.recipients import describe_kinds, get_candidates
+from newsletter.issues.backoffice import IssueActionView, get_issue_edit_url
+from newsletter.issues.editor_actions import SEND_PERMISSION
+from newsletter.issues.models import SCHEDULED_ISSUE_MESSAGE, IssuePage, Newsletter
+from newsletter.issues.preflight import run_preflight_checks
+from newsletter.sending.models import Campaign
+from newsletter.sending.rules import MIN_SIZE_FOR_FIRST_BATCH
+from newsletter.sending.services.campaign_actions import send_issue
+from newsletter.sending.services.past_campaigns import count_previous_recipients
+from newsletter.sending.services.preparing import exclude_previous_recipients
+from newsletter.sending.services.preview_emails import send_test_issue
+
+#: A test e-mail is meant for a few colleagues.
+MAX_TEST_RECIPIENTS = 10
+
+
+class SendingForm(forms.Form):
+    """Form for the audience and the time of a campaign."""
+
+    segments = forms.ModelMultipleChoiceField(
+        label="Destinataires",
+        queryset=Segment.objects.all(),
+        required=False,
+        widget=forms.CheckboxSelectMultiple,
+    )
+    scheduled_at = DateTimeField(
+        label="Date d’envoi",
+        required=False,
+        widget=forms.DateTimeInput({"type": "datetime-local"}, format="%Y-%m-%dT%H:%M"),
+        help_text="Laissez vide pour envoyer maintenant.",
+    )
+
+    def clean_scheduled_at(self):
+        scheduled_at = self.cleaned_data["scheduled_at"]
+        if scheduled_at and scheduled_at <= timezone.now():
+            raise ValidationError("Choisissez une date et une heure à venir.")
+        return scheduled_at
+
+
+class TestRecipientsForm(forms.Form):
+    test_to = forms.CharField(
+        label="Adresses de test",
+        max_length=1000,
+        help_text="Séparez les adresses e-mail par des virgules.",
+        error_messages={"required": "Indiquez au moins une adresse de test."},
+    )
+
+    def clean_test_to(self):
+        addresses = self.cleaned_data["test_to"].replace(";", ",").replace(",", " ").split()
+        for address in addresses:
+            try:
+                validate_email(address)
+            except ValidationError:
+                raise ValidationError(f"« {address} » n’est pas une adresse e-mail.") from None
+        if len(addresses) > MAX_TEST_RECIPIENTS:
+            raise ValidationError(f"Un test peut être envoyé à {MAX_TEST_RECIPIENTS} personnes au plus.")
+        return list(dict.fromkeys(addresses))
+
+
+@hooks.register("construct_page_action_menu", order=1)
+def demote_publish_action(items, request, context):
+    """Make « Publier » a secondary action for a draft issue, which sending publishes."""
+    page = context.get("page")
+    if isinstance(page, IssuePage) and not page.live and items and isinstance(items[0], PublishMenuItem):
+        publish = PublishMenuItem()
+        publish.label = "Publier sans envoyer"
+        others = sorted(items[1:], key=lambda item: item.name != "action-save-draft")
+        items[:] = [*others, publish]
+
+
+@hooks.register("before_edit_page")
+def protect_scheduled_issue(request: HttpRequest, page: Page) -> HttpResponse | None:
+    if isinstance(page, IssuePage) and page.is_reserved_to_senders(request.user):
+        messages.warning(request, SCHEDULED_ISSUE_MESSAGE)
+        return redirect("wagtailadmin_explore", page.get_parent().pk)
+    return None
+
+
+@hooks.register("after_edit_page", order=-1)
+def handle_sending_buttons(request: HttpRequest, page: Page) -> HttpResponse | None:
+    """Send a test or open the confirmation of sending, once the draft is saved."""
+    button = request.POST.get("sending_action")
+    if not (button and isinstance(page, IssuePage) and request.user.has_perm(SEND_PERMISSION)):
+        return None
+    list(get_messages(request))  # This discards Wagtail's message about the draft.
+    form = TestRecipientsForm(request.POST) if button == "test" else SendingForm(request.POST)
+    query = _encode_choices(request.POST)
+    if not form.is_valid():
+        messages.error(request, " ".join(error for errors in form.errors.values() for error in errors))
+    elif button == "test":
+        started_at, addresses = timezone.now(), form.cleaned_data["test_to"]
+        send_test_issue(issue=page, user=request.user, to=addresses)
+        messages.success(request, f"Un test est en cours d’envoi à {', '.join(addresses)}.")
+        warn_if_emails_not_sent(request, since=started_at)
+    elif any(problem.is_blocking for problem in run_preflight_checks(page)):
+        messages.error(request, "Ce numéro ne peut pas encore partir : corrigez les problèmes signalés.")
+    else:
+        return redirect(f"{reverse('issue_send', args=[page.pk])}?{query}")
+    return redirect(f"{get_issue_edit_url(page)}?{query}#envoi")
+
+
+def _encode_choices(data: QueryDict) -> str:
+    """Return the audience and the time as a query string, which carries them from one screen to the next."""
+    return urlencode(
+        {"segments": data.getlist("segments"), "scheduled_at": data.get("scheduled_at", "")}, doseq=True
+    )
+
+
+class SendIssueView(IssueActionView):
+    """Confirmation of sending or scheduling, for the audience and the time in the query string."""
+
+    model = Campaign
+    permission_required = "approve"
+    form_class = SendingForm
+    icon = "mail"
+    template_name = "backoffice/sending/confirm.html"
+
+    @property
+    def label(self):
+        return "Programmer l’envoi" if self.request.GET.get("scheduled_at") else "Envoyer maintenant"
+
+    @property
+    def success_message(self):
+        return "l’envoi est programmé." if self.form.cleaned_data["scheduled_at"] else "l’envoi est lancé."
+
+    def get_form_kwargs(self):
+        return {"data": self.request.GET}
+
+    def get_back_url(self):
+        return f"{super().get_back_url()}?{_encode_choices(self.request.GET)}#envoi"
+
+    def get_detail_url(self, record):
+        return get_issue_edit_url(record)
+
+    def get_consequences(self):
+        form = self.get_form()
+        if not form.is_valid():
+            return [error for errors in form.errors.values() for error in errors]
+        draft = self.issue.get_latest_revision_as_object()
+        segments, scheduled_at = list(form.cleaned_data["segments"]), form.cleaned_data["scheduled_at"]
+        try:
+            candidates = exclude_previous_recipients(draft, get_candidates(draft.newsletter, *segments))
+        except BusinessRuleError as error:
+            return [str(error)]
+        kinds = Counter(recipient.kind for recipient in candidates if not recipient.exclusion_reason)
+        exclusions = Counter(item.exclusion_reason for item in candidates if item.exclusion_reason)
+        when = f"le {french_date(scheduled_at, 'j F Y à H:i')}" if scheduled_at else "maintenant"
+        sentences = [
+            f"{format_large_count(kinds.total(), 'personne recevra', 'personnes recevront')} "
+            f"« {draft.subject or draft.title} » {when}.",
+            describe_kinds(kinds),
+            *(f"Exclus, {reason} : {format_thousands(count)}." for reason, count in exclusions.most_common()),
+        ]
+        if previous := count_previous_recipients(draft, segments):
+            people = format_large_count(previous, "personne", "personnes")
+            sentences.append(f"Le numéro précédent a été envoyé à {people}.")
+        if kinds.total() >= MIN_SIZE_FOR_FIRST_BATCH:
+            sentences.append(
+                "Quelques personnes le recevront d’abord, les autres dix minutes après, pour vous laisser le "
+                "temps de repérer une erreur."
+            )
+        if draft.newsletter.sending_hours == Newsletter.SendingHours.OFFICE:
+            sentences.append("L’envoi n’a lieu que du lundi au vendredi, entre 8 h et 19 h.")
+        if not draft.newsletter.is_closed and self.issue.get_view_restrictions().exists():
+            sentences.append(
+                "La page de ce numéro est réservée, mais sa newsletter est ouverte à tous : "
+                "n’importe quel abonné pourra le lire."
+            )
+        if not self.issue.live:
+            sentences.append("Le numéro sera publié sur le site au moment de l’envoi.")
+        return [
+            *sentences,
+            "Vous pouvez le corriger jusque-là : la dernière version enregistrée partira."
+            if scheduled_at
+            else "Les e-mails envoyés ne peuvent pas être rappelés.",
+        ]
+
+    def perform(self, data):
+        send_issue(issue=self.issue, **data, user=self.request.user)
+        return self.issue
+
+
+@hooks.register("register_admin_urls")
+def register_url():
+    return [path("lettres/<int:pk>/envoi/", SendIssueView.as_view(), name="issue_send")]

@@ -1,0 +1,96 @@
+"""Template tags for the two panels of the issue editor that show its sending."""
+
+from collections import Counter
+
+from django import template
+from django.http import HttpRequest
+from django.utils.html import format_html
+
+from cms.backoffice.views.inspection import TableSection, get_transition_buttons
+from cms.core.french import format_thousands
+from cms.core.primary_keys import parse_pk
+from newsletter.issues.models import IssuePage, Newsletter
+from newsletter.issues.preflight import run_preflight_checks
+from newsletter.sending.backoffice.campaigns import ProgressSection, campaigns, get_campaign_notices
+from newsletter.sending.backoffice.issue_editor import SendingForm, TestRecipientsForm
+from newsletter.sending.models import Campaign
+from newsletter.sending.services.past_campaigns import get_latest_campaign_per_audience
+from newsletter.sending.services.progress import get_campaign_progress
+from newsletter.sending.services.results import get_campaign_results
+from newsletter.sending.tracked_links import get_links_with_clicks
+
+register = template.Library()
+RESULT_LABELS = {
+    "delivered": "Délivrés",
+    "clicks": "Clics",
+    "bounced": "Rebonds",
+    "opt_outs": "Désabonnements",
+    "complaints": "Plaintes",
+}
+
+
+def _get_unfinished_campaign(issue: IssuePage) -> Campaign | None:
+    return Campaign.objects.filter(issue=issue.pk).exclude(state__in=Campaign.State.final()).first()
+
+
+@register.inclusion_tag("backoffice/sending/issue_status.html")
+def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
+    """Show the campaign in progress with its actions, then the totals of all the campaigns of an issue."""
+    context = {"can_view_reports": request.user.has_perm("sending.view_campaign")}
+    if current := _get_unfinished_campaign(issue):
+        context |= {
+            "current": current,
+            "notices": get_campaign_notices(current),
+            "actions": get_transition_buttons(campaigns, current, request.user),
+            "progress": ProgressSection(current, get_campaign_progress(current)),
+        }
+    released = Campaign.objects.filter(issue=issue.pk).exclude(released_at=None).defer("html", "text")
+    if not (sent := list(released.select_related("issue").prefetch_related("segments"))):
+        return context
+    results = get_campaign_results(sent).values()
+    clicks, labels = Counter(), {}
+    for link in get_links_with_clicks(sent):
+        clicks[link.url] += link.clicks
+        labels[link.url] = str(link)
+    rows = [
+        [format_html('<a href="{}">{}</a>', url, labels[url]), format_thousands(number)]
+        for url, number in clicks.most_common()
+    ]
+    return context | {
+        "sent": sent,
+        "totals": [
+            (label, sum(getattr(result, name) for result in results)) for name, label in RESULT_LABELS.items()
+        ],
+        "clicks": TableSection("Clics par lien", ["Lien", "Clics"], rows),
+    }
+
+
+@register.inclusion_tag("backoffice/sending/issue_sending.html")
+def issue_sending(issue: IssuePage, request: HttpRequest) -> dict:
+    """Show the problems of the saved draft, and the fields that test, send or schedule it.
+
+    The fields start from the last choices, or else from the schedule, or else from the usual audience.
+    """
+    draft = IssuePage.objects.get(pk=issue.pk).get_latest_revision_as_object()
+    newsletter, current = draft.newsletter, _get_unfinished_campaign(issue)
+    choices = request.POST or request.GET
+    if "scheduled_at" in choices:
+        segments, scheduled_at = list(map(parse_pk, choices.getlist("segments"))), choices["scheduled_at"]
+    else:
+        usual = current or next(iter(get_latest_campaign_per_audience(newsletter)), None)
+        segments, scheduled_at = usual.segments.all() if usual else [], current and current.scheduled_at
+    form = SendingForm(initial={"segments": segments, "scheduled_at": scheduled_at})
+    if newsletter.is_for_crises:
+        default_audience = "tous les contacts du réseau"
+    elif newsletter.legal_basis == Newsletter.LegalBasis.CONSENT:
+        default_audience = newsletter.get_legal_basis_display().lower()
+    else:
+        default_audience = "les abonnés uniquement"
+    form.fields["segments"].help_text = f"Si aucune case n’est cochée : {default_audience}."
+    return {
+        "problems": run_preflight_checks(draft),
+        "test_form": TestRecipientsForm(initial={"test_to": request.user.email}, use_required_attribute=False),
+        "form": form,
+        "is_running": current and current.state != Campaign.State.SCHEDULED,
+        "was_sent": Campaign.objects.filter(issue=issue.pk).exclude(released_at=None).exists(),
+    }

@@ -1,0 +1,156 @@
+"""Tests of sending from the editor of an issue, of its publication when it leaves, and of click counts."""
+
+import email
+import re
+from datetime import timedelta
+from email import policy
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+from django.utils import timezone
+
+from association.people.services.consents import record_consent
+from cms.backoffice.roles import Role
+from cms.core.errors import BusinessRuleError
+from cms.mail.models import Message
+from cms.mail.sender import drain
+from cms.site.traffic.figures import get_monthly_totals, get_year_period
+from cms.site.traffic.tasks import load_traffic_counts
+from newsletter.issues.email import render_issue_email
+from newsletter.issues.models import IssuePage, Newsletter
+from newsletter.issues.services import add_content, duplicate_issue
+from newsletter.sending.mail_queue import newsletter_queue
+from newsletter.sending.models import Campaign
+from newsletter.sending.rules import CampaignAction
+from newsletter.sending.services.campaign_actions import apply_campaign_action, send_issue, start_due_campaigns
+from newsletter.sending.tracked_links import get_links_with_clicks
+from tests.cms.backoffice.forms import shown
+from tests.cms.site.traffic.conftest import FIREFOX
+from tests.newsletter.conftest import journalists
+from tests.public_site import picture
+
+pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
+
+
+@pytest.fixture
+def draft(issue):
+    journalists("lea@presse.invalid", "luc@presse.invalid")
+    return correct(duplicate_issue(issue=issue, title="Avril", keeps_featured=True), preheader="À lire")
+
+
+@pytest.fixture
+def scheduled(draft, press):
+    return send_issue(issue=draft, segments=[press], scheduled_at=timezone.now() + timedelta(days=5))
+
+
+def correct(issue, **changes):
+    """Save a new draft of an issue, and return the reloaded page."""
+    draft = IssuePage.objects.get(pk=issue.pk).get_latest_revision_as_object()
+    for name, value in changes.items():
+        setattr(draft, name, value)
+    draft.save_revision()
+    return IssuePage.objects.get(pk=issue.pk)
+
+
+def press_button(client, issue, button, **fields):
+    """Submit the editor of an issue with one of the buttons of its sending panel."""
+    data = {
+        "title": issue.title, "slug": issue.slug, "newsletter": issue.newsletter_id, "preheader": "À lire",
+        "body-count": 1, "body-0-type": "divider", "body-0-order": 0, "body-0-deleted": "",
+    }  # fmt: skip
+    url = reverse("wagtailadmin_pages:edit", args=[issue.pk])
+    return client.post(url, data | {"sending_action": button} | fields, follow=True)
+
+
+def read(raw):
+    return email.message_from_bytes(raw, policy=policy.default)
+
+
+def test_scheduled_issue_is_published_and_sent_as_last_corrected(draft, scheduled, sink):
+    assert not correct(draft, title="Avril, corrigé").live
+    assert start_due_campaigns(scheduled.scheduled_at) == 1
+    assert drain(newsletter_queue) == 2
+    assert read(sink.taken[0])["Subject"] == IssuePage.objects.live().get(pk=draft.pk).title == "Avril, corrigé"
+
+
+def test_unfinished_correction_pauses_the_campaign_until_it_is_fixed(draft, scheduled, sink):
+    correct(draft, preheader="[à compléter]")
+    start_due_campaigns(scheduled.scheduled_at)
+    assert "complétez" in Campaign.objects.get().pause_reason
+    assert (drain(newsletter_queue), correct(draft, preheader="Fini").live) == (0, False)
+    apply_campaign_action(campaign=scheduled, action=CampaignAction.RESUME)
+    assert (drain(newsletter_queue), IssuePage.objects.get(pk=draft.pk).live) == (2, True)
+
+
+def test_new_schedule_replaces_the_earlier_one_unless_it_fails(draft, scheduled, press):
+    with pytest.raises(BusinessRuleError, match="Personne ne recevrait"):
+        send_issue(issue=draft)
+    assert Campaign.objects.get().state == "scheduled"
+    send_issue(issue=draft, segments=[press])
+    assert list(Campaign.objects.values_list("state", flat=True)) == ["sending", "cancelled"]
+
+
+def test_editor_who_may_not_send_can_neither_send_nor_change_a_scheduled_issue(
+    client, staff, issue, draft, scheduled, news
+):
+    client.force_login(officer := staff(Role.COMMUNICATION_OFFICER))
+    assert "est programmé" in press_button(client, draft, "", title="Détourné").text
+    assert not IssuePage.objects.filter(draft_title="Détourné").exists()
+    with pytest.raises(BusinessRuleError, match="est programmé"):
+        add_content(issue=draft, pages=[news], courses=[], user=officer)
+    assert "Envoyer un test" not in press_button(client, issue, "test", test_to="a@exemple.invalid").text
+    assert not Message.objects.filter(kind="sending.trial").exists()
+
+
+def test_test_email_shows_unsaved_changes_and_keeps_the_audience(manager, draft, press):
+    assert "n’est pas une adresse" in press_button(manager, draft, "test", test_to="la directrice").text
+    page = press_button(
+        manager, draft, "test", test_to="a@exemple.invalid; b@exemple.invalid", subject="Neuf", segments=press.pk
+    ).text
+    assert [message.subject for message in Message.objects.filter(kind="sending.trial")] == ["[Test] Neuf"] * 2
+    assert re.search(rf'name="segments" value="{press.pk}"[^>]* checked', page)
+
+
+def test_sending_is_confirmed_once_after_the_checks(manager, draft, press):
+    assert "ne peut pas encore partir" in press_button(manager, draft, "send", preheader="").text
+    assert "à venir" in press_button(manager, draft, "send", scheduled_at="2020-01-01T09:00").text
+    confirmation = press_button(manager, draft, "send", segments=press.pk)
+    assert "2 personnes recevront" in shown(confirmation)
+    assert not Campaign.objects.exists()
+    for _ in range(2):
+        manager.post(confirmation.redirect_chain[-1][0])
+    assert Campaign.objects.get().state == "sending"
+
+
+def test_clicks_are_counted_by_link_and_identify_nobody(draft, press, news, sink, settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    campaign = send_issue(issue=draft, segments=[press])
+    drain(newsletter_queue)
+    first, second = (
+        re.findall(r'/lettre/lien/[^"]+', read(raw).get_body(("html",)).get_content()) for raw in sink.taken
+    )
+    assert first == second
+    for agent in (FIREFOX, FIREFOX, "Googlebot"):
+        response = Client().get(f"{first[1]}?url=https://ailleurs.invalid", headers={"User-Agent": agent})
+        assert response.url.endswith(news.url) and not response.cookies
+    assert Client().get("/lettre/lien/inconnu/").status_code == 404
+    load_traffic_counts()
+    clicks = {link.label: link.clicks for link in get_links_with_clicks([campaign])}
+    assert clicks == {"Lire cette newsletter sur le site": 0, "Le service déménage": 2}
+    assert not any(month.downloads for month in get_monthly_totals(get_year_period(timezone.localdate().year)))
+
+
+def test_crisis_alert_has_direct_links_and_ignores_withdrawn_consent(issue, reader, sink):
+    Newsletter.objects.update(is_for_crises=True)
+    campaign = send_issue(issue=IssuePage.objects.get())
+    record_consent(person=reader, purpose="newsletters", given=False, source="space")
+    drain(newsletter_queue)
+    assert (len(sink.taken), campaign.links.count()) == (1, 0)
+
+
+def test_picture_block_is_in_the_email_and_on_the_page(client, issue):
+    issue.body = [("picture", {"image": picture("Le port au matin"), "caption": "Sète, en mars"})]
+    issue.save_revision().publish()
+    for html in (render_issue_email(issue).html, client.get(issue.url).text):
+        assert "Le port au matin" in html and "Sète, en mars" in html
