@@ -190,7 +190,10 @@ class NewsletterIndexPage(RoutablePageMixin, BasePage):
         )
 
 
-SCHEDULED_ISSUE_MESSAGE = "L’envoi de ce numéro est programmé : seules les personnes qui envoient les newsletters peuvent le modifier."
+SCHEDULED_ISSUE_MESSAGE = (
+    "L’envoi de ce numéro est programmé : seules les personnes qui envoient les newsletters "
+    "peuvent le modifier."
+)
 
 
 class IssuePage(BasePage):

@@ -99,7 +99,7 @@ class Campaign(models.Model):
 
 
 class TrackedLink(models.Model):
-    """A link of a campaign's e-mail. Its short URL is the same for all recipients, so it identifies nobody."""
+    """A link of a campaign's e-mail. Its URL is the same for all recipients, so it identifies nobody."""
 
     campaign = models.ForeignKey(Campaign, models.CASCADE, related_name="links", verbose_name="envoi")
     key = models.CharField("clé", max_length=16, unique=True)

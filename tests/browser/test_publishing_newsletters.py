@@ -91,6 +91,7 @@ def test_next_issue_is_written_tested_and_scheduled_in_ten_clicks(march, enter, 
     received = email.message_from_bytes(sink.taken[-1], policy=policy.default)
     assert received["Subject"] == "Avril, corrigé"
 
+    visitor.goto("about:blank")  # The policy of the site forbids the inline styles of an e-mail.
     visitor.set_content(received.get_body(("html",)).get_content())
     link = visitor.get_by_role("link", name="Le service déménage").get_attribute("href")
     assert "Au deuxième étage" in visitor.request.get(link, headers={"User-Agent": FIREFOX}).text()

@@ -177,7 +177,7 @@ class SendIssueView(IssueActionView):
             describe_kinds(kinds),
             *(f"Exclus, {reason} : {format_thousands(count)}." for reason, count in exclusions.most_common()),
         ]
-        if previous := count_previous_recipients(draft, segments):
+        if previous := count_previous_recipients(draft, segments):
             people = format_large_count(previous, "personne", "personnes")
             sentences.append(f"Le numéro précédent a été envoyé à {people}.")
         if kinds.total() >= MIN_SIZE_FOR_FIRST_BATCH:

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import hashlib
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime
 from typing import TYPE_CHECKING
@@ -91,7 +90,7 @@ def render_checked_email(issue: IssuePage, now: datetime) -> EmailContent:
         BusinessRuleError: The issue fails a blocking preflight check.
     """
     content = render_issue_email(issue, now)
-    if errors := [item.text for item in run_preflight_checks(issue, content, now) if item.is_blocking]:
+    if errors := [item.text for item in run_preflight_checks(issue, content, now) if item.is_blocking]:
         raise BusinessRuleError(" ".join(errors))
     return content
 

@@ -37,7 +37,7 @@ def _get_unfinished_campaign(issue: IssuePage) -> Campaign | None:
 def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
     """Show the campaign in progress with its actions, then the totals of all the campaigns of an issue."""
     context = {"can_view_reports": request.user.has_perm("sending.view_campaign")}
-    if current := _get_unfinished_campaign(issue):
+    if current := _get_unfinished_campaign(issue):
         context |= {
             "current": current,
             "notices": get_campaign_notices(current),
@@ -45,7 +45,7 @@ def issue_status(issue: IssuePage, request: HttpRequest) -> dict:
             "progress": ProgressSection(current, get_campaign_progress(current)),
         }
     released = Campaign.objects.filter(issue=issue.pk).exclude(released_at=None).defer("html", "text")
-    if not (sent := list(released.select_related("issue").prefetch_related("segments"))):
+    if not (sent := list(released.select_related("issue").prefetch_related("segments"))):
         return context
     results = get_campaign_results(sent).values()
     clicks, labels = Counter(), {}
@@ -89,7 +89,9 @@ def issue_sending(issue: IssuePage, request: HttpRequest) -> dict:
     form.fields["segments"].help_text = f"Si aucune case n’est cochée : {default_audience}."
     return {
         "problems": run_preflight_checks(draft),
-        "test_form": TestRecipientsForm(initial={"test_to": request.user.email}, use_required_attribute=False),
+        "test_form": TestRecipientsForm(
+            initial={"test_to": request.user.email}, use_required_attribute=False
+        ),
         "form": form,
         "is_running": current and current.state != Campaign.State.SCHEDULED,
         "was_sent": Campaign.objects.filter(issue=issue.pk).exclude(released_at=None).exists(),

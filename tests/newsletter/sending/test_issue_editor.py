@@ -23,7 +23,11 @@ from newsletter.issues.services import add_content, duplicate_issue
 from newsletter.sending.mail_queue import newsletter_queue
 from newsletter.sending.models import Campaign
 from newsletter.sending.rules import CampaignAction
-from newsletter.sending.services.campaign_actions import apply_campaign_action, send_issue, start_due_campaigns
+from newsletter.sending.services.campaign_actions import (
+    apply_campaign_action,
+    send_issue,
+    start_due_campaigns,
+)
 from newsletter.sending.tracked_links import get_links_with_clicks
 from tests.cms.backoffice.forms import shown
 from tests.cms.site.traffic.conftest import FIREFOX
@@ -71,7 +75,9 @@ def test_scheduled_issue_is_published_and_sent_as_last_corrected(draft, schedule
     assert not correct(draft, title="Avril, corrigé").live
     assert start_due_campaigns(scheduled.scheduled_at) == 1
     assert drain(newsletter_queue) == 2
-    assert read(sink.taken[0])["Subject"] == IssuePage.objects.live().get(pk=draft.pk).title == "Avril, corrigé"
+    assert (
+        read(sink.taken[0])["Subject"] == IssuePage.objects.live().get(pk=draft.pk).title == "Avril, corrigé"
+    )
 
 
 def test_unfinished_correction_pauses_the_campaign_until_it_is_fixed(draft, scheduled, sink):
@@ -94,7 +100,7 @@ def test_new_schedule_replaces_the_earlier_one_unless_it_fails(draft, scheduled,
 def test_editor_who_may_not_send_can_neither_send_nor_change_a_scheduled_issue(
     client, staff, issue, draft, scheduled, news
 ):
-    client.force_login(officer := staff(Role.COMMUNICATION_OFFICER))
+    client.force_login(officer := staff(Role.COMMUNICATION_OFFICER))
     assert "est programmé" in press_button(client, draft, "", title="Détourné").text
     assert not IssuePage.objects.filter(draft_title="Détourné").exists()
     with pytest.raises(BusinessRuleError, match="est programmé"):
@@ -106,9 +112,16 @@ def test_editor_who_may_not_send_can_neither_send_nor_change_a_scheduled_issue(
 def test_test_email_shows_unsaved_changes_and_keeps_the_audience(manager, draft, press):
     assert "n’est pas une adresse" in press_button(manager, draft, "test", test_to="la directrice").text
     page = press_button(
-        manager, draft, "test", test_to="a@exemple.invalid; b@exemple.invalid", subject="Neuf", segments=press.pk
+        manager,
+        draft,
+        "test",
+        test_to="a@exemple.invalid; b@exemple.invalid",
+        subject="Neuf",
+        segments=press.pk,
     ).text
-    assert [message.subject for message in Message.objects.filter(kind="sending.trial")] == ["[Test] Neuf"] * 2
+    assert [message.subject for message in Message.objects.filter(kind="sending.trial")] == [
+        "[Test] Neuf"
+    ] * 2
     assert re.search(rf'name="segments" value="{press.pk}"[^>]* checked', page)
 
 
@@ -138,7 +151,9 @@ def test_clicks_are_counted_by_link_and_identify_nobody(draft, press, news, sink
     load_traffic_counts()
     clicks = {link.label: link.clicks for link in get_links_with_clicks([campaign])}
     assert clicks == {"Lire cette newsletter sur le site": 0, "Le service déménage": 2}
-    assert not any(month.downloads for month in get_monthly_totals(get_year_period(timezone.localdate().year)))
+    assert not any(
+        month.downloads for month in get_monthly_totals(get_year_period(timezone.localdate().year))
+    )
 
 
 def test_crisis_alert_has_direct_links_and_ignores_withdrawn_consent(issue, reader, sink):
