@@ -68,17 +68,14 @@ def test_next_issue_is_written_tested_and_scheduled_in_ten_clicks(march, enter, 
     click("Ajouter des contenus")
     fill("Texte d’aperçu", "Ce qui change en avril")
     click("Envoyer un test")
-    expect(page.get_by_text("Un test est en cours d’envoi")).to_be_visible()
+    expect(page.get_by_text("Un test est en cours d’envoi")).to_be_in_viewport()
     fill("Date d’envoi", f"{timezone.localdate() + timedelta(days=5)}T09:00")
-    page.screenshot(path="/tmp/l1.png")  # TMP
     click("Envoyer ou programmer")
     expect(page.get_by_text("6 personnes recevront")).to_be_visible()
     sound(page, fits=True)
-    page.screenshot(path="/tmp/l2.png")  # TMP
     click("Programmer l’envoi")
     expect(page.get_by_text("La dernière version enregistrée sera alors envoyée")).to_be_visible()
     assert len(clicks) <= MAX_CLICKS
-    page.screenshot(path="/tmp/l3.png")  # TMP
 
     april, visitor = IssuePage.objects.get(title="Avril"), open_page()
     assert visitor.goto(april.url).status == 404
@@ -98,7 +95,3 @@ def test_next_issue_is_written_tested_and_scheduled_in_ten_clicks(march, enter, 
     load_traffic_counts()
     page.reload()
     expect(page.get_by_role("row", name="Le service déménage 1")).to_be_visible()
-    page.screenshot(path="/tmp/l4.png")  # TMP
-    page.set_viewport_size({"width": 390, "height": 900})  # TMP
-    page.wait_for_timeout(500)
-    page.screenshot(path="/tmp/l5.png")  # TMP

@@ -119,10 +119,10 @@ def handle_sending_buttons(request: HttpRequest, page: Page) -> HttpResponse | N
         messages.success(request, f"Un test est en cours d’envoi à {', '.join(addresses)}.")
         warn_if_emails_not_sent(request, since=started_at)
     elif any(problem.is_blocking for problem in run_preflight_checks(page)):
-        messages.error(request, "Ce numéro ne peut pas encore partir : corrigez les problèmes signalés.")
+        messages.error(request, "Ce numéro ne peut pas encore partir : voyez la partie « Test et envoi ».")
     else:
         return redirect(f"{reverse('issue_send', args=[page.pk])}?{query}")
-    return redirect(f"{get_issue_edit_url(page)}?{query}#envoi")
+    return redirect(f"{get_issue_edit_url(page)}?{query}")
 
 
 def _encode_choices(data: QueryDict) -> str:

@@ -212,6 +212,7 @@ def test_switching_newsletters_off_pauses_mailing(
 
 
 def test_mailing_of_unpublished_issue_is_not_sent(issue, scheduled, sink):
+    issue.first_published_at = timezone.now()
     issue.unpublish()
     with pytest.raises(BusinessRuleError, match="n’est plus publié"):
         approved(scheduled)
