@@ -15,7 +15,8 @@ from cms.site.pages import models as pages
 from cms.site.pages.blocks.menu_and_footer import SOCIAL_NETWORKS
 from cms.site.pages.models import NewsCategory, StandardPage, Theme
 from cms.site.search import index_rebuild
-from knowledge.models import DossierPage, LibraryPage, Resource
+from knowledge.cancers.default_pages import create_default_pages
+from knowledge.models import CancerIndexPage, DossierPage, LibraryPage, Resource
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from tests import factories
 from tests.association.governance import making as governing
@@ -38,10 +39,11 @@ from tests.public_site import (
     publish,
     soon,
 )
+from tests.section_blocks import campaign_sections, congress_sections
 from tests.shared_data import built_once
 from tests.steering import making as steering
 from tests.training import making as teaching
-from training.catalogue.models import CataloguePage
+from training.catalogue.models import CataloguePage, Course
 from training.charter.models import FundingRegisterPage
 
 #: One field of each type that FIELDS in tests/cms/site/pages/test_form_pages.py does not cover.
@@ -82,6 +84,8 @@ def whole_site():
         *governance(site),
         *training(site),
         *newsletters(site),
+        *landing_pages(site),
+        *cancers(site),
     ]
     fill_home_and_layout(site)
     index_rebuild.rebuild()
@@ -107,14 +111,25 @@ def texts(site):
     return [site.missions.url, *(page.url for page in created)]
 
 
+def landing_pages(site):
+    """Create landing pages that have between them the sections that the home page lacks."""
+    bodies = {
+        "campagne": campaign_sections(TOO_LONG, pages=[site.about, site.missions]),
+        "congres": congress_sections(course=Course.objects.filter(sessions__isnull=False).first()),
+    }
+    return [
+        publish(site.home, pages.LandingPage(title="Journée régionale", slug=slug, body=body)).url
+        for slug, body in bodies.items()
+    ]
+
+
 def fill_home_and_layout(site):
     """Fill the home page and the site layout with everything they can show."""
     links = [("link", {"label": LONG[:80], "page": site.members, "url": ""})] * 4
     home = pages.HomePage.objects.get()
-    home.headline, home.introduction = LONG[:120], LONG
-    home.patients_text = home.professionals_text = LONG
-    home.patients_links = home.professionals_links = links
-    home.key_links = links
+    home.body[0].value.update(title=LONG[:120], text=LONG)
+    lists = [{"title": LONG[:60], "text": LONG, "links": [value for _, value in links]}] * 3
+    home.body[1] = ("audiences", {"audiences": lists})
     home.save_revision().publish()
     network = pages.NetworkSettings.objects.get()
     network.helpline_label, network.helpline_number = "Une question ?", "0536490001"
@@ -286,6 +301,16 @@ def library_and_dossiers(site):
     empty = DossierPage(title="Dossier vide", slug="dossier-vide")
     dossiers = [publish(site.resources, dossier).url for dossier in (full, empty)]
     return [library.url, f"{library.url}?nature=form", *dossiers]
+
+
+def cancers(site):
+    """Create the default cancer pages, and return the URLs of their index and of three of them."""
+    index = add(site.home, CancerIndexPage(title="Par cancer", slug="cancers"))
+    create_default_pages(index)
+    return [
+        index.url,
+        *(f"{index.url}{slug}/" for slug in ("cancers-digestifs", "cancer-du-poumon", "sarcomes")),
+    ]
 
 
 def crisis(site):
