@@ -24,6 +24,7 @@ from cms.site.pages.api.urls import router as api
 from cms.site.pages.image_serving import serve_rendition
 from cms.site.pages.shared_passwords import collection_password_view, page_password_view
 from cms.site.pages.views import style_guide
+from cms.site.search.sitemap import serve_sitemap
 from cms.site.traffic.views import record_visit_beacon
 from knowledge.library.serving import serve_document
 
@@ -96,6 +97,7 @@ urlpatterns = [
     path("health/", health, name="health"),
     path("mesure/", record_visit_beacon, name="traffic_beacon"),
     path(".well-known/security.txt", views.security_txt, name="security_contact"),
+    path("sitemap.xml", serve_sitemap, name="sitemap"),
     path("robots.txt", views.robots_txt, name="robots"),
     path("peut-envoyer/", views.check_upload_permission, name="may_send_files"),
     path("media/images/<path:path>", serve_rendition, name="page_image"),

@@ -61,6 +61,7 @@ from demo import (
     staff,
     statuses,
     steering,
+    survey_and_versions,
     traffic,
     trainings,
 )
@@ -211,6 +212,7 @@ def _make(begin):
     activity.make(observer)
     sentinels.make(observer)
     steering.make(administrator, officer)
+    survey_and_versions.make(officer)
     frame.make()
     traffic.make()
     begin("Rapports d’activité")

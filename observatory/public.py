@@ -41,6 +41,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
     template = "observatory/bulletin.html"
     cacheable_query_params = ("page",)
     max_count = 1
+    sitemap_paths = ("bulletins/", "methode/", "sentinelles/", "rapports/")
     subpage_types = []
 
     class Meta:

@@ -29,6 +29,7 @@ class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     # « commune » is left out because it is free text, which would fill the page cache.
     cacheable_query_params = ("traitement", "organe", "age", "page", "v")
     max_count = 1
+    sitemap_paths = ("centres-de-coordination/",)
     subpage_types = []
     content_panels = [*BasePage.content_panels, FieldPanel("intro")]
 

@@ -40,8 +40,7 @@ SITE = Section(
         ),
         Screen("Rubriques", "site_sections:index", EDIT_SITE, "créer sections"),
         Screen("À approuver", "wagtailadmin_reports:workflow_tasks", EDIT_PAGES, "relecture validation"),
-        Screen("À relire", "editorial_review", EDIT_PAGES, "pages anciennes révision"),
-        Screen("Suivi des pages", "editorial_follow_up", EDIT_PAGES, "brouillons responsable"),
+        Screen("Suivi des pages", "editorial_follow_up", EDIT_PAGES, "brouillons responsable à relire"),
         Screen("Liens morts", "editorial_links", EDIT_PAGES, "cassés 404"),
         Screen("Redirections", "wagtailredirects:index", "wagtailredirects.change_redirect", "anciennes URL"),
         Screen("Historique", "wagtailadmin_reports:site_history", EDIT_PAGES, "journal modifications"),
@@ -61,7 +60,7 @@ SITE = Section(
         Screen("Images sans description", "editorial_images", "wagtailimages.add_image", "accessibilité"),
     ),
     Screen("Documents", "wagtaildocs:index", "wagtaildocs.add_document", "PDF fichier médiathèque"),
-    Screen("Formulaires", "wagtailforms:index", EDIT_SITE, "contact réponses"),
+    Screen("Formulaires", "wagtailforms:index", EDIT_SITE, "contact réponses enquête sondage"),
     make_settings_screen("Menu et pied de page", "pages.menuandfootersettings", "navigation réseaux sociaux"),
     Subject(
         make_settings_screen("Bandeau d’alerte", "pages.alertbanner", "annonce urgence"),
@@ -413,6 +412,7 @@ SETTINGS = Section(
         Screen("Imports", "imports:index", can_import, "tableur Excel CSV FINESS"),
         Screen("Tout exporter", "full_export", "full_export.add_fullexport", "archive réversibilité"),
         label="Imports et export",
+        listed_for="people.view_person",
     ),
     Subject(
         Screen("E-mails envoyés", "message:index", "outbox.view_message", "messages courriels"),

@@ -4,9 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from django.utils.html import json_script
-from django.utils.safestring import mark_safe
-
 from training.catalogue.models.sessions import CourseSession
 
 if TYPE_CHECKING:
@@ -21,15 +18,11 @@ COURSE_MODE_BY_MODALITY = {
 }
 
 
-def render_course_json_ld(offered: OfferedCourse, page_url: str) -> str:
-    """Return the JSON-LD script element for a course page, as safe HTML."""
+def describe_course(offered: OfferedCourse, page_url: str) -> dict:
+    """Return the structured data of a course page, to which the metadata tag adds its name and image."""
     course = offered.course
-    data = {
-        "@context": "https://schema.org",
+    return {
         "@type": "Course",
-        "name": offered.title,
-        "description": course.summary,
-        "url": page_url,
         "provider": {"@type": "Organization", "name": course.provider.name},
         "offers": {
             "@type": "Offer",
@@ -41,8 +34,6 @@ def render_course_json_ld(offered: OfferedCourse, page_url: str) -> str:
             _build_instance(offered, session, page_url) for session in offered.scheduled_sessions
         ],
     }
-    escaped = str(json_script(data))
-    return mark_safe(escaped.replace("application/json", "application/ld+json", 1))  # noqa: S308 - it is escaped
 
 
 def _build_instance(offered: OfferedCourse, session: ListedSession, page_url: str) -> dict:

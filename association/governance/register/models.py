@@ -33,6 +33,7 @@ class GovernancePage(RoutablePageMixin, BasePage):
 
     template = "governance/governance_page.html"
     max_count = 1
+    sitemap_paths = ("textes-fondateurs/",)
     subpage_types = []
     content_panels = [*BasePage.content_panels, FieldPanel("intro")]
 

@@ -28,6 +28,7 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     template = "membership/members_page.html"
     cacheable_query_params = ("v",)
     max_count = 1
+    sitemap_paths = ("partenaires/",)
     subpage_types = []
     content_panels = [*BasePage.content_panels, FieldPanel("intro")]
 

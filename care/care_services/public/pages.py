@@ -72,6 +72,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         "v",
     )
     max_count = 1
+    sitemap_paths = ("depliants/", "donnees/", "nouveautes/")
     subpage_types = []
     content_panels = [
         *BasePage.content_panels,

@@ -7,7 +7,7 @@ one query.
 
 from __future__ import annotations
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 from django.apps import apps
 from django.contrib.auth import get_user_model
@@ -36,9 +36,15 @@ def annotate_review_due(pages: QuerySet[Page]) -> QuerySet[Page]:
     return pages.annotate(due_on=Coalesce(*columns, null_date, output_field=DateField()))
 
 
-def filter_due_for_review(pages: QuerySet[Page], due_by: date) -> QuerySet[Page]:
-    """Return the live pages whose review date is on or before a date."""
-    return annotate_review_due(exclude_root_page(pages)).filter(live=True, due_on__lte=due_by)
+def filter_due_for_review(pages: QuerySet[Page], within: timedelta = ADVANCE_NOTICE) -> QuerySet[Page]:
+    """Return the live pages whose review date is past or within a period, the most urgent first."""
+    due = annotate_review_due(exclude_root_page(pages)).filter(due_on__lte=timezone.localdate() + within)
+    return due.filter(live=True).order_by("due_on", "title", "pk")
+
+
+def filter_overdue(pages: QuerySet[Page]) -> QuerySet[Page]:
+    """Return the live pages whose review date is past. A page is not overdue on that date."""
+    return filter_due_for_review(pages, timedelta(days=-1))
 
 
 def filter_drafts(pages: QuerySet[Page]) -> QuerySet[Page]:
@@ -72,6 +78,8 @@ def filter_without_owner(pages: QuerySet[Page]) -> QuerySet[Page]:
 
 #: The filters of the follow-up report: query string value → (label, filter function).
 FOLLOW_UP_FILTERS = {
+    "a-relire": ("À relire dans les 30 jours", filter_due_for_review),
+    "retard": ("En retard de relecture", filter_overdue),
     "brouillon": ("En brouillon", filter_drafts),
     "programmee": ("Publication programmée", filter_scheduled),
     "expire": ("Expire dans les 30 jours", filter_expiring),

@@ -19,6 +19,16 @@ MAX_MULTILINE_LENGTH = 4000
 AUTOCOMPLETE_BY_FIELD_NAME = {"email": "email", "nom": "name", "prenom": "given-name", "telephone": "tel"}
 
 
+class ScaleField(forms.ChoiceField):
+    """A rating out of five."""
+
+    widget = forms.RadioSelect
+
+    def __init__(self, **options):
+        labels = ("1 (le moins)", "2", "3", "4", "5 (le plus)")
+        super().__init__(choices=[(label[0], label) for label in labels], **options)
+
+
 class AccessibleFormBuilder(FormBuilder):
     """Wagtail's form builder, with native date pickers, a length limit and autocomplete attributes."""
 
@@ -37,6 +47,9 @@ class AccessibleFormBuilder(FormBuilder):
         options["max_length"] = MAX_MULTILINE_LENGTH
         options["widget"] = forms.Textarea(attrs={"rows": 7})
         return super().create_multiline_field(field, options)
+
+    def create_scale_field(self, field, options):
+        return ScaleField(**options)
 
     def create_url_field(self, field, options):
         return forms.URLField(assume_scheme="https", **options)

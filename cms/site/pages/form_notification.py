@@ -1,9 +1,10 @@
-"""The e-mail that notifies the network of a form submission, which is then read in the back office."""
+"""The e-mails of a form submission: a notification to the network, and a confirmation to the visitor."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from django import forms
 from django.conf import settings
 from django.urls import reverse
 
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
 
 
 FORM_SUBMISSION_KIND = "pages.form_answer"
+FORM_CONFIRMATION_KIND = "pages.form_confirmation"
 
 
 def notify_network(*, page: FormPage, submission: FormSubmission) -> Message | None:
@@ -38,3 +40,20 @@ def notify_network(*, page: FormPage, submission: FormSubmission) -> Message | N
         context={"page": page, "answers_url": settings.SITE_URL + path},
         key=f"{FORM_SUBMISSION_KIND}:{submission.pk}",
     )
+
+
+def send_confirmation(*, page: FormPage, form: forms.Form) -> None:
+    """E-mail the page's confirmation text to the address in the form's first e-mail field, if there is one.
+
+    Anybody can type anybody's address, so the e-mail repeats nothing that the visitor wrote, not even a name.
+    """
+    emails = [
+        form.cleaned_data[name] for name, field in form.fields.items() if type(field) is forms.EmailField
+    ]
+    if page.sends_confirmation and emails and emails[0]:
+        services.queue_email(
+            kind=FORM_CONFIRMATION_KIND,
+            to=emails[0],
+            template="pages/form_confirmation",
+            context={"page": page},
+        )

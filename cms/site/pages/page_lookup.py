@@ -7,6 +7,7 @@ import re
 from collections.abc import Sequence
 from itertools import accumulate
 
+from django.db.models import Count
 from django.http import Http404, HttpRequest
 from wagtail.contrib.routable_page.models import RoutablePageMixin
 from wagtail.models import Page
@@ -41,6 +42,7 @@ def _fetch_pages_along_path(page: Page, slugs: Sequence[str]) -> dict[str, Page]
     url_paths = list(accumulate((f"{slug}/" for slug in slugs), initial=page.url_path))[1:]
     # The filter on slug uses an index. The one on url_path then keeps only the exact matches.
     candidates = Page.objects.child_of(page) if len(slugs) == 1 else Page.objects.descendant_of(page)
+    candidates = candidates.annotate(version_count=Count("language_versions"))
     return {
         descendant.url_path: descendant
         for descendant in candidates.filter(slug__in=set(slugs), url_path__in=url_paths)

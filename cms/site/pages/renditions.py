@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 #: The filter spec used by templates/components/news_item.html.
 NEWS_ITEM_SPEC = "fill-640x360|format-webp"
-#: The filter spec used by templates/components/metadata.html for social network previews.
+#: The filter spec of social network previews.
 SHARE_IMAGE_SPEC = "fill-1200x630|format-jpeg"
 #: The filter specs of the responsive sources in templates/components/picture.html.
 PICTURE_SPECS = [f"format-{kind}|width-{width}" for kind in ("avif", "webp", "jpeg") for width in (480, 960)]

@@ -1,33 +1,13 @@
-"""The site maps: sitemap.xml for search engines, and a page tree for visitors."""
+"""The site map for visitors: a tree of the public pages, of a readable size and fetched in one query."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from django.http import HttpRequest, HttpResponse
-from wagtail.contrib.sitemaps.sitemap_generator import Sitemap as WagtailSitemap
-from wagtail.contrib.sitemaps.views import sitemap as wagtail_sitemap
+from django.http import HttpRequest
 from wagtail.models import Site
 
 from cms.site.pages.navigation import filter_public_pages
-
-
-class PagesSitemap(WagtailSitemap):
-    """The XML sitemap of the public pages, fetched in one query whatever their types."""
-
-    limit = 10_000
-
-    def items(self):
-        home = self.get_wagtail_site().root_page
-        return filter_public_pages(home.get_descendants(inclusive=True)).order_by("path")
-
-
-def sitemap(request: HttpRequest) -> HttpResponse:
-    """Serve /sitemap.xml."""
-    return wagtail_sitemap(request, sitemaps={"pages": PagesSitemap})
-
-
-# The HTML site map: a tree of the public pages, limited to a readable size and fetched in one query.
 
 #: Limits on the levels below the home page, the children shown per page, and the total number of pages.
 MAX_TREE_DEPTH = 3

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from cms.site.pages import feeds, sitemaps
+from cms.site.pages import feeds, share_card
 from cms.site.pages.agenda import calendars
 from cms.site.pages.stylesheet import accent_stylesheet
 
@@ -12,5 +12,5 @@ urlpatterns = [
     path("<path:index>/agenda.ics", calendars.agenda_ics, name="agenda_calendar"),
     path("<path:event>/rendez-vous.ics", calendars.event_ics, name="event_calendar"),
     path("couleurs/<slug:colour>.css", accent_stylesheet, name="own_colours"),
-    path("sitemap.xml", sitemaps.sitemap, name="sitemap"),
+    path("partage.png", share_card.serve_share_card, name="share_card"),
 ]

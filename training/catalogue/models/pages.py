@@ -9,7 +9,7 @@ from cms.site.pages.models import BasePage
 from cms.site.pages.navigation import filter_public_pages
 from cms.site.pages.pagination import paginate
 from training.catalogue import offer
-from training.catalogue.structured_data import render_course_json_ld
+from training.catalogue.structured_data import describe_course
 
 PER_PAGE = 20
 
@@ -48,8 +48,7 @@ class CataloguePage(RoutablePageMixin, BasePage):
             context_overrides={
                 "offered_course": offered,
                 "course": offered.course,
-                "address": f"{self.full_url}{slug}/",
-                "structured": render_course_json_ld(offered, f"{self.full_url}{slug}/"),
+                "structured_data": describe_course(offered, f"{self.full_url}{slug}/"),
                 "guidelines": filter_public_pages(offered.course.guidelines.all()),
                 "certified": offered.course.is_training
                 and offered.course.provider.is_certified(timezone.localdate()),

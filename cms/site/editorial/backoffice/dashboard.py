@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import date, timedelta
+from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db.models import QuerySet
@@ -21,10 +21,10 @@ from cms.site.editorial.backoffice.reports import (
 )
 from cms.site.editorial.models import Crisis, PageLink
 from cms.site.editorial.pages_to_review import (
-    ADVANCE_NOTICE,
     filter_drafts,
     filter_due_for_review,
     filter_expiring,
+    filter_overdue,
     filter_scheduled,
     filter_without_owner,
 )
@@ -59,11 +59,10 @@ def ongoing_crisis_panel(user: AbstractUser) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="wagtailadmin.access_admin")
 def my_pages_to_review_panel(user: AbstractUser) -> dashboard.DashboardPanel:
-    pages = filter_due_for_review(Page.objects.filter(owner=user), timezone.localdate() + ADVANCE_NOTICE)
     return build_pages_panel(
         "Mes pages à relire, en retard ou d’ici 30 jours",
-        pages.order_by("due_on", "title"),
-        reverse("editorial_review", query={"owner": user.pk, "delai": "mois"}),
+        filter_due_for_review(Page.objects.filter(owner=user)),
+        reverse("editorial_follow_up", query={"owner": user.pk, "situation": "a-relire"}),
         lambda page: f"{page.title}, {describe_due_date(page.due_on)}",
     )
 
@@ -79,11 +78,10 @@ def describe_due_date(due_on: date) -> str:
 
 @dashboard.register(permission="wagtailcore.publish_page")
 def overdue_pages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
-    yesterday = timezone.localdate() - timedelta(days=1)
     return build_pages_panel(
         "Pages en retard de relecture",
-        filter_due_for_review(Page.objects.all(), yesterday).order_by("due_on", "title"),
-        reverse("editorial_review", query={"delai": "retard"}),
+        filter_overdue(Page.objects.all()),
+        reverse("editorial_follow_up", query={"situation": "retard"}),
         lambda page: f"{page.title}, depuis le {format_report_date(page.due_on)}",
     )
 

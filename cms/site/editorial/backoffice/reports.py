@@ -23,7 +23,6 @@ from wagtail.permissions import policy_registry
 from cms.core.french import format_count
 from cms.site.editorial.models import PageLink
 from cms.site.editorial.pages_to_review import (
-    ADVANCE_NOTICE,
     FOLLOW_UP_FILTERS,
     annotate_review_due,
     exclude_root_page,
@@ -72,29 +71,6 @@ class EditorsReport(ReportView):
     @property
     def permission_policy(self):
         return policy_registry.get_by_type(Page)
-
-
-class PagesReport(EditorsReport, PageReportView):
-    """Base class of the reports that list the pages a user may work on, in one query for all page types."""
-
-    context_object_name = "pages"
-
-    def base_queryset(self):
-        policy = policy_registry.get_by_type(Page)
-        allowed = policy.instances_user_has_any_permission_for(
-            self.request.user, self.any_permission_required
-        )
-        return allowed.select_related("owner", "content_type", "latest_revision")
-
-
-def make_title_column() -> TitleColumn:
-    return TitleColumn(
-        "title", label="Page", accessor=lambda page: page.draft_title or page.title, get_url=get_page_edit_url
-    )
-
-
-PAGE_TYPE_COLUMN = Column("kind", label="Nature", accessor=get_page_type_name)
-OWNER_COLUMN = Column("owner", label="Responsable", accessor=get_owner_name)
 
 
 # « Images sans description »: images without alternative text for screen readers.
@@ -212,65 +188,18 @@ class DeadLinksReport(EditorsReport):
         return self.queryset
 
 
-# « Pages à relire » and « Suivi des pages ».
+# « Suivi des pages ».
 
 
-class OwnerFilterSet(WagtailFilterSet):
-    owner = django_filters.ModelChoiceFilter(label="Responsable", queryset=get_staff_users)
-
-    class Meta:
-        model = Page
-        fields = ["owner"]
-
-
-class ReviewFilterSet(OwnerFilterSet):
-    delai = django_filters.ChoiceFilter(
-        label="À relire",
-        method="within",
-        empty_label="Toutes les dates",
-        choices=[("retard", "En retard"), ("mois", "En retard ou dans les 30 jours")],
+def describe_review_date(page: Page) -> str:
+    days = (timezone.localdate() - page.due_on).days if page.due_on and page.live else 0
+    return format_report_date(page.due_on) + (
+        f" ({format_count(days, 'jour')} de retard)" if days > 0 else ""
     )
 
-    def within(self, pages, name, value):
-        today = timezone.localdate()
-        # A page is not overdue on its review date.
-        lookup = {"due_on__lt": today} if value == "retard" else {"due_on__lte": today + ADVANCE_NOTICE}
-        return pages.filter(**lookup)
 
-
-class ReviewReport(PagesReport):
-    page_title = "Pages à relire"
-    header_icon = "time"
-    index_url_name = "editorial_review"
-    index_results_url_name = "editorial_review_results"
-    filterset_class = ReviewFilterSet
-    columns = [
-        make_title_column(),
-        Column("due_on", label="À relire avant le", accessor=lambda page: format_report_date(page.due_on)),
-        Column("lateness", label="Retard", accessor=lambda page: format_days_overdue(page.due_on)),
-        OWNER_COLUMN,
-        PAGE_TYPE_COLUMN,
-    ]
-    list_export = ["title", "due_on", "owner", "content_type"]
-    export_headings = {
-        "title": "Page",
-        "due_on": "À relire avant le",
-        "owner": "Responsable",
-        "content_type": "Nature",
-    }
-
-    def get_queryset(self):
-        pages = annotate_review_due(exclude_root_page(self.base_queryset()))
-        self.queryset = pages.filter(live=True, due_on__isnull=False).order_by("due_on", "title", "pk")
-        return self.queryset
-
-
-def format_days_overdue(due_on: date) -> str:
-    days = (timezone.localdate() - due_on).days
-    return format_count(days, "jour") if days > 0 else ""
-
-
-class FollowUpFilterSet(OwnerFilterSet):
+class FollowUpFilterSet(WagtailFilterSet):
+    owner = django_filters.ModelChoiceFilter(label="Responsable", queryset=get_staff_users)
     situation = django_filters.ChoiceFilter(
         label="Statut",
         method="narrow",
@@ -281,18 +210,30 @@ class FollowUpFilterSet(OwnerFilterSet):
         label="Modifiée en dernier par", field_name="latest_revision__user", queryset=get_staff_users
     )
 
+    class Meta:
+        model = Page
+        fields = ["owner"]
+
     def narrow(self, pages, name, value):
         return FOLLOW_UP_FILTERS[value][1](pages)
 
 
-class FollowUpReport(PagesReport):
+class FollowUpReport(EditorsReport, PageReportView):
+    """The pages that a user may work on, in one query for all page types."""
+
+    context_object_name = "pages"
     page_title = "Suivi des pages"
     header_icon = "doc-full-inverse"
     index_url_name = "editorial_follow_up"
     index_results_url_name = "editorial_follow_up_results"
     filterset_class = FollowUpFilterSet
     columns = [
-        make_title_column(),
+        TitleColumn(
+            "title",
+            label="Page",
+            accessor=lambda page: page.draft_title or page.title,
+            get_url=get_page_edit_url,
+        ),
         Column("status", label="Statut", accessor=lambda page: describe_page_status(page)),
         Column(
             "changed",
@@ -307,23 +248,31 @@ class FollowUpReport(PagesReport):
         Column(
             "expire_at", label="Date d’expiration", accessor=lambda page: format_local_date(page.expire_at)
         ),
-        OWNER_COLUMN,
-        PAGE_TYPE_COLUMN,
+        Column("due_on", label="À relire avant le", accessor=describe_review_date),
+        Column("owner", label="Responsable", accessor=get_owner_name),
+        Column("kind", label="Nature", accessor=get_page_type_name),
     ]
-    list_export = ["title", "live", "latest_revision_created_at", "go_live_at", "expire_at", "owner",
-                   "content_type"]  # fmt: skip
+    list_export = ["title", "live", "latest_revision_created_at", "go_live_at", "expire_at", "due_on",
+                   "owner", "content_type"]  # fmt: skip
     export_headings = {
         "title": "Page",
         "live": "Publiée",
         "latest_revision_created_at": "Modifiée le",
         "go_live_at": "Date de publication",
         "expire_at": "Date d’expiration",
+        "due_on": "À relire avant le",
         "owner": "Responsable",
         "content_type": "Nature",
     }
 
     def get_queryset(self):
-        self.queryset = exclude_root_page(self.base_queryset()).order_by("-latest_revision_created_at", "-pk")
+        pages = self.permission_policy.instances_user_has_any_permission_for(
+            self.request.user, self.any_permission_required
+        )
+        pages = annotate_review_due(exclude_root_page(pages)).select_related(
+            "owner", "content_type", "latest_revision"
+        )
+        self.queryset = pages.order_by("-latest_revision_created_at", "-pk")
         return self.queryset
 
 
@@ -337,7 +286,6 @@ def describe_page_status(page: Page) -> str:
 
 #: Each entry is (view, URL slug).
 REPORTS = (
-    (ReviewReport, "pages-a-relire"),
     (FollowUpReport, "suivi-des-pages"),
     (DeadLinksReport, "liens-morts"),
     (ImagesReport, "images-sans-description"),

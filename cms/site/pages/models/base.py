@@ -9,8 +9,10 @@ from typing import TYPE_CHECKING, Self
 from django.db import models
 from django.http import HttpRequest
 from django.utils import timezone
+from django.utils.functional import cached_property
 from wagtail.actions.publish_page_revision import PublishPagePermissionError
 from wagtail.admin.panels import MultiFieldPanel
+from wagtail.blocks import StructValue
 from wagtail.models import Page
 
 from cms.core.modules import is_available
@@ -18,6 +20,7 @@ from cms.site.pages import search_kinds
 from cms.site.pages.audiences import Audience
 from cms.site.pages.fields import optional_foreign_key
 from cms.site.pages.forms import PageForm
+from cms.site.pages.languages import PageVersion, get_other_versions
 from cms.site.pages.page_head import PageHeadPanel
 from cms.site.pages.page_lookup import find_child
 from cms.site.pages.page_restrictions import get_page_restrictions
@@ -28,6 +31,9 @@ from cms.site.pages.search_text import DEFAULT_SEARCHED_FIELDS, get_searchable_t
 if TYPE_CHECKING:
     from wagtail.images.models import Image
 
+#: A narrower picture, such as a portrait or a logo, is blurred in a link preview.
+MIN_SHARE_IMAGE_WIDTH = 600
+
 
 class BasePage(EditableWhenScheduledMixin, Page):
     """The abstract base of every page type. Title, slug, description and menu flag are Wagtail's."""
@@ -35,7 +41,8 @@ class BasePage(EditableWhenScheduledMixin, Page):
     share_image = optional_foreign_key(
         "wagtailimages.Image",
         "image de partage",
-        help_text="Affichée quand la page est partagée. Par défaut : l’image de la page, si elle en a une.",
+        help_text="Affichée quand la page est partagée. Par défaut : l’image de la page, sinon le nom et le "
+        "logo du réseau.",
     )
 
     audience = models.CharField(
@@ -54,6 +61,11 @@ class BasePage(EditableWhenScheduledMixin, Page):
     searched_fields = DEFAULT_SEARCHED_FIELDS
     #: The query parameters that a URL may have and still be stored in the page cache. None disables caching.
     cacheable_query_params = ()
+
+    #: The fixed paths that the page serves below its URL and that sitemap.xml lists.
+    sitemap_paths = ()
+    #: The language of the page's text.
+    language_code = "fr"
 
     #: The relations that the API shows. They are prefetched once for all the pages of a response.
     api_related = ()
@@ -143,6 +155,21 @@ class BasePage(EditableWhenScheduledMixin, Page):
     @property
     def metadata_image(self) -> Image | None:
         return self.share_image or getattr(self, "image", None)
+
+    def get_body_image(self) -> Image | None:
+        """Return the first large picture among the page's blocks, such as that of its banner."""
+        values = (block.value for block in getattr(self, "body", None) or ())
+        images = (value.get("image") for value in values if isinstance(value, StructValue))
+        return next((image for image in images if image and image.width >= MIN_SHARE_IMAGE_WIDTH), None)
+
+    @cached_property
+    def other_versions(self) -> list[PageVersion]:
+        """The page's original, translations and easy-read version.
+
+        Routing sets `version_count` (page_lookup.py), so that a page without versions costs no query.
+        """
+        original_id = getattr(self, "original_id", None) or (getattr(self, "version_count", 0) and self.pk)
+        return get_other_versions(self, original_id) if original_id else []
 
     @property
     def search_date(self) -> date | None:

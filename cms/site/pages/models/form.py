@@ -26,7 +26,7 @@ from cms.site.pages.form_fields import (
     SpamGuardForm,
     SpamVerdict,
 )
-from cms.site.pages.form_notification import notify_network
+from cms.site.pages.form_notification import notify_network, send_confirmation
 from cms.site.pages.models.base import IntroducedPage
 
 if TYPE_CHECKING:
@@ -35,6 +35,7 @@ if TYPE_CHECKING:
 
 #: Wagtail's field types without "hidden", which asks the visitor nothing.
 FIELD_TYPE_CHOICES = [choice for choice in FORM_FIELD_CHOICES if choice[0] != "hidden"]
+FIELD_TYPE_CHOICES.append(("scale", "Note de 1 à 5"))
 RESUBMIT_MESSAGE = (
     "Le formulaire est resté ouvert trop longtemps ou a été envoyé trop vite : envoyez-le de nouveau."
 )
@@ -67,6 +68,12 @@ class FormPage(FormMixin, IntroducedPage):
         max_length=400,
         default="Votre message a bien été envoyé. Nous vous répondrons dès que possible.",
     )
+    sends_confirmation = models.BooleanField(
+        "envoyer aussi la confirmation par e-mail",
+        default=True,
+        help_text="À l’adresse saisie dans le premier champ de nature « e-mail ». Les réponses n’y figurent "
+        "pas.",
+    )
     body = BodyField(
         verbose_name="texte sous le formulaire",
         blank=True,
@@ -88,6 +95,7 @@ class FormPage(FormMixin, IntroducedPage):
         InlinePanel("form_fields", label="champ", heading="Champs"),
         "button",
         "thank_you_text",
+        "sends_confirmation",
         "to_address",
         "body",
     ]
@@ -156,10 +164,11 @@ class FormPage(FormMixin, IntroducedPage):
         return self.redirect_to_confirmation()
 
     def save_and_notify(self, form: Form, guard: SpamGuardForm) -> None:
-        """Save the submission and notify the network atomically. After a failure, it can be sent again."""
+        """Save the submission and queue its e-mails atomically. After a failure, it can be sent again."""
         try:
             with transaction.atomic():
                 notify_network(page=self, submission=self.process_form_submission(form))
+                send_confirmation(page=self, form=form)
         except BaseException:
             guard.give_back()
             raise
@@ -187,6 +196,11 @@ class FormPage(FormMixin, IntroducedPage):
             for question in answers:
                 columns.setdefault(question, f"{question} (ancienne question)")
         return [("submit_time", "Date d’envoi"), *columns.items()]
+
+    def get_submissions_list_view_class(self):
+        from cms.site.pages.form_totals import SubmissionsView  # Wagtail's views need all the models loaded.
+
+        return SubmissionsView
 
     def redirect_to_confirmation(self) -> HttpResponseRedirect:
         return HttpResponseRedirect(f"{self.get_url()}?merci")

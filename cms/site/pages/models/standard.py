@@ -1,8 +1,12 @@
 """The standard text page, with a menu of its section."""
 
+from django.core.exceptions import ValidationError
+from django.db import models
 from django.http import HttpRequest
+from wagtail.admin.panels import MultiFieldPanel
 
 from cms.site.pages.fields import BodyField
+from cms.site.pages.languages import Language, get_language_code
 from cms.site.pages.models.base import IntroducedPage
 from cms.site.pages.navigation import MenuItem, filter_public_pages, make_menu_item
 
@@ -11,13 +15,44 @@ SECTION_DEPTH = 3  # The root has depth 1, the home page 2 and the sections 3.
 
 class StandardPage(IntroducedPage):
     body = BodyField(verbose_name="texte", blank=True)
+    language = models.CharField(
+        "langue", max_length=10, choices=Language, default=Language.FRENCH, blank=True
+    )
+    original = models.ForeignKey(
+        "wagtailcore.Page",
+        models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="language_versions",
+        verbose_name="page d’origine",
+        help_text="Pour une traduction ou une version facile à lire. Chaque page affiche un lien vers l’autre.",
+    )
 
     template = "pages/standard_page.html"
     api_fields = ["introduction", "body"]
     content_panels = [*IntroducedPage.content_panels, "body"]
+    promote_panels = [
+        *IntroducedPage.promote_panels,
+        MultiFieldPanel(["language", "original"], heading="Traduction ou version facile à lire"),
+    ]
 
     class Meta:
         verbose_name = "page de texte"
+
+    def clean(self):
+        super().clean()
+        self.language = self.language or Language.FRENCH
+        if self.original_id and self.language == Language.FRENCH:
+            raise ValidationError({"language": "Indiquez la langue de cette version, ou choisissez FALC."})
+        if self.original_id and self.original_id == self.pk:
+            raise ValidationError({"original": "Choisissez une autre page que celle-ci."})
+        if self.original_id:  # The translation of a translation joins the other versions of their original.
+            sources = StandardPage.objects.filter(pk=self.original_id).exclude(original=self.pk or 0)
+            self.original_id = sources.values_list("original", flat=True).first() or self.original_id
+
+    @property
+    def language_code(self) -> str:
+        return get_language_code(self.language)
 
     def get_context(self, request, *args, **kwargs):
         return super().get_context(request, *args, **kwargs) | {

@@ -15,7 +15,7 @@ from tests.queries import count_page_queries
 
 pytestmark = pytest.mark.django_db
 
-REPORTS = ("pages-a-relire", "suivi-des-pages", "liens-morts", "images-sans-description")
+REPORTS = ("suivi-des-pages", "liens-morts", "images-sans-description")
 ADDRESSES = ("/admin/", *(f"/admin/reports/{report}/" for report in REPORTS))
 
 
@@ -84,7 +84,7 @@ def test_review_report_lists_news_and_standard_pages(client, site, editor):
     publish(site.news, NewsPage(title="Nouvelle", slug="nouvelle", review_due=yesterday, owner=editor))
     page(site, "Texte", review_due=yesterday, owner=editor)
     client.force_login(editor)
-    text = client.get("/admin/reports/pages-a-relire/").text
+    text = client.get("/admin/reports/suivi-des-pages/?situation=retard").text
     for expected in ("Nouvelle", "Texte", "1 jour", "Aline Izard", "actualité"):
         assert expected in text
 

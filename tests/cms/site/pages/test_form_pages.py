@@ -86,6 +86,21 @@ def test_notification_omits_submitted_content(client, form, caplog):
         assert word not in message.subject + message.text + message.html + caplog.text
 
 
+def test_confirmation_email_repeats_nothing_that_the_visitor_wrote(client, form):
+    send(client, form)
+    message = Message.objects.get(kind="pages.form_confirmation")
+    assert message.address == ANSWER["email"]
+    assert "Votre message a bien été envoyé" in message.text
+    for word in ("Camille", "une question."):
+        assert word not in message.subject + message.text + message.html
+
+
+def test_confirmation_email_can_be_turned_off(client, form):
+    FormPage.objects.update(sends_confirmation=False)
+    send(client, form)
+    assert not Message.objects.filter(kind="pages.form_confirmation").exists()
+
+
 def test_form_can_notify_another_email(client, form):
     form.to_address = "documentation@exemple.invalid"
     form.save()
@@ -149,7 +164,7 @@ def test_double_submit_is_ignored(client, form):
     for _ in range(3):
         assert client.post(form.url, ANSWER | {"passage": timestamp}).status_code == 302
     assert FormSubmission.objects.count() == 1
-    assert Message.objects.count() == 1
+    assert Message.objects.count() == 2  # The notification and the confirmation.
 
 
 def test_failed_submission_can_be_retried(client, form):
@@ -226,6 +241,35 @@ def test_page_editors_can_read_submissions(staff_client, client, form):
     delete_url = f"/admin/forms/submissions/{form.pk}/delete/?selected-submissions={submission.pk}"
     confirmation = staff_client(Role.COMMUNICATION_OFFICER).get(delete_url)
     assert "1 réponse à ce formulaire sera supprimée définitivement" in confirmation.text
+
+
+def test_submissions_are_totalled_by_question(staff_client, client, site):
+    fields = [
+        {"label": "Ateliers", "field_type": "checkboxes", "choices": "A\nB\nC", "required": False},
+        {"label": "Repas", "field_type": "checkbox", "required": False},
+        {"label": "Note", "field_type": "scale"},
+        {"label": "Places", "field_type": "number"},
+        {"label": "Message", "field_type": "multiline"},
+    ]
+    survey = write_form(site, fields=fields)
+    send(client, survey, ateliers=["A", "B"], repas="on", note="5", places="2")
+    send(client, survey, ateliers=["A"], note="4", places="0")
+    send(client, survey, note="3", places="1")
+    FormSubmission.objects.create(page=survey, form_data={"Ateliers": "Retiré", "Places": "deux"})
+    officer, url = staff_client(Role.COMMUNICATION_OFFICER), f"/admin/forms/submissions/{survey.pk}/"
+    response = officer.get(url)
+    workshops, meal, rating, seats = response.context["totals"]
+    assert {choice.label: choice.count for choice in workshops.choices} == {
+        "A": 2,
+        "B": 1,
+        "C": 0,
+        "Retiré": 1,
+    }
+    assert [choice.percent for choice in meal.choices] == [33, 67]
+    assert rating.statistics == {"Moyenne": 4}
+    assert seats.statistics == {"Moyenne": 1, "Total": 3, "Minimum": 0, "Maximum": 2}
+    assert response.text.count('class="chart"') == 3
+    assert "Totaux" not in officer.get(url, {"date_to": "2001-01-01"}).text
 
 
 def test_editing_a_form_keeps_each_answer_under_its_question(staff_client, client, form):

@@ -1,0 +1,96 @@
+"""The totals of a form's submissions, shown with charts above their list in the back office."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from decimal import Decimal, InvalidOperation
+from statistics import mean
+
+from django import forms
+from wagtail.contrib.forms.views import SubmissionsListView
+
+from cms.site.pages.form_fields import ScaleField
+
+
+@dataclass(frozen=True)
+class ChoiceTotal:
+    """How many people gave an answer, and their share of those who answered the question."""
+
+    label: str
+    count: int
+    percent: int
+
+
+@dataclass(frozen=True)
+class QuestionTotals:
+    """The totals of one question.
+
+    Attributes:
+        count: The number of people who answered it.
+        is_multiple: Several answers are allowed, so that their shares do not add up to 100.
+        numbers: The answers of a numeric question.
+    """
+
+    question: str
+    count: int
+    choices: Sequence[ChoiceTotal]
+    is_multiple: bool
+    numbers: Sequence[Decimal]
+
+    @property
+    def statistics(self) -> dict[str, Decimal]:
+        """The statistics of a numeric question, by French label. The sum of ratings has no meaning."""
+        if not self.numbers:
+            return {}
+        extremes = {"Total": sum(self.numbers), "Minimum": min(self.numbers), "Maximum": max(self.numbers)}
+        return {"Moyenne": mean(self.numbers)} | ({} if self.choices else extremes)
+
+
+def count_answers(question: str, field: forms.Field, submissions: Sequence[Mapping]) -> QuestionTotals | None:
+    """Count the answers to a question, or return None if it is a free text, a date or an address.
+
+    A choice that nobody picked is listed, and so is one that was picked and has since been removed.
+    """
+    answers = [data[question] for data in submissions if data.get(question) not in (None, "", [])]
+    counts: Counter[str] = Counter()
+    if isinstance(field, forms.BooleanField):
+        counts.update(Oui=0, Non=0)
+        counts.update("Oui" if answer else "Non" for answer in answers)
+    elif isinstance(field, forms.ChoiceField):
+        counts.update({value: 0 for value, _ in field.choices if value})
+        for answer in answers:
+            counts.update(set(answer) if isinstance(answer, list) else [str(answer)])
+    elif not isinstance(field, forms.DecimalField):
+        return None
+    numbers = []
+    for answer in answers if isinstance(field, forms.DecimalField | ScaleField) else ():
+        with suppress(InvalidOperation):  # The question may have been of another type.
+            if (number := Decimal(str(answer))).is_finite():
+                numbers.append(number)
+    choices = [
+        ChoiceTotal(label, count, round(100 * count / max(len(answers), 1)))
+        for label, count in counts.items()
+    ]
+    is_multiple = isinstance(field, forms.MultipleChoiceField)
+    return QuestionTotals(question, len(answers), choices, is_multiple, numbers)
+
+
+class SubmissionsView(SubmissionsListView):
+    """Wagtail's list of submissions, with the totals of all those that match its date filter."""
+
+    template_name = "backoffice/site/submissions.html"
+    results_template_name = "backoffice/site/submissions_results.html"
+    page_title = "Réponses"
+
+    def get_context_data(self, **kwargs):
+        context = super().get_context_data(**kwargs)
+        if self.is_export:
+            return context
+        submissions = list(self.object_list.values_list("form_data", flat=True))
+        fields, questions = self.form_page.get_form().fields, self.form_page.get_questions()
+        totals = [count_answers(question, fields[name], submissions) for name, question in questions.items()]
+        totals = [question_totals for question_totals in totals if question_totals]
+        return context | {"totals": totals, "is_survey": 2 * len(totals) >= len(questions)}

@@ -1,0 +1,65 @@
+"""The preview image of the pages that have no picture: the network's name and logo on its colour."""
+
+from contextlib import suppress
+from io import BytesIO
+from pathlib import Path
+from textwrap import wrap
+from zlib import crc32
+
+from django.conf import settings
+from django.http import HttpRequest, HttpResponse
+from django.urls import reverse
+from django.views.decorators.cache import cache_control
+from django.views.decorators.http import require_safe
+
+from cms.core.absolute_urls import absolute_url
+from cms.core.shared_cache import cached
+from cms.site.pages.image_serving import is_public_image
+from cms.site.pages.models import NetworkSettings
+from cms.site.pages.rules import get_colour_tokens
+
+#: The size, in pixels, that LinkedIn and Facebook recommend.
+WIDTH, HEIGHT = 1200, 630
+#: The height of the white band that holds the logo and the official label, and the side margins.
+BAND_HEIGHT, MARGIN = 190, 80
+FONT_PATH = Path(settings.BASE_DIR, "static", "fonts", "atkinson-hyperlegible-next-bold.ttf")
+
+
+def get_share_card_url(network: NetworkSettings) -> str:
+    """Return the image's URL, which changes with its content because social networks never fetch it again."""
+    version = crc32(f"{network.name}{network.structure_label}{network.accent}{network.logo_id}".encode())
+    return absolute_url(reverse("share_card", query={"v": version}))
+
+
+@require_safe
+@cache_control(public=True, max_age=24 * 3600)
+def serve_share_card(request: HttpRequest) -> HttpResponse:
+    content = cached("share card", lambda: draw_share_card(NetworkSettings.current()))
+    return HttpResponse(content, content_type="image/png")
+
+
+def draw_share_card(network: NetworkSettings) -> bytes:
+    """Draw the image as a PNG file."""
+    from PIL import Image, ImageDraw, ImageFont
+
+    colour = get_colour_tokens(network.accent)["teal"]
+    card = Image.new("RGB", (WIDTH, HEIGHT), colour)
+    draw = ImageDraw.Draw(card)
+    draw.rectangle((0, HEIGHT - BAND_HEIGHT, WIDTH, HEIGHT), "white")
+    left, band_middle = MARGIN, HEIGHT - BAND_HEIGHT // 2
+    if network.logo and is_public_image(network.logo):
+        with suppress(OSError), network.logo.open_file() as file:  # The file may be missing.
+            logo = Image.open(file).convert("RGBA")
+            logo.thumbnail((320, BAND_HEIGHT - 50))
+            card.paste(logo, (left, band_middle - logo.height // 2), logo)
+            left += logo.width + MARGIN // 2
+    for text, position, size, fill in (
+        (network.name, (MARGIN, (HEIGHT - BAND_HEIGHT) // 2), 60 if network.name[50:] else 88, "white"),
+        (network.structure_label, (left, band_middle), 34, colour),
+    ):
+        characters_per_line = int((WIDTH - MARGIN - position[0]) / (0.55 * size))
+        lines = "\n".join(wrap(text, characters_per_line))
+        draw.multiline_text(position, lines, fill, ImageFont.truetype(FONT_PATH, size), "lm", spacing=14)
+    output = BytesIO()
+    card.save(output, "PNG")
+    return output.getvalue()

@@ -1,0 +1,95 @@
+"""Tests of link previews, structured data, the XML sitemap and the language versions of a page."""
+
+import json
+import re
+from io import BytesIO
+
+import pytest
+from django.core.exceptions import ValidationError
+from PIL import Image
+
+from cms.site.pages.models import NetworkSettings, StandardPage
+from cms.site.search import indexing, registry
+from tests.every_page import whole_site
+from tests.public_site import add, add_event, add_news, picture, reserve
+
+
+def get_property(html, name):
+    return re.search(f'property="og:{name}" content="([^"]+)"', html)[1]
+
+
+def get_structured_data(client, url):
+    return json.loads(re.search(r'ld\+json">(.*?)</script>', client.get(url).text)[1])
+
+
+@pytest.mark.search_index
+def test_indexable_pages_have_a_preview_and_a_line_in_the_sitemap(client, db):
+    site = whole_site()
+    for source in registry.get_sources():
+        indexing.refresh_all(source)
+    paths = set(re.findall("<loc>https?://[^/]+(.*?)</loc>", client.get("/sitemap.xml").text))
+    for section in ("formations", "adherents", "groupes", "rcp"):
+        assert any(re.match(f"/{section}.*/.", path) for path in paths), section
+    assert not any(path.startswith(("/personnes/", "/documents/")) for path in paths)
+    one_path_per_section = {path.rstrip("/").rpartition("/")[0]: path for path in sorted(paths)}
+    for path in {*one_path_per_section.values(), *(paths & set(site.paths))}:
+        html = client.get(path).text
+        assert get_property(html, "url").endswith(path)
+        assert get_property(html, "image").startswith("http")
+        assert get_property(html, "title") != "Accueil"
+
+
+def test_page_without_picture_is_shared_with_the_network_card(client, site):
+    url = get_property(client.get(site.missions.url).text, "image")
+    NetworkSettings.objects.update(accent="#1f4e9c", logo=picture())
+    new_url = get_property(client.get(site.missions.url).text, "image")
+    assert new_url != url
+    card = Image.open(BytesIO(client.get(new_url).content))
+    assert (card.size, card.getpixel((0, 0))) == ((1200, 630), (0x1F, 0x4E, 0x9C))
+
+
+def test_page_is_shared_with_the_first_picture_of_its_text(client, site):
+    page = add(site.home, StandardPage(title="Congrès", slug="c", body=[("picture", {"image": picture()})]))
+    assert "fill-1200x630" in get_property(client.get(page.url).text, "image")
+
+
+def test_news_item_has_escaped_structured_data(client, site):
+    item = add_news(site, 1, summary="L’an </script> & après")
+    data = get_structured_data(client, item.url)
+    assert (data["@type"], data["datePublished"]) == ("NewsArticle", "2026-01-01")
+    assert data["description"] == item.summary
+
+
+def test_cancelled_event_says_so_to_search_engines(client, site):
+    event = add_event(site.agenda, place="Albi", cancelled=True)
+    data = get_structured_data(client, event.url)
+    assert (data["eventStatus"], data["location"]["name"]) == ("https://schema.org/EventCancelled", "Albi")
+
+
+def add_version(site, language, **fields):
+    fields.setdefault("original", site.missions)
+    return add(site.home, StandardPage(title=language, slug=language, language=language, **fields))
+
+
+def get_version_links(client, page):
+    return re.findall(r'<a [^>]*hreflang="(\w+)">([^<]+)', client.get(page.url).text)
+
+
+def test_public_versions_link_to_each_other(client, site):
+    english, easy = add_version(site, "en"), add_version(site, "falc")
+    add_version(site, "es", live=False)
+    reserve(add_version(site, "de"))
+    assert get_version_links(client, site.missions) == [("en", "English"), ("fr", "Version facile à lire")]
+    assert get_version_links(client, english) == [("fr", "Français"), ("fr", "Version facile à lire")]
+    assert get_version_links(client, easy) == [("fr", "Version complète"), ("en", "English")]
+    assert re.search('<main[^>]* lang="en"', client.get(english.url).text)
+    assert '<link rel="alternate" hreflang="en"' in client.get(site.missions.url).text
+
+
+def test_translation_of_a_translation_joins_the_original(site):
+    assert add_version(site, "es", original=add_version(site, "en")).original_id == site.missions.pk
+
+
+def test_version_needs_a_language(site):
+    with pytest.raises(ValidationError, match="Indiquez la langue"):
+        add_version(site, "fr")
