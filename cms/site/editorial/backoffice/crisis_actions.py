@@ -15,9 +15,8 @@ from cms.site.editorial.models import Crisis, CrisisPage
 #: CPCE art. L34-5 requires prior consent only for advertising. Under GDPR art. 21, people who opted out are
 #: not e-mailed.
 SEND_EMAIL_HELP = (
-    "L’e-mail est envoyé immédiatement, sans accord préalable (CPCE, art. L34-5), même aux personnes "
-    "désinscrites de la newsletter du réseau. Celles qui ont refusé tous les envois ne le reçoivent pas "
-    "(RGPD, art. 21)."
+    "L’e-mail est envoyé immédiatement, même aux personnes "
+    "désinscrites de la newsletter du réseau. Celles qui ont refusé tous les envois ne le reçoivent pas."
 )
 
 

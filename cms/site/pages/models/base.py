@@ -20,7 +20,7 @@ from cms.site.pages import search_kinds
 from cms.site.pages.audiences import Audience
 from cms.site.pages.fields import optional_foreign_key
 from cms.site.pages.forms import PageForm
-from cms.site.pages.languages import PageVersion, get_other_versions
+from cms.site.pages.languages import Language, PageVersion, get_language_code, get_other_versions
 from cms.site.pages.page_head import PageHeadPanel
 from cms.site.pages.page_lookup import find_child
 from cms.site.pages.page_restrictions import get_page_restrictions
@@ -64,8 +64,8 @@ class BasePage(EditableWhenScheduledMixin, Page):
 
     #: The fixed paths that the page serves below its URL and that sitemap.xml lists.
     sitemap_paths = ()
-    #: The language of the page's text.
-    language_code = "fr"
+    #: The language of the page's text. Only text pages let editors choose it.
+    language = Language.FRENCH
 
     #: The relations that the API shows. They are prefetched once for all the pages of a response.
     api_related = ()
@@ -161,6 +161,10 @@ class BasePage(EditableWhenScheduledMixin, Page):
         values = (block.value for block in getattr(self, "body", None) or ())
         images = (value.get("image") for value in values if isinstance(value, StructValue))
         return next((image for image in images if image and image.width >= MIN_SHARE_IMAGE_WIDTH), None)
+
+    @property
+    def language_code(self) -> str:
+        return get_language_code(self.language)
 
     @cached_property
     def other_versions(self) -> list[PageVersion]:

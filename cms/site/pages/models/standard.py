@@ -6,7 +6,7 @@ from django.http import HttpRequest
 from wagtail.admin.panels import MultiFieldPanel
 
 from cms.site.pages.fields import BodyField
-from cms.site.pages.languages import Language, get_language_code
+from cms.site.pages.languages import Language
 from cms.site.pages.models.base import IntroducedPage
 from cms.site.pages.navigation import MenuItem, filter_public_pages, make_menu_item
 
@@ -25,7 +25,7 @@ class StandardPage(IntroducedPage):
         blank=True,
         related_name="language_versions",
         verbose_name="page d’origine",
-        help_text="Pour une traduction ou une version facile à lire. Chaque page affiche un lien vers l’autre.",
+        help_text="Pour une traduction ou une version facile à lire. Un lien mène de l’une à l’autre.",
     )
 
     template = "pages/standard_page.html"
@@ -49,10 +49,6 @@ class StandardPage(IntroducedPage):
         if self.original_id:  # The translation of a translation joins the other versions of their original.
             sources = StandardPage.objects.filter(pk=self.original_id).exclude(original=self.pk or 0)
             self.original_id = sources.values_list("original", flat=True).first() or self.original_id
-
-    @property
-    def language_code(self) -> str:
-        return get_language_code(self.language)
 
     def get_context(self, request, *args, **kwargs):
         return super().get_context(request, *args, **kwargs) | {

@@ -8,7 +8,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from PIL import Image
 
-from cms.site.pages.models import NetworkSettings, StandardPage
+from cms.site.pages.models import EventIndexPage, NetworkSettings, StandardPage
 from cms.site.search import indexing, registry
 from tests.every_page import whole_site
 from tests.public_site import add, add_event, add_news, picture, reserve
@@ -54,14 +54,15 @@ def test_page_is_shared_with_the_first_picture_of_its_text(client, site):
 
 
 def test_news_item_has_escaped_structured_data(client, site):
-    item = add_news(site, 1, summary="L’an </script> & après")
+    item = add_news(site, 1, search_description="L’an </script> & après")
     data = get_structured_data(client, item.url)
     assert (data["@type"], data["datePublished"]) == ("NewsArticle", "2026-01-01")
-    assert data["description"] == item.summary
+    assert data["description"] == item.search_description
 
 
 def test_cancelled_event_says_so_to_search_engines(client, site):
-    event = add_event(site.agenda, place="Albi", cancelled=True)
+    agenda = add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
+    event = add_event(agenda, place="Albi", cancelled=True)
     data = get_structured_data(client, event.url)
     assert (data["eventStatus"], data["location"]["name"]) == ("https://schema.org/EventCancelled", "Albi")
 
