@@ -1,9 +1,11 @@
 """An audit of the public pages with Lighthouse (accessibility, best practices) and the W3C validator.
 
     make audit-site AUDIT_TOOLS=/tmp/audit        (python -m benchmarks.audit)
+    make audit-site THEMES="journal pebble"       (by default, every theme)
 
-It checks one demo page of each type, served by gunicorn as in production. The tools are not dependencies of
-the product. It needs a folder with node_modules (npm i --prefix /tmp/audit --ignore-scripts lighthouse
+It checks one demo page of each type in each theme, served by gunicorn as in production.
+The tools are not dependencies of the product.
+It needs a folder with node_modules (npm i --prefix /tmp/audit --ignore-scripts lighthouse
 vnu-jar), Java, Chromium, and Node 22 or later, which Playwright's wheel includes.
 
 It prints one line per page, in the format of docs/accessibility.md, then the problems found. It fails on any
@@ -34,6 +36,21 @@ def main():
             sys.exit(f"audit-site needs {needed.name}: {npm}")
     env = os.environ | {"LOG_LEVEL": "ERROR", "PYTHONPATH": str(serving.ROOT)}
     pages = json.loads(serving.python(env, "-m", "benchmarks.demo_pages", "audit"))
+    themes = json.loads(serving.python(env, "-m", "benchmarks.demo_pages", "themes"))
+    problems = []
+    try:
+        for theme in os.environ.get("THEMES", "").split() or themes["all"]:
+            print(f"Theme: {theme}", flush=True)
+            serving.python(env, "-m", "benchmarks.demo_pages", "themes", theme)
+            problems += [f"{theme}: {problem}" for problem in audit(env, pages)]
+    finally:
+        serving.python(env, "-m", "benchmarks.demo_pages", "themes", themes["current"])
+    print("\n".join(problems))
+    sys.exit(bool(problems))
+
+
+def audit(env, pages):
+    """Print the scores of the pages, given as paths by title, and return their problems."""
     with tempfile.TemporaryDirectory() as name, serving.gunicorn("cms.wsgi", env) as port:
         folder = Path(name)
         statuses = {}
@@ -49,8 +66,7 @@ def main():
             html_errors = errors.get(title, [])
             print(f"| {title} | {scores[0]} | {scores[1]} | {len(html_errors)} |", flush=True)
             problems += [f"{title} ({path}): {problem}" for problem in (*failed_audits, *html_errors)]
-    print("\n".join(problems))
-    sys.exit(bool(problems))
+    return problems
 
 
 def validate(folder, titles):

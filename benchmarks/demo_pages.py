@@ -2,6 +2,7 @@
 
 python -m benchmarks.demo_pages site     those of bench-site, with the queries of a first visit
 python -m benchmarks.demo_pages audit    those of audit-site: a page of each type, screens that are no pages
+python -m benchmarks.demo_pages themes [theme]    the site's themes; with a theme, switches to it
 """
 
 import json
@@ -82,5 +83,15 @@ def linked():
     return urls
 
 
+def themes(choice=None):
+    """Switch the site to a theme if one is given. Returns the current theme and the list of all."""
+    network = apps.get_model("pages.NetworkSettings").load()
+    field = network._meta.get_field("site_theme")
+    if choice:
+        network.site_theme = field.clean(choice, network)
+        network.save()
+    return {"current": network.site_theme, "all": [value for value, _ in field.choices]}
+
+
 if __name__ == "__main__":
-    print(json.dumps({"site": measured, "audit": audited}[sys.argv[1]]()))
+    print(json.dumps({"site": measured, "audit": audited, "themes": themes}[sys.argv[1]](*sys.argv[2:])))

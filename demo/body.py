@@ -13,8 +13,6 @@ def picture(image, caption):
         {
             "image": with_alt_text(image),
             "caption": apply_typography(caption),
-            "credit": "dessin fait pour la démonstration",
-            "licence": "cc0",
         },
     )
 

@@ -8,6 +8,7 @@ from PIL import Image as Canvas
 from PIL import ImageDraw
 from wagtail.images import get_image_model
 
+from cms.site.pages.models import ImageCredit
 from demo import landscapes, meshes
 from demo.chance import seeded_random
 
@@ -62,6 +63,7 @@ def create_image(user, picture):
     file = ContentFile(_render_png(title, draw, ground, colours), name=f"{slugify(title)}.png")
     image = get_image_model()(title=title, description=description, file=file, uploaded_by_user=user)
     image.save()
+    ImageCredit.objects.create(image=image, author="Maillage", licence=ImageCredit.Licence.CC0)
     return image
 
 

@@ -13,8 +13,6 @@ ONCOMIP = "Oncomip, présentation publique du réseau, 2016 (données 2015)."
 OCCITANIE = "Présentation publique du réseau d’Occitanie sur la crise sanitaire, 2021."
 NOT_FOR_CARE = "Démonstration : ne pas utiliser pour soigner. Ce texte est inventé."
 
-DRAWN = "dessin fait pour la démonstration"
-
 
 @dataclass(frozen=True)
 class Item:
@@ -175,8 +173,6 @@ def write(index, image, author, item, body):
         summary=apply_typography(item.summary),
         search_description=apply_typography(item.summary)[:160],
         image=image,
-        image_credit=DRAWN,
-        image_licence="cc0",
         body=body,
         owner=author,
         first_published_at=published,

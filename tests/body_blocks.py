@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from wagtail.images.models import Image
 from wagtail.rich_text import RichText
 
-from cms.site.pages.models import FormField, FormPage, HomePage
+from cms.site.pages.models import FormField, FormPage, HomePage, ImageCredit
 from tests.images import image_file
 from tests.public_site import document, publish
 
@@ -47,6 +47,8 @@ def an_image(variant):
     """Return the value of an image block, with its alternative text."""
     alt_text = variant.text("Un pont sur le Tarn")
     image = Image.objects.create(title="Un pont", description=alt_text, file=image_file())
+    if variant.optional:
+        ImageCredit.objects.create(image=image, author=variant.text("Claire Exemple", 120), licence="cc-by")
     image.contextual_alt_text, image.decorative = alt_text, False
     return image
 
@@ -81,8 +83,6 @@ def picture(variant, pages):
     return {
         "image": an_image(variant),
         "caption": variant.optional_text("Le pont vieux", 250),
-        "credit": variant.optional_text("Claire Exemple"),
-        "licence": "cc-by" if variant.optional else "",
     }
 
 

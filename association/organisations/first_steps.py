@@ -12,7 +12,7 @@ from cms.site.pages.models import NetworkSettings
     lambda: reverse("wagtailsettings:edit", args=["pages", "networksettings"]),
     rank=10,
     permission="pages.change_networksettings",
-    description="Nom, logo, couleur, région et adresse, utilisés sur le site, la carte et les courriers.",
+    description="Nom, région et adresse. Le logo et la couleur se choisissent dans « Apparence ».",
 )
 def has_network_identity() -> bool:
     default_name = NetworkSettings._meta.get_field("name").default

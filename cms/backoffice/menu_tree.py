@@ -62,7 +62,12 @@ SITE = Section(
     ),
     Screen("Documents", "wagtaildocs:index", "wagtaildocs.add_document", "PDF fichier médiathèque"),
     Screen("Formulaires", "wagtailforms:index", EDIT_SITE, "contact réponses"),
-    make_settings_screen("Menu et pied de page", "pages.menuandfootersettings", "navigation réseaux sociaux"),
+    Subject(
+        make_settings_screen(
+            "Menu et pied de page", "pages.menuandfootersettings", "navigation réseaux sociaux"
+        ),
+        make_settings_screen("Apparence", "pages.appearance", "thème logo couleur police"),
+    ),
     Subject(
         make_settings_screen("Bandeau d’alerte", "pages.alertbanner", "annonce urgence"),
         Screen("Kit de crise", "crisis:index", "editorial.view_crisis", "cyberattaque épidémie"),
@@ -387,9 +392,7 @@ PROJECTS = Section(
 SETTINGS = Section(
     "Paramètres",
     "cogs",
-    make_settings_screen(
-        "Identité du réseau", "pages.networksettings", "nom logo couleur adresse SIRET région"
-    ),
+    make_settings_screen("Identité du réseau", "pages.networksettings", "nom adresse SIRET région"),
     Screen("Modules", "modules", "core.change_moduleswitch", "activer désactiver masquer fonctionnalités"),
     Screen("Équipe", "staff", "people.manage_roleassignment", "utilisateurs comptes rôles droits inviter"),
     Subject(

@@ -7,7 +7,7 @@ from django.utils import timezone
 from wagtail.documents.models import Document
 from wagtail.images.models import Image
 
-from cms.site.pages.models import EventIndexPage, FaqPage, LinksPage
+from cms.site.pages.models import EventIndexPage, FaqPage, ImageCredit, LinksPage
 from knowledge.guidelines.services import publication
 from knowledge.models import DossierPage, Resource
 from tests.cms.site.editorial.crises import crisis_page
@@ -119,13 +119,12 @@ def test_api_returns_each_authority_crisis_statement_separately(site, read):
 
 
 def test_api_returns_news_image_with_author_and_licence(site, read):
-    credit = {"image_caption": "L’atelier", "image_credit": "Claire Exemple", "image_licence": "cc-by"}
-    item = add_news(site, 1, image=picture(), **credit)
-    data = read(f"pages/{item.pk}/")
-    assert (data["image_caption"], data["image_credit"]) == ("L’atelier", "Claire Exemple")
-    assert data["image_licence"] == "cc-by"
-    nested = read("pages/", type="pages.NewsPage", fields="image(licence)")["items"][0]["image"]
-    assert nested["meta"]["licence"] is None
+    item = add_news(site, 1, image=picture(), image_caption="L’atelier")
+    ImageCredit.objects.create(image=item.image, author="Claire Exemple", licence="cc-by")
+    assert read(f"pages/{item.pk}/")["image_caption"] == "L’atelier"
+    meta = read("pages/", type="pages.NewsPage", fields="image(credit,licence)")["items"][0]["image"]["meta"]
+    assert meta["credit"].endswith("Claire Exemple")
+    assert meta["licence"] == "CC BY 4.0"
 
 
 def notice(title, **fields):
@@ -182,7 +181,7 @@ def test_api_list_query_count_is_bounded(site, client, count, django_assert_max_
     for query, max_queries in (
         ({"type": "knowledge.GuidelinePage", "fields": GUIDELINE_FACTS}, 26),
         ({"type": "knowledge.DrugSheetPage", "fields": "drug,brand_names,pdf,overdue,variant"}, 26),
-        ({"type": "pages.NewsPage", "fields": "image,image_credit"}, 26),
+        ({"type": "pages.NewsPage", "fields": "image,image_caption"}, 26),
     ):
         with django_assert_max_num_queries(max_queries):
             response = client.get("/api/v2/pages/", query)

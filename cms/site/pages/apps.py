@@ -1,4 +1,5 @@
 from django.apps import AppConfig
+from django.db.models.signals import pre_save
 
 
 class PagesConfig(AppConfig):
@@ -12,12 +13,14 @@ class PagesConfig(AppConfig):
         from cms.site.pages import agenda, banners, renditions, scheduled_changes
         from cms.site.pages import identity as identity  # The import registers the sender identity.
         from cms.site.pages.copying import copy_restrictions
+        from cms.site.pages.image_crops import keep_top_of_portrait
 
         # Wagtail stores shared passwords in plain text, so backups leave them out. After a restore, the
         # protected pages and collections stay inaccessible until a new password is set.
         for table in ("wagtailcore_pageviewrestriction", "wagtailcore_collectionviewrestriction"):
             excluded_data.redact_columns(table, where="password <> ''", password="''")  # noqa: S106
         page_copied.connect(copy_restrictions)
+        pre_save.connect(keep_top_of_portrait, sender="wagtailimages.Image")
         renditions.connect_signals()
         scheduled_changes.register(banners.get_next_change)
         scheduled_changes.register(agenda.next_change)

@@ -10,12 +10,15 @@ from io import BytesIO
 from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import UploadedFile
+from django.forms import fields_for_model
 from PIL import Image, ImageCms, ImageOps, UnidentifiedImageError
 from wagtail.images.fields import WagtailImageField
 from wagtail.images.forms import BaseImageForm
 
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import MEGABYTE, ReaderBusyError, ResourceLimits, read_with_limits
+from cms.site.pages.image_crops import FocalPointField, set_default_focal_point, set_focal_point
+from cms.site.pages.models import ImageCredit
 from cms.site.pages.rules import is_file_name
 
 # Each process decodes one image at a time, because decoding can take hundreds of MB and several users may
@@ -186,10 +189,14 @@ class SafeImageField(WagtailImageField):
 
 
 class ImageForm(BaseImageForm):
-    """Wagtail's image form, with SafeImageField and a check that the title is not a file name.
+    """Wagtail's image form, with SafeImageField, the credit, the crops, and no file name as a title.
 
     In a multiple upload, an image whose title is rejected is not saved until it is given a new one.
     """
+
+    author, licence = fields_for_model(ImageCredit, ["author", "licence"]).values()
+    focal_point = FocalPointField()
+    field_order = ["file", "title", "description", "author", "licence", "focal_point"]
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
@@ -197,6 +204,25 @@ class ImageForm(BaseImageForm):
             self.fields["file"] = SafeImageField(
                 label=original_field.label, required=original_field.required, widget=original_field.widget
             )
+        if description := self.fields.get("description"):
+            description.help_text = "Lue aux personnes qui ne voient pas l’image. Par défaut : le titre."
+        if self.instance.pk:
+            self.fields["focal_point"].widget.image = self.instance
+        if credit := getattr(self.instance, "credit", None):
+            self.initial |= {"author": credit.author, "licence": credit.licence}
+
+    def save(self, commit=True):
+        if point := self.cleaned_data["focal_point"]:
+            set_focal_point(self.instance, *point)
+        elif "file" in self.changed_data and self.instance.pk:
+            set_default_focal_point(self.instance)  # The focal point belonged to the former file.
+        image = super().save(commit)
+        credit = {name: self.cleaned_data[name] for name in ("author", "licence")}
+        if commit and any(credit.values()):
+            ImageCredit.objects.update_or_create(image=image, defaults=credit)
+        elif commit:
+            ImageCredit.objects.filter(image=image).delete()
+        return image
 
     def clean_title(self):
         title = self.cleaned_data["title"]

@@ -87,6 +87,12 @@ def hide_unavailable_pages_in_chooser(pages, request):
 
 
 @hooks.register("insert_global_admin_js")
+def load_image_crops_script():
+    """Load the script of the image form, which an image chooser can open on any screen."""
+    return format_html('<script src="{}" defer></script>', static("js/image-crops.js"))
+
+
+@hooks.register("insert_global_admin_js")
 def load_paste_scripts():
     """Load the scripts that keep the meaning of what is pasted into any field of the back office."""
     characters = {

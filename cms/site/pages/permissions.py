@@ -30,10 +30,14 @@ PUBLISHING_PERMISSIONS = (
     "wagtailcore.add_collection",
     "wagtailcore.change_collection",
 )
-# The menu, footer and banner are editorial content. Only the administrator edits the network's identity.
-MENU_AND_BANNER_PERMISSIONS = ("pages.change_menuandfootersettings", "pages.change_alertbanner")
+# The menu, footer, banner and appearance are editorial. Only the administrator edits the network's identity.
+LAYOUT_PERMISSIONS = (
+    "pages.change_menuandfootersettings",
+    "pages.change_alertbanner",
+    "pages.change_appearance",
+)
 
 audit.register_app("pages")
-grant(Role.COMMUNICATION_OFFICER, *WRITING_PERMISSIONS, *MENU_AND_BANNER_PERMISSIONS)
-grant(Role.EDITOR_IN_CHIEF, *WRITING_PERMISSIONS, *PUBLISHING_PERMISSIONS, *MENU_AND_BANNER_PERMISSIONS)
+grant(Role.COMMUNICATION_OFFICER, *WRITING_PERMISSIONS, *LAYOUT_PERMISSIONS)
+grant(Role.EDITOR_IN_CHIEF, *WRITING_PERMISSIONS, *PUBLISHING_PERMISSIONS, *LAYOUT_PERMISSIONS)
 grant(Role.NETWORK_ADMINISTRATOR, "pages.change_networksettings", "wagtailcore.bulk_delete_page")

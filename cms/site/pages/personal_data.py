@@ -9,12 +9,14 @@ from django.apps import apps
 from django.contrib.contenttypes.models import ContentType
 from django.db.models import Q, QuerySet
 from wagtail.contrib.forms.models import FormSubmission
+from wagtail.images.models import Image
 from wagtail.models import Page, Revision
 from wagtail.search.models import IndexEntry
 
 from cms.privacy.mentions import Mentions, iter_strings
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
+from cms.site.pages.models import ImageCredit
 
 if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
@@ -86,6 +88,11 @@ def get_mentioning_pages(subject: Subject) -> QuerySet[Page]:
     )
 
 
+def get_credited_images(subject: Subject) -> QuerySet[Image]:
+    """Return the images whose credit names the person."""
+    return Image.objects.filter(credit__in=Mentions(subject).rows(ImageCredit.objects.all(), "author"))
+
+
 def get_old_revisions() -> QuerySet[Revision]:
     """Return all revisions except the latest and live ones of pages, which are handled with the page."""
     current_ids = set()
@@ -119,6 +126,7 @@ declare_table(
     "Images dont le titre cite la personne",
     **PUBLISHED_CONTENT_OPTIONS,
     texts=("title", "description"),
+    rows=get_credited_images,
 )
 declare_table(
     "wagtaildocs.Document",
@@ -166,6 +174,7 @@ declare_retention(
 declare_no_personal_data(
     "pages",
     FormField="a question of a form; its answers are wagtailforms.FormSubmission",
+    ImageCredit="part of its image, which is found by its credit too",
     NetworkSettings="the network's own address",
 )
 declare_no_personal_data("wagtailimages", Rendition="a size of an image: goes with it")

@@ -20,7 +20,7 @@ from cms.site.pages.rules import get_colour_tokens
 BUNDLE_PATH = "css/site.css"
 CSS_LAYERS = (
     "tokens", "base", "layout", "header", "menu", "suggestions", "components", "tables", "navigation",
-    "forms", "public-forms", "prose", "blocks", "charts", "footer",
+    "forms", "public-forms", "prose", "blocks", "charts", "footer", "themes",
 )  # fmt: skip
 
 
@@ -75,10 +75,6 @@ class LayersFinder(BaseFinder):
 # The stylesheet for the network's accent colour, which overrides the defaults in css/site.css.
 
 YEAR_SECONDS = 365 * 24 * 3600
-#: The illustration files are teal. With another accent colour, they turn grey or take their background's hue.
-ILLUSTRATION_OVERRIDES_CSS = (
-    '.brand__mark,img[src*="/img/mesh-"]{filter:grayscale(1)}.door::before{background-blend-mode:luminosity}'
-)
 
 
 @cache_control(public=True, max_age=YEAR_SECONDS, immutable=True)
@@ -87,4 +83,4 @@ def accent_stylesheet(request: HttpRequest, colour: str) -> HttpResponse:
     if not re.fullmatch("[0-9a-f]{6}", colour):
         raise Http404
     tokens = "".join(f"--{name}:{value};" for name, value in get_colour_tokens(colour).items())
-    return HttpResponse(f":root{{{tokens}}}{ILLUSTRATION_OVERRIDES_CSS}", content_type="text/css")
+    return HttpResponse(f":root{{{tokens}}}", content_type="text/css")

@@ -71,13 +71,12 @@ def test_checklist_is_for_administrators_and_dismissed_per_user(first, staff_cli
 def test_network_identity_and_region_are_set_on_one_page(first):
     region = Region.objects.get(name="Bretagne")
     url = reverse("wagtailsettings:edit", args=["pages", "networksettings", NetworkSettings.load().pk])
-    form_data = {"name": "Oncobretagne", "accent": "#f2c230", "region": region.pk}
+    form_data = {"name": "Oncobretagne", "region": region.pk}
     assert first.post(url, edit_data(first, url, **form_data)).status_code == 302
     assert TerritorySettings.load().region == region
     entry = AuditEntry.objects.for_instance(TerritorySettings.load()).get()
     assert entry.values == {"region": [None, "Bretagne"]}
     assert "Renseigner l’identité du réseau" in get_completed_steps(first)
-    assert "/couleurs/f2c230.css" in first.get("/").text
     menu = shown(first.get("/admin/"))
     assert "/admin/settings/pages/networksettings/" in menu
     assert "/admin/settings/organisations/territorysettings/" not in menu

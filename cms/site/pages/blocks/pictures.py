@@ -1,48 +1,38 @@
-"""Image blocks, with credit and licence."""
+"""Image blocks."""
 
-from django.db.models import prefetch_related_objects
+from copy import copy
+
 from wagtail import blocks
-from wagtail.images.blocks import ImageBlock
+from wagtail.images.blocks import ImageBlock, ImageChooserBlock
 
 from cms.site.pages.blocks.groups import MEDIA_BLOCK_GROUP
 
-LICENCE_CHOICES = [
-    ("cc-by", "CC BY 4.0"),
-    ("cc-by-sa", "CC BY-SA 4.0"),
-    ("cc0", "CC0, domaine public"),
-    ("etalab", "Licence Ouverte 2.0"),
-    ("reserved", "Tous droits réservés"),
-]
+
+class CreditedImageChooserBlock(ImageChooserBlock):
+    def bulk_to_python(self, values):
+        """Return a separate copy of the image for each ID, because each use has its own alt text."""
+        ids = [self.pk_field.to_python(value) for value in values]
+        images = self.model_class.objects.select_related("credit").prefetch_related("renditions").in_bulk(ids)
+        return [copy(images.get(pk)) for pk in ids]
 
 
 class SiteImageBlock(ImageBlock):
-    """An image with its alt text. The renditions of several images are prefetched in one query."""
+    """An image with its alt text. The credits and renditions of several images are loaded together."""
 
-    def bulk_to_python(self, values):
-        images = super().bulk_to_python(values)
-        prefetch_related_objects([image for image in images if image], "renditions")
-        return images
+    def __init__(self, required=True, **kwargs):
+        super().__init__(required, **kwargs)
+        self.child_blocks["image"] = CreditedImageChooserBlock(required=required)
+        self.child_blocks["image"].set_name("image")
 
 
 class PictureBlock(blocks.StructBlock):
     image = SiteImageBlock(label="image")
     caption = blocks.CharBlock(label="légende", required=False, max_length=250)
-    credit = blocks.CharBlock(
-        label="crédit",
-        required=False,
-        max_length=120,
-        help_text="Auteur de l’image, par exemple « Claire Exemple ».",
-    )
-    licence = blocks.ChoiceBlock(label="licence", required=False, choices=LICENCE_CHOICES)
 
     class Meta:
         label = "Image"
         icon = "image"
         group = MEDIA_BLOCK_GROUP
         template = "blocks/picture.html"
-        description = "Une image, sa légende, son auteur et sa licence."
+        description = "Une image et sa légende."
         preview_template = "blocks/previews/picture.html"
-
-    def get_context(self, value, parent_context=None):
-        licence = dict(LICENCE_CHOICES).get(value.get("licence"), "")
-        return super().get_context(value, parent_context) | {"licence": licence}

@@ -5,11 +5,13 @@ holds the network's identity, MenuAndFooterSettings the menu and footer, and Ale
 """
 
 from cms.site.pages.models.alert import AlertBanner
+from cms.site.pages.models.appearance import Appearance
 from cms.site.pages.models.base import BasePage, IntroducedPage
 from cms.site.pages.models.events import EventIndexPage, EventPage
 from cms.site.pages.models.form import FormField, FormPage
 from cms.site.pages.models.generated_pages import PersonalDataPage, SiteMapPage
 from cms.site.pages.models.home import HomePage
+from cms.site.pages.models.image_credit import ImageCredit
 from cms.site.pages.models.listings import FaqPage, LinksPage, PressPage, TeamPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.models.news import NewsIndexPage, NewsPage
@@ -20,6 +22,7 @@ from cms.site.pages.models.theme import Theme, ThemedPage
 
 __all__ = [
     "AlertBanner",
+    "Appearance",
     "BasePage",
     "EventIndexPage",
     "EventPage",
@@ -27,6 +30,7 @@ __all__ = [
     "FormField",
     "FormPage",
     "HomePage",
+    "ImageCredit",
     "IntroducedPage",
     "LinksPage",
     "NetworkSettings",

@@ -14,7 +14,6 @@ from wagtail.models import PageManager
 from wagtail.query import PageQuerySet
 
 from cms.site.pages import search_kinds
-from cms.site.pages.blocks.pictures import LICENCE_CHOICES
 from cms.site.pages.fields import BodyField, optional_foreign_key
 from cms.site.pages.models.base import IntroducedPage
 from cms.site.pages.models.news_category import NewsCategory
@@ -87,10 +86,6 @@ class NewsPage(ThemedPage):
     )
     image = optional_foreign_key("wagtailimages.Image", "image")
     image_caption = models.CharField("légende", max_length=250, blank=True)
-    image_credit = models.CharField(
-        "crédit", max_length=120, blank=True, help_text="Auteur de l’image, par exemple « Claire Exemple »."
-    )
-    image_licence = models.CharField("licence", max_length=20, blank=True, choices=LICENCE_CHOICES)
     body = BodyField(verbose_name="texte", blank=True)
 
     objects = PageManager.from_queryset(NewsQuerySet)()
@@ -103,8 +98,6 @@ class NewsPage(ThemedPage):
         "summary",
         "image",
         "image_caption",
-        "image_credit",
-        "image_licence",
         "body",
     ]
     api_related = ("image",)
@@ -116,9 +109,7 @@ class NewsPage(ThemedPage):
         *ThemedPage.content_panels,
         FieldRowPanel(["published_on", "category"]),
         "summary",
-        MultiFieldPanel(
-            ["image", "image_caption", FieldRowPanel(["image_credit", "image_licence"])], heading="Image"
-        ),
+        MultiFieldPanel(["image", "image_caption"], heading="Image"),
         "body",
     ]
 
@@ -158,7 +149,7 @@ class NewsPage(ThemedPage):
         rows = (
             NewsPage.objects.filter(Q(pk=self.pk) | Q(pk__in=similar_ids))
             .defer_streamfields()
-            .select_related("image", "category")
+            .select_related("image__credit", "category")
             .prefetch_related("image__renditions")
             .order_by(self_first, "-published_on", "-pk")
         )

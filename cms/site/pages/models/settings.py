@@ -2,11 +2,10 @@
 
 from typing import Self
 
-from django import forms
 from django.core.exceptions import ValidationError
 from django.core.validators import RegexValidator
 from django.db import models
-from wagtail.admin.panels import FieldPanel, MultiFieldPanel
+from wagtail.admin.panels import MultiFieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
 from cms.core.cleaners import clean_phone, clean_rna, clean_siren
@@ -16,6 +15,22 @@ from cms.site.pages.fields import optional_foreign_key
 
 #: The relations that the header and footer of every page need, loaded with select_related().
 LAYOUT_RELATIONS = ("logo", "menuandfootersettings", "alertbanner__link_page")
+
+
+class SiteTheme(models.TextChoices):
+    """The designs of the public site. All but the first are in static/css/themes.css."""
+
+    MESH = "mesh", "Maille : sobre et très lisible, fond sable, motif tissé"
+    JOURNAL = "journal", "Revue : titres à empattements, angles droits, nom centré"
+    PEBBLE = "pebble", "Galet : lettres et formes arrondies, en-tête en couleur"
+
+
+#: The files of static/fonts/ that each theme needs for its first paint.
+THEME_FONTS = {
+    SiteTheme.MESH: ("atkinson-hyperlegible-next",),
+    SiteTheme.JOURNAL: ("source-sans-3", "source-serif-4-semibold"),
+    SiteTheme.PEBBLE: ("nunito",),
+}
 
 
 @register_setting(icon="home")
@@ -30,6 +45,13 @@ class NetworkSettings(BaseGenericSetting):
     )
     structure_acronym = models.CharField(
         "sigle de l’appellation", max_length=12, default="DSRC", blank=True, help_text="DSRC, RRC…"
+    )
+    site_theme = models.CharField(
+        "thème",
+        max_length=10,
+        choices=SiteTheme.choices,
+        default=SiteTheme.MESH,
+        help_text="Ouvrez l’aperçu, en haut à droite, pour voir la page d’accueil avant d’enregistrer.",
     )
     logo = optional_foreign_key(
         "wagtailimages.Image",
@@ -73,9 +95,7 @@ class NetworkSettings(BaseGenericSetting):
     contact_page = optional_foreign_key("wagtailcore.Page", "contact")
 
     panels = [
-        MultiFieldPanel(
-            ["name", "short_name", "logo", FieldPanel("accent", widget=forms.ColorInput)], heading="Le réseau"
-        ),
+        MultiFieldPanel(["name", "short_name"], heading="Le réseau"),
         MultiFieldPanel(["legal_form", "rna", "siren"], heading="L’association"),
         MultiFieldPanel(["address", "phone", "email"], heading="Contact"),
         MultiFieldPanel(
@@ -116,6 +136,11 @@ class NetworkSettings(BaseGenericSetting):
     def custom_colour(self) -> str:
         """The accent colour in hexadecimal without "#", or an empty string if it is the default."""
         return "" if self.accent == rules.DEFAULT_ACCENT_COLOUR else self.accent.removeprefix("#")
+
+    @property
+    def theme_fonts(self) -> list[str]:
+        """The static paths of the fonts to preload."""
+        return [f"fonts/{name}.woff2" for name in THEME_FONTS[self.site_theme]]
 
     @property
     def has_contact(self) -> bool:

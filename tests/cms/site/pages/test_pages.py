@@ -95,23 +95,13 @@ def test_news_item_shows_its_picture_with_its_description(client, site):
 def test_news_picture_shows_caption_credit_and_licence(client, site):
     item = add_news(site, 1, image=picture("Un fil de teinture"))
     assert "<figcaption>" not in client.get(item.url).text
-    item.image_caption, item.image_credit, item.image_licence = (
-        "L’atelier, en mars",
-        "Claire Exemple",
-        "cc-by-sa",
-    )
+    item.image_caption = "L’atelier, en mars"
+    ImageCredit.objects.create(image=item.image, author="Claire Exemple", licence="cc-by-sa")
     item.save_revision().publish()
     page = client.get(item.url).text
     caption = page.partition("<figcaption>")[2].partition("</figcaption>")[0]
     for expected in ("L’atelier, en mars", "Crédit&nbsp;: Claire Exemple", "CC BY-SA 4.0"):
         assert expected in caption
-
-
-def test_news_edit_form_has_caption_credit_and_licence_fields(officer, site):
-    item = add_news(site, 1)
-    html = officer.get(f"/admin/pages/{item.pk}/edit/").text
-    for name in ("image_caption", "image_credit", "image_licence"):
-        assert f'name="{name}"' in html
 
 
 def test_backdated_news_item_has_no_update_date(site):

@@ -24,7 +24,6 @@ NO_NUMBER = "numbers are copied nowhere: they are read on the page"
 #: Fields that are deliberately not indexed, with the reason.
 UNSEARCHED = {
     ("pages.NewsPage", "image_caption"): "about the picture, not the news",
-    ("pages.NewsPage", "image_credit"): "whoever took the picture",
     ("pages.FormPage", "form_fields"): "what a form asks says nothing of its own",
     ("pages.FormPage", "button"): "the word of a button",
     ("pages.FormPage", "thank_you_text"): "read once the form is sent",

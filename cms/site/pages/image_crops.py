@@ -1,0 +1,60 @@
+"""The focal point of an image, which every crop keeps: its default, and the field that sets it at upload."""
+
+from django import forms
+from wagtail.images.models import Image
+from wagtail.images.rect import Rect
+from wagtail.images.shortcuts import get_rendition_or_not_found
+
+#: The side of the area kept around a chosen point, as a share of the image's width and of its height.
+FOCAL_AREA_SHARE = 0.32
+#: Where a face usually is in an upright or square picture, as shares of its width and height.
+PORTRAIT_POINT = (0.5, 0.24)
+
+
+def set_focal_point(image: Image, x: float, y: float) -> None:
+    """Centre the image's focal area on a point, given as shares (0 to 1) of its width and height."""
+    width, height = image.width, image.height
+    area = Rect.from_point(x * width, y * height, FOCAL_AREA_SHARE * width, FOCAL_AREA_SHARE * height)
+    image.set_focal_point(area.move_to_clamp(Rect(0, 0, width, height)).round())
+
+
+def set_default_focal_point(image: Image) -> None:
+    """Put the focal point near the top of an upright or square image, and remove that of any other."""
+    if image.height >= image.width:
+        set_focal_point(image, *PORTRAIT_POINT)
+    else:
+        image.set_focal_point(None)
+
+
+def keep_top_of_portrait(instance: Image, raw: bool, **kwargs) -> None:
+    """Give the default focal point to an image that is being created without one, however it was added."""
+    if instance.pk is None and instance.width and not raw and not instance.has_focal_point():
+        set_default_focal_point(instance)
+
+
+class CropsWidget(forms.TextInput):
+    """A picture to click on, and the crops that result. static/js/image-crops.js draws them."""
+
+    template_name = "backoffice/site/image_crops.html"
+    #: The stored image, if it has already been uploaded.
+    image: Image | None = None
+
+    def get_context(self, name, value, attrs):
+        return super().get_context(name, value, attrs) | {
+            "source": self.image and get_rendition_or_not_found(self.image, "max-800x600").url,
+            "share": FOCAL_AREA_SHARE,
+            "portrait_y": PORTRAIT_POINT[1],
+        }
+
+
+class FocalPointField(forms.RegexField):
+    """A point written "x,y" in percentages of the image, and cleaned to a pair of shares or to None."""
+
+    widget = CropsWidget
+
+    def __init__(self):
+        super().__init__(r"^(100|[0-9]{1,2}),(100|[0-9]{1,2})$", label="Cadrage", required=False)
+
+    def clean(self, value):
+        text = super().clean(value)
+        return tuple(int(percent) / 100 for percent in text.split(",")) if text else None

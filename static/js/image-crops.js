@@ -1,0 +1,84 @@
+// Shows how an image will be cropped, and lets the editor choose its focal point (cms/site/pages/image_crops.py).
+// It is a custom element because Wagtail inserts its upload forms after the page has loaded.
+customElements.define("image-crops", class extends HTMLElement {
+  connectedCallback() {
+    const form = this.closest("form");
+    const button = this.querySelector("button");
+    this.input = this.querySelector("input");
+    this.picture = button.querySelector("img");
+    // The edit screen has Wagtail's own focal area chooser: the crops follow it, until the file is replaced.
+    this.chooser = form.querySelector(".focal-point-chooser") && form;
+    if (this.chooser) {
+      for (const type of ["mouseup", "touchend", "keyup", "click"]) {
+        document.addEventListener(type, () => setTimeout(() => this.draw()));
+      }
+    }
+
+    this.picture.addEventListener("load", () => this.draw());
+    form.querySelector("input[type=file]")?.addEventListener("change", ({ target }) => {
+      if (!target.files.length) return;
+      this.chooser = null;
+      this.input.value = "";
+      this.show(URL.createObjectURL(target.files[0]));
+    });
+    button.addEventListener("click", (event) => {
+      if (!event.detail) return; // The keyboard or the label gives no position.
+      const box = this.picture.getBoundingClientRect();
+      this.choose((event.clientX - box.left) / box.width, (event.clientY - box.top) / box.height);
+    });
+    button.addEventListener("keydown", (event) => {
+      const step = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] }[event.key];
+      if (!step) return;
+      event.preventDefault();
+      const { x, y } = this.getArea();
+      this.choose(x + step[0] / 20, y + step[1] / 20);
+    });
+
+    // An upload that waits for a title is not stored as an image yet: the uploader's thumbnail stands for it.
+    const source = this.dataset.source || form.closest("li")?.querySelector(".thumb canvas")?.toDataURL();
+    if (source) this.show(source);
+  }
+
+  show(source) {
+    for (const image of this.querySelectorAll("img")) image.src = source;
+  }
+
+  choose(...point) {
+    this.input.value = point.map((share) => Math.round(100 * Math.min(1, Math.max(0, share)))).join();
+    this.draw();
+  }
+
+  // Returns the centre and size of the focal area, as shares of the image.
+  getArea() {
+    if (this.chooser) {
+      const { originalWidth, originalHeight } = this.chooser.querySelector("[data-original-width]").dataset;
+      const read = (name, side) => this.chooser.elements[`focal_point_${name}`].value / side;
+      const [width, height] = [read("width", originalWidth), read("height", originalHeight)];
+      return width ? { x: read("x", originalWidth), y: read("y", originalHeight), width, height } : { x: 0.5, y: 0.5, width: 0, height: 0 };
+    }
+    const isPortrait = this.picture.naturalHeight >= this.picture.naturalWidth;
+    const [x, y] = this.input.value
+      ? this.input.value.split(",").map((percent) => percent / 100)
+      : [0.5, isPortrait ? Number(this.dataset.portraitY) : 0.5];
+    return { x, y, width: Number(this.dataset.share), height: Number(this.dataset.share) };
+  }
+
+  draw() {
+    const { x, y, width, height } = this.getArea();
+    const ratio = this.picture.naturalWidth / this.picture.naturalHeight;
+    // This is the rule of Wagtail's "fill" filter, along one axis. `kept` is the share that the crop keeps.
+    const position = (centre, size, kept) => {
+      if (kept >= 1) return "50%";
+      const start = Math.max(Math.min(centre * (1 - kept), centre - size / 2), centre + size / 2 - kept);
+      return `${100 * Math.min(1, Math.max(0, start / (1 - kept)))}%`;
+    };
+    for (const crop of this.querySelectorAll("figure img")) {
+      const cropRatio = crop.getAttribute("width") / crop.getAttribute("height");
+      crop.style.objectPosition = `${position(x, width, cropRatio / ratio)} ${position(y, height, ratio / cropRatio)}`;
+    }
+    Object.assign(this.querySelector("button span").style, { left: `${100 * x}%`, top: `${100 * y}%` });
+    this.querySelector(".image-crops__waiting").hidden = true;
+    this.querySelector(".image-crops__picker").hidden = Boolean(this.chooser);
+    this.querySelector(".image-crops__results").hidden = false;
+  }
+});
