@@ -10,7 +10,7 @@ from cms.site.pages.models.base import BasePage, IntroducedPage
 from cms.site.pages.models.events import EventIndexPage, EventPage
 from cms.site.pages.models.form import FormField, FormPage
 from cms.site.pages.models.generated_pages import PersonalDataPage, SiteMapPage
-from cms.site.pages.models.home import HomePage
+from cms.site.pages.models.home import HomePage, LandingPage
 from cms.site.pages.models.image_credit import ImageCredit
 from cms.site.pages.models.listings import FaqPage, LinksPage, PressPage, TeamPage
 from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
@@ -32,6 +32,7 @@ __all__ = [
     "HomePage",
     "ImageCredit",
     "IntroducedPage",
+    "LandingPage",
     "LinksPage",
     "NetworkSettings",
     "NewsCategory",
