@@ -1,6 +1,7 @@
 """The focal point of an image, which every crop keeps: its default, and the field that sets it at upload."""
 
 from django import forms
+from django.template.loader import render_to_string
 from wagtail.images.models import Image
 from wagtail.images.rect import Rect
 from wagtail.images.shortcuts import get_rendition_or_not_found
@@ -35,16 +36,16 @@ def keep_top_of_portrait(instance: Image, raw: bool, **kwargs) -> None:
 class CropsWidget(forms.TextInput):
     """A picture to click on, and the crops that result. static/js/image-crops.js draws them."""
 
-    template_name = "backoffice/site/image_crops.html"
     #: The stored image, if it has already been uploaded.
     image: Image | None = None
 
-    def get_context(self, name, value, attrs):
-        return super().get_context(name, value, attrs) | {
+    def render(self, name, value, attrs=None, renderer=None):
+        context = self.get_context(name, value, attrs) | {
             "source": self.image and get_rendition_or_not_found(self.image, "max-800x600").url,
             "share": FOCAL_AREA_SHARE,
             "portrait_y": PORTRAIT_POINT[1],
         }
+        return render_to_string("backoffice/site/image_crops.html", context)
 
 
 class FocalPointField(forms.RegexField):

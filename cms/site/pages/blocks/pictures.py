@@ -8,7 +8,9 @@ from wagtail.images.blocks import ImageBlock, ImageChooserBlock
 from cms.site.pages.blocks.groups import MEDIA_BLOCK_GROUP
 
 
-class CreditedImageChooserBlock(ImageChooserBlock):
+class SiteImageChooserBlock(ImageChooserBlock):
+    """An image chooser that loads its images with their credits and renditions, in two queries."""
+
     def bulk_to_python(self, values):
         """Return a separate copy of the image for each ID, because each use has its own alt text."""
         ids = [self.pk_field.to_python(value) for value in values]
@@ -17,11 +19,11 @@ class CreditedImageChooserBlock(ImageChooserBlock):
 
 
 class SiteImageBlock(ImageBlock):
-    """An image with its alt text. The credits and renditions of several images are loaded together."""
+    """An image with its alt text."""
 
     def __init__(self, required=True, **kwargs):
         super().__init__(required, **kwargs)
-        self.child_blocks["image"] = CreditedImageChooserBlock(required=required)
+        self.child_blocks["image"] = SiteImageChooserBlock(required=required)
         self.child_blocks["image"].set_name("image")
 
 

@@ -7,32 +7,22 @@ get it from a template tag of that app.
 from collections.abc import Iterable
 
 from django.apps import apps
-from django.db.models import prefetch_related_objects
 from django.utils import timezone
 from wagtail import blocks
 from wagtail.images import get_image_model
-from wagtail.images.blocks import ImageChooserBlock
 from wagtail.models import Page
 
 from cms.site.pages.blocks import BODY_BLOCKS, INLINE_FEATURES
 from cms.site.pages.blocks.figures import KeyFiguresBlock
 from cms.site.pages.blocks.links import LinkBlock, make_block_error
 from cms.site.pages.blocks.people import PersonBlock
+from cms.site.pages.blocks.pictures import SiteImageChooserBlock
 from cms.site.pages.blocks.related import OpenPageChooserBlock, is_page_public
 from cms.site.pages.navigation import filter_public_pages
 
 LAYOUT_GROUP = "Mise en page"
 AUTOMATIC_GROUP = "Mis à jour automatiquement"
 EVENT_GROUP = "Événement"
-
-
-class SectionImageBlock(ImageChooserBlock):
-    """An image chooser that prefetches the renditions of all its images in one query."""
-
-    def bulk_to_python(self, values):
-        images = super().bulk_to_python(values)
-        prefetch_related_objects([image for image in images if image], "renditions")
-        return images
 
 
 class PublicLinkBlock(LinkBlock):
@@ -71,7 +61,9 @@ class HeroBlock(SectionBlock):
         help_text="Par défaut : le titre de la page, ou le nom du réseau sur l’accueil.",
     )
     text = blocks.TextBlock(label="présentation", required=False, max_length=400, rows=3)
-    image = SectionImageBlock(label="photo", required=False, help_text="En largeur, de 1 600 pixels ou plus.")
+    image = SiteImageChooserBlock(
+        label="photo", required=False, help_text="En largeur, de 1 600 pixels ou plus."
+    )
     layout = blocks.ChoiceBlock(
         label="place de la photo",
         choices=[("side", "À côté du texte"), ("cover", "Sur toute la largeur")],
@@ -132,7 +124,7 @@ class AudiencesBlock(SectionBlock):
 
 class FeaturedItemBlock(blocks.StructBlock):
     page = blocks.PageChooserBlock(label="page")
-    image = SectionImageBlock(label="image", required=False, help_text="Par défaut : l’image de la page.")
+    image = SiteImageChooserBlock(label="image", required=False, help_text="Par défaut : l’image de la page.")
 
     class Meta:
         label = "Page"
@@ -169,7 +161,7 @@ class FeaturedBlock(SectionBlock):
 class BannerBlock(SectionBlock):
     title = make_title_block()
     text = blocks.TextBlock(label="texte", required=False, max_length=300, rows=2)
-    image = SectionImageBlock(label="image", required=False)
+    image = SiteImageChooserBlock(label="image", required=False)
     colour = blocks.ChoiceBlock(
         label="couleur",
         choices=[("network", "Couleur du réseau"), ("pink", "Octobre rose"), ("blue", "Mars bleu")],
@@ -201,7 +193,7 @@ class BannerBlock(SectionBlock):
 
 
 class ColumnBlock(blocks.StructBlock):
-    image = SectionImageBlock(label="image", required=False)
+    image = SiteImageChooserBlock(label="image", required=False)
     title = make_title_block()
     text = blocks.RichTextBlock(label="texte", required=False, features=[*INLINE_FEATURES, "ul"])
 
@@ -233,7 +225,7 @@ class FiguresSectionBlock(SectionBlock, KeyFiguresBlock):
 
 
 class GalleryImageBlock(blocks.StructBlock):
-    image = SectionImageBlock(label="image")
+    image = SiteImageChooserBlock(label="image")
     caption = blocks.CharBlock(label="légende", required=False, max_length=250)
 
     class Meta:
@@ -254,7 +246,7 @@ class GalleryBlock(SectionBlock):
 
 class LogoBlock(blocks.StructBlock):
     name = blocks.CharBlock(label="nom", max_length=120)
-    image = SectionImageBlock(label="logo", required=False, help_text="Sans logo, le nom est affiché.")
+    image = SiteImageChooserBlock(label="logo", required=False, help_text="Sans logo, le nom est affiché.")
     url = blocks.URLBlock(label="site", required=False)
 
     class Meta:
@@ -319,7 +311,7 @@ class MembersMapBlock(SectionBlock):
 
 
 class SpeakerBlock(PersonBlock):
-    photo = SectionImageBlock(
+    photo = SiteImageChooserBlock(
         label="photo",
         required=False,
         help_text="Avec l’accord de la personne. Sans photo, ses initiales sont affichées.",

@@ -12,7 +12,9 @@ from wagtail.images.models import Image
 from wagtail.models import Collection
 
 from cms.imports.bounded_reading import ResourceLimits
+from cms.site.pages.models import ImageCredit
 from tests import files
+from tests.cms.backoffice.forms import edit_data
 from tests.images import photograph, photograph_with_malformed_exif, png
 
 #: Maps each case to its file name, its content and part of the expected error message.
@@ -214,3 +216,23 @@ def test_public_renditions_have_no_gps_data(officer, media, sent):
         rendition = Image.objects.get().get_rendition(f"format-{kind}|width-20")
         with rendition.file.open() as stored, PIL.Image.open(stored) as rendered:
             assert (rendered.size, dict(rendered.getexif())) == ((20, 30), {})
+
+
+def test_crop_of_portrait_keeps_its_top(officer, media):
+    portrait = PIL.Image.new("RGB", (400, 600), "blue")
+    portrait.paste("red", (0, 60, 400, 240))
+    portrait.save(buffer := BytesIO(), "PNG")
+    add(officer, "portrait.png", buffer.getvalue())
+    with Image.objects.get().get_rendition("fill-640x360").file.open() as file:
+        colours = {colour: count for count, colour in PIL.Image.open(file).getcolors()}
+    assert colours[255, 0, 0] == 400 * 180
+
+
+def test_replacing_file_resets_focal_point_and_emptied_credit_is_removed(officer, media):
+    add(officer, "portrait.png", png(40, 60))
+    image = Image.objects.get()
+    ImageCredit.objects.create(image=image, author="Claire Exemple")
+    url = reverse("wagtailimages:edit", args=[image.pk])
+    officer.post(url, edit_data(officer, url, file=SimpleUploadedFile("large.png", png(60, 40)), author=""))
+    image = Image.objects.get()
+    assert (image.width, image.has_focal_point(), ImageCredit.objects.count()) == (60, False, 0)

@@ -4,7 +4,7 @@ from datetime import date
 
 from wagtail.models import Page, Site
 
-from cms.site.pages.models import HomePage, StandardPage
+from cms.site.pages.models import HomePage, ImageCredit, StandardPage
 from tests.public_site import add, add_news, picture, reserve
 
 

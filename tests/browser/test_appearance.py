@@ -1,0 +1,70 @@
+"""Browser tests of the site's themes, and of the crops shown when an image is uploaded."""
+
+import pytest
+from playwright.sync_api import expect
+from wagtail.images.models import Image
+
+from cms.backoffice.roles import Role
+from cms.site.pages.models import NetworkSettings
+from tests.every_page import fill_home_and_layout
+from tests.images import png
+from tests.public_site import add_news, picture
+
+pytestmark = pytest.mark.browser
+
+
+# Yellow is darkened to the limit of the required contrast, and black gives the darkest tints.
+@pytest.mark.parametrize("theme", ["mesh", "journal", "pebble"])
+def test_theme_is_accessible_in_any_colour(page, site, sound, theme):
+    fill_home_and_layout(site)
+    news = add_news(site, 3, image=picture())
+    for colour, path in (("#f2c230", "/"), ("#000000", "/"), ("#f2c230", news.url)):
+        network = NetworkSettings.load()
+        network.site_theme, network.accent = theme, colour
+        network.save()
+        page.goto(path)
+        expect(page.locator("html")).to_have_attribute("data-theme", theme)
+        sound(page, fits=True)
+
+
+def test_communication_officer_previews_then_chooses_theme_and_colour(enter, site):
+    page = enter(Role.COMMUNICATION_OFFICER)
+    page.goto("/admin/settings/pages/appearance/")
+    page.get_by_label("Galet").check()
+    page.locator("#id_accent").fill("#a8195c")
+    page.locator("[data-side-panel-toggle=preview]").click()
+    header = page.frame_locator("#w-preview-iframe").locator(".site-header")
+    expect(header).to_have_css("background-color", "rgb(168, 25, 92)")
+    assert NetworkSettings.load().site_theme == "mesh"
+    page.screenshot(path="/tmp/th/settings.png")  # TMP
+    with page.expect_navigation():
+        page.get_by_role("button", name="Enregistrer").click()
+    page.goto("/")
+    expect(page.locator(".site-header")).to_have_css("background-color", "rgb(168, 25, 92)")
+
+
+@pytest.mark.filterwarnings("ignore:unclosed file")  # Wagtail does not close the pending upload.
+@pytest.mark.parametrize("name", ["IMG_4021.png", "Portrait.png"])
+def test_upload_shows_crops_and_saves_chosen_point_and_credit(enter, site, name):
+    page = enter(Role.COMMUNICATION_OFFICER)
+    page.goto("/admin/images/multiple/add/")
+    page.locator("#fileupload").set_input_files(
+        {"name": name, "mimeType": "image/png", "buffer": png(400, 600)}
+    )
+    crop = page.locator(".image-crops figure img").first
+    expect(crop).to_be_visible()
+    expect(crop).not_to_have_css("object-position", "50% 50%")
+    page.locator(".image-crops button").click()
+    expect(crop).to_have_css("object-position", "50% 50%")
+    page.get_by_label("Titre").fill("La présidente")
+    page.get_by_label("Crédit").fill("Claire Exemple")
+    page.screenshot(path="/tmp/th/upload.png", full_page=True)  # TMP
+    page.get_by_role("button", name="Mettre à jour").click()
+    expect(crop).to_have_count(0)
+    image = Image.objects.get()
+    assert (image.focal_point_y, image.credit.author) == (300, "Claire Exemple")
+
+    page.goto(f"/admin/images/{image.pk}/")
+    expect(page.get_by_label("Crédit")).to_have_value("Claire Exemple")
+    expect(crop).to_be_visible()
+    page.screenshot(path="/tmp/th/edit.png")  # TMP
