@@ -17,7 +17,7 @@ from association.records.names import slug_for
 from demo.chance import seeded_random
 
 #: All these companies are fictitious.
-COMPANIES = ["Laboratoire Exemple (fictif)", "Dispositifs Démo (fictif)", "Imagerie d’Essai (fictif)"]
+COMPANIES = ["Laboratoire Exemple", "Dispositifs Démo", "Imagerie d’Essai"]
 LINKS = [
     (InterestLink.Nature.SPEAKING, "Intervention à une journée régionale"),
     (InterestLink.Nature.HOSPITALITY, "Invitation à un congrès"),

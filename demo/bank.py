@@ -8,7 +8,7 @@ from cms.core.dated import today
 def make():
     if BankLine.objects.exists():
         return
-    lines = [("VIR SEPA SUBVENTION (démonstration)", 12_000)]
+    lines = [("VIR SEPA SUBVENTION", 12_000)]
     for rank, invoice in enumerate(Invoice.objects.unpaid().order_by("-due_on", "pk")[:4]):
         label = f"VIR SEPA {invoice.customer_name.upper()}"
         lines.append(

@@ -15,7 +15,6 @@ from cms.core.french import french_date
 from demo.calendar import ASSEMBLIES, BOARD_MEETINGS, FOUNDING
 from demo.chance import seeded_random
 from demo.electors import Candidate, CandidatePool
-from demo.organisations import DEMO_SUFFIX
 from demo.persons import SOURCE
 
 Kind, Origin, EndReason = Mandate.Kind, Mandate.Origin, Mandate.EndReason
@@ -114,10 +113,7 @@ def _elect(chairs, electors, day, until):
                 chair.holder = None
                 continue
         college = chair.seat.college
-        decision = (
-            f"Assemblée générale du {french_date(day)}, élection "
-            f"par le collège {college.short_name}{DEMO_SUFFIX}"
-        )
+        decision = f"Assemblée générale du {french_date(day)}, élection par le collège {college.short_name}"
         next_one = day + relativedelta(months=TERM_MONTHS)
         elected_again = next((later for later in ELECTIONS if later.year == next_one.year), None)
         end_on = elected_again or max(next_one, until)
@@ -138,9 +134,7 @@ def _choose_holder(chairs, chair, candidates, day):
 
 
 def _replace(chairs, electors, until):
-    decision = (
-        f"Conseil d’administration du {french_date(RESIGNED_ON)}, jusqu’à la prochaine assemblée{DEMO_SUFFIX}"
-    )
+    decision = f"Conseil d’administration du {french_date(RESIGNED_ON)}, jusqu’à la prochaine assemblée"
     for chair in chairs:
         if chair.place in CO_OPTED:
             left = chair.mandates[-1]

@@ -49,7 +49,7 @@ REGIONAL = [
     ("RCP sarcomes", "sarcome", "216", f"{TRIO}, anapath", "rares"),
     ("RCP pédiatrique", "pediatrie", "429", "pediatrie (2), radiotherapie, chirurgie", "pediatrique"),
 ]
-SARCOMA_GUIDANCE = "Texte de démonstration : contactez la RCP sarcomes dès la suspicion, avant toute biopsie."
+SARCOMA_GUIDANCE = "Contactez la RCP sarcomes dès la suspicion, avant toute biopsie."
 HOURS = ("8 h", "12 h 30", "13 h", "17 h", "17 h 30", "18 h", "18 h 30")
 
 
@@ -107,7 +107,7 @@ def _board(facility, centre, title, code, quorum, kind):
     confirmed_on = today() - timedelta(days=age)
     return TumorBoard.objects.create(
         directory="tumorboard",
-        slug=slug_for(f"{title} {facility.slug.removesuffix('-demonstration')}"),
+        slug=slug_for(f"{title} {facility.slug}"),
         title=title,
         organisation=facility,
         centre=centre,
@@ -144,12 +144,12 @@ def _create_recent_activity(own_boards, boards, staff):
     )
     batch = batches.make_batch(user=staff)
     refusal_reasons_by_change_id = {
-        batch.lines.get(entry=own_boards[0]).pk: "Il manque l’autorisation de mention B (démonstration)."
+        batch.lines.get(entry=own_boards[0]).pk: "Il manque l’autorisation de mention B."
     }
     batches.record_answer(
         batch=batch,
         refusal_reasons_by_change_id=refusal_reasons_by_change_id,
-        signatory="La direction de l’offre de soins (démonstration)",
+        signatory="La direction de l’offre de soins",
     )
     changes.propose(
         entry=own_boards[1],
@@ -167,7 +167,7 @@ def _create_recent_activity(own_boards, boards, staff):
     ErrorReport.objects.create(
         organisation=own_boards[2].organisation, entry=own_boards[2], topic="hours",
         email="lecteur@demo.invalid",
-        message="Elle commence une demi-heure plus tôt depuis la rentrée (démonstration).",
+        message="Elle commence une demi-heure plus tôt depuis la rentrée.",
     )  # fmt: skip
 
 

@@ -4,6 +4,7 @@ from wagtail.documents import get_document_model
 from wagtail.models import Page
 from wagtail.rich_text import RichText
 
+from demo.images import CREDIT
 from demo.writing import apply_typography
 
 
@@ -13,7 +14,7 @@ def picture(image, caption):
         {
             "image": with_alt_text(image),
             "caption": apply_typography(caption),
-            "credit": "dessin fait pour la démonstration",
+            "credit": CREDIT,
             "licence": "cc0",
         },
     )

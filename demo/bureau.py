@@ -6,7 +6,6 @@ from association.governance.models import Mandate, Seat
 from cms.core.french import french_date
 from demo.board import TERM_MONTHS, SeatHistory
 from demo.calendar import BOARD_MEETINGS, FOUNDING
-from demo.organisations import DEMO_SUFFIX
 
 Office, EndReason = Seat.Office, Mandate.EndReason
 #: The number of seats per college.
@@ -86,6 +85,6 @@ def _add_mandates(chair, elected, until):
             min((meeting_day for meeting_day in BOARD_MEETINGS if meeting_day >= elected.since), default=day),
         )
         if start_on < over:
-            decision = f"Conseil d’administration du {french_date(start_on)}, élection du bureau{DEMO_SUFFIX}"
+            decision = f"Conseil d’administration du {french_date(start_on)}, élection du bureau"
             row = chair.sit(elected.holder, start_on, over, decision=decision)
             row.end_reason = EndReason.TERM if over in ELECTIONS else ""

@@ -14,7 +14,7 @@ from association.organisations.models import (
 )
 from care.models import AssociatedSite, CentreAttachment, DeclaredActivity
 from demo.chance import seeded_random
-from demo.organisations import DEMO_SUFFIX, Builder
+from demo.organisations import Builder
 
 LICENSED_ON, SOURCE = date(2025, 1, 6), "Autorisation inventée pour la démonstration"
 #: The 3Cs that are not members of the network.
@@ -76,9 +76,7 @@ def make():
     """Create the facilities and return (facility, 3C, licence codes) for the authorised ones."""
     builder = Builder()
     centres = _centres(builder)
-    names = (
-        (f"{kind} des {plant}{DEMO_SUFFIX}", code) for plant, (kind, code) in zip(cycle(PLANTS), cycle(KINDS))
-    )
+    names = ((f"{kind} des {plant}", code) for plant, (kind, code) in zip(cycle(PLANTS), cycle(KINDS)))
     towns = [*(town for town, count in TOWNS.items() for _ in range(count)), *ASSOCIATED]
     created = Organisation.objects.bulk_create(builder.organisation(*next(names), town) for town in towns)
     turns = {town: cycle(centres.get(town) or centres["Pamiers"]) for town in TOWNS}
@@ -106,7 +104,7 @@ def _centres(builder):
     """Create the non-member 3Cs and return all 3Cs grouped by town."""
     members = list(Organisation.objects.members().filter(type__code="3c"))
     more = Organisation.objects.bulk_create(
-        builder.organisation(name + DEMO_SUFFIX, "3c", town) for name, town in MORE_CENTRES
+        builder.organisation(name, "3c", town) for name, town in MORE_CENTRES
     )
     OrganisationContact.objects.bulk_create(
         OrganisationContact(

@@ -3,13 +3,12 @@
 from django.utils import timezone
 
 from cms.site.pages.models import HomePage, StandardPage
-from demo import care_drawings, pathway_pages, patients_pages
-from demo.news import NOT_FOR_CARE
-from demo.writing import add_page, demo_warning
+from demo import pathway_pages, patients_pages
+from demo.writing import add_page, medical_warning
 
 
 class Section:
-    """A builder for a section and its child pages, each of which starts with a demo warning."""
+    """A builder for a section and its child pages, each of which ends with a medical warning."""
 
     def __init__(self, author, audience):
         self.author, self.audience = author, audience
@@ -20,12 +19,12 @@ class Section:
         return self.page
 
     def add(self, title, slug, introduction, *body):
-        return self._add(self.page, title, slug, introduction, body=[demo_warning(NOT_FOR_CARE), *body])
+        return self._add(self.page, title, slug, introduction, body=[*body, medical_warning()])
 
     def close(self, *body):
         """Set the body of the section page, once its child pages exist."""
         page = StandardPage.objects.get(pk=self.page.pk)
-        page.body = [demo_warning(NOT_FOR_CARE), *body]
+        page.body = [*body, medical_warning()]
         page.save()
 
     def _add(self, parent, *words, **fields):
@@ -33,9 +32,7 @@ class Section:
         return add_page(parent, self.author, StandardPage, *words, **fields)
 
 
-def make(author):
-    """Create both sections and return their images. The resources and site pages must already exist."""
-    pictures = care_drawings.make(author)
+def make(author, pictures):
+    """Create both sections. The resources and site pages must already exist."""
     patients_pages.make(Section(author, "patients"), pictures)
     pathway_pages.make(Section(author, "professionals"), pictures)
-    return pictures

@@ -20,7 +20,7 @@ from cms.core.dated import today
 from cms.site.pages.models import HomePage
 from demo.care_facilities import TOWNS
 from demo.chance import seeded_random
-from demo.organisations import DEMO_SUFFIX, Builder
+from demo.organisations import Builder
 
 COUNT, CONTACT_EMAIL = 650, "psychologue@demo.invalid"
 LARGE = ("Toulouse", "Montpellier", "Nîmes", "Perpignan")
@@ -61,13 +61,13 @@ IN_TOWN = [
     ("enseignante en activité physique adaptée", "activite-physique"),
 ]
 NAMES = (
-    "Claire Exemple",
-    "Inès Modèle",
-    "Lise Spécimen",
-    "Maud Témoin",
-    "Nora Fictive",
-    "Odile Essai",
-    "Rose Démo",
+    "Claire Aubrac",
+    "Inès Larzac",
+    "Lise Quercy",
+    "Maud Ségala",
+    "Nora Vidourle",
+    "Odile Espinouse",
+    "Rose Albères",
 )
 ORGANS = {
     "digestif": "côlon",
@@ -110,7 +110,7 @@ def make(staff):
     )
     RegionalNeed.objects.create(
         topic=RegionalNeed.Topic.VIDEO,
-        title="Une salle de visioconférence pour les RCP (démonstration)",
+        title="Une salle de visioconférence pour les RCP",
         organisation=first_by_town["Mende"],
     )
     record_print(
@@ -130,8 +130,7 @@ def _town_services(firsts):
     """Yield information and support services for each town, and home care for all departments but one."""
     builder, served = Builder(), {"32"}
     created = Organisation.objects.bulk_create(
-        builder.organisation(f"Maison des patients, {town}{DEMO_SUFFIX}", "association-patients", town)
-        for town in TOWNS
+        builder.organisation(f"Maison des patients, {town}", "association-patients", town) for town in TOWNS
     )
     for rank, house in enumerate(created):
         free = {"price": "gratuit", "for_relatives": True}
@@ -218,7 +217,7 @@ def _large_town_services(firsts):
                 yield (
                     at,
                     TRIAL,
-                    f"Essai inventé {number}, {organ}",
+                    f"Essai OCC-{number}, {organ}",
                     {
                         "sites": site,
                         "trial_number": f"DEMO-{number:04}",
@@ -235,7 +234,7 @@ def _private_practices(firsts):
         yield (
             None,
             SUPPORT,
-            f"{name}, {work}{DEMO_SUFFIX}",
+            f"{name}, {work}",
             {
                 "care_types": care,
                 "price": "payant",

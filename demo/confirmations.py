@@ -7,12 +7,12 @@ from association.membership.models import ChangeProposal, Confirmation, Confirma
 from association.membership.representatives.models import Representative
 from demo.chance import seeded_random
 from demo.moments import local_datetime
-from demo.organisations import DEMO_SUFFIX
+from demo.organisations import is_invented
 
 OPENED, REMINDED, DEADLINE = date(2026, 11, 3), date(2026, 11, 18), date(2026, 12, 18)
 REMARKS = (
     "Notre suppléante a quitté l’organisation fin octobre ; nous vous enverrons la lettre qui désigne "
-    "la suivante (démonstration)."
+    "la suivante."
 )
 
 
@@ -35,7 +35,7 @@ def make(secretary):
             asked_on=OPENED if organisation.pk in holders or organisation.email else None,
         )
         _answer(row, organisation)
-        if row.answered_at and organisation.name.endswith(DEMO_SUFFIX) and organisation.pk not in waiting:
+        if row.answered_at and is_invented(organisation) and organisation.pk not in waiting:
             correcting.append(row)
         rows.append(row)
     _correct(correcting[:3])
@@ -64,7 +64,7 @@ def _correct(rows):
         proposal = ChangeProposal(
             organisation=row.organisation,
             values={"phone": [phone, "05 36 49 15 15"]},
-            comment="Le standard a changé de numéro (démonstration).",
+            comment="Le standard a changé de numéro.",
         )
         ChangeProposal.objects.bulk_create([proposal])
         row.proposal = proposal

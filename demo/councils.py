@@ -4,7 +4,6 @@ from association.governance.models import Body, Mandate, Seat
 from association.membership.models import Membership
 from cms.core.french import french_date
 from demo.calendar import ASSEMBLIES
-from demo.organisations import DEMO_SUFFIX
 from demo.persons import PULMONOLOGIST
 
 Kind, Origin, Office = Body.Kind, Mandate.Origin, Seat.Office
@@ -74,7 +73,7 @@ def _designate(seats, posts):
                 person=post.person,
                 organisation=post.affiliation.organisation if seat.college else None,
                 origin=Origin.DESIGNATION,
-                decision=f"Conseil d’administration du {french_date(day)}, désignation{DEMO_SUFFIX}",
+                decision=f"Conseil d’administration du {french_date(day)}, désignation",
                 start_on=day,
             )
             for seat, post, day in zip(seats, posts, days, strict=True)

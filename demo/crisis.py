@@ -23,8 +23,8 @@ EVERYONE, PATIENTS, PROFESSIONALS = "everyone", "patients", "professionals"
 
 INTRODUCTION = (
     "Au printemps 2020, cette page rassemblait ce qu’il fallait savoir sur la prise en charge du cancer "
-    "pendant la crise sanitaire. Démonstration : ne pas utiliser pour soigner. Les textes sont inventés ; "
-    "les dates et les titres suivent une présentation publique du réseau d’Occitanie de 2021."
+    "pendant la crise sanitaire. Démonstration : ne pas utiliser pour soigner. "
+    "Les dates et les titres suivent une présentation publique du réseau d’Occitanie de 2021."
 )
 
 
@@ -101,7 +101,7 @@ def make(author):
                     "label": apply_typography("Une question sur votre traitement"),
                     "phone": "05 36 49 00 20",
                     "email": "crise@demo.invalid",
-                    "hours": apply_typography("Numéro inventé, fermé depuis juin 2021"),
+                    "hours": apply_typography("Fermé depuis juin 2021"),
                 },
             )
         ],

@@ -5,17 +5,17 @@ EFFECTS = {
     "rash": (
         "Éruption sur la peau",
         "Hydratez la peau chaque jour et protégez-la du soleil. Appelez si l’éruption s’étend ou fait mal.",
-        "Grade 1-2 : soins locaux. Grade 3 : suspendre, avis dermatologique (conduite inventée).",
+        "Grade 1-2 : soins locaux. Grade 3 : suspendre, avis dermatologique.",
     ),
     "diarrhoea": (
         "Diarrhée",
         "Buvez souvent, par petites quantités. Appelez au-delà de quatre selles de plus par jour.",
-        "Grade 2 persistant : suspendre jusqu’au retour au grade 1 (conduite inventée).",
+        "Grade 2 persistant : suspendre jusqu’au retour au grade 1.",
     ),
     "fever": (
         "Fièvre",
         "Au-dessus de 38,5 °C, appelez sans attendre, de jour comme de nuit.",
-        "Bilan infectieux le jour même ; reporter l’administration (conduite inventée).",
+        "Bilan infectieux le jour même ; reporter l’administration.",
     ),
     "fatigue": (
         "Fatigue",
@@ -25,37 +25,37 @@ EFFECTS = {
     "nausea": (
         "Nausées",
         "Mangez peu et souvent. Prenez le traitement prescrit contre les nausées avant qu’elles viennent.",
-        "Prévention systématique au premier cycle (schéma inventé).",
+        "Prévention systématique au premier cycle.",
     ),
     "numbness": (
         "Fourmillements des mains et des pieds",
         "Évitez le froid et les objets brûlants. Signalez-les dès qu’ils gênent un geste quotidien.",
-        "Grade 2 : réduire la dose d’un palier (palier inventé).",
+        "Grade 2 : réduire la dose d’un palier.",
     ),
     "flushes": (
         "Bouffées de chaleur",
         "Portez plusieurs couches légères, aérez la chambre.",
-        "Information préalable ; pas d’ajustement de dose (conduite inventée).",
+        "Information préalable ; pas d’ajustement de dose.",
     ),
     "injection": (
         "Rougeur au point d’injection",
         "Changez de côté à chaque fois. Un linge frais soulage.",
-        "Alterner les sites ; surveiller trente minutes la première fois (durée inventée).",
+        "Alterner les sites ; surveiller trente minutes la première fois.",
     ),
     "handfoot": (
         "Rougeur et douleur des mains et des pieds",
         "Crème hydratante deux fois par jour, chaussures souples. Appelez si la peau pèle ou fait mal.",
-        "Grade 2 : suspendre, reprendre au palier inférieur (conduite inventée).",
+        "Grade 2 : suspendre, reprendre au palier inférieur.",
     ),
     "pressure": (
         "Tension trop élevée",
         "Mesurez-la deux fois par semaine et notez les chiffres dans votre carnet.",
-        "Traiter avant de débuter ; mesure hebdomadaire pendant deux mois (rythme inventé).",
+        "Traiter avant de débuter ; mesure hebdomadaire pendant deux mois.",
     ),
     "redness": (
         "Peau rouge à l’endroit de l’application",
         "C’est attendu. Espacez les applications si cela brûle, et parlez-en.",
-        "Repos de trois jours puis reprise (durée inventée).",
+        "Repos de trois jours puis reprise.",
     ),
 }
 HEADINGS = {
@@ -69,8 +69,8 @@ HEADINGS = {
 
 def get_sheet_summary(drug, variant):
     if variant == "patients":
-        return f"Comprendre {drug.name}, le prendre, et savoir quand appeler. Médicament inventé."
-    return f"{drug.name}, {drug.kind.lower()} : administration, surveillance, conduite à tenir. Inventé."
+        return f"Comprendre {drug.name}, le prendre, et savoir quand appeler."
+    return f"{drug.name}, {drug.kind.lower()} : administration, surveillance, conduite à tenir."
 
 
 def get_sheet_sections(drug, variant):
@@ -89,34 +89,34 @@ def _for_patients(drug):
     return [
         (
             "purpose",
-            f"<p>{drug.name} est un médicament inventé pour la démonstration. Dans cette fiction, il freine "
-            "une maladie imaginaire et se prend avec l’accord d’une équipe soignante.</p>",
+            f"<p>{drug.name} freine le développement de la maladie. Votre médecin vous l’a prescrit après "
+            "avoir discuté de votre dossier avec ses collègues.</p>",
         ),
-        ("taking", f"<p>Le rythme de cette fiction : {drug.rhythm}.</p>{forgotten}"),
+        ("taking", f"<p>Le rythme habituel : {drug.rhythm}.</p>{forgotten}"),
         ("side_effects", effects),
         (
             "interactions",
             "<ul><li>Dites à votre pharmacien tout ce que vous prenez, plantes comprises.</li>"
             "<li>Demandez avant de prendre un médicament sans ordonnance.</li></ul>",
         ),
-        ("monitoring", "<p>Une prise de sang imaginaire avant chaque cycle, une consultation par mois.</p>"),
+        ("monitoring", "<p>Une prise de sang avant chaque cycle, une consultation par mois.</p>"),
     ]
 
 
 def _for_professionals(drug):
     effects = "".join(f"<h3>{EFFECTS[key][0]}</h3><p>{EFFECTS[key][2]}</p>" for key in drug.effects)
     return [
-        ("purpose", f"<p>{drug.kind}. Indication de fiction, sans équivalent dans une pharmacopée.</p>"),
-        ("taking", f"<p>Schéma inventé : {drug.rhythm}. Aucune dose n’est donnée, à dessein.</p>"),
+        ("purpose", f"<p>{drug.kind}. Prescription hospitalière, après avis de la RCP.</p>"),
+        ("taking", f"<p>Schéma : {drug.rhythm}. La dose figure sur l’ordonnance.</p>"),
         ("side_effects", effects),
         (
             "interactions",
-            "<p>Interactions imaginaires : inducteurs et inhibiteurs d’une enzyme inventée. Faire relire "
+            "<p>Prudence avec les inducteurs et les inhibiteurs enzymatiques. Faire relire "
             "l’ordonnance entière par un pharmacien avant la première prise.</p>",
         ),
         (
             "monitoring",
-            "<ul><li>Avant : bilan de fiction.</li><li>Pendant : consultation à quinze jours, puis chaque "
+            "<ul><li>Avant : bilan biologique.</li><li>Pendant : consultation à quinze jours, puis chaque "
             "mois.</li><li>Après : lettre au médecin traitant et au pharmacien.</li></ul>",
         ),
     ]

@@ -11,17 +11,11 @@ from cms.documents import pdf
 from cms.site.pages.models import Theme
 from demo.drug_texts import get_sheet_sections, get_sheet_summary
 from demo.moments import local_datetime
-from demo.writing import add_page, apply_typography, demo_warning
+from demo.writing import NOT_FOR_CARE, add_page, apply_typography, medical_warning
 from knowledge.models import Drug, DrugIndexPage, DrugSheetPage
 
-NOT_FOR_CARE = (
-    "Démonstration : ne pas utiliser pour soigner. Ce médicament n’existe pas, ses effets non plus."
-)
-INTRODUCTION = (
-    "Pour chaque médicament, une fiche pour les patients et une fiche pour les professionnels. Tous ces "
-    "médicaments sont inventés."
-)
-VALIDATOR = "Groupe de pharmacie d’essai (inventé)"
+INTRODUCTION = "Pour chaque médicament, une fiche pour les patients et une fiche pour les professionnels."
+VALIDATOR = "Groupe des pharmaciens"
 TODAY = date(2026, 11, 24)
 
 
@@ -42,31 +36,31 @@ class DemoDrug:
 
 
 DEMO_DRUGS = [
-    DemoDrug("Démotinib", "Démocta", "60990001", "Inhibiteur de kinase (inventé)", "oral", ("thorax",),
+    DemoDrug("Démotinib", "Démocta", "60990001", "Inhibiteur de kinase", "oral", ("thorax",),
               "un comprimé chaque matin", ("rash", "diarrhoea"), date(2023, 2, 6), date(2027, 2, 6)),
-    DemoDrug("Essaimab", "Essavia, Essavia SC", "60990002 60990003", "Anticorps (inventé)", "intravenous",
+    DemoDrug("Essaimab", "Essavia, Essavia SC", "60990002 60990003", "Anticorps", "intravenous",
               ("senologie", "digestif"), "une perfusion toutes les trois semaines", ("fever", "fatigue"),
               date(2023, 9, 18), date(2026, 9, 18)),
-    DemoDrug("Fictiplatine", "", "60990004", "Cytotoxique (inventé)", "intravenous", ("orl-cmf", "urologie"),
+    DemoDrug("Fictiplatine", "", "60990004", "Cytotoxique", "intravenous", ("orl-cmf", "urologie"),
               "une perfusion par cycle de vingt et un jours", ("nausea", "numbness"), date(2024, 1, 15),
               date(2027, 1, 15)),
-    DemoDrug("Imaginélone", "Imagix", "60990005", "Hormonothérapie (inventée)", "oral", ("urologie",),
+    DemoDrug("Imaginélone", "Imagix", "60990005", "Hormonothérapie", "oral", ("urologie",),
               "deux gélules au dîner", ("flushes", "fatigue"), date(2024, 3, 11), date(2027, 3, 11)),
-    DemoDrug("Modélixumab", "Modélia", "60990006", "Anticorps (inventé)", "subcutaneous", ("hematologie",),
+    DemoDrug("Modélixumab", "Modélia", "60990006", "Anticorps", "subcutaneous", ("hematologie",),
               "une injection par semaine pendant huit semaines", ("injection", "fever"), date(2024, 10, 7),
               date(2027, 10, 7)),
-    DemoDrug("Paramécine", "Paramix", "60990007", "Cytotoxique (inventé)", "oral", ("digestif",),
+    DemoDrug("Paramécine", "Paramix", "60990007", "Cytotoxique", "oral", ("digestif",),
               "trois comprimés matin et soir, deux semaines sur trois", ("handfoot", "diarrhoea"),
               date(2025, 2, 3), date(2028, 2, 3)),
-    DemoDrug("Prototaxine", "", "60990008", "Cytotoxique (inventé)", "intravenous", ("gynecologie",),
+    DemoDrug("Prototaxine", "", "60990008", "Cytotoxique", "intravenous", ("gynecologie",),
               "une perfusion par semaine", ("numbness", "nausea"), date(2025, 6, 23), date(2028, 6, 23)),
-    DemoDrug("Simulafénib", "Simulia", "60990009", "Inhibiteur de kinase (inventé)", "oral", ("thyroide",),
+    DemoDrug("Simulafénib", "Simulia", "60990009", "Inhibiteur de kinase", "oral", ("thyroide",),
               "deux comprimés par jour, à douze heures d’intervalle", ("pressure", "handfoot"),
               date(2026, 1, 12), date(2029, 1, 12)),
-    DemoDrug("Témoinostat", "Témoin", "60990010", "Inhibiteur d’enzyme (inventé)", "oral", ("neurologie",),
+    DemoDrug("Témoinostat", "Témoin", "60990010", "Inhibiteur d’enzyme", "oral", ("neurologie",),
               "une gélule cinq jours de suite, puis vingt-trois jours de repos", ("nausea", "fatigue"),
               date(2026, 4, 20), date(2029, 4, 20)),
-    DemoDrug("Virtuéline crème", "Virtuéline", "60990011", "Immunomodulateur (inventé)", "cutaneous",
+    DemoDrug("Virtuéline crème", "Virtuéline", "60990011", "Immunomodulateur", "cutaneous",
               ("dermatologie",), "une application le soir, cinq jours par semaine", ("redness", "fatigue"),
               date(2026, 9, 7), date(2029, 9, 7)),
 ]  # fmt: skip
@@ -108,7 +102,7 @@ def _create_drug_sheet(index, drug, spec, variant, author):
         summary=apply_typography(get_sheet_summary(spec, variant)),
         search_description=apply_typography(get_sheet_summary(spec, variant))[:160],
         sections=[
-            demo_warning(NOT_FOR_CARE),
+            medical_warning(),
             *((kind, apply_typography(html)) for kind, _, html in sections),
         ],
         pdf=_create_sheet_pdf(spec, variant, sections, author),
@@ -117,9 +111,9 @@ def _create_drug_sheet(index, drug, spec, variant, author):
         last_published_at=published,
     )
     page.contacts = [
-        contact("Pharmacie d’essai (inventée)", place="Toulouse", phone="05 36 49 00 21",
+        contact("Pharmacie de garde du réseau", place="Toulouse", phone="05 36 49 00 21",
                 hours="Du lundi au vendredi, de 9 h à 18 h"),
-        contact("Infirmière de coordination (poste inventé)", email="coordination@demo.invalid"),
+        contact("Infirmière de coordination", email="coordination@demo.invalid"),
     ]  # fmt: skip
     index.add_child(instance=page)
 

@@ -15,7 +15,7 @@ from association.organisations.models import Organisation
 from cms.core.dated import today
 from demo.chance import seeded_random
 from demo.existing import update
-from demo.organisations import DEMO_SUFFIX
+from demo.organisations import is_invented
 
 #: Euros a year by college; users' associations pay nothing.
 AMOUNTS = {
@@ -28,16 +28,16 @@ AMOUNTS = {
 }
 #: Year → (decision, date of the call for dues, due date).
 YEARS = {
-    2025: (f"Assemblée générale du 20 juin 2024, résolution n° 6{DEMO_SUFFIX}",
+    2025: ("Assemblée générale du 20 juin 2024, résolution n° 6",
            date(2025, 1, 20), date(2025, 3, 31)),
-    2026: (f"Assemblée générale du 20 juin 2025, résolution n° 5{DEMO_SUFFIX}",
+    2026: ("Assemblée générale du 20 juin 2025, résolution n° 5",
            date(2026, 1, 19), date(2026, 3, 31)),
 }  # fmt: skip
 #: The statuses given in rotation to the latest dues of fictitious members.
 PAYMENT_SCENARIOS = ("paid", "late", "reduced", "partly", "exempt", "paid", "to_call", "called", "paid")
 RECENT_CALL_DATES = date(2026, 11, 16), date(2027, 1, 31)
 #: A fictitious public body whose recent call is still to deposit on Chorus Pro.
-PUBLIC_BUYER = f"Centre de santé des Cévennes{DEMO_SUFFIX}"
+PUBLIC_BUYER = "Centre de santé des Cévennes"
 
 
 def make(colleges):
@@ -45,13 +45,13 @@ def make(colleges):
     update(
         FinanceSettings.load(),
         siret="00000000000000",
-        how_to_pay=f"Virement au compte du réseau, IBAN FR00 0000 0000 0000 0000 0000 000{DEMO_SUFFIX}.\n"
+        how_to_pay="Virement au compte du réseau, IBAN FR00 0000 0000 0000 0000 0000 000.\n"
         "Chèque à l’ordre du réseau, à son adresse.",
     )
     update(
         DuesSettings.load(),
         arrears_suspend_vote=True,
-        article="Article 8 des statuts (démonstration) : « le droit de vote est suspendu tant que "
+        article="Article 8 des statuts : « le droit de vote est suspendu tant que "
         "la cotisation n’est pas réglée »",
         grace_days=60,
     )
@@ -84,7 +84,7 @@ def _create_dues(year, called_on, slugs):
     )
     prefetch_related_objects(dues, "college")
     scenarios = {due: "paid" for due in dues if due.amount}
-    fictitious = [due for due in scenarios if due.membership.organisation.name.endswith(DEMO_SUFFIX)]
+    fictitious = [due for due in scenarios if is_invented(due.membership.organisation)]
     rotation = cycle(PAYMENT_SCENARIOS) if year == max(YEARS) else ("paid", "late")
     return scenarios | dict(zip(fictitious, rotation, strict=False))
 

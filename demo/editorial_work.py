@@ -6,7 +6,7 @@ from django.utils import timezone
 from django.utils.text import slugify
 
 from cms.site.pages.models import NewsIndexPage, NewsPage, StandardPage
-from demo.writing import apply_typography, demo_warning, paragraph
+from demo.writing import apply_typography, paragraph
 
 #: (title, summary, whether the page is submitted to the editorial committee).
 DRAFTS = [
@@ -29,7 +29,7 @@ def make(author):
             title=apply_typography(title),
             slug=slugify(title)[:60].strip("-"),
             summary=apply_typography(summary),
-            body=[demo_warning(), paragraph(f"<p>{summary}</p>")],
+            body=[paragraph(f"<p>{summary}</p>")],
             owner=author,
             live=False,
         )

@@ -8,11 +8,9 @@ from django.utils.text import slugify
 
 from cms.site.pages.models import EventIndexPage, EventPage, HomePage, Theme
 from demo.moments import working_day
-from demo.writing import add_page, apply_typography, demo_warning, paragraph
+from demo.writing import add_page, apply_typography, paragraph
 
-INTRODUCTION = (
-    "Journées, soirées et rencontres du réseau et de ses partenaires. Tous ces rendez-vous sont inventés."
-)
+INTRODUCTION = "Journées, soirées et rencontres du réseau et de ses partenaires."
 
 
 TUESDAY, THURSDAY = 1, 3
@@ -54,7 +52,7 @@ DEMO_EVENTS = [
     DemoEvent(-170, "Assemblée générale", "Rapports, comptes et élections.", "Carcassonne", (10, 16),
         audience="everyone", theme="vie-du-reseau"),
     DemoEvent(-95, "Café des proches", "Un temps d’échange, avec une psychologue.", "Nîmes", (14, 16),
-        audience="patients", theme="apres-cancer", organiser="Une association de patients (démonstration)"),
+        audience="patients", theme="apres-cancer", organiser="Une association de patients"),
     DemoEvent(-40, "Rencontre territoriale des Hautes-Pyrénées", "Le réseau vient à vous.", "Tarbes",
         (14, 18),
         theme="parcours-de-soins"),
@@ -63,7 +61,7 @@ DEMO_EVENTS = [
     DemoEvent(16, "Atelier d’écriture pour les patients et leurs proches",
         "Sans rien savoir écrire. Café offert.",
         "Maison des associations, Toulouse", (14, 17), audience="patients", theme="apres-cancer",
-        organiser="Une association de patients (démonstration)"),
+        organiser="Une association de patients"),
     DemoEvent(23, "Groupe des pharmaciens : anticancéreux oraux",
         "Retour d’expérience et points de vigilance.",
         "Salle de l’Exemple, Carcassonne", (9, 13), theme="medicaments", registration=True),
@@ -73,7 +71,7 @@ DEMO_EVENTS = [
     DemoEvent(43, "Journée oncogériatrie", "Repérer la fragilité, adapter le parcours.", "Rodez",
         theme="oncogeriatrie", cancelled="Elle est reportée au printemps ; la date sera annoncée ici."),
     DemoEvent(57, "Congrès national des réseaux", "Trois jours, toutes les régions.", "Lyon", (), nights=2,
-        organiser="Une société savante (démonstration)", theme="vie-du-reseau"),
+        organiser="Une société savante", theme="vie-du-reseau"),
     DemoEvent(71, "Webinaire : lire un compte rendu d’anatomopathologie", "Pour l’équipe de ville.",
         "Visioconférence", (13, 14), theme="rcp", registration=True),
     DemoEvent(88, "Mars bleu : rencontre du public", "Stands et questions.", "Place du marché, Auch",
@@ -126,7 +124,6 @@ def _page(event, author):
         cancelled_note=apply_typography(event.cancelled),
         audience=event.audience,
         body=[
-            demo_warning("Ce rendez-vous est inventé."),
             paragraph(f"<p>{event.summary} Entrée libre.</p>"),
         ],
         owner=author,

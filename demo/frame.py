@@ -6,12 +6,12 @@ from cms.site.pages.models import FormPage, HomePage, MenuAndFooterSettings, Net
 from demo import body
 from demo.existing import update
 from demo.pathway_pages import FORMS
-from demo.writing import apply_typography, demo_warning, paragraph
+from demo.writing import apply_typography, paragraph
 
 #: Menu entries: (title, page slug, submenu). An entry without a page only opens its submenu.
 MENU = [
     ("Patients et proches", "patients-et-proches", [
-        ("Vous venez d’apprendre un cancer", "apres-l-annonce"),
+        ("Vous venez d’apprendre que vous avez un cancer", "apres-l-annonce"),
         ("Préparer son rendez-vous", "preparer-son-rendez-vous"),
         ("Où être soigné", "etablissements"),
         ("Trouver de l’aide près de chez soi", "aide"),
@@ -81,9 +81,9 @@ HOME_LINKS = {
 ONCOMIP = "Oncomip, présentation publique du réseau, 2016"
 #: Name, address, telephone, latitude and longitude of the town.
 ANTENNAS = [
-    ("Antenne de Toulouse (démonstration)", "1 place de l’Exemple\n31000 Toulouse", "0536491000",
+    ("Antenne de Toulouse", "1 place de l’Exemple\n31000 Toulouse", "0536491000",
      Decimal("43.6045"), Decimal("1.4440")),
-    ("Antenne de Montpellier (démonstration)", "2 rue de l’Exemple\n34000 Montpellier", "0536491002",
+    ("Antenne de Montpellier", "2 rue de l’Exemple\n34000 Montpellier", "0536491002",
      Decimal("43.6108"), Decimal("3.8767")),
 ]  # fmt: skip
 QUESTIONS = [
@@ -123,7 +123,7 @@ def _set_navigation():
         NetworkSettings.load(),
         helpline_label="Une question ?",
         helpline_number="05 36 49 10 01",
-        helpline_note="Du lundi au vendredi, de 9 h à 17 h (démonstration)",
+        helpline_note="Du lundi au vendredi, de 9 h à 17 h",
         header_button_label="Dossier communicant",
         header_button_url="https://dcc.demo.invalid/",
     )
@@ -168,7 +168,6 @@ def _add_sample_blocks(contact, missions):
             *FORMS,
             source=ONCOMIP,
         ),
-        demo_warning("Le reste du texte de cette page est écrit pour la démonstration."),
         body.related("contact", "actualites"),
     ]
     missions.save()

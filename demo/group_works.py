@@ -35,7 +35,7 @@ def make():
         [
             Deliverable(
                 group=groups[slug],
-                title=f"{title} (démonstration)",
+                title=f"{title}",
                 kind=kind,
                 delivered_on=delivered,
                 due_on=due,

@@ -174,22 +174,7 @@ CRITERIA = (
     ("Propositions remises au patient sous sept jours", "90 %", "Audit de vingt dossiers"),
 )
 SOURCES = (
-    (
-        "Recommandation nationale imaginée pour la démonstration",
-        "national",
-        "Institut d’exemple (fictif)",
-        2024,
-    ),
-    (
-        "Guideline imagined for the demonstration",
-        "international",
-        "Société savante d’essai (fictive)",
-        2023,
-    ),
-    (
-        "Une étude qui n’existe pas",
-        "article",
-        "Dupont et Durand (fictifs)",
-        2022,
-    ),
+    ("Organiser le parcours : recommandation nationale", "national", "Institut d’exemple", 2024),
+    ("Shared care between hospital and primary care", "international", "Société savante d’exemple", 2023),
+    ("Ce que les patients attendent de leur suivi", "article", "Dupont et Durand", 2022),
 )

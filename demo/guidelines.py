@@ -25,17 +25,13 @@ from knowledge.guidelines.rules import get_latest_review_date
 from knowledge.guidelines.services import publication, reviews
 from knowledge.models import GuidelineAuthor, GuidelineIndexPage, GuidelinePage
 
-NOT_FOR_CARE = "Démonstration : ne pas utiliser pour soigner. Ce texte est inventé."
-INTRODUCTION = (
-    "Les textes que les groupes du réseau écrivent, adoptent ou adaptent, relus et validés. "
-    "Démonstration : ne pas utiliser pour soigner."
-)
+INTRODUCTION = "Les textes que les groupes du réseau écrivent, adoptent ou adaptent, relus et validés."
 ELSEWHERE = "https://exemple.invalid/recommandation"
 ANSWERS = {"internal": "remarks", "external": "favourable"}
 CASES = ("standard", "discussed", "recourse")
 WITHDRAWN_BECAUSE = "Remplacé par une recommandation nationale plus récente."
-REVISED_BECAUSE = "Une recommandation imaginaire vient de paraître."
-IN_TOWN = "<p>Au moindre doute, appelez le service qui suit le patient. Ce conseil est inventé.</p>"
+REVISED_BECAUSE = "Une recommandation nationale vient de paraître."
+IN_TOWN = "<p>Au moindre doute, appelez le service qui suit le patient.</p>"
 FAMILIES = {
     "Surveillance à distance entre deux cures": "protocole",
     "Décision partagée : les documents à remettre": "procedure",
@@ -69,7 +65,7 @@ def _page(index, text, theme, group, author):
         localisation=theme,
         group=group,
         derivation=text.derivation,
-        source_title="Recommandation imaginée pour la démonstration" if derived else "",
+        source_title="Recommandation nationale de référence" if derived else "",
         source_url=ELSEWHERE if derived else "",
         introduction=apply_typography(text.introduction),
         search_description=apply_typography(text.introduction)[:160],
@@ -86,9 +82,7 @@ def _page(index, text, theme, group, author):
         ],
         trees=[_tree(text, author)] if text.tree else [],
         attachments=create_attachments(text.title, author),
-        patient_summary=f"<p>{apply_typography(text.patient)}</p><p>{apply_typography(NOT_FOR_CARE)}</p>"
-        if text.patient
-        else "",
+        patient_summary=f"<p>{apply_typography(text.patient)}</p>" if text.patient else "",
         criteria=[
             (
                 "criterion",
@@ -133,7 +127,7 @@ def _author(role, rank):
         person=role.person,
         role=kinds.PATIENT if patient else kinds.COORDINATOR if rank == 0 else kinds.AUTHOR,
         practice=practices.NONE if patient else practices.PRIVATE if rank == 2 else practices.HOSPITAL,
-        function="Représentant des patients (fictif)" if patient else "Membre du groupe de travail (fictif)",
+        function="Représentant des patients" if patient else "Membre du groupe de travail",
     )
 
 

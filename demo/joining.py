@@ -21,7 +21,7 @@ from association.organisations.models import OrganisationType
 from demo.calendar import NEW_CHARTER
 from demo.chance import seeded_random
 from demo.moments import local_datetime
-from demo.organisations import DEMO_SUFFIX
+from demo.organisations import SOURCE, is_invented
 from demo.people import full_name
 
 OPENED_ON = date(2026, 10, 5)
@@ -33,7 +33,7 @@ CHANGES = (
 #: (name, type, postal address, college, state, application date, message, answer).
 APPLICATIONS = [
     (
-        f"Maison de santé du Pays d’Olmes{DEMO_SUFFIX}",
+        "Maison de santé du Pays d’Olmes",
         "maison-sante",
         ("12 rue de l’Exemple", "09300", "Lavelanet"),
         "liberaux",
@@ -43,7 +43,7 @@ APPLICATIONS = [
         "",
     ),
     (
-        f"Association Les Rubans du Gévaudan{DEMO_SUFFIX}",
+        "Association Les Rubans du Gévaudan",
         "association-patients",
         ("3 place de l’Exemple", "48000", "Mende"),
         "usagers",
@@ -108,7 +108,7 @@ def _campaign():
     SignatureCampaign.objects.filter(pk=campaign.pk).update(created_at=opened_at - timedelta(days=3))
     links, signatures = [], []
     for rank, line in enumerate(get_campaign_members(campaign)):
-        invented = str(line.membership).endswith(DEMO_SUFFIX)
+        invented = is_invented(line.membership.organisation)
         rng = seeded_random(f"charte {line.membership}")
         if line.recipient:
             links.append(
@@ -127,7 +127,7 @@ def _campaign():
                     membership=line.membership,
                     text=text,
                     signed_on=OPENED_ON + timedelta(days=rng.randint(1, 40)),
-                    signatory=full_name(rng) if invented else f"La direction{DEMO_SUFFIX}",
+                    signatory=full_name(rng) if invented else "La direction",
                     capacity="présidence" if invented else "représentation légale",
                 )
             )
@@ -139,9 +139,7 @@ def _procedure(secretary):
     """Open an exclusion procedure against a fictitious association, with an upcoming hearing."""
     member = (
         Membership.objects.active()
-        .filter(
-            organisation__name__endswith=DEMO_SUFFIX, organisation__type__code="association-professionnels"
-        )
+        .filter(organisation__source=SOURCE, organisation__type__code="association-professionnels")
         .order_by("pk")
         .first()
     )

@@ -13,11 +13,8 @@ from knowledge.library.services import replace_file
 from knowledge.models import LibraryPage, Resource
 
 WARNING = "Démonstration : ne pas utiliser pour soigner. Ce document est inventé."
-INTRODUCTION = (
-    "Guides, dépliants, formulaires et procédures à télécharger. Tous ces documents sont inventés pour la "
-    "démonstration."
-)
-NETWORK, AGENCY, SCHOOL = "Réseau d’essai", "Agence d’essai (inventée)", "École d’essai (inventée)"
+INTRODUCTION = "Guides, dépliants, formulaires et procédures à télécharger."
+NETWORK, AGENCY, SCHOOL = "Réseau Occitanie", "Observatoire de la santé du Midi", "Université du Midi"
 
 
 @dataclass(frozen=True)
@@ -45,7 +42,7 @@ LIBRARY_DOCUMENTS = [
     DemoDocument("Formulaire d’accès au traitement", "form", "professionals",
         ("medicaments",), date(2026, 2, 10),
         "Demander un avis avant un traitement d’exception.",
-        ("Service demandeur.", "Médicament inventé demandé.", "Avis de la réunion de concertation.")),
+        ("Service demandeur.", "Médicament demandé.", "Avis de la réunion de concertation.")),
     DemoDocument("Carnet de suivi d’un traitement par voie orale", "tool", "patients", ("medicaments",),
         date(2026, 1, 19), "Noter ses prises, ses effets et ses questions.",
         ("Une ligne par jour.", "Une page pour les questions.", "Les numéros à appeler.")),
@@ -66,26 +63,26 @@ LIBRARY_DOCUMENTS = [
         date(2024, 6, 17), "Un lieu, un temps, une personne qui reste.",
         ("Préparer l’entretien.", "Laisser le silence.", "Remettre un écrit.")),
     DemoDocument("Procédure de gestion d’une extravasation", "procedure", "professionals", ("medicaments",),
-        date(2026, 5, 4), "Les premiers gestes, le matériel, la traçabilité (conduite inventée).",
+        date(2026, 5, 4), "Les premiers gestes, le matériel, la traçabilité.",
         ("Arrêter.", "Appeler.", "Noter l’heure.")),
     DemoDocument("Protocole d’essai : perfusion d’Essaimab", "protocol", "professionals",
-        ("senologie", "medicaments"), date(2026, 6, 22), "Déroulé d’une administration imaginaire.",
+        ("senologie", "medicaments"), date(2026, 6, 22), "Déroulé de l’administration.",
         ("Vérifier l’identité.", "Surveiller trente minutes.", "Remettre la fiche patient.")),
     DemoDocument("Protocole d’essai : première prise de Démotinib", "protocol", "professionals",
         ("thorax", "medicaments"), date(2026, 4, 13), "Ce que l’on explique avant la première boîte.",
         ("Montrer la boîte.", "Faire répéter.", "Donner le numéro.")),
     DemoDocument("Repérer la fragilité d’une personne âgée", "tool", "professionals", ("oncogeriatrie",),
-        date(2025, 3, 24), "Huit questions à poser avant de décider (échelle inventée).",
+        date(2025, 3, 24), "Huit questions à poser avant de décider.",
         ("Questions 1 à 4 : quotidien.", "Questions 5 à 8 : santé.", "Au-delà de quatre : un avis."),
         co_publishers=AGENCY),
     DemoDocument("Dépistage : questions que l’on nous pose", "leaflet", "everyone", ("prevention-depistage",),
         date(2025, 10, 1), "Qui, quand, où, et ce que le résultat veut dire.",
         ("Pourquoi un courrier ?", "Et si je n’ai rien reçu ?", "Qui lit le résultat ?")),
     DemoDocument("Rapport d’activité 2024", "report", "everyone", ("vie-du-reseau",), date(2025, 6, 20),
-        "L’année du réseau d’essai, chiffres inventés.",
+        "Les actions, les chiffres et les comptes de l’année.",
         ("Réunions tenues.", "Documents publiés.", "Comptes approuvés.")),
     DemoDocument("Rapport d’activité 2025", "report", "everyone", ("vie-du-reseau",), date(2026, 6, 19),
-        "L’année du réseau d’essai, chiffres inventés.",
+        "Les actions, les chiffres et les comptes de l’année.",
         ("Réunions tenues.", "Documents publiés.", "Comptes approuvés.")),
     DemoDocument("Après les traitements : préparer la suite", "guide", "patients", ("apres-cancer",),
         date(2026, 9, 14), "Consultations, activité, travail : un calendrier à remplir avec l’équipe.",

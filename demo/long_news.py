@@ -3,15 +3,15 @@
 from datetime import date
 
 from demo import body
-from demo.news import NOT_FOR_CARE, Item, write
+from demo.news import Item, write
 from demo.patients_pages import HOUSES
-from demo.writing import demo_warning, paragraph, quote
+from demo.writing import paragraph, quote
 
 
 def make(index, pictures, author):
-    """Publish the news items. `pictures` is the result of demo.care_drawings.make."""
+    """Publish the news items. `pictures` is the result of demo.images.make."""
     for item, picture, blocks in _get_items(pictures):
-        write(index, pictures[picture], author, item, [demo_warning(item.mark), *blocks])
+        write(index, pictures[picture], author, item, blocks)
 
 
 def _get_items(pictures):
@@ -23,7 +23,7 @@ def _get_items(pictures):
             "1 240 appels en douze mois, surtout pour savoir vers qui se tourner. Ce que nous en retenons.",
             "", category="patients-et-proches",
         ),
-        "journey",
+        "permanence",
         [
             paragraph(
                 "<p>La permanence a ouvert en août 2025, avec une question simple : que demandent ceux qui "
@@ -31,19 +31,19 @@ def _get_items(pictures):
             ),
             body.figures(
                 ("1 240", "appels en douze mois"), ("7 min", "durée moyenne"), ("62 %", "appels de proches"),
-                source="Permanence du réseau d’essai, août 2026 (chiffres inventés)",
+                source="Permanence du réseau, août 2026",
             ),
             body.chart(
                 "Motifs des appels", "bars", ("Motif", "Appels"), ("Trouver un service", 412),
                 ("Comprendre un courrier", 298), ("Soins de support", 226), ("Démarches sociales", 187),
-                ("Autres", 117), source="Permanence du réseau d’essai (chiffres inventés)",
+                ("Autres", 117), source="Permanence du réseau",
             ),
             paragraph(
                 "<h2>Ce que cela a changé</h2><ul><li>Une page pour les proches, écrite avec eux.</li><li>Un "
                 "modèle de courrier relu par le comité d’usagers.</li><li>Une deuxième ligne le "
                 "mardi.</li></ul>"
             ),
-            quote("On ne m’a pas passé un autre service.", "Un appelant (témoignage inventé)"),
+            quote("On ne m’a pas passé un autre service.", "Un appelant"),
             body.related("proches-aidants", "se-faire-aider"),
         ],
     )  # fmt: skip
@@ -51,10 +51,10 @@ def _get_items(pictures):
         Item(
             date(2026, 9, 29),
             "Ville et hôpital : la fiche de liaison passe de trois pages à une",
-            "Six mois d’essai dans trois départements, deux cents fiches relues, une seule page à la fin.",
-            "", mark=NOT_FOR_CARE, category="referentiels-et-outils",
+            "Six mois dans trois départements, deux cents fiches relues, une seule page à la fin.",
+            "", category="referentiels-et-outils",
         ),
-        "banks",
+        "ville",
         [
             paragraph(
                 "<p>Les infirmiers libéraux disaient ne lire que le numéro de téléphone. Les services "
@@ -63,7 +63,7 @@ def _get_items(pictures):
             body.table(
                 "Avant et après", ("Ce que l’on mesure", "Ancienne fiche", "Nouvelle fiche"),
                 ("Pages", "3", "1"), ("Champs à remplir", "58", "17"), ("Reçue à temps", "41 %", "78 %"),
-                source="Groupe du réseau d’essai (chiffres inventés)",
+                source="Groupe du réseau",
             ),
             paragraph(
                 "<h2>Comment l’utiliser</h2><p>La fiche part avec l’ordonnance. Le numéro d’appel est en "
@@ -81,9 +81,9 @@ def _get_items(pictures):
             date(2026, 10, 20),
             "Soins de support : une carte des lieux, tenue par ceux qui y travaillent",
             "Quatre espaces d’écoute y sont déjà ; chaque lieu relit sa fiche deux fois par an.",
-            "", mark=NOT_FOR_CARE, category="patients-et-proches",
+            "", category="patients-et-proches",
         ),
-        "spokes",
+        "ecoute",
         [
             paragraph(
                 "<p>Une liste vieillit le jour où on l’imprime. Celle-ci appartient aux lieux : ils la "
@@ -108,13 +108,13 @@ def _get_items(pictures):
             "tous.",
             "", category="referentiels-et-outils",
         ),
-        "table",
+        "atelier",
         [
             paragraph(
                 "<p>Trois centres ont mis leurs documents sur la table et n’ont gardé que ceux qui servent "
                 "vraiment. Il en reste six, relus par les secrétariats.</p>"
             ),
-            body.picture(pictures["spokes"], "Un centre, et les établissements de son territoire."),
+            body.picture(pictures["visio"], "Les secrétariats ont relu chaque document ensemble."),
             (
                 "timeline",
                 [

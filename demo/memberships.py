@@ -12,7 +12,7 @@ from cms.core.french import french_date
 from demo.calendar import BOARD_MEETINGS, FOUNDING
 from demo.chance import seeded_random
 from demo.histories import VERSIONS, History, generate_history
-from demo.organisations import DEMO_SUFFIX, rows
+from demo.organisations import is_invented, rows
 from demo.people import full_name
 
 #: The events that need a board decision. A member leaves without one.
@@ -41,7 +41,7 @@ class MembershipPlan:
 
     @property
     def invented(self):
-        return self.organisation.name.endswith(DEMO_SUFFIX)
+        return is_invented(self.organisation)
 
 
 def make(colleges, texts, facilities, invented, secretary):
@@ -86,13 +86,13 @@ def _number_decisions(stories):
 def _membership(story, today, invented):
     history = story.history
     now = compute_membership_state(history.facts, history.signed(), today, VERSIONS)
-    into = MERGED_INTO.get(story.organisation.name.removesuffix(DEMO_SUFFIX))
+    into = MERGED_INTO.get(story.organisation.name)
     return Membership(
         organisation=story.organisation,
         status=now.status,
         active_from=now.active_from,
         ended_on=now.ended_on,
-        merged_into=invented[f"{into}{DEMO_SUFFIX}"] if into else None,
+        merged_into=invented[into] if into else None,
     )
 
 
@@ -118,7 +118,7 @@ def _signatures(story, texts):
         signatory = full_name(rng)
         capacity = rng.choice(["présidence", "direction", "coordination"])
     else:
-        signatory, capacity = f"La direction{DEMO_SUFFIX}", "représentation légale"
+        signatory, capacity = "La direction", "représentation légale"
     for kind, version, signed_on in story.history.signatures:
         yield Signature(
             membership=story.membership,

@@ -8,7 +8,7 @@ from cms.site.pages.models import NetworkSettings
 from demo.calendar import AGREEMENTS, CHARTERS, FOUNDING
 from demo.existing import update
 
-NAME = "Réseau régional de cancérologie — Occitanie (démonstration)"
+NAME = "Réseau régional de cancérologie — Occitanie"
 
 #: (slug, name, short name, board seats, description).
 COLLEGES = [
@@ -33,7 +33,7 @@ def make():
     update(
         NetworkSettings.load(),
         name=NAME,
-        short_name="Réseau Occitanie (démonstration)",
+        short_name="Réseau Occitanie",
         territory="Occitanie",
         siren="000000000",
         address="1 place de l’Exemple\n31000 Toulouse",

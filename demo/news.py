@@ -1,4 +1,4 @@
-"""Twelve news items: half are based on cited public facts, half are marked as fictitious."""
+"""Twelve news items: half are based on cited public facts, half are fictitious."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -6,14 +6,12 @@ from datetime import date
 from django.utils.text import slugify
 
 from cms.site.pages.models import NewsCategory, NewsPage
+from demo.images import CREDIT
 from demo.moments import local_datetime
-from demo.writing import apply_typography, demo_warning, paragraph, source
+from demo.writing import apply_typography, paragraph, source
 
 ONCOMIP = "Oncomip, présentation publique du réseau, 2016 (données 2015)."
 OCCITANIE = "Présentation publique du réseau d’Occitanie sur la crise sanitaire, 2021."
-NOT_FOR_CARE = "Démonstration : ne pas utiliser pour soigner. Ce texte est inventé."
-
-DRAWN = "dessin fait pour la démonstration"
 
 
 @dataclass(frozen=True)
@@ -25,7 +23,7 @@ class Item:
     summary: str
     text: str
     credit: str = ""
-    mark: str = "Cette actualité est inventée pour la démonstration."
+    picture: str = "ensemble"
     category: str = "vie-du-reseau"
 
 
@@ -37,10 +35,9 @@ ITEMS = [
         """<p>Établissements autorisés, autres établissements de santé, centres de coordination en
         cancérologie, libéraux, usagers, autres membres : le réseau fédère 180 membres en six collèges. Il
         s’appuie sur une assemblée générale, un conseil d’administration de 56 personnes et un bureau de
-        20.</p>
-        <p>Dans cette démonstration, le compte est le même ; la liste des adhérents, elle, est
-        inventée.</p>""",
+        20.</p>""",
         OCCITANIE,
+        picture="ensemble",
     ),
     Item(
         date(2025, 3, 4),
@@ -54,6 +51,7 @@ ITEMS = [
         utilisaient le dossier.</p>""",
         ONCOMIP,
         category="recherche-et-innovation",
+        picture="concertation",
     ),
     Item(
         date(2025, 5, 15),
@@ -63,6 +61,7 @@ ITEMS = [
         """<p>L’assemblée générale ordinaire se tient à Carcassonne le 20 juin 2025. Chaque membre reçoit sa
         convocation quinze jours avant au moins. Un temps de parole est réservé aux associations de
         patients.</p>""",
+        picture="assemblee",
     ),
     Item(
         date(2025, 7, 8),
@@ -74,6 +73,7 @@ ITEMS = [
         dans l’année.</p>""",
         ONCOMIP,
         category="referentiels-et-outils",
+        picture="pharmacie",
     ),
     Item(
         date(2025, 9, 30),
@@ -82,6 +82,7 @@ ITEMS = [
         """<p>Les membres du réseau proposent une trentaine de rendez-vous dans les treize départements. Le
         programme est affiché dans les maisons de santé et les points d’information.</p>""",
         category="prevention-et-depistage",
+        picture="marche",
     ),
     Item(
         date(2025, 11, 18),
@@ -96,6 +97,7 @@ ITEMS = [
         <p>Un système d’alerte est né de ce retour d’expérience.</p>""",
         OCCITANIE,
         category="recherche-et-innovation",
+        picture="visio",
     ),
     Item(
         date(2026, 1, 13),
@@ -109,6 +111,7 @@ ITEMS = [
         <p>Jamais de nom de patient : on décrit une difficulté, pas une personne.</p>""",
         OCCITANIE,
         category="referentiels-et-outils",
+        picture="permanence",
     ),
     Item(
         date(2026, 3, 17),
@@ -117,6 +120,7 @@ ITEMS = [
         """<p>Une admission prend effet quand le nouveau membre a signé les deux textes du réseau : la
         convention constitutive et la charte. Les nouveaux membres apparaissent sur la carte dès ce
         moment.</p>""",
+        picture="assemblee",
     ),
     Item(
         date(2026, 4, 28),
@@ -126,6 +130,7 @@ ITEMS = [
         une hausse de 389 % sur la série. La même année, le site comptait 1 174 documents, téléchargés
         389 622 fois.</p>""",
         ONCOMIP,
+        picture="lecture",
     ),
     Item(
         date(2026, 6, 9),
@@ -135,6 +140,7 @@ ITEMS = [
         """<p>La journée s’adresse à tous les professionnels et aux associations de patients. Elle est
         financée par le réseau seul, sans apport de l’industrie.</p>""",
         category="formations-et-rencontres",
+        picture="formation",
     ),
     Item(
         date(2026, 9, 15),
@@ -143,7 +149,7 @@ ITEMS = [
         "votre intérêt.",
         """<p>Le groupe se réunit quatre fois par an, en visioconférence. Chacun déclare ses liens d’intérêts
         avant de participer.</p>""",
-        mark=NOT_FOR_CARE,
+        picture="aines",
     ),
     Item(
         date(2026, 11, 3),
@@ -152,16 +158,16 @@ ITEMS = [
         "au jour le jour.",
         """<p>Chaque fiche montre l’adresse, le collège et les contacts du membre. Une erreur ? Écrivez au
         réseau : elle est corrigée le jour même.</p>""",
+        picture="parcours",
     ),
 ]
 
 
-def publish(index, images, author, items):
+def publish(index, pictures, author, items):
     """Publish news items under the index page, each on its own date."""
-    for number, item in enumerate(items):
-        mark = source(item.credit) if item.credit else demo_warning(item.mark)
-        body = [paragraph(item.text), mark] if item.credit else [mark, paragraph(item.text)]
-        write(index, images[number % len(images)], author, item, body)
+    for item in items:
+        sources = [source(item.credit)] if item.credit else []
+        write(index, pictures[item.picture], author, item, [paragraph(item.text), *sources])
 
 
 def write(index, image, author, item, body):
@@ -175,7 +181,7 @@ def write(index, image, author, item, body):
         summary=apply_typography(item.summary),
         search_description=apply_typography(item.summary)[:160],
         image=image,
-        image_credit=DRAWN,
+        image_credit=CREDIT,
         image_licence="cc0",
         body=body,
         owner=author,

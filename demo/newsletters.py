@@ -46,11 +46,11 @@ def make(author):
 
 
 def _create_newsletters():
-    common = {"reply_to": "lettres@demo.invalid", "sender_name": "Le réseau (démonstration)"}
+    common = {"reply_to": "lettres@demo.invalid", "sender_name": "Le réseau"}
     network = Newsletter(
         name="La lettre du réseau", slug="lettre-du-reseau", cadence="monthly", legal_basis="mission",
         description="Une page par mois : ce qui change, où le lire, à qui écrire.",
-        picture=get_image_model().objects.get(title="Collines du matin"), **common,
+        picture=get_image_model().objects.get(title="Soignants et patients réunis"), **common,
     )  # fmt: skip
     trainings = Newsletter(
         name="Formations", slug="formations", cadence="quarterly", legal_basis="consent",

@@ -11,7 +11,7 @@ from demo.calendar import FOUNDING
 from demo.chance import seeded_random
 
 DATA = Path(__file__).resolve().parent / "data"
-DEMO_SUFFIX = " (démonstration)"
+#: The source of every invented organisation, which distinguishes it from the real ones.
 SOURCE = "Organisation inventée pour la démonstration"
 
 #: The phone number prefixes that ARCEP reserves for fiction, by zone.
@@ -28,18 +28,18 @@ NOTES = [
 PARTNERS = [
     ("Agence régionale de santé Occitanie", "ars", "Montpellier", "institution", "Tutelle régionale"),
     ("Institut national du cancer", "inca", None, "institution", "Tutelle nationale"),
-    (f"Cancéropôle du Midi{DEMO_SUFFIX}", "canceropole", "Toulouse", "canceropole", "Recherche clinique"),
+    ("Cancéropôle du Midi", "canceropole", "Toulouse", "canceropole", "Recherche clinique"),
     (
-        f"Réseau régional voisin de l’Ouest{DEMO_SUFFIX}",
+        "Réseau régional voisin de l’Ouest",
         "reseau-regional",
         None,
         "network",
         "Recours partagé",
     ),
-    (f"Réseau régional voisin de l’Est{DEMO_SUFFIX}", "reseau-regional", None, "network", "Recours partagé"),
-    (f"Université du Midi{DEMO_SUFFIX}", "universite", "Toulouse", "research", "Formation et recherche"),
+    ("Réseau régional voisin de l’Est", "reseau-regional", None, "network", "Recours partagé"),
+    ("Université du Midi", "universite", "Toulouse", "research", "Formation et recherche"),
     (
-        f"Fédération des aidants du Midi{DEMO_SUFFIX}",
+        "Fédération des aidants du Midi",
         "association-patients",
         "Albi",
         "association",
@@ -51,13 +51,17 @@ PARTNERS = [
 #: Duplicates: (existing name, name of the duplicate, type, town).
 TWICE = [
     (
-        f"3C Toulouse Nord{DEMO_SUFFIX}",
-        f"Centre de coordination en cancérologie de Toulouse Nord{DEMO_SUFFIX}",
+        "3C Toulouse Nord",
+        "Centre de coordination en cancérologie de Toulouse Nord",
         "3c",
         "Toulouse",
     ),
-    (f"Cancéropôle du Midi{DEMO_SUFFIX}", f"CANCEROPOLE MIDI{DEMO_SUFFIX}", "canceropole", "Toulouse"),
+    ("Cancéropôle du Midi", "CANCEROPOLE MIDI", "canceropole", "Toulouse"),
 ]
+
+
+def is_invented(organisation):
+    return organisation.source == SOURCE
 
 
 def rows(name):
@@ -97,7 +101,7 @@ def make_partners():
     builder = Builder()
     organisations = [builder.organisation(name, kind, town) for name, kind, town, _, _ in PARTNERS]
     for organisation in organisations:
-        if not organisation.name.endswith(DEMO_SUFFIX):
+        if organisation.type.code in ("ars", "inca"):
             organisation.email = organisation.phone = organisation.notes = ""
             organisation.source = ""
             organisation.latitude = organisation.longitude = None
@@ -112,7 +116,7 @@ def make_partners():
 
 def make_notes(author):
     """Add the notes of a call and of a visit to a few fictitious members."""
-    for organisation in Organisation.objects.members().filter(name__endswith=DEMO_SUFFIX)[:8]:
+    for organisation in Organisation.objects.members().filter(source=SOURCE)[:8]:
         for days_ago, text in NOTES:
             on = timezone.localdate() - timedelta(days=days_ago)
             organisation.dated_notes.create(on=on, text=text, author=author)
@@ -139,7 +143,7 @@ class Builder:
         if town_name:
             self.settle(organisation, self.towns[town_name], rng)
         organisation.prepare_for_save()
-        organisation.email = f"contact@{organisation.slug.removesuffix('-demonstration')[:60]}.invalid"
+        organisation.email = f"contact@{organisation.slug[:60]}.invalid"
         return organisation
 
     def settle(self, organisation, town, rng):

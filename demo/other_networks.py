@@ -9,15 +9,14 @@ from knowledge.models import OtherNetwork, SharedItem
 Kind = SharedItem.Kind
 SITE = "https://reseau-voisin.invalid/"
 LICENCE = "Reproduction autorisée avec mention de la source"
-NOT_FOR_CARE = "<p>Démonstration : ne pas utiliser pour soigner.</p>"
 #: (kind, URL path, title, summary, text, age in days).
 PUBLISHED = (
     (
         Kind.GUIDELINE,
-        "referentiels/adenome-imaginaire/",
-        "Adénome imaginaire",
-        "Un texte inventé pour la démonstration.",
-        f"<h2>Bilan</h2><p>Le bilan est décrit ici.</p>{NOT_FOR_CARE}",
+        "referentiels/nodule-surrenalien/",
+        "Bilan d’un nodule surrénalien",
+        "Les examens à réunir avant de demander un avis.",
+        "<h2>Bilan</h2><p>Le bilan est décrit ici.</p>",
         3,
     ),
     (
@@ -40,9 +39,7 @@ PUBLISHED = (
 
 
 def make():
-    network = OtherNetwork.objects.create(
-        name="Réseau voisin (démonstration)", url=SITE, read_at=timezone.now()
-    )
+    network = OtherNetwork.objects.create(name="Réseau voisin", url=SITE, read_at=timezone.now())
     rights = {"credit": f"Source : {network}", "licence": LICENCE}
     SharedItem.objects.bulk_create(
         SharedItem(

@@ -11,7 +11,7 @@ from cms.site.pages.models import HomePage, NewsIndexPage, StandardPage
 from cms.site.pages.site_section_creation import create_missing_sections
 from demo import texts
 from demo.existing import update
-from demo.writing import add_page, apply_typography, demo_warning, link, paragraph, timeline
+from demo.writing import add_page, apply_typography, link, paragraph, timeline
 
 
 def make(author):
@@ -75,7 +75,7 @@ def _about_the_network(author, network, members):
     )
     _add(
         network, author, "Gouvernance", "gouvernance", texts.GOVERNANCE_INTRODUCTION,
-        demo_warning(texts.GOVERNANCE_MARK), paragraph(governance),
+        paragraph(governance),
     )  # fmt: skip
     _add(network, author, "Histoire", "histoire", texts.HISTORY_INTRODUCTION, timeline(*texts.HISTORY))
 

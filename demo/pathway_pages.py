@@ -4,7 +4,6 @@ from decimal import Decimal
 
 from demo import body
 from demo.drugs import contact
-from demo.news import NOT_FOR_CARE
 from demo.resources import add_dossier
 from demo.writing import apply_typography, paragraph, source
 
@@ -13,11 +12,11 @@ ONCOMIP = "Oncomip, présentation publique du réseau, 2016 (données 2015)"
 FORMS = [(2006, 6559), (2009, 23777), (2012, 35004), (2015, 49120)]
 #: Name, address, telephone, latitude and longitude of the town.
 CENTRES = [
-    ("Centre de coordination d’Albi (inventé)", "7 rue de l’Exemple\n81000 Albi", "05 36 49 10 21",
+    ("Centre de coordination d’Albi", "7 rue de l’Exemple\n81000 Albi", "05 36 49 10 21",
      Decimal("43.9298"), Decimal("2.1480")),
-    ("Centre de coordination de Perpignan (inventé)", "8 rue de l’Exemple\n66000 Perpignan",
+    ("Centre de coordination de Perpignan", "8 rue de l’Exemple\n66000 Perpignan",
      "05 36 49 10 22", Decimal("42.6887"), Decimal("2.8948")),
-    ("Centre de coordination de Cahors (inventé)", "9 rue de l’Exemple\n46000 Cahors", "05 36 49 10 23",
+    ("Centre de coordination de Cahors", "9 rue de l’Exemple\n46000 Cahors", "05 36 49 10 23",
      Decimal("44.4475"), Decimal("1.4410")),
 ]  # fmt: skip
 
@@ -37,9 +36,8 @@ def make(section, pictures):
     _toolbox(section)
     section.close(
         body.picture(
-            pictures["banks"],
-            "La ville et l’hôpital, deux rives d’un même parcours : chaque fil est un document qui passe à "
-            "temps.",
+            pictures["ville"],
+            "À l’hôpital comme en ville, les mêmes informations suivent le patient.",
         ),
         paragraph(
             "<h2>Cinq étapes, une équipe</h2><p>Un parcours ne se résume pas à une suite de rendez-vous. À "
@@ -101,9 +99,7 @@ def _meeting(section, pictures):
         "La réunion de concertation",
         "concertation",
         "Préparer une demande, discuter un dossier, transmettre la proposition : le fil de la réunion.",
-        body.picture(
-            pictures["table"], "Au milieu de la table, un dossier complet ; autour, plusieurs spécialités."
-        ),
+        body.picture(pictures["concertation"], "Plusieurs spécialistes étudient ensemble chaque dossier."),
         paragraph(
             "<h2>Avant, pendant, après</h2><p>Un dossier incomplet est un dossier reporté. La demande dit la "
             "question posée, l’histoire en cinq lignes et ce que la personne souhaite.</p>"
@@ -199,7 +195,7 @@ def _record(section, pictures):
         "Le dossier communicant de cancérologie",
         "dossier-communicant",
         "Le DCC garde les fiches de concertation et les programmes de soins, et les fait circuler.",
-        source(f"{ONCOMIP}. Le reste du texte est inventé."),
+        source(f"{ONCOMIP}."),
         body.figures(
             ("49 120", "fiches de concertation en 2015"),
             ("103", "réunions informatisées"),
@@ -227,7 +223,7 @@ def _record(section, pictures):
             ("Le patient refuse", "Son opposition est notée, et la fiche ne circule pas."),
         ),
         body.button("Ouvrir le dossier communicant", url="https://dcc.demo.invalid/"),
-        body.picture(pictures["spokes"], "Un même dossier, lu là où la personne est soignée."),
+        body.picture(pictures["visio"], "Un même dossier, lu là où la personne est soignée."),
     )  # fmt: skip
 
 
@@ -236,9 +232,8 @@ def _toolbox(section):
     add_dossier(
         section.page, section.author, "Boîte à outils des centres de coordination (3C)", "boite-a-outils-3c",
         "Ce qu’un centre de coordination en cancérologie tient à portée de main : concertation, annonce, "
-        "qualité. Dossier inventé.",
+        "qualité.",
         [
-            ("Démonstration", NOT_FOR_CARE, [], []),
             ("Tenir les réunions", "Le calendrier, la liste, les présents, la fiche.",
              ["concertation", "dossier-communicant"],
              ["Fiche de recueil pour une réunion de concertation",

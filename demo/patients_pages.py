@@ -7,13 +7,13 @@ from demo.writing import paragraph, quote
 
 #: Name, address, telephone, latitude and longitude of the town.
 HOUSES = [
-    ("Espace d’écoute de Toulouse (inventé)", "3 rue de l’Exemple\n31000 Toulouse", "05 36 49 10 11",
+    ("Espace d’écoute de Toulouse", "3 rue de l’Exemple\n31000 Toulouse", "05 36 49 10 11",
      Decimal("43.6045"), Decimal("1.4440")),
-    ("Espace d’écoute de Montpellier (inventé)", "4 rue de l’Exemple\n34000 Montpellier", "05 36 49 10 12",
+    ("Espace d’écoute de Montpellier", "4 rue de l’Exemple\n34000 Montpellier", "05 36 49 10 12",
      Decimal("43.6108"), Decimal("3.8767")),
-    ("Espace d’écoute de Rodez (inventé)", "5 rue de l’Exemple\n12000 Rodez", "05 36 49 10 13",
+    ("Espace d’écoute de Rodez", "5 rue de l’Exemple\n12000 Rodez", "05 36 49 10 13",
      Decimal("44.3526"), Decimal("2.5740")),
-    ("Espace d’écoute de Tarbes (inventé)", "6 rue de l’Exemple\n65000 Tarbes", "05 36 49 10 14",
+    ("Espace d’écoute de Tarbes", "6 rue de l’Exemple\n65000 Tarbes", "05 36 49 10 14",
      Decimal("43.2329"), Decimal("0.0781")),
 ]  # fmt: skip
 
@@ -35,7 +35,7 @@ def make(section, pictures):
 def _section(section, pictures):
     section.close(
         body.picture(
-            pictures["journey"],
+            pictures["parcours"],
             "Cinq étapes : le diagnostic, l’annonce, la décision, les traitements, la suite. Personne ne les "
             "vit au même rythme.",
         ),
@@ -51,14 +51,14 @@ def _section(section, pictures):
         quote(
             "Je n’ai rien retenu du premier rendez-vous. L’infirmière a tout repris avec moi, deux jours "
             "après.",
-            "Une patiente (témoignage inventé)",
+            "Une patiente",
         ),
         body.film(
             "Que se passe-t-il en réunion de concertation ?",
             "https://film.demo.invalid/reunion",
-            pictures["table"],
+            pictures["concertation"],
             [
-                "Film imaginaire de trois minutes. Sept personnes s’assoient autour d’une table.",
+                "Quatre personnes s’assoient autour d’une table.",
                 "La présidente de séance lit le dossier d’une patiente, sans son nom : « Elle a 62 ans, elle "
                 "habite seule, elle voudrait continuer à jardiner. »",
                 "Chacun donne son avis ; une proposition est écrite. À la fin, le médecin appelle la "
@@ -70,7 +70,7 @@ def _section(section, pictures):
 
 def _after_diagnosis(section):
     section.add(
-        "Vous venez d’apprendre un cancer",
+        "Vous venez d’apprendre que vous avez un cancer",
         "apres-l-annonce",
         "Les premières semaines : ce qui est prévu pour vous, et ce que vous pouvez demander.",
         paragraph(
@@ -191,9 +191,7 @@ def _relatives(section):
             ),
             ("L’hospitalisation à domicile", "des soins chez vous, et quelqu’un qui répond la nuit"),
         ),
-        quote(
-            "On m’a demandé comment j’allais, moi. C’était la première fois.", "Un mari (témoignage inventé)"
-        ),
+        quote("On m’a demandé comment j’allais, moi. C’était la première fois.", "Un mari"),
         body.related("agenda", "liens-utiles", title="Des rencontres, des adresses"),
     )
 

@@ -77,13 +77,6 @@ TWICE = [(3, "order"), (57, "accents"), (101, "email"), (160, "email"), (222, "o
 PULMONOLOGIST = 190
 ACCOUNTS = [("representant@demo.invalid", 0), ("medecin@demo.invalid", PULMONOLOGIST)]
 PRESIDENT = "presidence@demo.invalid"
-#: The accounts printed after loading: (purpose, e-mail address).
-SIGN_INS = [
-    ("Mon espace, d’un représentant d’adhérent, convoqué à l’assemblée", "representant@demo.invalid"),
-    ("Mon espace, de la présidence", PRESIDENT),
-    ("Mon espace, d’un professionnel", "medecin@demo.invalid"),
-    ("Mon espace, d’une secrétaire de 3C", "secretariat-3c@demo.invalid"),
-]
 
 
 @dataclass
@@ -223,7 +216,7 @@ def _representative(organisation, post, kind):
         person=post.person,
         kind=kind,
         start_on=max(post.affiliation.start_on, date(2024, 1, 1)),
-        decision="Lettre de la direction (démonstration)",
+        decision="Lettre de la direction",
     )
 
 

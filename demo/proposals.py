@@ -10,7 +10,7 @@ from association.membership.models import ChangeProposal
 from association.membership.representatives.models import Representative
 from association.organisations.models import Organisation
 from demo.moments import local_datetime
-from demo.organisations import DEMO_SUFFIX
+from demo.organisations import SOURCE
 
 
 def make(accounts, secretary):
@@ -31,18 +31,13 @@ def make(accounts, secretary):
 
 def _centre(person):
     """Make the person a deputy representative of a fictitious 3C, and return that 3C."""
-    centre = (
-        Organisation.objects.members()
-        .filter(type__code="3c", name__endswith=DEMO_SUFFIX)
-        .order_by("pk")
-        .first()
-    )
+    centre = Organisation.objects.members().filter(type__code="3c", source=SOURCE).order_by("pk").first()
     deputy = Representative(
         organisation=centre,
         person=person,
         kind=Representative.Kind.DEPUTY,
         start_on=date(2025, 6, 20),
-        decision="Lettre de la coordination (démonstration)",
+        decision="Lettre de la coordination",
     )
     Representative.objects.bulk_create([deputy])
     return centre
@@ -51,7 +46,7 @@ def _centre(person):
 def _desk(organisation):
     present = get_current_field_values(organisation)[CONTACTS_FIELD_NAME]
     desk = {
-        "label": f"Secrétariat d’oncologie{DEMO_SUFFIX}",
+        "label": "Secrétariat d’oncologie",
         "phone": "05 36 49 12 12",
         "email": "",
         "public": False,
@@ -73,7 +68,7 @@ def _waiting(organisation, user, values, comment):
 
 def _answered(organisation, user, secretary):
     present = get_current_field_values(organisation)[CONTACTS_FIELD_NAME]
-    desk = {"label": f"Camille Exemple{DEMO_SUFFIX}", "phone": "05 36 49 13 13", "email": "", "public": False}
+    desk = {"label": "Camille Exemple", "phone": "05 36 49 13 13", "email": "", "public": False}
     return ChangeProposal(
         organisation=organisation,
         proposed_by=user,

@@ -134,7 +134,7 @@ def _signed(slot, rows):
     ]
     AttendanceMark.objects.bulk_create(marks)
     signature = SlotSignature(
-        slot=slot, signatory="Intervenant inventé", present=len(rows) - 1, signed_at=slot.ends_at
+        slot=slot, signatory="Louis Fabre", present=len(rows) - 1, signed_at=slot.ends_at
     )
     SlotSignature.objects.bulk_create([signature])
 

@@ -19,8 +19,7 @@ from observatory.reports.member_summaries import MemberSummaries
 YEARS = (2024, 2025, 2026)
 TEXTS = {
     "mot": "Le réseau compte [[membres.nombre]] membres. Les RCP suivies ont examiné [[rcp.dossiers]] "
-    "dossiers.\nMerci à celles et ceux qui donnent de leur temps aux groupes de travail. "
-    "(Texte de démonstration.)",
+    "dossiers.\nMerci à celles et ceux qui donnent de leur temps aux groupes de travail.",
     "groupes": "Les [[groupes.nombre]] groupes réunissent [[groupes.participants]] personnes, de tous les "
     "métiers.",
     "organisation": "Les RCP suivies ont tenu [[rcp.seances]] séances, de [[rcp.par_seance]] dossiers en "
@@ -32,7 +31,7 @@ TEXTS = {
 }
 #: (kind, label, amount in euros for the first year).
 ACCOUNTS = [
-    ("subvention", "Agence régionale de santé (montant inventé)", 1_480_000),
+    ("subvention", "Agence régionale de santé", 1_480_000),
     ("subvention", "Appels à projets", 92_000),
     ("produit", "Cotisations et formations", 64_000),
     ("charge", "Personnel", 1_205_000),

@@ -4,21 +4,18 @@ from django.utils import timezone
 
 from cms.site.pages.models import HomePage, StandardPage, Theme
 from demo import body, drugs, library
-from demo.drugs import NOT_FOR_CARE, contact
-from demo.writing import add_page, apply_typography, demo_warning, paragraph
+from demo.drugs import contact
+from demo.writing import NOT_FOR_CARE, add_page, apply_typography, paragraph
 from knowledge.models import DossierPage
 
 INTRODUCTION = "Fiches médicament, documents à télécharger et dossiers par thème."
-TEXT = (
-    "<p>Tout ce que cette rubrique dit de la santé est inventé pour la démonstration : ne rien en retenir "
-    "pour soigner.</p>"
-)
+TEXT = "<p>Ces documents sont écrits par les groupes de travail du réseau et relus par des patients.</p>"
 
 
 def make(author):
     section = add_page(
         HomePage.objects.get(), author, StandardPage, "Ressources", "ressources", INTRODUCTION,
-        body=[demo_warning(NOT_FOR_CARE), paragraph(TEXT)], show_in_menus=True, published_at=timezone.now(),
+        body=[paragraph(TEXT)], show_in_menus=True, published_at=timezone.now(),
     )  # fmt: skip
     drugs.make(section, author)
     library.make(section, author)
@@ -29,9 +26,8 @@ def make(author):
 def _toxicities(section, author):
     add_dossier(
         section, author, "Toxicités des traitements : qui appeler, que faire", "toxicites-des-traitements",
-        "Reconnaître un effet, joindre un référent, obtenir un traitement. Dossier inventé.",
+        "Reconnaître un effet, joindre un référent, obtenir un traitement.",
         [
-            ("Démonstration", NOT_FOR_CARE, [], []),
             ("Reconnaître et surveiller", "Commencer par la fiche du médicament.",
              ["essaimab-patients", "demotinib-patients", "paramecine-patients"], []),
             ("Les premiers gestes", "À afficher dans le service.", [],
@@ -42,10 +38,10 @@ def _toxicities(section, author):
         audience="professionals",
         contacts_title="Annuaire des référents toxicités",
         contacts=[
-            contact("Référent peau (poste inventé)", place="Toulouse", phone="05 36 49 00 31",
+            contact("Référent peau", place="Toulouse", phone="05 36 49 00 31",
                     hours="Du lundi au vendredi, de 9 h à 17 h"),
-            contact("Référent cœur (poste inventé)", place="Montpellier", phone="05 36 49 00 32"),
-            contact("Référent digestif (poste inventé)", place="Nîmes", email="toxicites@demo.invalid"),
+            contact("Référent cœur", place="Montpellier", phone="05 36 49 00 32"),
+            contact("Référent digestif", place="Nîmes", email="toxicites@demo.invalid"),
         ],
     )  # fmt: skip
 
@@ -53,9 +49,8 @@ def _toxicities(section, author):
 def _oral_treatments(section, author):
     add_dossier(
         section, author, "Un traitement par voie orale à la maison", "traitement-par-voie-orale",
-        "Comprendre son ordonnance, noter ses prises, savoir quand appeler. Dossier inventé.",
+        "Comprendre son ordonnance, noter ses prises, savoir quand appeler.",
         [
-            ("Démonstration", NOT_FOR_CARE, [], []),
             ("Lire la fiche de son médicament", "Chaque fiche se télécharge et s’imprime.",
              ["demotinib-patients", "imaginelone-patients", "temoinostat-patients"], []),
             ("Tenir son carnet", "Une ligne par jour suffit ; apportez-le à la consultation.", [],
@@ -66,7 +61,7 @@ def _oral_treatments(section, author):
         audience="patients",
         contacts_title="À qui poser vos questions",
         contacts=[
-            contact("Infirmière de coordination (poste inventé)", phone="05 36 49 00 33",
+            contact("Infirmière de coordination", phone="05 36 49 00 33",
                     hours="Tous les jours, de 8 h à 20 h"),
         ],
     )  # fmt: skip
@@ -84,7 +79,7 @@ def add_dossier(section, author, title, slug, introduction, parts, *, theme="med
                 "documents": [body.document(name) for name in document_titles],
             },
         )
-        for heading, text, pages, document_titles in parts
+        for heading, text, pages, document_titles in [*parts, ("Avertissement", NOT_FOR_CARE, [], [])]
     ]
     themes = list(Theme.objects.filter(slug=theme))
     fields |= {"sections": sections, "themes": themes, "published_at": timezone.now()}

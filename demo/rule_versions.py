@@ -4,11 +4,10 @@ from association.governance.bodies.services.statutes import adopt_rules, draft_r
 from association.governance.models import Body, DecisionRule
 from demo.calendar import ASSEMBLIES
 from demo.existing import update
-from demo.organisations import DEMO_SUFFIX
 
 Kind, Regime = Body.Kind, DecisionRule.Regime
 ADOPTED_ON = ASSEMBLIES[5]
-ADOPTED_BY = f"Assemblée générale du 23 juin 2023, résolution n° 7{DEMO_SUFFIX}"
+ADOPTED_BY = "Assemblée générale du 23 juin 2023, résolution n° 7"
 
 #: The article references shared by the decision-making bodies.
 SHARED_RULES = {

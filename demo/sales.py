@@ -9,7 +9,6 @@ from django.utils import timezone
 
 from association.finance.services.invoices import issue_credit_note
 from association.finance.services.payments import record_payment
-from demo.organisations import DEMO_SUFFIX
 from training.billing.models import Fee
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.issuing import accept_document, issue
@@ -17,7 +16,7 @@ from training.billing.services.payers import get_session_payers
 from training.catalogue.models import CourseSession
 
 HOME = "3 rue de l’Exemple\n31000 Toulouse"
-FUND = f"Fonds de formation{DEMO_SUFFIX}\n2 rue de l’Exemple\n31000 Toulouse"
+FUND = "Fonds de formation\n2 rue de l’Exemple\n31000 Toulouse"
 #: The payer of each registration, in rotation.
 PAYERS = ("employer", "employer", "person", "employer", "fund", "person")
 

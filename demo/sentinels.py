@@ -133,6 +133,6 @@ def _lessons(responsible):
     for kind, title, finding, action, days, done in LESSONS:
         due_on = today() + timedelta(days=days) if action else None
         Lesson.objects.create(
-            crisis=crisis, kind=kind, title=title, finding=f"{finding} (Démonstration.)", action=action,
+            crisis=crisis, kind=kind, title=title, finding=finding, action=action,
             responsible=responsible if action else None, due_on=due_on, done_on=due_on if done else None,
         )  # fmt: skip

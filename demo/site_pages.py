@@ -15,13 +15,9 @@ from cms.site.pages.models import (
 from demo.existing import update
 from demo.site_texts import LINKS, QUESTIONS, RELEASES
 from demo.staff import TEAM
-from demo.writing import add_page, apply_typography, demo_warning
+from demo.writing import add_page, apply_typography
 
-CONTACT = (
-    "Écrivez au réseau : une personne de l’équipe vous répond sous cinq jours ouvrés. Ceci est une "
-    "démonstration : n’y mettez rien de vrai."
-)
-MADE_UP = "Toutes ces personnes sont inventées."
+CONTACT = "Écrivez au réseau : une personne de l’équipe vous répond sous cinq jours ouvrés."
 
 
 def make(author):
@@ -51,7 +47,6 @@ def make(author):
         "equipe",
         "24 salariés, sur deux sites, Toulouse et Montpellier, et en trois pôles.",
         body=[
-            demo_warning(MADE_UP),
             (
                 "form",
                 {
@@ -68,9 +63,9 @@ def make(author):
         PressPage,
         "Presse",
         "presse",
-        "Journalistes : un contact, les communiqués, des chiffres avec leur source. Tout ici est inventé.",
+        "Journalistes : un contact, les communiqués, des chiffres avec leur source.",
         contact_name="Anaïs Mazars",
-        contact_role=apply_typography("Chargée de communication (personne inventée)"),
+        contact_role=apply_typography("Chargée de communication"),
         contact_email="presse@demo.invalid",
         contact_phone="05 36 49 10 01",
         releases=[

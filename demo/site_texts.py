@@ -9,8 +9,8 @@ QUESTIONS = [
          "Des personnes morales : établissements, centres de coordination, unions de professionnels, "
          "associations d’usagers. La page « Adhérents » montre les membres et la façon de le devenir."),
         ("Qui finance le réseau ?",
-         "Sur un site réel, on trouve ici les financeurs et les montants. La démonstration n’en "
-         "invente pas."),
+         "Surtout l’Agence régionale de santé, puis les cotisations des membres et les inscriptions aux "
+         "formations."),
     ]),
     ("Patients et proches", [
         ("Comment trouver un établissement autorisé près de chez moi ?",
@@ -56,10 +56,10 @@ LINKS = [
 ]  # fmt: skip
 
 RELEASES = [
-    ((2024, 10, 1), "Octobre rose : trente rendez-vous dans la région (démonstration)",
+    ((2024, 10, 1), "Octobre rose : trente rendez-vous dans la région",
      "Les actions annoncées par les membres, et un contact par département."),
-    ((2025, 6, 20), "L’assemblée générale réunie à Carcassonne (démonstration)",
+    ((2025, 6, 20), "L’assemblée générale réunie à Carcassonne",
      "Rapport d’activité, comptes, élections : l’essentiel en une page."),
-    ((2026, 3, 2), "Mars bleu : le réseau relaie la mobilisation (démonstration)",
+    ((2026, 3, 2), "Mars bleu : le réseau relaie la mobilisation",
      "Où se renseigner, et qui peut en parler."),
 ]  # fmt: skip

@@ -65,6 +65,14 @@ ACCOUNTS = [
     ("observatoire@demo.invalid", "Rachid", "Pujol", Role.OBSERVATORY_MANAGER),
     ("comptabilite@demo.invalid", "Nadia", "Cazals", Role.ACCOUNTANT),
 ]
+#: The accounts of Mon espace, which other modules create: (role, e-mail address).
+ESPACE_SIGN_INS = [
+    ("Présidence", "presidence@demo.invalid"),
+    ("Représentant d’un adhérent", "representant@demo.invalid"),
+    ("Médecin", "medecin@demo.invalid"),
+    ("Secrétaire de 3C", "secretariat-3c@demo.invalid"),
+]
+STAFF_SIGN_INS = [(role.label if role else "Tous les droits", email) for email, _, _, role in ACCOUNTS]
 
 
 def make():
@@ -88,8 +96,3 @@ def make():
             user.groups.add(groups[role.label])
         accounts[email] = user
     return accounts
-
-
-def sign_ins():
-    """Return (purpose, e-mail address) for each account, to print after loading."""
-    return [(role.label if role else "Tous les droits", email) for email, _, _, role in ACCOUNTS]

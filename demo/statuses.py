@@ -1,16 +1,16 @@
 """Cancer care statuses, given only to fictitious facilities."""
 
 from association.organisations.models import Organisation
-from demo.organisations import DEMO_SUFFIX, Builder
+from demo.organisations import SOURCE, Builder
 
 AUTHORISED = Organisation.CancerStatus.AUTHORISED
 ASSOCIATED = Organisation.CancerStatus.ASSOCIATED
 #: Fictitious cancer facilities that are not members, and that the network could invite.
 STILL_TO_INVITE = [
-    (f"Clinique des Coteaux{DEMO_SUFFIX}", "clinique", "Albi", AUTHORISED),
-    (f"Clinique du Grand Rond{DEMO_SUFFIX}", "clinique", "Toulouse", AUTHORISED),
-    (f"Centre de radiothérapie des Arènes{DEMO_SUFFIX}", "radiotherapie", "Nîmes", AUTHORISED),
-    (f"Clinique du Vidourle{DEMO_SUFFIX}", "clinique", "Montpellier", ASSOCIATED),
+    ("Clinique des Coteaux", "clinique", "Albi", AUTHORISED),
+    ("Clinique du Grand Rond", "clinique", "Toulouse", AUTHORISED),
+    ("Centre de radiothérapie des Arènes", "radiotherapie", "Nîmes", AUTHORISED),
+    ("Clinique du Vidourle", "clinique", "Montpellier", ASSOCIATED),
 ]
 
 
@@ -23,5 +23,5 @@ def make():
         organisation.cancer_status = status
         created.append(organisation)
     Organisation.objects.bulk_create(created)
-    at_home = Organisation.objects.filter(name__endswith=DEMO_SUFFIX, type__code="had")
+    at_home = Organisation.objects.filter(source=SOURCE, type__code="had")
     at_home.update(cancer_status=ASSOCIATED)

@@ -20,7 +20,7 @@ from steering.acknowledgements import services as acknowledgements
 from steering.models import Agreement, Call, Disclosure, Project, ProjectsPage, PublicationSchedule, WatchItem
 
 INVENTED = "Démonstration : ce document est inventé."
-FUNDER = "Fondation de l’Exemple (fictive)"
+FUNDER = "Fondation de l’Exemple"
 #: (kind, title, summary, [(phase, days from today)], [(step, days from today, whether it is done)]).
 PROJECTS = (
     ("projet", "Réunions de concertation à distance",
@@ -47,8 +47,8 @@ PROJECTS = (
      [("lancement", -700)], []),
 )  # fmt: skip
 WATCH = (
-    ("Une recommandation imaginaire sur les soins de support", "Institut de l’Exemple", 3),
-    ("Un décret fictif modifie les seuils d’activité", "Journal de l’Exemple", 12),
+    ("Une recommandation nationale sur les soins de support", "Institut de l’Exemple", 3),
+    ("Un décret modifie les seuils d’activité", "Journal de l’Exemple", 12),
 )
 
 
@@ -59,7 +59,7 @@ def day(days):
 def make(director, officer):
     add_page(
         HomePage.objects.get(), officer, ProjectsPage, "Projets", "projets",
-        "Ce que le réseau mène, étudie et fait évaluer. Démonstration : tout est inventé.",
+        "Ce que le réseau mène, étudie et fait évaluer.",
     )  # fmt: skip
     leads = [
         role.person
@@ -77,7 +77,7 @@ def make(director, officer):
         submitted_on=day(-604), requested_amount=30_000, decided_on=day(-530), granted_amount=24_000,
     )  # fmt: skip
     Disclosure.objects.create(
-        on=day(-140), recipient="Observatoire de l’Exemple (fictif)",
+        on=day(-140), recipient="Observatoire de l’Exemple",
         data_description="Délais médians par département.",
         purpose="Son tableau de bord régional.", project=projects["etude"],
     )  # fmt: skip
@@ -104,10 +104,10 @@ def _projects(leads, content):
         created[kind] = project = Project.objects.create(
             kind=kind,
             title=apply_typography(title),
-            summary=apply_typography(f"{summary} Démonstration : projet inventé."),
+            summary=apply_typography(summary),
             lead=lead,
             public=kind != "relecture",
-            evaluator="Cabinet de l’Exemple (fictif)" * (kind == "evaluation"),
+            evaluator="Cabinet de l’Exemple" * (kind == "evaluation"),
             **(steered if kind == "projet" else {}),
         )
         for name, days in phases:
@@ -134,19 +134,19 @@ def _agreements(project, leads, director, content):
     decision = Resolution.objects.filter(state="adopted").order_by("pk").first()
     for kind, title, start, last, terms in (
         ("label", "Label du réseau", -1000, 95,
-        {"other_parties": "Autorités nationale et régionale (démonstration)"}),
+        {"other_parties": "Autorités nationale et régionale"}),
         ("subvention", "Subvention des réunions à distance", -400, 330, {"amount": 85_000,
         "project": project}),
-        ("hebergement", "Hébergement du site", -800, -435, {"other_parties": "Hébergeur fictif",
+        ("hebergement", "Hébergement du site", -800, -435, {"other_parties": "Hébergeur du Midi",
         "renews_tacitly": True}),
         ("unite", "Unité de coordination en oncogériatrie", -1500, None,
-         {"person": leads[0], "public": True, "purpose": "Un avis pour les patients âgés (démonstration)."}),
+         {"person": leads[0], "public": True, "purpose": "Un avis pour les patients âgés."}),
         ("reseau", "Réseau de soins palliatifs", -700, 400,
          {"person": leads[1], "public": True,
-         "procedure": "Appelez sa permanence en semaine (démonstration)."}),
+         "procedure": "Appelez sa permanence en semaine."}),
         ("nomination", "Coordination du réseau", -600, 500,
          {"person": leads[2], "other_parties": "",
-         "decided_by": "Le conseil d’administration (démonstration)"}),
+         "decided_by": "Le conseil d’administration"}),
         ("partenariat", "Partenariat pour l’information des patients", -200, 900, {"decision": decision}),
     ):  # fmt: skip
         created = Agreement.objects.create(

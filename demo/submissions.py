@@ -55,7 +55,7 @@ def make(staff, years):
         services.record_value(
             indicator=indicators["equipe.effectif"], year=year, status="connu",
             value=Value(Decimal("20.5") + rank),
-            source="Registre du personnel (démonstration)", user=staff,
+            source="Registre du personnel", user=staff,
         )  # fmt: skip
     meeting = (
         GroupMeeting.objects.filter(state="held", group__code="3c-qualite").order_by("starts_at").first()
@@ -160,7 +160,7 @@ def _value(indicator, organisation, rank, counted):
 
 def _audit(year):
     guideline = GuidelinePage.objects.get(title="Bilan avant chirurgie du rectum")
-    audit = start_audit(title="Chirurgie du rectum : le bilan (démonstration)", guideline=guideline)
+    audit = start_audit(title="Chirurgie du rectum : le bilan", guideline=guideline)
     audit.method, audit.ended_on = (
         "Vingt dossiers tirés au sort dans six établissements.",
         min(date(year, 10, 15), today()),
@@ -171,7 +171,7 @@ def _audit(year):
         measure.save()
     Lesson.objects.create(
         audit=audit, title="La proposition est remise trop tard",
-        finding="Une fois sur cinq, après sept jours. (Démonstration.)",
+        finding="Une fois sur cinq, après sept jours.",
         action="Prévoir la consultation dès l’inscription en RCP.", due_on=today() + timedelta(days=120),
         responsible=Lesson.objects.exclude(responsible=None).first().responsible,
     )  # fmt: skip

@@ -1,4 +1,4 @@
-"""The text of the pages. Real facts cite their source, and the rest is marked as fictitious."""
+"""The text of the pages. Real facts cite their source; the rest is fictitious."""
 
 from cms.site.pages import accessibility
 from cms.site.pages.legal_pages import format_html_list
@@ -17,15 +17,13 @@ PROFESSIONALS = (
     "Retrouver les membres du réseau et leurs contacts, suivre les projets, participer aux travaux."
 )
 MEMBERS = (
-    "Les adhérents sont des personnes morales réunies en six collèges. Les établissements de santé montrés "
-    "ici sont réels ; leur adhésion et toutes les organisations marquées « (démonstration) » sont inventées."
+    "Hôpitaux, cliniques, professionnels de ville et associations : trouvez un membre près de chez vous."
 )
 GROUPS = (
     "Des professionnels de toutes les disciplines et de toute la région s’y retrouvent pour écrire les "
-    "référentiels, harmoniser les pratiques et faire avancer les projets. Toutes les personnes de cette "
-    "démonstration sont inventées."
+    "référentiels, harmoniser les pratiques et faire avancer les projets."
 )
-NEWS = "La vie du réseau et de ses membres. Chaque actualité dit ce qui est réel, et ce qui est inventé."
+NEWS = "La vie du réseau et de ses membres."
 
 NETWORK_INTRODUCTION = (
     "Un réseau régional de cancérologie coordonne tous les acteurs qui soignent les cancers dans une région."
@@ -57,10 +55,6 @@ enfants, déployer le dossier communicant de cancérologie.</p>
 """
 
 GOVERNANCE_INTRODUCTION = "Une assemblée générale, un conseil d’administration de 56 sièges, un bureau de 20."
-GOVERNANCE_MARK = (
-    "Le nombre de collèges, le conseil de 56 personnes et le bureau de 20 sont ceux d’un réseau réel en "
-    "2021. La répartition des sièges est inventée."
-)
 GOVERNANCE = """
 <h2>L’assemblée générale</h2>
 <p>Elle réunit tous les membres. {members}.</p>
@@ -103,11 +97,14 @@ hébergeur.</p>
 <li>Établissements de santé : Eurostat GISCO, <i>Healthcare services in Europe</i>, d’après FINESS (6 mars
 2020), licence EUPL 1.2.</li>
 <li>Contours des départements : IGN, Admin Express COG 2018, Licence Ouverte.</li>
+<li>Illustrations : personnages <i>Open Peeps</i> de Pablo Stanley (CC0), pictogrammes <i>Health Icons</i>
+(licence MIT).</li>
 <li>Chiffres d’Oncomip et d’Occitanie : présentations publiques de 2016 et de 2021.</li>
 </ul>
 <h2>Ce qui est inventé</h2>
-<p>Les adhésions, les décisions, les signatures, les personnes, les adresses électroniques et toutes les
-organisations marquées « (démonstration) ». Aucun texte médical de ce site ne doit servir à soigner.</p>
+<p>Les adhésions, les décisions, les signatures, les personnes, les adresses électroniques et les
+organisations sans numéro FINESS, hormis les trois CHU, l’ARS et l’INCa.
+ Aucun texte médical de ce site ne doit servir à soigner.</p>
 """,
     ),
     (

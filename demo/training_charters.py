@@ -48,7 +48,7 @@ def make(courses, manager, reviewer, officer):
     funders = _funders(text, officer)
     IndependenceThresholds.objects.create(
         start_on=text.adopted_on,
-        decision="Conseil d’administration, décision inventée",
+        decision="Conseil d’administration, décision n° 3",
         course_warning=25,
         course_blocking=40,
         year_warning=15,
@@ -70,7 +70,7 @@ def _text():
     update(
         text,
         adopted_on=adopted,
-        decision=apply_typography("Conseil d’administration du 20 janvier, n° 4, inventé"),
+        decision=apply_typography("Conseil d’administration du 20 janvier, n° 4"),
     )
     return text
 
@@ -97,7 +97,7 @@ def _values(line, funders, year):
         "agreement": f"CONV-{year}-{amount}",
         "given_on": date(year, 6, 15),
         "filed_on": date(year, 3, 20),
-        "filing": f"Dépôt inventé n° {amount}",
+        "filing": f"Dépôt n° {amount}",
         "status": FundingLine.Status.AGREED,
     }
 
@@ -182,7 +182,7 @@ def _create_current_charter(course, spec, funders, text, manager, reviewer, offi
 
 def _link(company):
     return {
-        "company": f"Laboratoires {company} (fictif)",
+        "company": f"Laboratoires {company}",
         "nature": InterestLink.Nature.SPEAKING,
         "start_on": today() - timedelta(days=400),
         "amount_band": InterestLink.AmountBand.UNDER_1000,

@@ -10,7 +10,7 @@ FUNDERS = [
     ("Fondation Demoville", "foundation", ""),
     ("Agence publique d’essai", "public", ""),
 ]
-PARTNER = "Université imaginaire d’Exempleville"
+PARTNER = "Université du Midi"
 CONGRESS = "Congrès annuel du réseau"
 FICTIVA, EXEMPLIA, IMAGIMED, FOUNDATION, AGENCY = (name for name, *_ in FUNDERS)
 GRANT, ROOM, SPEAKER = "grant", "room", "speaker"

@@ -33,10 +33,8 @@ TRAINERS = 14
 MORNING, AFTERNOON = (time(9), time(12, 30)), (time(13, 30), time(17))
 #: The slug and introduction of each training page.
 SECTIONS = {
-    "formations": "Des formations courtes, pensées avec les groupes du réseau. Démonstration : tout y est "
-    "inventé.",
-    "financement-formations": "Qui paie nos formations, combien, et pour quoi. Démonstration : financeurs "
-    "et montants sont inventés.",
+    "formations": "Des formations courtes, pensées avec les groupes du réseau.",
+    "financement-formations": "Qui paie nos formations, combien, et pour quoi.",
 }
 
 

@@ -4,6 +4,8 @@ import re
 
 from cms.site.pages.templatetags.typography import NARROW_NBSP, NO_BREAK_SPACE, typographic
 
+NOT_FOR_CARE = "Démonstration : ne pas utiliser pour soigner."
+
 
 def apply_typography(text):
     """Apply French typography, with no-break spaces in numbers and before their units."""
@@ -31,17 +33,21 @@ def paragraph(html):
     return ("paragraph", apply_typography(html))
 
 
-def demo_warning(text="Ce texte est inventé pour la démonstration."):
-    """Return the callout block that marks a page as fictitious."""
+def medical_warning():
+    """Return the one warning that a page about care carries in addition to the site's banner."""
+    return ("callout", {"tone": "warning", "title": "", "text": f"<p>{apply_typography(NOT_FOR_CARE)}</p>"})
+
+
+def tip(title, text):
     return (
         "callout",
-        {"tone": "warning", "title": "Démonstration", "text": f"<p>{apply_typography(text)}</p>"},
+        {"tone": "info", "title": apply_typography(title), "text": f"<p>{apply_typography(text)}</p>"},
     )
 
 
 def source(text):
     """Return the callout block that cites the source of a real fact."""
-    return ("callout", {"tone": "info", "title": "Source", "text": f"<p>{apply_typography(text)}</p>"})
+    return tip("Source", text)
 
 
 def quote(text, author):

@@ -27,7 +27,7 @@ class TestCare(DemoTestCase):
         assert len(pages) == 13
         for page in pages:
             text = str(getattr(page, "body", "")) + str(getattr(page, "sections", ""))
-            assert "ne pas utiliser pour soigner" in text or "est inventé" in text, page
+            assert "ne pas utiliser pour soigner" in text, page
 
     def test_every_block_of_the_site_is_used_somewhere(self):
         used = {block.block_type for page in Page.objects.specific() for block in getattr(page, "body", ())}

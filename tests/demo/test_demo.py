@@ -4,10 +4,14 @@ import re
 from datetime import date
 from io import StringIO
 
+from bs4 import BeautifulSoup
 from django.apps import apps
+from django.contrib.auth import get_user
 from django.core.management import CommandError, call_command
 from django.test import TestCase, modify_settings, override_settings
 from django.utils import timezone
+from django.utils.html import strip_tags
+from django.utils.text import slugify
 from wagtail.models import Page
 
 from association.membership.models import (
@@ -34,6 +38,7 @@ from care.models import CareService, Entry, TumorBoard
 from cms.backoffice.first_steps import get_steps
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings, NewsPage
+from demo.organisations import SOURCE
 from demo.staff import ACCOUNTS, DEMO_PASSWORD, TEAM
 from observatory.activity import rules
 from observatory.activity.series import REGION_SCOPE_KEY, FortnightlySeries
@@ -41,9 +46,11 @@ from observatory.models import Alert, Bulletin, Cycle, Sentinel
 from tests.demo.loaded import DemoTestCase
 from tests.factories import OrganisationFactory, UserFactory
 
-MARK = "(démonstration)"
 #: Phone number ranges that ARCEP reserves for fiction.
 FICTION = re.compile(r"(01 99 00|02 61 91|03 53 01|04 65 71|05 36 49|06 39 98) \d\d \d\d")
+#: A line that says that something is not real.
+DISCLAIMER = re.compile(r"^.*(?:démonstration|\binventé|\bficti[fv]e?s?\b|imaginaire).*$", re.I | re.M)
+LEGAL_SLUGS = ("mentions-legales", "donnees-personnelles", "accessibilite")
 
 
 def count_rows():
@@ -163,10 +170,10 @@ class TestRealAndInvented(DemoTestCase):
         # On some dates, the invented counts of a cancer site happen to raise an alert too.
         assert Alert.objects.filter(scope__startswith="3c-").count() == 1
         assert (Sentinel.objects.count(), Cycle.objects.count()) == (60, 3)
-        assert all("(démonstration)" in str(entry) for entry in Entry.objects.select_related("organisation"))
+        assert not Entry.objects.filter(organisation__in=self.real()).exists()
 
     def real(self):
-        return Organisation.objects.exclude(name__endswith=MARK)
+        return Organisation.objects.exclude(source=SOURCE)
 
     def test_real_establishments_have_only_active_uneventful_memberships(self):
         memberships = Membership.objects.filter(organisation__in=self.real())
@@ -182,12 +189,10 @@ class TestRealAndInvented(DemoTestCase):
         names = Signature.objects.filter(membership__organisation__in=self.real()).values_list(
             "signatory", flat=True
         )
-        assert set(names) == {f"La direction {MARK}"}
+        assert set(names) == {"La direction"}
 
-    def test_invented_members_are_labelled_as_invented(self):
-        invented = Organisation.objects.filter(finess=None, memberships__isnull=False).exclude(
-            name__endswith=MARK
-        )
+    def test_invented_members_have_an_invented_source(self):
+        invented = Organisation.objects.filter(finess=None, memberships__isnull=False).exclude(source=SOURCE)
         assert set(invented.values_list("short_name", flat=True)) == {
             "CHU de Toulouse",
             "CHU de Montpellier",
@@ -208,20 +213,17 @@ class TestRealAndInvented(DemoTestCase):
 
     def test_phone_numbers_are_fictitious(self):
         numbers = [
-            *Organisation.objects.filter(name__endswith=MARK)
-            .exclude(phone="")
-            .values_list("phone", flat=True),
+            *Organisation.objects.filter(source=SOURCE).exclude(phone="").values_list("phone", flat=True),
             *OrganisationContact.objects.values_list("phone", flat=True),
             NetworkSettings.load().phone,
         ]
         assert len(numbers) > 90
         assert [number for number in numbers if not FICTION.fullmatch(number)] == []
 
-    def test_every_news_item_is_sourced_or_labelled_as_invented(self):
-        assert NewsPage.objects.live().count() >= 30
-        for page in NewsPage.objects.all():
-            (callout,) = page.body.blocks_by_name("callout")
-            assert callout.value["title"] in ("Source", "Démonstration")
+    def test_invented_organisations_do_not_bear_a_real_name(self):
+        invented = Organisation.objects.filter(source=SOURCE)
+        real_names = {slugify(name) for name in self.real().values_list("name", flat=True)}
+        assert not real_names & {slugify(organisation.name) for organisation in invented}
 
     def test_every_news_image_has_alt_text(self):
         news = NewsPage.objects.live().select_related("image")
@@ -235,6 +237,11 @@ class TestBrowsing(DemoTestCase):
     def test_every_page_opens(self):
         for page in Page.objects.filter(depth__gt=1).live():
             assert self.client.get(page.url).status_code == 200, page
+
+    def test_only_the_banner_and_one_medical_warning_mention_the_demonstration(self):
+        for page in Page.objects.filter(depth__gt=1).live().exclude(slug__in=LEGAL_SLUGS):
+            text = strip_tags(self.client.get(page.url).text)
+            assert len(DISCLAIMER.findall(text)) <= 2, (page, DISCLAIMER.findall(text))
 
     def test_home_page_shows_members(self):
         html = self.client.get("/").content.decode()
@@ -251,6 +258,18 @@ class TestBrowsing(DemoTestCase):
 
     def test_onboarding_steps_are_done(self):
         assert get_steps(User.objects.get(email="administration@demo.invalid")) == []
+
+    def test_sign_in_page_offers_every_account_in_one_click(self):
+        form = BeautifulSoup(self.client.get("/compte/login/").text, "html.parser").select_one(
+            ".demo-accounts"
+        )
+        fields = {field["name"]: field["value"] for field in form.select("input")}
+        emails = [button["value"] for button in form.select("button[name=login]")]
+        assert len(emails) == 15
+        for email in emails:
+            self.client.logout()
+            self.client.post(form["action"], fields | {"login": email})
+            assert get_user(self.client).email == email
 
     def test_each_role_signs_in_to_the_back_office(self):
         assert {role for _, _, _, role in ACCOUNTS} == {None, *Role}

@@ -4,7 +4,7 @@ from association.finance.models import Invoice
 from association.membership.dues.rules import DueState
 from association.membership.models import Confirmation, Due
 from demo.dues import PUBLIC_BUYER, YEARS
-from demo.organisations import DEMO_SUFFIX
+from demo.organisations import is_invented
 from tests.demo.loaded import DemoTestCase
 
 
@@ -19,8 +19,8 @@ class TestMembershipYear(DemoTestCase):
             DueState.CALLED,
             DueState.TO_CALL,
         }
-        member_names = {str(due.membership) for due in dues if due.state in unfavourable_states}
-        assert all(name.endswith(DEMO_SUFFIX) for name in member_names), member_names
+        members = {due.membership.organisation for due in dues if due.state in unfavourable_states}
+        assert all(is_invented(member) for member in members), members
         states = {due.state for due in dues}
         assert states >= {DueState.PAID, DueState.LATE, DueState.EXEMPT, DueState.TO_CALL, DueState.NOTHING}
         assert {invoice.organisation.name for invoice in Invoice.objects.to_deposit()} == {PUBLIC_BUYER}
@@ -29,4 +29,4 @@ class TestMembershipYear(DemoTestCase):
         assert 0.35 < share < 0.65
         corrected = confirmations.filter(progress="to_review").select_related("organisation")
         assert corrected
-        assert all(confirmation.organisation.name.endswith(DEMO_SUFFIX) for confirmation in corrected)
+        assert all(is_invented(confirmation.organisation) for confirmation in corrected)

@@ -5,7 +5,8 @@ from django.contrib.contenttypes.models import ContentType
 from association.merging.models import PossibleDuplicate
 from association.organisations.models import Organisation
 from association.people.models import Person
-from demo.organisations import DEMO_SUFFIX, TWICE
+from demo.organisations import SOURCE, TWICE
+from demo.persons import SOURCE
 from demo.persons import TWICE as PEOPLE_TWICE
 from tests.demo.loaded import DemoTestCase
 
@@ -29,4 +30,5 @@ class TestDuplicates(DemoTestCase):
             frozenset(names[key] for key in pair) for pair in get_duplicate_pairs(Organisation)
         }
         assert {frozenset((first, duplicate)) for first, duplicate, *_ in TWICE} <= duplicate_names
-        assert all(name.endswith(DEMO_SUFFIX) for pair in duplicate_names for name in pair)
+        names = {name for pair in duplicate_names for name in pair}
+        assert not Organisation.objects.filter(name__in=names).exclude(source=SOURCE).exists()

@@ -12,6 +12,7 @@ from association.people.models import (
     PublicProfile,
 )
 from association.people.rules.rpps import clean_rpps
+from demo.agreements import COMPANIES
 from demo.people import TEST_NUMBERS
 from demo.persons import SOURCE
 from tests.demo.loaded import DemoTestCase
@@ -40,9 +41,7 @@ class TestPeople(DemoTestCase):
 
     def test_people_have_interest_declarations_and_consents(self):
         assert 250 < InterestDeclaration.objects.count() < 350
-        assert all(
-            "(fictif)" in company for company in InterestLink.objects.values_list("company", flat=True)
-        )
+        assert set(InterestLink.objects.values_list("company", flat=True)) <= set(COMPANIES)
         assert Consent.objects.filter(given=True).exists()
         assert Consent.objects.filter(given=False).exists()
 

@@ -3,7 +3,7 @@
 from association.membership.confirmations.services.proposals import get_proposed_changes
 from association.membership.models import ChangeProposal
 from association.membership.representatives.models import Representative
-from demo.organisations import DEMO_SUFFIX
+from demo.organisations import SOURCE
 from tests.demo.loaded import DemoTestCase
 
 
@@ -13,13 +13,10 @@ class TestProposals(DemoTestCase):
         assert sorted(proposals.values_list("state", flat=True)) == ["declined", "waiting"]
 
     def test_proposals_for_real_establishments_only_add_invented_contacts(self):
-        for proposal in ChangeProposal.objects.exclude(organisation__name__endswith=DEMO_SUFFIX):
+        for proposal in ChangeProposal.objects.exclude(organisation__source=SOURCE):
             assert set(proposal.values) == {"contacts"}
             old, new = proposal.values["contacts"]
-            assert all(
-                contact["label"].endswith(DEMO_SUFFIX) and not contact["public"]
-                for contact in new[len(old) :]
-            )
+            assert all(not contact["public"] for contact in new[len(old) :])
 
     def test_one_proposed_change_conflicts_with_a_later_edit(self):
         changes = [

@@ -34,10 +34,8 @@ MAX_INDEXED_TEXT_LENGTH = 60_000
 #: The PostgreSQL advisory lock that prevents concurrent writers from counting an entry's words twice. SQLite
 #: already allows only one writer at a time.
 ADVISORY_LOCK_ID = 7_310_442
-#: The disclaimer in every text of the demo data. It repeats the demo banner, so it is not indexed.
-DEMO_NOTICE_PATTERN = re.compile(
-    r"^Démonstration\n.*\n?|Démonstration\s?: ne pas utiliser pour soigner\.", re.MULTILINE
-)
+#: The disclaimer on the medical pages of the demo. It repeats the demo banner, so it is not indexed.
+DEMO_NOTICE_PATTERN = re.compile(r"Démonstration\s?: ne pas utiliser pour soigner\.")
 
 
 def refresh_entries(source: Source, ids: Iterable[int]) -> Counter[str]:

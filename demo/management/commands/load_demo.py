@@ -6,8 +6,7 @@ from cms.core.errors import BusinessRuleError
 from cms.ops.installation.progress import StepReporter
 from cms.ops.installation.quiet import suppress_info_logs
 from demo.loading import Outcome, load_demonstration
-from demo.persons import SIGN_INS
-from demo.staff import DEMO_PASSWORD, sign_ins
+from demo.staff import DEMO_PASSWORD, ESPACE_SIGN_INS, STAFF_SIGN_INS
 
 
 class Command(BaseCommand):
@@ -27,5 +26,5 @@ class Command(BaseCommand):
         self.stdout.write(outcome.value)
         if outcome in (Outcome.LOADED, Outcome.PRESENT):
             self.stdout.write(f"Comptes (mot de passe : {DEMO_PASSWORD}) :")
-            for purpose, email in [*sign_ins(), *SIGN_INS]:
+            for purpose, email in [*STAFF_SIGN_INS, *ESPACE_SIGN_INS]:
                 self.stdout.write(f"  {email:30}{purpose}")

@@ -13,7 +13,6 @@ from playwright.sync_api import Page, sync_playwright
 from association.governance.models import Body, Meeting
 from association.membership.models import Due, Membership
 from cms.site.pages.models import NewsPage
-from demo.staff import DEMO_PASSWORD
 from newsletter.issues.models import Newsletter
 from training.catalogue.models import Course
 
@@ -52,10 +51,8 @@ def save_screenshot(page: Page, url: str, file: Path) -> None:
 
 def sign_in(page: Page) -> None:
     page.goto(reverse("account_login"))
-    page.fill("[name=login]", ACCOUNT)
-    page.fill("[name=password]", DEMO_PASSWORD)
     with page.expect_navigation():
-        page.keyboard.press("Enter")
+        page.click(f"button[value='{ACCOUNT}']")
 
 
 class Command(BaseCommand):
