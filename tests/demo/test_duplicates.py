@@ -5,7 +5,6 @@ from django.contrib.contenttypes.models import ContentType
 from association.merging.models import PossibleDuplicate
 from association.organisations.models import Organisation
 from association.people.models import Person
-from demo.organisations import SOURCE, TWICE
 from demo.persons import SOURCE
 from demo.persons import TWICE as PEOPLE_TWICE
 from tests.demo.loaded import DemoTestCase
