@@ -1,17 +1,17 @@
-"""The menu, footer, helpline and home page links, and sample blocks on a few pages."""
+"""The menu, footer and helpline, and sample blocks on a few pages."""
 
 from decimal import Decimal
 
-from cms.site.pages.models import FormPage, HomePage, MenuAndFooterSettings, NetworkSettings, StandardPage
+from cms.site.pages.models import FormPage, MenuAndFooterSettings, NetworkSettings, StandardPage
 from demo import body
 from demo.existing import update
 from demo.pathway_pages import FORMS
-from demo.writing import apply_typography, demo_warning, paragraph
+from demo.writing import apply_typography, paragraph
 
 #: Menu entries: (title, page slug, submenu). An entry without a page only opens its submenu.
 MENU = [
     ("Patients et proches", "patients-et-proches", [
-        ("Vous venez d’apprendre un cancer", "apres-l-annonce"),
+        ("Vous venez d’apprendre que vous avez un cancer", "apres-l-annonce"),
         ("Préparer son rendez-vous", "preparer-son-rendez-vous"),
         ("Où être soigné", "etablissements"),
         ("Trouver de l’aide près de chez soi", "aide"),
@@ -57,33 +57,12 @@ FOOTER_LINKS = [
     ("Lettres d’information", "lettres"),
     ("Plan du site", "plan-du-site"),
 ]
-#: The links of each part of the home page.
-HOME_LINKS = {
-    "patients_links": [
-        ("Par où commencer", "patients-et-proches"),
-        ("Se faire aider", "se-faire-aider"),
-        ("Comprendre son médicament", "medicaments"),
-        ("Trouver de l’aide près de chez soi", "aide"),
-        ("Trouver un établissement autorisé", "etablissements"),
-    ],
-    "professionals_links": [
-        ("Le parcours de soins, étape par étape", "parcours-de-soins"),
-        ("Quelle RCP pour ce dossier ?", "rcp"),
-        ("Les référentiels", "referentiels"),
-        ("Outils et documents à télécharger", "bibliotheque"),
-    ],
-    "key_links": [
-        ("Nous écrire, nous appeler", "contact"),
-        ("Ce que fait le réseau", "missions"),
-        ("L’équipe", "equipe"),
-    ],
-}
 ONCOMIP = "Oncomip, présentation publique du réseau, 2016"
 #: Name, address, telephone, latitude and longitude of the town.
 ANTENNAS = [
-    ("Antenne de Toulouse (démonstration)", "1 place de l’Exemple\n31000 Toulouse", "0536491000",
+    ("Antenne de Toulouse", "1 place de l’Exemple\n31000 Toulouse", "0536491000",
      Decimal("43.6045"), Decimal("1.4440")),
-    ("Antenne de Montpellier (démonstration)", "2 rue de l’Exemple\n34000 Montpellier", "0536491002",
+    ("Antenne de Montpellier", "2 rue de l’Exemple\n34000 Montpellier", "0536491002",
      Decimal("43.6108"), Decimal("3.8767")),
 ]  # fmt: skip
 QUESTIONS = [
@@ -123,7 +102,7 @@ def _set_navigation():
         NetworkSettings.load(),
         helpline_label="Une question ?",
         helpline_number="05 36 49 10 01",
-        helpline_note="Du lundi au vendredi, de 9 h à 17 h (démonstration)",
+        helpline_note="Du lundi au vendredi, de 9 h à 17 h",
         header_button_label="Dossier communicant",
         header_button_url="https://dcc.demo.invalid/",
     )
@@ -140,7 +119,6 @@ def _set_navigation():
             ("account", {"kind": "peertube", "url": "https://peertube.demo.invalid/"}),
         ],
     )
-    update(HomePage.objects.get(), **{name: _link_blocks(*links) for name, links in HOME_LINKS.items()})
 
 
 def _add_sample_blocks(contact, missions):
@@ -168,7 +146,6 @@ def _add_sample_blocks(contact, missions):
             *FORMS,
             source=ONCOMIP,
         ),
-        demo_warning("Le reste du texte de cette page est écrit pour la démonstration."),
         body.related("contact", "actualites"),
     ]
     missions.save()
@@ -176,10 +153,6 @@ def _add_sample_blocks(contact, missions):
 
 def _links(*links):
     return [{"label": apply_typography(label), "page": body.page(slug), "url": ""} for label, slug in links]
-
-
-def _link_blocks(*links):
-    return [("link", link) for link in _links(*links)]
 
 
 def _existing_blocks(page):

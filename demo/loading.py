@@ -37,6 +37,7 @@ from demo import (
     group_works,
     groups,
     guidelines,
+    home,
     images,
     joining,
     long_news,
@@ -180,19 +181,19 @@ def _make(begin):
     for mergeable in get_mergeables():
         scan(mergeable.label)
     begin("Pages du site")
+    pictures = images.make(officer)
     index = pages.make(officer)
     begin("Référentiels et médicaments")
     guidelines.make(officer)
     begin("Actualités et agenda")
-    pictures = images.make(officer)
     news.publish(index, pictures, officer, news.ITEMS)
-    news.publish(index, pictures[::-1], officer, past_news.ITEMS)
+    news.publish(index, pictures, officer, past_news.ITEMS)
     events.make(officer)
     begin("Parcours et ressources")
     site_pages.make(officer)
     resources.make(officer)
-    drawings = care_pages.make(officer)
-    long_news.make(index, drawings, officer)
+    care_pages.make(officer, pictures)
+    long_news.make(index, pictures, officer)
     crisis.make(officer)
     editorial_work.make(officer)
     other_networks.make()
@@ -214,6 +215,7 @@ def _make(begin):
     steering.make(administrator, officer)
     survey_and_versions.make(officer)
     frame.make()
+    home.make()
     traffic.make()
     begin("Rapports d’activité")
     reports.make(observer, administrator)

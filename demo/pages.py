@@ -11,7 +11,7 @@ from cms.site.pages.models import HomePage, NewsIndexPage, StandardPage
 from cms.site.pages.site_section_creation import create_missing_sections
 from demo import texts
 from demo.existing import update
-from demo.writing import add_page, apply_typography, demo_warning, link, paragraph, timeline
+from demo.writing import add_page, apply_typography, link, paragraph, timeline
 
 
 def make(author):
@@ -28,13 +28,6 @@ def make(author):
     _bodies(author)
     _about_the_network(author, network, members)
     _publish_legal_pages(home)
-    update(
-        HomePage.objects.get(),
-        headline=apply_typography(texts.HEADLINE),
-        introduction=apply_typography(texts.INTRODUCTION),
-        patients_text=apply_typography(texts.PATIENTS),
-        professionals_text=apply_typography(texts.PROFESSIONALS),
-    )
     return NewsIndexPage.objects.get()
 
 
@@ -75,7 +68,7 @@ def _about_the_network(author, network, members):
     )
     _add(
         network, author, "Gouvernance", "gouvernance", texts.GOVERNANCE_INTRODUCTION,
-        demo_warning(texts.GOVERNANCE_MARK), paragraph(governance),
+        paragraph(governance),
     )  # fmt: skip
     _add(network, author, "Histoire", "histoire", texts.HISTORY_INTRODUCTION, timeline(*texts.HISTORY))
 
