@@ -18,12 +18,7 @@ def test_survey_totals_and_page_versions_are_accessible(site, signed_in, staff, 
     page.goto(diagnosis.url)
     page.get_by_role("link", name="Version facile à lire").click()
     sound(page, fits=True)
-    page.screenshot(path="/tmp/forms_a.png")  # TMP
-    open("/tmp/forms_card.png", "wb").write(page.request.get("/partage.png").body())  # TMP
     survey = FormPage.objects.get(slug="votre-avis")
     page.goto(f"/admin/forms/submissions/{survey.pk}/")
-    page.screenshot(path="/tmp/forms_b.png", full_page=True)  # TMP
-    page.set_viewport_size({"width": 390, "height": 900})  # TMP
-    page.screenshot(path="/tmp/forms_c.png")  # TMP
     page.get_by_text("Moyenne").wait_for()
     sound(page)
