@@ -62,6 +62,7 @@ from demo import (
     staff,
     statuses,
     steering,
+    survey_and_versions,
     traffic,
     trainings,
 )
@@ -180,19 +181,19 @@ def _make(begin):
     for mergeable in get_mergeables():
         scan(mergeable.label)
     begin("Pages du site")
+    pictures = images.make(officer)
     index = pages.make(officer)
     begin("Référentiels et médicaments")
     guidelines.make(officer)
     begin("Actualités et agenda")
-    pictures = images.make(officer)
     news.publish(index, pictures, officer, news.ITEMS)
-    news.publish(index, pictures[::-1], officer, past_news.ITEMS)
+    news.publish(index, pictures, officer, past_news.ITEMS)
     events.make(officer)
     begin("Parcours et ressources")
     site_pages.make(officer)
     resources.make(officer)
-    drawings = care_pages.make(officer)
-    long_news.make(index, drawings, officer)
+    care_pages.make(officer, pictures)
+    long_news.make(index, pictures, officer)
     crisis.make(officer)
     editorial_work.make(officer)
     other_networks.make()
@@ -212,6 +213,7 @@ def _make(begin):
     activity.make(observer)
     sentinels.make(observer)
     steering.make(administrator, officer)
+    survey_and_versions.make(officer)
     frame.make()
     home.make()
     traffic.make()

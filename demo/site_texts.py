@@ -56,10 +56,10 @@ LINKS = [
 ]  # fmt: skip
 
 RELEASES = [
-    ((2024, 10, 1), "Octobre rose : trente rendez-vous dans la région (démonstration)",
+    ((2024, 10, 1), "Octobre rose : trente rendez-vous dans la région",
      "Les actions annoncées par les membres, et un contact par département."),
-    ((2025, 6, 20), "L’assemblée générale réunie à Carcassonne (démonstration)",
+    ((2025, 6, 20), "L’assemblée générale réunie à Carcassonne",
      "Rapport d’activité, comptes, élections : l’essentiel en une page."),
-    ((2026, 3, 2), "Mars bleu : le réseau relaie la mobilisation (démonstration)",
+    ((2026, 3, 2), "Mars bleu : le réseau relaie la mobilisation",
      "Où se renseigner, et qui peut en parler."),
 ]  # fmt: skip
