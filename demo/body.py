@@ -104,6 +104,17 @@ def places(title, *rows):
     return ("places", {"title": apply_typography(title), "places": entries})
 
 
+def hero(title, text, image, *buttons, **fields):
+    """Return the header of a landing page. Each button is (label, page slug)."""
+    texts = {"title": apply_typography(title), "text": apply_typography(text)}
+    return ("hero", {**texts, "image": image, "links": links(*buttons), **fields})
+
+
+def links(*rows):
+    """Return link values from (label, page slug) rows."""
+    return [{"label": apply_typography(label), "page": page(slug), "url": ""} for label, slug in rows]
+
+
 def page(slug):
     return Page.objects.get(slug=slug)
 

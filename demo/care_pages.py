@@ -2,7 +2,7 @@
 
 from django.utils import timezone
 
-from cms.site.pages.models import HomePage, StandardPage
+from cms.site.pages.models import HomePage, LandingPage, StandardPage
 from demo import pathway_pages, patients_pages
 from demo.writing import add_page, medical_warning
 
@@ -17,6 +17,16 @@ class Section:
         """Create the section page without a body, since the body links to its child pages."""
         self.page = self._add(HomePage.objects.get(), title, slug, introduction, show_in_menus=True)
         return self.page
+
+    def open_landing_page(self, title, slug, description):
+        """Create the section page as an empty landing page, which demo.showcase fills in."""
+        now = timezone.now()
+        page = LandingPage(
+            title=title, slug=slug, search_description=description, audience=self.audience,
+            show_in_menus=True,
+            owner=self.author, first_published_at=now, last_published_at=now,
+        )  # fmt: skip
+        self.page = HomePage.objects.get().add_child(instance=page)
 
     def add(self, title, slug, introduction, *body):
         return self._add(self.page, title, slug, introduction, body=[*body, medical_warning()])

@@ -6,7 +6,7 @@ from cms.site.pages.models import FormPage, MenuAndFooterSettings, NetworkSettin
 from demo import body
 from demo.existing import update
 from demo.pathway_pages import FORMS
-from demo.writing import apply_typography, paragraph
+from demo.writing import paragraph
 
 #: Menu entries: (title, page slug, submenu). An entry without a page only opens its submenu.
 MENU = [
@@ -31,9 +31,11 @@ MENU = [
         ("Boîte à outils des 3C", "boite-a-outils-3c"),
         ("Groupes de travail", "groupes"),
         ("Formations", "formations"),
+        ("Le congrès", "congres"),
         ("Qui paie les formations", "financement-formations"),
     ]),
     ("Le réseau", "le-reseau", [
+        ("Qui sommes-nous ?", "qui-sommes-nous"),
         ("Missions", "missions"),
         ("Gouvernance", "gouvernance"),
         ("Qui dirige le réseau", "instances"),
@@ -49,7 +51,7 @@ MENU = [
     ("Agenda", "agenda", []),
 ]  # fmt: skip
 FOOTER_LINKS = [
-    ("Qui nous sommes", "le-reseau"),
+    ("Qui sommes-nous ?", "qui-sommes-nous"),
     ("Les actualités", "actualites"),
     ("L’agenda", "agenda"),
     ("Questions fréquentes", "questions-frequentes"),
@@ -109,10 +111,10 @@ def _set_navigation():
     update(
         MenuAndFooterSettings.load(),
         menu=[
-            ("entry", {"label": label, "page": slug and body.page(slug), "links": _links(*below)})
+            ("entry", {"label": label, "page": slug and body.page(slug), "links": body.links(*below)})
             for label, slug, below in MENU
         ],
-        footer=[("column", {"title": "Le réseau", "links": _links(*FOOTER_LINKS)})],
+        footer=[("column", {"title": "Le réseau", "links": body.links(*FOOTER_LINKS)})],
         social=[
             ("account", {"kind": "linkedin", "url": "https://linkedin.demo.invalid/"}),
             ("account", {"kind": "mastodon", "url": "https://mastodon.demo.invalid/"}),
@@ -149,10 +151,6 @@ def _add_sample_blocks(contact, missions):
         body.related("contact", "actualites"),
     ]
     missions.save()
-
-
-def _links(*links):
-    return [{"label": apply_typography(label), "page": body.page(slug), "url": ""} for label, slug in links]
 
 
 def _existing_blocks(page):

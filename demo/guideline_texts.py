@@ -6,6 +6,9 @@ They only show what a guideline looks like, and contain no medical facts.
 from dataclasses import dataclass
 from datetime import date
 
+from demo import body
+from demo.writing import paragraph, tip
+
 
 @dataclass(frozen=True)
 class Text:
@@ -113,11 +116,7 @@ TEXTS = [
          validated_on=date(2025, 3, 18)),
     Text("senologie", "Surveillance alternée après un cancer du sein", "adopted",
          "Qui voit la patiente, à quel rythme, et comment l’information circule.",
-         (("L’alternance",
-           "Le médecin traitant et l’établissement se relaient. Chacun note sa visite dans le dossier "
-           "partagé, l’autre la lit."),
-          ("Le plan",
-           "Un calendrier est remis à la patiente à la fin du traitement, avec le nom de chacun.")),
+         (),  # The text is in get_showcase_blocks.
          ("Suivi sans événement", "Signe nouveau entre deux visites", "Demande d’un deuxième avis"),
          "Après le traitement, votre médecin et l’hôpital vous suivent chacun à leur tour. Ce texte donne le "
          "calendrier et dit à qui parler de ce qui change.",
@@ -161,6 +160,50 @@ TEXTS = [
                 "Expliquer la proposition")),
          validated_on=date(2026, 6, 23)),
 ]  # fmt: skip
+
+
+def get_showcase_blocks(pictures):
+    """Return the recommendations of the breast guideline, the only one that is written in full."""
+    return [
+        tip(
+            "L’essentiel",
+            "Après les traitements, le médecin traitant et l’équipe de cancérologie reçoivent la patiente à "
+            "tour de rôle. Elle connaît son calendrier et le numéro à appeler. Au moindre doute, "
+            "l’établissement la revoit sans attendre la date prévue.",
+        ),
+        paragraph(
+            "<h2>À qui la proposer</h2><p>La surveillance alternée évite des trajets et redonne sa place au "
+            "médecin qui connaît le mieux la patiente. Elle est proposée à la consultation de fin de "
+            "traitement, lorsque trois conditions sont réunies :</p><ul><li>la réunion de concertation a "
+            "donné son accord ;</li><li>le médecin traitant accepte d’y prendre part ;</li><li>la patiente "
+            "le souhaite, après avoir eu le temps d’y réfléchir.</li></ul><p>Elle peut changer d’avis à tout "
+            "moment, sans avoir à se justifier.</p>"
+        ),
+        body.picture(pictures["consultation"], "Le calendrier se remplit avec la patiente, qui l’emporte."),
+        paragraph(
+            "<h2>Qui fait quoi</h2><p>Chacun note sa visite dans le dossier partagé, et lit celle de son "
+            "confrère avant de recevoir la patiente. Les examens sont fixés pour chacune par son "
+            "oncologue.</p>"
+        ),
+        body.table(
+            "Les rendez-vous de la première année", ("Quand", "Avec qui", "Ce qui est transmis"),
+            ("Fin des traitements", "L’oncologue et l’infirmière", "Le calendrier et la lettre de liaison"),
+            ("Première visite", "Le médecin traitant", "Une fiche de suivi d’une page"),
+            ("Visite suivante", "L’équipe de cancérologie", "Le compte rendu et le calendrier mis à jour"),
+            ("Entre deux visites", "L’infirmière, par téléphone", "Une note dans le dossier partagé"),
+        ),
+        paragraph(
+            "<h2>Prendre des nouvelles de tout le reste</h2><p>La fatigue, le sommeil, le moral, la vie "
+            "intime et le travail sont rarement abordés si personne ne pose la question. Chaque visite leur "
+            "réserve un moment, et se termine si besoin par une adresse près du domicile.</p>"
+            "<h2>Revenir vers l’établissement</h2><p>Un signe nouveau ou une inquiétude suffit. Le médecin "
+            "traitant appelle la ligne directe inscrite sur le calendrier ; le service propose un "
+            "rendez-vous, puis le tient informé. Si une visite est manquée, l’infirmière rappelle la "
+            "patiente.</p>"
+        ),
+    ]  # fmt: skip
+
+
 METHOD = (
     "<p>Le groupe de travail a réuni les recommandations existantes, puis rédigé ce texte en trois réunions. "
     "Chaque phrase qui engage une pratique cite sa source ou dit qu’elle est un accord du groupe.</p>"

@@ -17,7 +17,7 @@ from association.groups.models import GroupRole, WorkingGroup
 from cms.core.french import french_date
 from cms.site.pages.models import HomePage, Theme
 from demo.guideline_documents import create_attachments
-from demo.guideline_texts import CRITERIA, METHOD, SOURCES, TEXTS, UPDATE
+from demo.guideline_texts import CRITERIA, METHOD, SOURCES, TEXTS, UPDATE, get_showcase_blocks
 from demo.moments import local_datetime
 from demo.writing import add_page, apply_typography, paragraph
 from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
@@ -39,7 +39,7 @@ FAMILIES = {
 INK, TEAL, PALE, PAPER = "#12303B", "#0B6E6E", "#E6F1EF", "#FFFFFF"
 
 
-def make(author):
+def make(author, pictures):
     """Create the guidelines and their index page, and return the index page."""
     index = add_page(
         HomePage.objects.get(), author, GuidelineIndexPage, "Référentiels", "referentiels", INTRODUCTION,
@@ -48,7 +48,7 @@ def make(author):
     themes = {theme.slug: theme for theme in Theme.objects.filter(kind=Theme.Kind.LOCALISATION)}
     groups = {group.code: group for group in WorkingGroup.objects.all()}
     for text in TEXTS:
-        page = _page(index, text, themes[text.group], groups[text.group], author)
+        page = _page(index, text, themes[text.group], groups[text.group], author, pictures)
         status = GuidelineLifecycle.objects.get(page=page)
         if text.validated_on:
             _publish_versions(page, status, text, author)
@@ -57,7 +57,7 @@ def make(author):
     return index
 
 
-def _page(index, text, theme, group, author):
+def _page(index, text, theme, group, author, pictures):
     derived = text.derivation != "regional"
     page = GuidelinePage(
         title=apply_typography(text.title),
@@ -73,6 +73,7 @@ def _page(index, text, theme, group, author):
         owner=author,
         family=FAMILIES.get(text.title, GuidelinePage.Family.GUIDELINE),
         body=[
+            *(() if text.sections else get_showcase_blocks(pictures)),
             *(paragraph(f"<h2>{title}</h2><p>{wording}</p>") for title, wording in text.sections),
             ("callout", {"tone": "info", "title": "En ville", "text": apply_typography(IN_TOWN)}),
         ],

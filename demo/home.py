@@ -1,8 +1,7 @@
 """The blocks of the home page. It comes last, because it links to the other pages."""
 
-from association.organisations.models import Partnership
 from cms.site.pages.models import HomePage
-from demo import body, texts
+from demo import body, showcase, texts
 from demo.existing import update
 from demo.writing import apply_typography
 
@@ -19,15 +18,10 @@ PROFESSIONAL_LINKS = [
     ("Les référentiels", "referentiels"),
     ("Outils et documents à télécharger", "bibliotheque"),
 ]
-FEATURED_SLUGS = ("preparer-son-rendez-vous", "proches-aidants", "apres-les-traitements")
+FEATURED_SLUGS = ("congres", "un-an-de-permanence-telephonique-qui-appelle-et-pourquoi", "qui-sommes-nous")
 
 
-def make():
-    hero = {
-        "title": apply_typography(texts.HEADLINE),
-        "text": apply_typography(texts.INTRODUCTION),
-        "show_search": True,
-    }
+def make(pictures):
     audiences = [
         _audience("Patients et proches", "patients", texts.PATIENTS, PATIENT_LINKS),
         _audience("Professionnels de santé", "professionals", texts.PROFESSIONALS, PROFESSIONAL_LINKS),
@@ -35,28 +29,24 @@ def make():
     banner = {
         "title": "Vous n’êtes pas seul face à la maladie",
         "text": "Soutien psychologique, activité physique, aide sociale : des équipes vous accueillent.",
-        "links": _links([("Trouver de l’aide", "aide"), ("Nous écrire", "contact")]),
+        "image": pictures["proches"],
+        "links": body.links(("Trouver de l’aide", "aide"), ("Nous écrire", "contact")),
     }
-    partners = Partnership.objects.order_by("pk").values_list("organisation__name", flat=True)[:5]
     update(
         HomePage.objects.get(),
         body=[
-            ("hero", hero),
+            body.hero(texts.HEADLINE, texts.INTRODUCTION, pictures["ensemble"], show_search=True),
             ("audiences", {"audiences": audiences}),
-            ("news", {}),
-            ("banner", banner),
             ("featured", {"items": [{"page": body.page(slug)} for slug in FEATURED_SLUGS]}),
+            ("banner", banner),
+            ("news", {}),
             ("agenda", {}),
             ("courses", {}),
             ("map", {"text": "Hôpitaux, cliniques, soignants de ville et associations de patients."}),
-            ("logos", {"logos": [{"name": name} for name in partners]}),
+            showcase.logos("Nos partenaires", pictures),
         ],
     )
 
 
 def _audience(title, kind, text, links):
-    return {"title": title, "kind": kind, "text": apply_typography(text), "links": _links(links)}
-
-
-def _links(links):
-    return [{"label": apply_typography(label), "page": body.page(slug), "url": ""} for label, slug in links]
+    return {"title": title, "kind": kind, "text": apply_typography(text), "links": body.links(*links)}

@@ -58,6 +58,7 @@ from demo import (
     resources,
     sales,
     sentinels,
+    showcase,
     site_pages,
     staff,
     statuses,
@@ -181,9 +182,9 @@ def _make(begin):
         scan(mergeable.label)
     begin("Pages du site")
     pictures = images.make(officer)
-    index = pages.make(officer)
+    index = pages.make(officer, pictures)
     begin("Référentiels et médicaments")
-    guidelines.make(officer)
+    guidelines.make(officer, pictures)
     begin("Actualités et agenda")
     news.publish(index, pictures, officer, news.ITEMS)
     news.publish(index, pictures, officer, past_news.ITEMS)
@@ -212,8 +213,9 @@ def _make(begin):
     activity.make(observer)
     sentinels.make(observer)
     steering.make(administrator, officer)
+    showcase.make(officer, pictures)
     frame.make()
-    home.make()
+    home.make(pictures)
     traffic.make()
     begin("Rapports d’activité")
     reports.make(observer, administrator)

@@ -5,7 +5,7 @@ from datetime import date
 from demo import body
 from demo.news import Item, write
 from demo.patients_pages import HOUSES
-from demo.writing import paragraph, quote
+from demo.writing import paragraph, quote, tip
 
 
 def make(index, pictures, author):
@@ -26,12 +26,22 @@ def _get_items(pictures):
         "permanence",
         [
             paragraph(
-                "<p>La permanence a ouvert en août 2025, avec une question simple : que demandent ceux qui "
-                "ne savent pas à qui demander ? Un an après, voici les chiffres, et ce qu’ils ont changé.</p>"
+                "<p>Il est 9 h 05, un mardi, et le téléphone sonne déjà. Au bout du fil, une femme appelle "
+                "de Lozère : son père sort de l’hôpital vendredi, et elle ne sait pas qui viendra à la "
+                "maison. Yasmine Laporte l’écoute, pose quelques questions, puis lui donne deux numéros et "
+                "un prénom.</p><p>Des appels comme celui-ci, notre infirmière coordinatrice en reçoit cinq "
+                "par jour depuis l’ouverture de la permanence, en août 2025. Un an après, nous avons fait "
+                "les comptes.</p>"
             ),
             body.figures(
                 ("1 240", "appels en douze mois"), ("7 min", "durée moyenne"), ("62 %", "appels de proches"),
                 source="Permanence du réseau, août 2026",
+            ),
+            paragraph(
+                "<h2>Ce sont surtout les proches qui appellent</h2><p>Nous attendions des patients. Ce sont "
+                "d’abord leurs filles, leurs maris et leurs voisins qui ont composé le numéro. Ils cherchent "
+                "rarement un avis médical : ils veulent savoir à quelle porte frapper, ou comprendre un "
+                "courrier reçu la veille.</p>"
             ),
             body.chart(
                 "Motifs des appels", "bars", ("Motif", "Appels"), ("Trouver un service", 412),
@@ -39,11 +49,18 @@ def _get_items(pictures):
                 ("Autres", 117), source="Permanence du réseau",
             ),
             paragraph(
-                "<h2>Ce que cela a changé</h2><ul><li>Une page pour les proches, écrite avec eux.</li><li>Un "
-                "modèle de courrier relu par le comité d’usagers.</li><li>Une deuxième ligne le "
-                "mardi.</li></ul>"
+                "<h2>Ce que vos appels ont changé</h2><p>Quand une question revient chaque semaine, c’est "
+                "que la réponse manque quelque part. Nous avons donc :</p><ul><li>écrit une page pour les "
+                "proches, avec six d’entre eux ;</li><li>proposé aux établissements un courrier plus clair, "
+                "relu par le comité de patients ;</li><li>ouvert une deuxième ligne le mardi, le jour le "
+                "plus chargé.</li></ul>"
             ),
-            quote("On ne m’a pas passé un autre service.", "Un appelant"),
+            body.picture(pictures["atelier"], "Des proches ont relu la nouvelle page, phrase par phrase."),
+            quote(
+                "Pour une fois, on ne m’a pas passé un autre service. Et on m’a rappelé le lundi pour savoir "
+                "si tout allait bien.", "Bernard, qui accompagne sa sœur",
+            ),
+            tip("Joindre la permanence", "Appelez le 05 36 49 10 01, du lundi au vendredi, de 9 h à 17 h."),
             body.related("proches-aidants", "se-faire-aider"),
         ],
     )  # fmt: skip

@@ -9,19 +9,19 @@ from cms.site.pages import site_sections
 from cms.site.pages.legal_pages import create_legal_pages
 from cms.site.pages.models import HomePage, NewsIndexPage, StandardPage
 from cms.site.pages.site_section_creation import create_missing_sections
-from demo import texts
+from demo import body, texts
 from demo.existing import update
 from demo.writing import add_page, apply_typography, link, paragraph, timeline
 
 
-def make(author):
+def make(author, pictures):
     """Create the pages and return the news index page."""
     home, members, news = HomePage.objects.get(), MembersPage.objects.get(), NewsIndexPage.objects.get()
     update(members, intro=f"<p>{apply_typography(texts.MEMBERS)}</p>")
     update(news, introduction=apply_typography(texts.NEWS))
     network = _add(
-        home, author, "Le réseau", "le-reseau", texts.NETWORK_INTRODUCTION, paragraph(texts.NETWORK),
-        show_in_menus=True,
+        home, author, "Le réseau", "le-reseau", texts.NETWORK_INTRODUCTION,
+        body.picture(pictures["ville"], ""), paragraph(texts.NETWORK), show_in_menus=True,
     )  # fmt: skip
     network.move(members, pos="left")
     _groups(author, home, members)
@@ -31,8 +31,8 @@ def make(author):
     return NewsIndexPage.objects.get()
 
 
-def _add(parent, author, title, slug, introduction, *body, **fields):
-    fields |= {"body": list(body), "published_at": timezone.now()}
+def _add(parent, author, title, slug, introduction, *blocks, **fields):
+    fields |= {"body": list(blocks), "published_at": timezone.now()}
     return add_page(parent, author, StandardPage, title, slug, introduction, **fields)
 
 

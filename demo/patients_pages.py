@@ -19,56 +19,19 @@ HOUSES = [
 
 
 def make(section, pictures):
-    section.open(
+    section.open_landing_page(
         "Patients et proches",
         "patients-et-proches",
         "Comprendre ce qui va se passer, savoir à qui parler, préparer la suite : par où commencer.",
     )
-    _after_diagnosis(section)
+    _after_diagnosis(section, pictures)
     _appointment(section)
     _help(section)
     _relatives(section)
     _after_treatment(section)
-    _section(section, pictures)
 
 
-def _section(section, pictures):
-    section.close(
-        body.picture(
-            pictures["parcours"],
-            "Cinq étapes : le diagnostic, l’annonce, la décision, les traitements, la suite. Personne ne les "
-            "vit au même rythme.",
-        ),
-        paragraph(
-            "<h2>Par où commencer</h2><p>Rien ne presse d’être lu en entier. Choisissez ce qui vous occupe "
-            "aujourd’hui ; le reste attendra. Chaque page dit qui peut répondre à vos questions, et aucune "
-            "ne remplace l’équipe qui vous soigne.</p>"
-        ),
-        body.related(
-            "apres-l-annonce", "preparer-son-rendez-vous", "se-faire-aider", "proches-aidants",
-            "apres-les-traitements", "medicaments", title="Ce que vous cherchez",
-        ),
-        quote(
-            "Je n’ai rien retenu du premier rendez-vous. L’infirmière a tout repris avec moi, deux jours "
-            "après.",
-            "Une patiente",
-        ),
-        body.film(
-            "Que se passe-t-il en réunion de concertation ?",
-            "https://film.demo.invalid/reunion",
-            pictures["concertation"],
-            [
-                "Quatre personnes s’assoient autour d’une table.",
-                "La présidente de séance lit le dossier d’une patiente, sans son nom : « Elle a 62 ans, elle "
-                "habite seule, elle voudrait continuer à jardiner. »",
-                "Chacun donne son avis ; une proposition est écrite. À la fin, le médecin appelle la "
-                "patiente pour en parler avec elle : c’est elle qui décide.",
-            ],
-        ),
-    )  # fmt: skip
-
-
-def _after_diagnosis(section):
+def _after_diagnosis(section, pictures):
     section.add(
         "Vous venez d’apprendre que vous avez un cancer",
         "apres-l-annonce",
@@ -110,6 +73,17 @@ def _after_diagnosis(section):
                 "Que dire aux enfants ?",
                 "Des mots simples et vrais, à leur mesure. Une psychologue de l’équipe peut vous y aider.",
             ),
+        ),
+        body.film(
+            "Que se passe-t-il en réunion de concertation ?",
+            "https://film.demo.invalid/reunion",
+            pictures["concertation"],
+            [
+                "Quatre médecins s’assoient autour d’une table. L’une lit le dossier d’une patiente : « Elle "
+                "a 62 ans, elle habite seule, elle voudrait continuer à jardiner. »",
+                "Chacun donne son avis ; une proposition est écrite. À la fin, le médecin appelle la "
+                "patiente pour en parler avec elle : c’est elle qui décide.",
+            ],
         ),
         body.document_list("À emporter", "Mes droits et mes démarches"),
         body.button("Trouver un établissement membre", slug="adherents"),
@@ -191,7 +165,10 @@ def _relatives(section):
             ),
             ("L’hospitalisation à domicile", "des soins chez vous, et quelqu’un qui répond la nuit"),
         ),
-        quote("On m’a demandé comment j’allais, moi. C’était la première fois.", "Un mari"),
+        quote(
+            "On m’a demandé comment j’allais, moi. C’était la première fois.",
+            "Alain, qui accompagne sa femme",
+        ),
         body.related("agenda", "liens-utiles", title="Des rencontres, des adresses"),
     )
 

@@ -4,18 +4,16 @@ from cms.site.pages import accessibility
 from cms.site.pages.legal_pages import format_html_list
 from cms.site.pages.models import PersonalDataPage, StandardPage
 
-HEADLINE = "Soigner les cancers ensemble, partout en Occitanie"
+HEADLINE = "Face au cancer, bien entouré partout en Occitanie"
 INTRODUCTION = (
-    "Le réseau réunit les hôpitaux, les cliniques, les professionnels de ville et les usagers qui prennent "
-    "en charge les cancers dans la région. Il coordonne, il forme, il évalue : il ne soigne pas."
+    "Hôpitaux, cliniques, soignants de ville et associations travaillent ensemble pour que chacun soit bien "
+    "soigné, près de chez lui."
 )
 PATIENTS = (
     "Comprendre qui fait quoi, trouver un établissement ou une association près de chez vous, "
     "préparer vos questions."
 )
-PROFESSIONALS = (
-    "Retrouver les membres du réseau et leurs contacts, suivre les projets, participer aux travaux."
-)
+PROFESSIONALS = "Présenter un dossier en RCP, consulter un référentiel, se former avec ses collègues."
 MEMBERS = (
     "Hôpitaux, cliniques, professionnels de ville et associations : trouvez un membre près de chez vous."
 )

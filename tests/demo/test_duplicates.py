@@ -5,7 +5,7 @@ from django.contrib.contenttypes.models import ContentType
 from association.merging.models import PossibleDuplicate
 from association.organisations.models import Organisation
 from association.people.models import Person
-from demo.persons import SOURCE
+from demo import organisations
 from demo.persons import TWICE as PEOPLE_TWICE
 from tests.demo.loaded import DemoTestCase
 
@@ -28,6 +28,8 @@ class TestDuplicates(DemoTestCase):
         duplicate_names = {
             frozenset(names[key] for key in pair) for pair in get_duplicate_pairs(Organisation)
         }
-        assert {frozenset((first, duplicate)) for first, duplicate, *_ in TWICE} <= duplicate_names
+        assert {
+            frozenset((first, duplicate)) for first, duplicate, *_ in organisations.TWICE
+        } <= duplicate_names
         names = {name for pair in duplicate_names for name in pair}
-        assert not Organisation.objects.filter(name__in=names).exclude(source=SOURCE).exists()
+        assert not Organisation.objects.filter(name__in=names).exclude(source=organisations.SOURCE).exists()
