@@ -4,7 +4,6 @@ from wagtail.documents import get_document_model
 from wagtail.models import Page
 from wagtail.rich_text import RichText
 
-from demo.images import CREDIT
 from demo.writing import apply_typography
 
 
@@ -14,8 +13,6 @@ def picture(image, caption):
         {
             "image": with_alt_text(image),
             "caption": apply_typography(caption),
-            "credit": CREDIT,
-            "licence": "cc0",
         },
     )
 

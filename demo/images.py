@@ -6,6 +6,8 @@ from django.core.files.base import ContentFile
 from django.utils.text import slugify
 from wagtail.images import get_image_model
 
+from cms.site.pages.models import ImageCredit
+
 FOLDER = Path(__file__).resolve().parent / "data" / "pictures"
 CREDIT = "Open Peeps (Pablo Stanley) et Health Icons"
 
@@ -48,7 +50,7 @@ def make(user):
     """Create the images and return them by file name."""
     texts = SCENES | {slugify(name): (name, f"Portrait de {name}") for name in PORTRAITS}
     texts |= {file_name: (f"Logo {name}", name) for file_name, name in LOGOS.items()}
-    return {
+    images = {
         name: get_image_model().objects.create(
             title=title,
             description=description,
@@ -57,3 +59,7 @@ def make(user):
         )
         for name, (title, description) in texts.items()
     }
+    ImageCredit.objects.bulk_create(
+        ImageCredit(image=images[name], author=CREDIT, licence="cc0") for name in SCENES
+    )
+    return images

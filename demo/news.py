@@ -6,7 +6,6 @@ from datetime import date
 from django.utils.text import slugify
 
 from cms.site.pages.models import NewsCategory, NewsPage
-from demo.images import CREDIT
 from demo.moments import local_datetime
 from demo.writing import apply_typography, paragraph, source
 
@@ -181,8 +180,6 @@ def write(index, image, author, item, body):
         summary=apply_typography(item.summary),
         search_description=apply_typography(item.summary)[:160],
         image=image,
-        image_credit=CREDIT,
-        image_licence="cc0",
         body=body,
         owner=author,
         first_published_at=published,
