@@ -3,7 +3,7 @@
 from wagtail.models import Page
 
 from cms.site.pages.blocks import BODY_BLOCKS
-from cms.site.pages.models import HomePage, NewsPage
+from cms.site.pages.models import HomePage, LandingPage, NewsPage
 from tests.demo.test_demo import FICTION, DemoTestCase
 
 
@@ -35,7 +35,7 @@ class TestCare(DemoTestCase):
         assert sum(number >= 5 for number in lengths) >= 4
 
     def test_every_block_is_valid(self):
-        for page in [*self.pages(), *NewsPage.objects.all()]:
+        for page in [*self.pages(), *NewsPage.objects.all(), *LandingPage.objects.all()]:
             body = getattr(page, "body", None)
             if body is not None:
                 body.stream_block.clean(body)
