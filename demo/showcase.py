@@ -73,14 +73,14 @@ def _congress(session, pictures):
          {"slots": [{"time": time, "title": title, "text": text} for time, title, text in PROGRAMME]}),
         _portraits(
             "Avec notamment", pictures,
-            "Claire Vaissière", "Denis Nougaret", "Yasmine Laporte", "Émile Roques", "Pauline Azéma",
+            "Claire Vaissière", "Denis Nougaret", "Yasmine Laporte", "Émile Roques",
         ),
         ("sign_up", {"title": "Réservez votre place", "course": session.course_id}),
         ("gallery", {"title": "L’an dernier, en images", "photos": [
             {"image": pictures[name], "caption": caption}
             for name, caption in (
                 ("concertation", "Une RCP jouée en public"), ("ecoute", "L’atelier sur l’annonce"),
-                ("pharmacie", "Le stand des pharmaciens"), ("activite", "La sortie de fin de journée"),
+                ("pharmacie", "Le stand des pharmaciens"),
             )
         ]}),
         _columns(
@@ -132,7 +132,7 @@ def _about(pictures):
         ),
         _portraits(
             "Une équipe à votre écoute", pictures,
-            "Florence Delmas", "Claire Vaissière", "Théo Quinta", "Jeanne Escande", "Yasmine Laporte",
+            "Florence Delmas", "Pauline Azéma", "Théo Quinta", "Jeanne Escande",
         ),
         ("banner", {
             "title": "Et si vous nous rejoigniez ?", "image": pictures["visio"],
