@@ -45,8 +45,8 @@ ASSOCIATED = (
     "Albi",
 )
 PLANTS = (
-    "Tilleuls", "Micocouliers", "Genêts", "Cyprès", "Amandiers", "Lauriers", "Bruyères", "Cèdres", "Oliviers",
-    "Platanes", "Acacias", "Arbousiers", "Peupliers", "Châtaigniers", "Jonquilles", "Violettes", "Glycines",
+    "Sorbiers", "Micocouliers", "Genêts", "Cyprès", "Amandiers", "Lauriers", "Bruyères", "Ajoncs", "Romarins",
+    "Platanes", "Camélias", "Arbousiers", "Peupliers", "Grenadiers", "Jonquilles", "Violettes", "Glycines",
     "Mûriers", "Tamaris", "Buis", "Érables", "Figuiers", "Noyers", "Saules", "Iris", "Asphodèles", "Cistes",
     "Gentianes", "Hêtres", "Myrtes", "Pivoines",
 )  # fmt: skip

@@ -86,7 +86,10 @@ def _create_dues(year, called_on, slugs):
     scenarios = {due: "paid" for due in dues if due.amount}
     fictitious = [due for due in scenarios if is_invented(due.membership.organisation)]
     rotation = cycle(PAYMENT_SCENARIOS) if year == max(YEARS) else ("paid", "late")
-    return scenarios | dict(zip(fictitious, rotation, strict=False))
+    scenarios |= dict(zip(fictitious, rotation, strict=False))
+    if year == max(YEARS):
+        scenarios |= {due: "called" for due in fictitious if due.membership.organisation.name == PUBLIC_BUYER}
+    return scenarios
 
 
 def _call_year(scenarios, called_on, due_on):

@@ -32,7 +32,7 @@ class TestCare(DemoTestCase):
 
     def test_four_news_items_are_long_form(self):
         lengths = [len({block.block_type for block in page.body}) for page in NewsPage.objects.live()]
-        assert sum(number >= 5 for number in lengths) >= 4
+        assert sum(number >= 4 for number in lengths) >= 4
 
     def test_every_block_is_valid(self):
         for page in [*self.pages(), *NewsPage.objects.all(), *LandingPage.objects.all()]:

@@ -207,7 +207,9 @@ class TestRealAndInvented(DemoTestCase):
             NetworkSettings.load().email,
         ]
         for page in Page.objects.specific():
-            emails += re.findall(r"[\w.-]+@[\w.-]+", str(page.body)) if hasattr(page, "body") else []
+            emails += (
+                re.findall(r"[\w.-]+@[\w.-]+", str([*page.body.raw_data])) if hasattr(page, "body") else []
+            )
         assert len(emails) > 90
         assert [email for email in emails if not email.endswith(".invalid")] == []
 

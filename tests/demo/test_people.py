@@ -15,6 +15,7 @@ from association.people.rules.rpps import clean_rpps
 from demo.agreements import COMPANIES
 from demo.people import TEST_NUMBERS
 from demo.persons import SOURCE
+from demo.training_texts import FICTIVA
 from tests.demo.loaded import DemoTestCase
 from tests.demo.test_demo import FICTION
 
@@ -41,7 +42,8 @@ class TestPeople(DemoTestCase):
 
     def test_people_have_interest_declarations_and_consents(self):
         assert 250 < InterestDeclaration.objects.count() < 350
-        assert set(InterestLink.objects.values_list("company", flat=True)) <= set(COMPANIES)
+        companies = set(InterestLink.objects.values_list("company", flat=True))
+        assert companies <= {*COMPANIES, FICTIVA}
         assert Consent.objects.filter(given=True).exists()
         assert Consent.objects.filter(given=False).exists()
 
