@@ -10,6 +10,7 @@ from association.governance.meetings.services.quorum import AttendanceSnapshot
 from association.membership.models import College
 from demo.chance import seeded_random
 from demo.moments import without_auto_now_add
+from demo.organisations import get_seed
 
 Kind, Via = Answer.Kind, Answer.Via
 #: The weight of each reply among those who attend, then among the others. "" means no reply.
@@ -106,7 +107,7 @@ class Attendance:
 
     def lots(self, line, what):
         """Return a random generator seeded by the purpose, the meeting and the participant."""
-        participant_name = line.seat.label if line.seat else line.organisation.name
+        participant_name = line.seat.label if line.seat else get_seed(line.organisation)
         return seeded_random(f"{what} {self.meeting.title} {participant_name}")
 
     def _kind(self, line, rng, weights):

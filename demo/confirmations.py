@@ -7,7 +7,7 @@ from association.membership.models import ChangeProposal, Confirmation, Confirma
 from association.membership.representatives.models import Representative
 from demo.chance import seeded_random
 from demo.moments import local_datetime
-from demo.organisations import is_invented
+from demo.organisations import get_seed, is_invented
 
 OPENED, REMINDED, DEADLINE = date(2026, 11, 3), date(2026, 11, 18), date(2026, 12, 18)
 REMARKS = (
@@ -43,7 +43,7 @@ def make(secretary):
 
 
 def _answer(row, organisation):
-    rng = seeded_random(f"confirmation {organisation.name}")
+    rng = seeded_random(f"confirmation {get_seed(organisation)}")
     if row.asked_on is None:
         return
     if rng.random() < 0.52:

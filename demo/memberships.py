@@ -12,7 +12,7 @@ from cms.core.french import french_date
 from demo.calendar import BOARD_MEETINGS, FOUNDING
 from demo.chance import seeded_random
 from demo.histories import VERSIONS, History, generate_history
-from demo.organisations import is_invented, rows
+from demo.organisations import get_seed, is_invented, rows
 from demo.people import full_name
 
 #: The events that need a board decision. A member leaves without one.
@@ -54,7 +54,10 @@ def make(colleges, texts, facilities, invented, secretary):
         MembershipPlan(facilities[row["facility"]], generate_history(row["facility"], row["college"]))
         for row in rows("member-facilities.csv")
     ] + [
-        MembershipPlan(invented[row["name"]], generate_history(row["name"], row["college"], row["outcome"]))
+        MembershipPlan(
+            invented[row["name"]],
+            generate_history(get_seed(invented[row["name"]]), row["college"], row["outcome"]),
+        )
         for row in rows("organisations.csv")
     ]
     _number_decisions(stories)
@@ -114,7 +117,7 @@ def _events(story, secretary):
 def _signatures(story, texts):
     """Yield the signatures. A real establishment is signed for by its management, not a named person."""
     if story.invented:
-        rng = seeded_random(story.organisation.name)
+        rng = seeded_random(get_seed(story.organisation))
         signatory = full_name(rng)
         capacity = rng.choice(["présidence", "direction", "coordination"])
     else:

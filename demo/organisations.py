@@ -64,6 +64,11 @@ def is_invented(organisation):
     return organisation.source == SOURCE
 
 
+def get_seed(organisation):
+    """Return the seed of an organisation's random draws. The assemblies' quorums depend on its exact text."""
+    return f"{organisation.name} (démonstration)" if is_invented(organisation) else organisation.name
+
+
 def rows(name):
     with (DATA / name).open(encoding="utf-8", newline="") as file:
         return list(csv.DictReader(file, delimiter=";"))
