@@ -5,6 +5,8 @@ from django.utils import timezone
 from cms.site.pages.models import HomePage, LandingPage, StandardPage
 from demo import pathway_pages, patients_pages
 from demo.writing import add_page, medical_warning
+from knowledge.cancers.default_pages import create_default_pages
+from knowledge.models import CancerIndexPage
 
 
 class Section:
@@ -46,3 +48,9 @@ def make(author, pictures):
     """Create both sections. The resources and site pages must already exist."""
     patients_pages.make(Section(author, "patients"), pictures)
     pathway_pages.make(Section(author, "professionals"), pictures)
+    index = add_page(
+        HomePage.objects.get(), author, CancerIndexPage, "Par cancer", "cancers",
+        "Choisissez un cancer pour voir les soins et les ressources de la région.",
+        published_at=timezone.now(),
+    )  # fmt: skip
+    create_default_pages(index)

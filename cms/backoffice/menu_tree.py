@@ -44,6 +44,7 @@ SITE = Section(
         Screen("Suivi des pages", "editorial_follow_up", EDIT_PAGES, "brouillons responsable"),
         Screen("Liens morts", "editorial_links", EDIT_PAGES, "cassés 404"),
         Screen("Redirections", "wagtailredirects:index", "wagtailredirects.change_redirect", "anciennes URL"),
+        Screen("Import WordPress", "wordpress:index", "wordpress.add_wordpressimport", "ancien site migrer"),
         Screen("Historique", "wagtailadmin_reports:site_history", EDIT_PAGES, "journal modifications"),
         make_settings_screen("Droits de publication", "editorial.publishingrules", "qui publie relecture"),
     ),
@@ -80,6 +81,7 @@ SITE = Section(
     ),
     Subject(
         Screen("Fréquentation", "traffic_report", "traffic.view_pagevisits", "statistiques visites audience"),
+        make_settings_screen("Recherche du site", "search.searchsettings", "synonymes abréviations sigles"),
         Screen("Chiffres antérieurs", "chiffres-anterieurs:index", "traffic.view_historicalfigure"),
         make_import_screen("traffic"),
     ),

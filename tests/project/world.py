@@ -50,7 +50,9 @@ from cms.mail.services import AttachmentFile, queue_raw_email
 from cms.site.editorial.models import Crisis, CrisisPage, ExternalURL, PageLink
 from cms.site.pages import models as pages
 from cms.site.pages.models import HomePage, NewsIndexPage, NewsPage, StandardPage
+from cms.site.search.models import SearchSettings
 from cms.site.traffic.models import HistoricalFigure
+from cms.site.wordpress.models import WordPressImport
 from tests import factories
 from tests.association.finance import factories as finance_factories
 from tests.association.finance.factories import identify_network
@@ -116,6 +118,7 @@ def site_pages():
     pages.NetworkSettings.load()
     pages.MenuAndFooterSettings.load()
     pages.AlertBanner.load()
+    SearchSettings.load()
     organisations.TerritorySettings.load()
     Site.objects.update(root_page=home)
     news_index = home.add_child(instance=NewsIndexPage(title="Actualités", slug="actualites"))
@@ -135,6 +138,7 @@ def site_pages():
         restriction_type=PageViewRestriction.PASSWORD,
         password="essai",
     )
+    WordPressImport.objects.create(site="exemple.invalid", counts=["1 page"])
     Redirect.objects.create(old_path="/ancien", redirect_page=home)
     EditingSession.objects.create(user=author, content_object=page, last_seen_at=factories.now())
 

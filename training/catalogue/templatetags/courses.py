@@ -1,11 +1,15 @@
 """The template tags of the site's sections about courses, whose app cannot import this one."""
 
 from django import template
+from django.db.models import Subquery
 from django.utils import timezone
 
+from cms.site.pages.models import Theme
+from cms.site.pages.navigation import MenuItem
 from training.catalogue.agenda_source import get_catalogue_url
 from training.catalogue.models import Course, CourseSession
 from training.catalogue.offer import get_offered_course
+from training.catalogue.public_courses import SignedProgramme
 
 register = template.Library()
 
@@ -32,6 +36,21 @@ def next_courses(context) -> dict | None:
 def course_offer(context, course_id: int | str | None) -> dict | None:
     """Return the catalogue's URL and an OfferedCourse, or None unless both are public."""
     url = get_catalogue_url(context["request"])
-    slug = url and course_id and Course.objects.filter(pk=course_id).values_list("slug", flat=True).first()
-    offered = slug and get_offered_course(slug, timezone.now())
+    slug = Subquery(Course.objects.filter(pk=course_id or None).values("slug"))
+    offered = url and get_offered_course(slug, timezone.now())
     return {"url": url, "offered": offered} if offered else None
+
+
+@register.simple_tag(takes_context=True)
+def courses_about(context: template.Context, theme: Theme | None) -> list[MenuItem]:
+    """Return links to the online courses whose signed programme has a theme, if the catalogue is public."""
+    catalogue_url = theme and get_catalogue_url(context["request"])
+    if not catalogue_url:
+        return []
+    rows = Course.objects.training().online().order_by("slug").values_list("slug", "charters__content")
+    programmes = {slug: SignedProgramme.from_content(content) for slug, content in rows}
+    return [
+        MenuItem(programme.title, f"{catalogue_url}{slug}/")
+        for slug, programme in programmes.items()
+        if theme.slug in programme.themes
+    ]
