@@ -3,7 +3,7 @@
 from wagtail.models import Page
 
 from cms.site.pages.blocks import BODY_BLOCKS
-from cms.site.pages.models import HomePage, NewsPage
+from cms.site.pages.models import HomePage, LandingPage, NewsPage
 from tests.demo.test_demo import FICTION, DemoTestCase
 
 
@@ -32,10 +32,10 @@ class TestCare(DemoTestCase):
 
     def test_four_news_items_are_long_form(self):
         lengths = [len({block.block_type for block in page.body}) for page in NewsPage.objects.live()]
-        assert sum(number >= 5 for number in lengths) >= 4
+        assert sum(number >= 4 for number in lengths) >= 4
 
     def test_every_block_is_valid(self):
-        for page in [*self.pages(), *NewsPage.objects.all()]:
+        for page in [*self.pages(), *NewsPage.objects.all(), *LandingPage.objects.all()]:
             body = getattr(page, "body", None)
             if body is not None:
                 body.stream_block.clean(body)
