@@ -36,7 +36,6 @@ def test_communication_officer_previews_then_chooses_theme_and_colour(enter, sit
     header = page.frame_locator("#w-preview-iframe").locator(".site-header")
     expect(header).to_have_css("background-color", "rgb(168, 25, 92)")
     assert NetworkSettings.load().site_theme == "mesh"
-    page.screenshot(path="/tmp/th/settings.png")  # TMP
     with page.expect_navigation():
         page.get_by_role("button", name="Enregistrer").click()
     page.goto("/")
