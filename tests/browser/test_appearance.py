@@ -57,7 +57,6 @@ def test_upload_shows_crops_and_saves_chosen_point_and_credit(enter, site, name)
     expect(crop).to_have_css("object-position", "50% 50%")
     page.get_by_label("Titre").fill("La présidente")
     page.get_by_label("Crédit").fill("Claire Exemple")
-    page.screenshot(path="/tmp/th/upload.png", full_page=True)  # TMP
     page.get_by_role("button", name="Mettre à jour").click()
     expect(crop).to_have_count(0)
     image = Image.objects.get()
@@ -66,4 +65,3 @@ def test_upload_shows_crops_and_saves_chosen_point_and_credit(enter, site, name)
     page.goto(f"/admin/images/{image.pk}/")
     expect(page.get_by_label("Crédit")).to_have_value("Claire Exemple")
     expect(crop).to_be_visible()
-    page.screenshot(path="/tmp/th/edit.png")  # TMP

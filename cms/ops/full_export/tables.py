@@ -57,6 +57,7 @@ def get_exported_models() -> list[type[models.Model]]:
         for app in get_project_apps()
         if app.label not in INTERNAL_APP_LABELS
         for model in app.get_models()
+        if not model._meta.proxy
     ]
     return [
         model

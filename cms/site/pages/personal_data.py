@@ -174,6 +174,7 @@ declare_retention(
 declare_no_personal_data(
     "pages",
     FormField="a question of a form; its answers are wagtailforms.FormSubmission",
+    Appearance="a proxy of NetworkSettings",
     ImageCredit="part of its image, which is found by its credit too",
     NetworkSettings="the network's own address",
 )
