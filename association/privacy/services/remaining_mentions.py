@@ -106,7 +106,7 @@ def find_remaining_mentions(subject: Subject, numbers: tuple[str, ...] = ()) -> 
     if mentions.pattern is None:
         return results
     for model in apps.get_models():
-        if model._meta.proxy or not (fields := _get_searchable_fields(model)):
+        if not (fields := _get_searchable_fields(model)):
             continue
         keys, matching_fields = [], set()
         for key, *texts in _iter_candidate_rows(model, fields, mentions):
