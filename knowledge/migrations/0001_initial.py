@@ -16,12 +16,63 @@ class Migration(migrations.Migration):
 
     dependencies = [
         ('wagtailcore', '0098_apitoken'),
-        ('wagtaildocs', '0014_alter_document_file_size'),
         ('wagtailimages', '0027_image_description'),
-        migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 
     operations = [
+        migrations.CreateModel(
+            name='CancerPage',
+            fields=[
+                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
+                ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
+                ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
+                ('organ', models.CharField(blank=True, choices=[('sein', 'Sein'), ('digestif', 'Appareil digestif'), ('thorax', 'Poumon, thorax'), ('urologie', 'Prostate, rein, vessie'), ('gynecologie', 'Utérus, ovaire'), ('orl', 'ORL, visage, thyroïde')], help_text='Pour les établissements. Laissez vide si cette chirurgie n’a pas d’autorisation propre.', max_length=20, verbose_name='organe opéré')),
+                ('body', cms.site.pages.fields.BodyField([], blank=True, verbose_name='texte')),
+            ],
+            options={
+                'verbose_name': 'page d’un cancer',
+                'verbose_name_plural': 'pages des cancers',
+            },
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
+        ),
+        migrations.CreateModel(
+            name='DocumentVersion',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('number', models.PositiveIntegerField(verbose_name='version')),
+                ('file', models.FileField(storage=cms.storage.private_storage.private_storage, upload_to='documents/versions/', verbose_name='fichier')),
+                ('filename', models.CharField(max_length=255, verbose_name='nom du fichier')),
+                ('size', models.PositiveBigIntegerField(verbose_name='taille en octets')),
+                ('sha1', models.CharField(max_length=40, verbose_name='empreinte')),
+                ('replaced_at', models.DateTimeField(auto_now_add=True, verbose_name='remplacé le')),
+                ('note', models.CharField(blank=True, max_length=200, verbose_name='motif')),
+            ],
+            options={
+                'verbose_name': 'version de document',
+                'verbose_name_plural': 'versions de documents',
+                'ordering': ['-replaced_at', '-id'],
+                'permissions': [('view_documentversion', 'Peut lire les versions remplacées d’un document'), ('restore_documentversion', 'Peut restaurer une version d’un document')],
+                'default_permissions': (),
+            },
+        ),
+        migrations.CreateModel(
+            name='DossierPage',
+            fields=[
+                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
+                ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
+                ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
+                ('sections', cms.site.pages.fields.BodyField([], blank=True, verbose_name='rubriques')),
+                ('contacts', cms.site.pages.fields.BodyField([], blank=True, verbose_name='contacts')),
+                ('contacts_title', models.CharField(default='À qui s’adresser', max_length=120, verbose_name='titre des contacts')),
+            ],
+            options={
+                'verbose_name': 'dossier thématique',
+                'verbose_name_plural': 'dossiers thématiques',
+            },
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
+        ),
         migrations.CreateModel(
             name='Drug',
             fields=[
@@ -348,42 +399,16 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
-            name='DocumentVersion',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('number', models.PositiveIntegerField(verbose_name='version')),
-                ('file', models.FileField(storage=cms.storage.private_storage.private_storage, upload_to='documents/versions/', verbose_name='fichier')),
-                ('filename', models.CharField(max_length=255, verbose_name='nom du fichier')),
-                ('size', models.PositiveBigIntegerField(verbose_name='taille en octets')),
-                ('sha1', models.CharField(max_length=40, verbose_name='empreinte')),
-                ('replaced_at', models.DateTimeField(auto_now_add=True, verbose_name='remplacé le')),
-                ('note', models.CharField(blank=True, max_length=200, verbose_name='motif')),
-                ('document', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='versions', to='wagtaildocs.document', verbose_name='document')),
-                ('replaced_by', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='remplacé par')),
-            ],
-            options={
-                'verbose_name': 'version de document',
-                'verbose_name_plural': 'versions de documents',
-                'ordering': ['-replaced_at', '-id'],
-                'permissions': [('view_documentversion', 'Peut lire les versions remplacées d’un document'), ('restore_documentversion', 'Peut restaurer une version d’un document')],
-                'default_permissions': (),
-            },
-        ),
-        migrations.CreateModel(
-            name='DossierPage',
+            name='CancerIndexPage',
             fields=[
                 ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
                 ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
                 ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
-                ('sections', cms.site.pages.fields.BodyField([], blank=True, verbose_name='rubriques')),
-                ('contacts', cms.site.pages.fields.BodyField([], blank=True, verbose_name='contacts')),
-                ('contacts_title', models.CharField(default='À qui s’adresser', max_length=120, verbose_name='titre des contacts')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
-                'verbose_name': 'dossier thématique',
-                'verbose_name_plural': 'dossiers thématiques',
+                'verbose_name': 'rubrique des cancers',
             },
             bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),

@@ -1,5 +1,6 @@
 import cms.backoffice.fields
 import cms.core.dated
+import cms.site.pages.fields
 import cms.site.pages.scheduled_publishing
 import cms.storage.private_storage
 import django.core.validators
@@ -96,6 +97,21 @@ class Migration(migrations.Migration):
                 'verbose_name': 'convention',
                 'ordering': ['-start_on', '-pk'],
             },
+        ),
+        migrations.CreateModel(
+            name='FundersPage',
+            fields=[
+                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
+                ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
+                ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
+                ('body', cms.site.pages.fields.BodyField([], blank=True, help_text='Affiché sous la liste des financements.', verbose_name='texte')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+            ],
+            options={
+                'verbose_name': 'page des financeurs',
+            },
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='Project',
@@ -235,7 +251,7 @@ class Migration(migrations.Migration):
                 ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
                 ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
                 'verbose_name': 'page des projets',

@@ -1,10 +1,11 @@
 import cms.site.pages.fields
+import cms.site.pages.models.home
 import cms.site.pages.scheduled_publishing
 import django.core.validators
 import django.db.models.deletion
 import modelcluster.fields
 import wagtail.contrib.forms.models
-import wagtail.fields
+import wagtail.models.preview
 from django.conf import settings
 from django.db import migrations, models
 
@@ -56,7 +57,7 @@ class Migration(migrations.Migration):
                 ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
                 ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
                 'verbose_name': 'page de l’agenda',
@@ -71,7 +72,7 @@ class Migration(migrations.Migration):
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
                 ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
                 ('subjects', cms.site.pages.fields.BodyField([], blank=True, verbose_name='questions')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
                 'verbose_name': 'page de questions fréquentes',
@@ -87,9 +88,10 @@ class Migration(migrations.Migration):
                 ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
                 ('button', models.CharField(default='Envoyer', max_length=40, verbose_name='texte du bouton')),
                 ('thank_you_text', models.TextField(default='Votre message a bien été envoyé. Nous vous répondrons dès que possible.', max_length=400, verbose_name='confirmation')),
+                ('sends_confirmation', models.BooleanField(default=True, help_text='À l’adresse saisie dans le premier champ de nature « e-mail ». Les réponses n’y figurent pas.', verbose_name='envoyer aussi la confirmation par e-mail')),
                 ('body', cms.site.pages.fields.BodyField([], blank=True, help_text='Adresses, plan, autres moyens de contact.', verbose_name='texte sous le formulaire')),
                 ('to_address', models.EmailField(blank=True, help_text='Reçoit un e-mail à chaque réponse, sans son contenu. Par défaut\xa0: l’adresse du réseau.', max_length=254, verbose_name='adresse e-mail de notification')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
                 'verbose_name': 'formulaire',
@@ -107,7 +109,7 @@ class Migration(migrations.Migration):
                 ('choices', models.TextField(blank=True, help_text='Comma or new line separated list of choices. Only applicable in checkboxes, radio and dropdown.', verbose_name='choices')),
                 ('default_value', models.TextField(blank=True, help_text='Default value. Comma or new line separated values supported for checkboxes.', verbose_name='default value')),
                 ('help_text', models.CharField(blank=True, max_length=255, verbose_name='help text')),
-                ('field_type', models.CharField(choices=[('singleline', 'Single line text'), ('multiline', 'Multi-line text'), ('email', 'Email'), ('number', 'Number'), ('url', 'URL'), ('checkbox', 'Checkbox'), ('checkboxes', 'Checkboxes'), ('dropdown', 'Drop down'), ('multiselect', 'Multiple select'), ('radio', 'Radio buttons'), ('date', 'Date'), ('datetime', 'Date/time')], max_length=16, verbose_name='nature')),
+                ('field_type', models.CharField(choices=[('singleline', 'Single line text'), ('multiline', 'Multi-line text'), ('email', 'Email'), ('number', 'Number'), ('url', 'URL'), ('checkbox', 'Checkbox'), ('checkboxes', 'Checkboxes'), ('dropdown', 'Drop down'), ('multiselect', 'Multiple select'), ('radio', 'Radio buttons'), ('date', 'Date'), ('datetime', 'Date/time'), ('scale', 'Note de 1 à 5')], max_length=16, verbose_name='nature')),
                 ('page', modelcluster.fields.ParentalKey(on_delete=django.db.models.deletion.CASCADE, related_name='form_fields', to='pages.formpage')),
             ],
             options={
@@ -122,19 +124,40 @@ class Migration(migrations.Migration):
                 ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
                 ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
-                ('headline', models.CharField(blank=True, help_text='Par défaut\xa0: le nom du réseau.', max_length=120, verbose_name='phrase d’accueil')),
-                ('introduction', models.TextField(blank=True, verbose_name='présentation')),
-                ('patients_title', models.CharField(default='Patients et proches', max_length=60, verbose_name='titre')),
-                ('patients_text', models.TextField(blank=True, max_length=300, verbose_name='texte')),
-                ('patients_links', wagtail.fields.StreamField([('link', 3)], blank=True, block_lookup={0: ('wagtail.blocks.CharBlock', (), {'label': 'texte du lien', 'max_length': 80}), 1: ('wagtail.blocks.PageChooserBlock', (), {'label': 'page du site', 'required': False}), 2: ('wagtail.blocks.URLBlock', (), {'help_text': 'https://…', 'label': 'ou adresse', 'required': False}), 3: ('wagtail.blocks.StructBlock', [[('label', 0), ('page', 1), ('url', 2)]], {})}, verbose_name='liens')),
-                ('professionals_title', models.CharField(default='Professionnels de santé', max_length=60, verbose_name='titre')),
-                ('professionals_text', models.TextField(blank=True, max_length=300, verbose_name='texte')),
-                ('professionals_links', wagtail.fields.StreamField([('link', 3)], blank=True, block_lookup={0: ('wagtail.blocks.CharBlock', (), {'label': 'texte du lien', 'max_length': 80}), 1: ('wagtail.blocks.PageChooserBlock', (), {'label': 'page du site', 'required': False}), 2: ('wagtail.blocks.URLBlock', (), {'help_text': 'https://…', 'label': 'ou adresse', 'required': False}), 3: ('wagtail.blocks.StructBlock', [[('label', 0), ('page', 1), ('url', 2)]], {})}, verbose_name='liens')),
-                ('key_links', cms.site.pages.fields.BodyField([], blank=True, help_text='Les liens les plus demandés, affichés sous les blocs Patients et Professionnels.', verbose_name='accès rapides')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('body', cms.site.pages.fields.BodyField([], blank=True, default=cms.site.pages.models.home.get_default_home_blocks, help_text='Déplacez les blocs avec les flèches ou la poignée.', verbose_name='blocs')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
                 'verbose_name': 'page d’accueil',
+            },
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
+        ),
+        migrations.CreateModel(
+            name='ImageCredit',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('author', models.CharField(blank=True, help_text='Auteur de l’image, affiché sous celle-ci.', max_length=120, verbose_name='crédit')),
+                ('licence', models.CharField(blank=True, choices=[('cc-by', 'CC BY 4.0'), ('cc-by-sa', 'CC BY-SA 4.0'), ('cc0', 'CC0, domaine public'), ('etalab', 'Licence Ouverte 2.0'), ('reserved', 'Tous droits réservés')], max_length=20, verbose_name='licence')),
+                ('image', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='credit', to='wagtailimages.image')),
+            ],
+            options={
+                'verbose_name': 'crédit d’une image',
+                'verbose_name_plural': 'crédits des images',
+                'default_permissions': (),
+            },
+        ),
+        migrations.CreateModel(
+            name='LandingPage',
+            fields=[
+                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
+                ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
+                ('body', cms.site.pages.fields.BodyField([], blank=True, default=cms.site.pages.models.home.get_default_landing_blocks, help_text='Déplacez les blocs avec les flèches ou la poignée.', verbose_name='blocs')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+            ],
+            options={
+                'verbose_name': 'page vitrine',
+                'verbose_name_plural': 'pages vitrines',
             },
             bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
@@ -146,7 +169,7 @@ class Migration(migrations.Migration):
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
                 ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
                 ('subjects', cms.site.pages.fields.BodyField([], blank=True, verbose_name='liens')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
                 'verbose_name': 'page de liens',
@@ -161,6 +184,7 @@ class Migration(migrations.Migration):
                 ('short_name', models.CharField(default='Réseau', max_length=40, verbose_name='nom court')),
                 ('structure_label', models.CharField(default='Dispositif spécifique régional du cancer', help_text='Appellation officielle de l’INCa. Elle a changé en 2019 et peut encore changer.', max_length=120, verbose_name='appellation de la structure')),
                 ('structure_acronym', models.CharField(blank=True, default='DSRC', help_text='DSRC, RRC…', max_length=12, verbose_name='sigle de l’appellation')),
+                ('site_theme', models.CharField(choices=[('mesh', 'Maille\xa0: sobre et très lisible, fond sable, motif tissé'), ('journal', 'Revue\xa0: titres à empattements, angles droits, nom centré'), ('pebble', 'Galet\xa0: lettres et formes arrondies, en-tête en couleur')], default='mesh', help_text='Ouvrez l’aperçu, en haut à droite, pour voir la page d’accueil avant d’enregistrer.', max_length=10, verbose_name='thème')),
                 ('accent', models.CharField(default='#0b6e6e', help_text='Couleur des titres, liens et boutons, par exemple celle de votre logo. Si elle est trop claire, elle est foncée automatiquement.', max_length=7, validators=[django.core.validators.RegexValidator('^#[0-9a-f]{6}$', 'Saisissez la couleur au format #rrvvbb, par exemple #0b6e6e.')], verbose_name='couleur')),
                 ('territory', models.CharField(blank=True, max_length=80, verbose_name='territoire en toutes lettres')),
                 ('legal_form', models.CharField(default='Association loi de 1901', max_length=80, verbose_name='forme juridique')),
@@ -216,13 +240,25 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name='Appearance',
+            fields=[
+            ],
+            options={
+                'verbose_name': 'apparence du site',
+                'proxy': True,
+                'indexes': [],
+                'constraints': [],
+            },
+            bases=(wagtail.models.preview.PreviewableMixin, 'pages.networksettings'),
+        ),
+        migrations.CreateModel(
             name='NewsIndexPage',
             fields=[
                 ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
                 ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
                 ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
                 'verbose_name': 'rubrique des actualités',
@@ -237,7 +273,7 @@ class Migration(migrations.Migration):
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
                 ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
                 ('body', cms.site.pages.fields.BodyField([], blank=True, verbose_name='texte')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
                 'verbose_name': 'page des données personnelles',
@@ -257,7 +293,7 @@ class Migration(migrations.Migration):
                 ('contact_phone', models.CharField(blank=True, max_length=20, verbose_name='téléphone')),
                 ('releases', cms.site.pages.fields.BodyField([], blank=True, verbose_name='communiqués')),
                 ('kits', cms.site.pages.fields.BodyField([], blank=True, verbose_name='dossiers et documents')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
                 'verbose_name': 'page de presse',
@@ -271,7 +307,7 @@ class Migration(migrations.Migration):
                 ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
                 ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
                 'verbose_name': 'plan du site',
@@ -286,7 +322,9 @@ class Migration(migrations.Migration):
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
                 ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
                 ('body', cms.site.pages.fields.BodyField([], blank=True, verbose_name='texte')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('language', models.CharField(blank=True, choices=[('fr', 'Français'), ('falc', 'Français facile à lire et à comprendre (FALC)'), ('de', 'Allemand'), ('en', 'Anglais'), ('ar', 'Arabe'), ('zh-hans', 'Chinois'), ('es', 'Espagnol'), ('it', 'Italien'), ('pt', 'Portugais'), ('ro', 'Roumain'), ('ru', 'Russe'), ('tr', 'Turc'), ('uk', 'Ukrainien')], default='fr', max_length=10, verbose_name='langue')),
+                ('original', models.ForeignKey(blank=True, help_text='Pour une traduction ou une version facile à lire. Un lien mène de l’une à l’autre.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='language_versions', to=settings.WAGTAIL_PAGE_MODEL, verbose_name='page d’origine')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
                 'verbose_name': 'page de texte',
@@ -302,7 +340,7 @@ class Migration(migrations.Migration):
                 ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
                 ('teams', cms.site.pages.fields.BodyField([], blank=True, verbose_name='équipes')),
                 ('body', cms.site.pages.fields.BodyField([], blank=True, help_text='Sous les équipes.', verbose_name='texte')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
             ],
             options={
                 'verbose_name': 'page d’équipe',
@@ -318,12 +356,10 @@ class Migration(migrations.Migration):
                 ('published_on', models.DateField(blank=True, help_text='Par défaut\xa0: le jour de la publication.', null=True, verbose_name='date')),
                 ('summary', models.TextField(blank=True, help_text='Deux phrases, affichées dans les listes.', max_length=300, verbose_name='résumé')),
                 ('image_caption', models.CharField(blank=True, max_length=250, verbose_name='légende')),
-                ('image_credit', models.CharField(blank=True, help_text='Auteur de l’image, par exemple « Claire Exemple ».', max_length=120, verbose_name='crédit')),
-                ('image_licence', models.CharField(blank=True, choices=[('cc-by', 'CC BY 4.0'), ('cc-by-sa', 'CC BY-SA 4.0'), ('cc0', 'CC0, domaine public'), ('etalab', 'Licence Ouverte 2.0'), ('reserved', 'Tous droits réservés')], max_length=20, verbose_name='licence')),
                 ('body', cms.site.pages.fields.BodyField([], blank=True, verbose_name='texte')),
                 ('category', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='pages.newscategory', verbose_name='catégorie')),
                 ('image', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
                 ('themes', modelcluster.fields.ParentalManyToManyField(blank=True, related_name='+', to='pages.theme', verbose_name='thèmes')),
             ],
             options={
@@ -350,7 +386,7 @@ class Migration(migrations.Migration):
                 ('cancelled', models.BooleanField(default=False, verbose_name='annulé')),
                 ('cancelled_note', models.CharField(blank=True, help_text='« Reporté au printemps. »', max_length=200, verbose_name='précision sur l’annulation')),
                 ('body', cms.site.pages.fields.BodyField([], blank=True, verbose_name='texte')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, si elle en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
                 ('themes', modelcluster.fields.ParentalManyToManyField(blank=True, related_name='+', to='pages.theme', verbose_name='thèmes')),
             ],
             options={

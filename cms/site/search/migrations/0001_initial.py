@@ -1,3 +1,4 @@
+import cms.site.search.synonyms
 import modelsearch.index
 from django.db import migrations, models
 
@@ -10,6 +11,31 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
+        migrations.CreateModel(
+            name='FailedSearch',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('text', models.CharField(max_length=100, unique=True, verbose_name='recherche')),
+                ('count', models.PositiveIntegerField(default=0, verbose_name='nombre')),
+                ('last_searched_on', models.DateField(verbose_name='dernière fois')),
+            ],
+            options={
+                'verbose_name': 'recherche sans résultat',
+                'verbose_name_plural': 'recherches sans résultat',
+                'ordering': ['-count', '-last_searched_on', '-pk'],
+                'default_permissions': (),
+            },
+        ),
+        migrations.CreateModel(
+            name='SearchSettings',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('synonyms', models.TextField(blank=True, default=cms.site.search.synonyms.get_default_table, help_text='Une règle par ligne. « HAD = hospitalisation à domicile » : chacun trouve aussi l’autre. « cheveux, perruque > socio-esthétique » : les mots de gauche trouvent aussi ceux de droite.', validators=[cms.site.search.synonyms.validate_table], verbose_name='synonymes et abréviations')),
+            ],
+            options={
+                'verbose_name': 'recherche du site',
+            },
+        ),
         migrations.CreateModel(
             name='SearchWord',
             fields=[

@@ -66,8 +66,8 @@ def test_a_snapshot_that_fails_leaves_an_empty_database(tmp_path, monkeypatch):
 def test_schema_check_names_migration_missing_from_snapshot(kept):
     text = (snapshot.SNAPSHOTS_DIR / "sqlite.sql").read_text()
     call_command("schema", check=True)
-    kept("\n".join(line for line in text.splitlines() if "'0003_name_indexes'" not in line))
-    with pytest.raises(CommandError, match=r"lacks people\.0003_name_indexes: run `make schema`"):
+    kept("\n".join(line for line in text.splitlines() if "'0003_search_indexes'" not in line))
+    with pytest.raises(CommandError, match=r"lacks people\.0003_search_indexes: run `make schema`"):
         call_command("schema", check=True)
 
 
@@ -92,6 +92,6 @@ def test_database_from_before_the_migrations_were_reset_is_refused_before_any_wr
     django_assert_max_num_queries,
 ):
     MigrationRecorder(connections["default"]).record_applied("people", "0003_trigram_indexes")
-    with django_assert_max_num_queries(5) as queries, pytest.raises(CommandError, match="Maillage 0.3"):
+    with django_assert_max_num_queries(5) as queries, pytest.raises(CommandError, match="Maillage 0.4"):
         call_command("migrate")
     assert all(query["sql"].lstrip().startswith("SELECT") for query in queries)

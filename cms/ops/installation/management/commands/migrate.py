@@ -18,13 +18,15 @@ NON_DEFAULT_MODE_OPTIONS = (
     "check_unapplied",
     "prune",
 )
-#: The migrations that only the databases created before a reset have applied: versions 0.2 and 0.3.
-OBSOLETE_MIGRATIONS = {("people", "0001_user"), ("people", "0003_trigram_indexes")}
+#: The migrations that only the databases created before a reset have applied: versions 0.2 to 0.4.
+OBSOLETE_MIGRATIONS = {
+    ("people", name) for name in ("0001_user", "0003_trigram_indexes", "0003_name_indexes")
+}
 OBSOLETE_DATABASE_MESSAGE = (
-    "Cette base de données a été créée par Maillage 0.3 ou une version antérieure, et ne peut pas être mise "
+    "Cette base de données a été créée par Maillage 0.4 ou une version antérieure, et ne peut pas être mise "
     "à jour. Elle n’a pas été modifiée.\n"
     "Démonstration : lancez « make demo-reset ».\n"
-    "Site réel : suivez « Database from version 0.3 » dans docs/operations.md."
+    "Site réel : suivez « Database from before version 1.0 » dans docs/operations.md."
 )
 
 
