@@ -4,7 +4,7 @@
 
 The public page (bypassing the page cache) and the status report of every scope are compared with a minimal
 view. Times are medians in milliseconds, and the query count is the same at both sizes. Each year is imported
-from CSV bytes through the patient-data filter, alternating with a plain bulk_create of its meetings. Both
+from the JSON that a browser sends, alternating with a plain bulk_create of its meetings. Both
 rates are medians, in lines per second.
 """
 
@@ -72,17 +72,16 @@ def measure(size):
 def import_a_year(back):
     from django.db import transaction
 
-    from association.people.models import User
+    from care.models import TumorBoard
     from cms.core.dated import today
     from observatory.activity import rules
     from observatory.models import Extract, MeetingCount
     from observatory.uploads import services
-    from observatory.uploads.directory import BoardDirectory
     from observatory.uploads.forms import ImportOptionsForm
-    from tests.observatory.files import as_csv
+    from observatory.uploads.rules.rows import CountsRow, dump_rows, load_rows
 
-    directory = BoardDirectory(User.objects.first())
-    boards = list(directory.boards.values())
+    boards_by_id = TumorBoard.objects.in_bulk()
+    boards = list(boards_by_id.values())
     start = rules.first_day(
         rules.get_last_ended_fortnight(today()) + 1 - rules.FORTNIGHTS_PER_YEAR * (back + 1)
     )
@@ -90,14 +89,12 @@ def import_a_year(back):
         (start + timedelta(days=n * 364 // MEETINGS_PER_YEAR), boards[n % BOARDS], 8 + n % 21)
         for n in range(MEETINGS_PER_YEAR)
     ]
-    name, content = as_csv(
-        [["Date", "RCP", "Dossiers"], *([day, board.reference, n] for day, board, n in rows)]
-    )
+    content = dump_rows(CountsRow(board.pk, day, {"cases": n}) for day, board, n in rows)
 
     def run_import():
-        draft = services.validate_upload(file_name=name, content=content, directory=directory)
-        services.import_draft(
-            draft=draft, choices=ImportOptionsForm(draft=draft, directory=directory).choices()
+        received = load_rows(content, boards_by_id)
+        services.import_counts(
+            rows=received, choices=ImportOptionsForm(rows=received, boards=boards_by_id).choices()
         )
 
     def run_bulk_create():

@@ -76,8 +76,8 @@ bench-wordpress: $(VENV)/.dev ## The import of a WordPress site of 600 posts and
 	$(BENCH).bench_wordpress
 
 .PHONY: drill-gate
-drill-gate: $(VENV)/.dev ## Send hundreds of files with hidden patients and 100 honest ones, then look for traces
-	$(TEST_ENV) $(BIN)/python -m benchmarks.drill_gate
+drill-gate: $(VENV)/.dev ## Read hundreds of files with hidden patients in Chromium, then look for traces on the server
+	$(TEST_ENV) FULL_DRILL=1 $(BIN)/pytest -q -s tests/browser/test_activity_files.py -k patient_data
 
 .PHONY: drill-newsletter
 drill-newsletter: $(VENV)/.dev ## Kill newsletter senders a hundred times, and count what became of 5,000 e-mails

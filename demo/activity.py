@@ -13,9 +13,8 @@ from observatory.activity import rules
 from observatory.activity import services as activity_services
 from observatory.models import ObservatoryPage, ObservatorySettings
 from observatory.uploads import services
-from observatory.uploads.drafts import UploadDraft
 from observatory.uploads.plans import ImportOptions
-from observatory.uploads.rules.tables import CountsRow, CountsTable
+from observatory.uploads.rules.rows import CountsRow
 
 MEANINGS = ["cases", "first_presentations", "physicians", "quorum", "recorded"]
 #: The number of reporting boards per 3C, and of recent fortnights that are uploaded one at a time. Each of
@@ -128,16 +127,11 @@ def _scale_counts(counts, share):
 
 def _upload_counts(meetings, first, last, on, user, by_directory_contact=False):
     days = rules.first_day(first), rules.last_day(last)
-    lines = [
-        CountsRow(2, day, None, str(board), counts)
+    rows = [
+        CountsRow(board, day, dict(zip(MEANINGS, counts, strict=True)))
         for board, day, counts in meetings
         if days[0] <= day <= days[1]
     ]
-    draft = UploadDraft(
-        CountsTable([(name, name) for name in MEANINGS], lines),
-        seeded_random(f"{on} {user}").randbytes(32).hex(),
-    )
-    choices = ImportOptions(MEANINGS, {label: int(label) for label in draft.labels}, *days)
-    services.import_draft(
-        draft=draft, choices=choices, user=user, by_directory_contact=by_directory_contact, on=on
+    services.import_counts(
+        rows=rows, choices=ImportOptions(*days), user=user, by_directory_contact=by_directory_contact, on=on
     )

@@ -18,13 +18,13 @@ from observatory.reports.models import (
 )
 from observatory.sentinels.models import Answer, Cycle, Difficulty, Sentinel
 from observatory.submissions.models import Collection, Submission
-from observatory.uploads.models import BoardAlias, Extract, FortnightTotal, MeetingCount, RejectedUpload
+from observatory.uploads.models import Extract, FortnightTotal, MeetingCount
 
 __all__ = [
-    "Alert", "Annex", "Answer", "BoardAlias", "Bulletin", "Chapter", "Collection", "Cycle", "Definition",
+    "Alert", "Annex", "Answer", "Bulletin", "Chapter", "Collection", "Cycle", "Definition",
     "Difficulty", "Edition", "ExcludedPeriod", "Extract", "FinanceLine", "Forwarding", "Highlight",
     "Indicator",
     "IndicatorValue", "Lesson", "MeetingCount", "ObservatoryPage", "ObservatorySettings", "PracticeAudit",
-    "PracticeMeasure", "RejectedUpload", "Report", "Submission", "FortnightTotal", "EditionDelivery",
+    "PracticeMeasure", "Report", "Submission", "FortnightTotal", "EditionDelivery",
     "Sentinel", "Target",
 ]  # fmt: skip

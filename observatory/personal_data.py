@@ -3,7 +3,7 @@
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
-from observatory.models import Difficulty, EditionDelivery, RejectedUpload
+from observatory.models import Difficulty, EditionDelivery
 from observatory.submissions.services import SubmissionLink
 
 ARCHIVE_RETENTION_POLICY = {
@@ -36,20 +36,6 @@ declare_account_table(
     "Bulletins d’activité publiés par la personne",
     "published_by",
     {"Publié le": "published_on"},
-)
-declare_account_table(
-    "observatory.BoardAlias",
-    "Noms de RCP enregistrés par la personne, ou qui la citent",
-    "noted_by",
-    {"Nom": "name"},
-    texts=("name",),
-)
-declare_account_table(
-    "observatory.RejectedUpload",
-    "Fichiers de la personne qui ont été refusés",
-    "sent_by",
-    {"Date": "at", "Motif": "rule"},
-    retention="Un an",
 )
 declare_account_table(
     "observatory.Alert", "Alertes expliquées par la personne, ou qui la citent", "explained_by",
@@ -221,13 +207,6 @@ declare_no_personal_data(
     Annex="the accounts of the association, published as they are",
 )
 
-declare_retention(
-    "observatory.refused_files",
-    "Traces des fichiers d’activité refusés",
-    months=12,
-    basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
-    find_expired=lambda cutoff: RejectedUpload.objects.filter(at__lt=cutoff),
-)
 declare_retention(
     "observatory.difficulties",
     "Textes des sentinelles (le thème et la gravité restent)",

@@ -1,4 +1,4 @@
-"""Back-office views for uploads of counts, and the report on submission quality and rejected files."""
+"""Back-office views for uploads of counts, and the report on submission quality."""
 
 from collections import defaultdict
 
@@ -17,12 +17,11 @@ from cms.backoffice.views.inspection import CollapsedTableSection, Notice, Recor
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
-from cms.core.french import french_date
 from observatory.activity import rules
 from observatory.activity.backoffice import PublishBulletinView
 from observatory.activity.series import RECENT_FORTNIGHT_COUNT, get_submitter
 from observatory.activity.services import get_due_fortnight, get_submission_status
-from observatory.models import Extract, RejectedUpload
+from observatory.models import Extract
 from observatory.uploads import quality, services, views
 
 
@@ -31,7 +30,6 @@ class StaffUploadMixin(PermissionCheckedMixin):
     permission_required = "add"
     url_names = {
         "deposit": "extract:deposit",
-        "aliases": "extract:aliases",
         "counter": "extract:counter",
         "done": "observatory_activity",
     }
@@ -48,11 +46,6 @@ class StaffUploadPageMixin(StaffUploadMixin, WagtailAdminTemplateMixin):
 class UploadCountsView(StaffUploadPageMixin, views.UploadCountsView):
     page_title = "Transmettre l’activité des RCP"
     template_name = "backoffice/observatory/upload.html"
-
-
-class BoardAliasesView(StaffUploadPageMixin, views.BaseBoardAliasesView):
-    page_title = "Autres noms des RCP"
-    template_name = "backoffice/observatory/aliases.html"
 
 
 class OfflineCounterView(StaffUploadMixin, views.BaseOfflineCounterView):
@@ -116,10 +109,9 @@ class ExtractViewSet(RecordViewSet):
         Column("received_by", label="Par"),
         AbsoluteDateColumn("withdrawn_on", label="Annulé le"),
     ]
-    sections = [("Import", ["meetings", "cases", "received_on", "received_by", "sha256", "withdrawn_on"])]
+    sections = [("Import", ["meetings", "cases", "received_on", "received_by", "withdrawn_on"])]
     extra_views = (
         ("deposer/", UploadCountsView, "deposit"),
-        ("noms/", BoardAliasesView, "aliases"),
         ("compteur/", OfflineCounterView, "counter"),
         ("publier/", PublishBulletinView, "publish"),
     )
@@ -157,19 +149,7 @@ class QualityReport(reports.ReportView):
     def get_context_data(self, **kwargs):
         last = get_due_fortnight()
         period = rules.format_period(rules.first_day(last - RECENT_FORTNIGHT_COUNT + 1), rules.last_day(last))
-        refused = [
-            [french_date(rejection.at, "j F Y à H:i"), rejection.sent_by or "", str(rejection)]
-            for rejection in RejectedUpload.objects.select_related("sent_by")[:30]
-        ]
-        sections = [
-            TableSection(capfirst(period), *self.get_export_table()[1:], "Aucun import."),
-            TableSection(
-                "Derniers fichiers refusés (contenu non conservé)",
-                ["Date", "Par", "Motif"],
-                refused,
-                "Aucun.",
-            ),
-        ]
+        sections = [TableSection(capfirst(period), *self.get_export_table()[1:], "Aucun import.")]
         return super().get_context_data(**kwargs) | {"sections": sections}
 
 

@@ -24,13 +24,12 @@ class BoardContactPage(PersonalAreaMixin):
     by_directory_contact = True
     url_names = {
         "deposit": "espace_deposit",
-        "aliases": "espace_aliases",
         "counter": "espace_counter",
         "done": "espace_activity",
     }
 
     def dispatch(self, request, *args, **kwargs):
-        if request.user.is_authenticated and not self.directory.allowed().exists():
+        if request.user.is_authenticated and not self.get_allowed_boards().exists():
             raise Http404
         return super().dispatch(request, *args, **kwargs)
 
@@ -41,7 +40,7 @@ class UploadActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
 
     def extracts(self) -> QuerySet[Extract]:
         """Return the extracts uploaded in Mon espace whose boards are all managed by the user."""
-        boards = self.directory.allowed()
+        boards = self.get_allowed_boards()
         links = Extract.boards.through.objects
         extracts = Extract.objects.filter(
             by_directory_contact=True, pk__in=links.filter(tumorboard__in=boards).values("extract")
@@ -49,7 +48,7 @@ class UploadActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
         return extracts.exclude(pk__in=links.exclude(tumorboard__in=boards).values("extract"))
 
     def get_context_data(self, **kwargs):
-        boards, due = self.directory.allowed(), get_due_fortnight()
+        boards, due = self.get_allowed_boards(), get_due_fortnight()
         status = get_submission_status(due, boards)
         extracts = list(self.extracts()[:6])
         last = next((item for item in extracts if not item.withdrawn_on), None)
@@ -82,11 +81,6 @@ class UploadCountsView(BoardContactPage, views.UploadCountsView):
     template_name = "observatory/espace/upload.html"
 
 
-class BoardAliasesView(BoardContactPage, views.BaseBoardAliasesView):
-    title = "Autres noms des RCP"
-    template_name = "observatory/espace/aliases.html"
-
-
 class OfflineCounterView(BoardContactPage, views.BaseOfflineCounterView):
     pass
 
@@ -94,6 +88,5 @@ class OfflineCounterView(BoardContactPage, views.BaseOfflineCounterView):
 urlpatterns = [
     path("", UploadActivityView.as_view(), name="espace_activity"),
     path("deposer/", UploadCountsView.as_view(), name="espace_deposit"),
-    path("noms/", BoardAliasesView.as_view(), name="espace_aliases"),
     path("compteur/", OfflineCounterView.as_view(), name="espace_counter"),
 ]

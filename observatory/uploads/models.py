@@ -1,6 +1,6 @@
 """Uploaded extracts, their meeting counts and the history of fortnight totals.
 
-Apart from board aliases, no field stores text from an uploaded file.
+No field stores text from a user's file.
 """
 
 from typing import Self
@@ -14,11 +14,10 @@ from cms.core.account_field import account_field
 from cms.core.dated import today
 from observatory.activity.rules import format_period
 from observatory.uploads.rules.counts import Counts
-from observatory.uploads.rules.rejections import RejectionRule
 
 
 class Extract(models.Model):
-    """An accepted file. It is the complete record of its boards from `first_on` to `last_on` inclusive."""
+    """One upload. It is the complete record of its boards from `first_on` to `last_on` inclusive."""
 
     received_on = models.DateField("importé le", default=today)
     received_by = account_field("importé par")
@@ -26,11 +25,6 @@ class Extract(models.Model):
     first_on = models.DateField("du")
     last_on = models.DateField("au")
     boards = models.ManyToManyField(TumorBoard, related_name="+", verbose_name="RCP")
-    sha256 = models.CharField("empreinte du fichier (SHA-256)", max_length=64)
-    #: `layout` is a hash of the headings and `column_types` the confirmed type of each column. The same types
-    #: are proposed for the next file with the same headings.
-    layout = models.CharField(max_length=64)
-    column_types = models.JSONField(default=list)
     meetings = models.PositiveIntegerField("séances")
     cases = models.PositiveIntegerField("dossiers")
     withdrawn_on = models.DateField("annulé le", null=True)
@@ -136,39 +130,3 @@ class FortnightTotal(CountsBase):
 
     def __str__(self):
         return f"{self.board}, quinzaine {self.fortnight}"
-
-
-class BoardAlias(models.Model):
-    """The name of a board in one user's files. Other users are asked to confirm it once."""
-
-    name = models.CharField("nom dans le fichier", max_length=250)
-    board = models.ForeignKey(TumorBoard, models.CASCADE, related_name="+", verbose_name="RCP")
-    noted_by = account_field("enregistré par")
-    #: The upload during which the alias was created. Withdrawing that upload deletes the alias.
-    extract = models.ForeignKey(Extract, models.CASCADE, null=True, related_name="aliases")
-
-    class Meta:
-        verbose_name = "autre nom de RCP"
-        verbose_name_plural = "autres noms des RCP"
-        ordering = ["name", "pk"]
-        default_permissions = ()
-
-    def __str__(self):
-        return self.name
-
-
-class RejectedUpload(models.Model):
-    """A log entry for a rejected upload. Nothing about the file is stored, not even its name or hash."""
-
-    at = models.DateTimeField("le", auto_now_add=True)
-    sent_by = account_field("envoyé par")
-    rule = models.CharField("motif", max_length=20, choices=RejectionRule)
-
-    class Meta:
-        verbose_name = "fichier refusé"
-        verbose_name_plural = "fichiers refusés"
-        ordering = ["-pk"]
-        default_permissions = ()
-
-    def __str__(self):
-        return self.get_rule_display()

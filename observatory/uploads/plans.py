@@ -1,4 +1,4 @@
-"""The changes that importing a file would make, shown in the preview and applied by `import_draft`."""
+"""The changes that importing a file would make, shown in the preview and applied by `import_counts`."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from django.db.models import Avg
 from django.utils.functional import cached_property
@@ -18,21 +17,21 @@ from cms.core.french import format_large_count, format_thousands
 from observatory.activity import rules
 from observatory.models import FortnightTotal, MeetingCount
 from observatory.uploads.rules.counts import Counts, build_counts, sum_counts
-from observatory.uploads.rules.tables import MAX_TABLE_ROWS
-
-if TYPE_CHECKING:
-    from observatory.uploads.drafts import UploadDraft
-
+from observatory.uploads.rules.rows import MAX_ROWS, CountsRow
 
 #: The number of row numbers, or of unusual meetings, that a warning lists.
 MAX_LISTED_ROWS = 5
 MAX_UNCONFIRMED_REMOVALS = 3
 NO_ROWS_MESSAGE = "Aucune ligne du fichier n’est retenue."
+STRADDLING_WARNING = (
+    "total à cheval sur plusieurs quinzaines, non compté. Indiquez les chiffres par séance, par semaine ou "
+    "par quinzaine"
+)
 #: A board is assumed not to have met for up to this many fortnights before its first row.
 MAX_IDLE_FORTNIGHTS = 2
 #: The first limit counts one board's meetings in a day, under all its names. The second counts the stored
 #: meetings that one file may be compared with.
-MAX_DAILY_MEETINGS, MAX_COMPARED_MEETINGS = 10, 2 * MAX_TABLE_ROWS
+MAX_DAILY_MEETINGS, MAX_COMPARED_MEETINGS = 10, 2 * MAX_ROWS
 
 
 @dataclass(frozen=True)
@@ -40,15 +39,11 @@ class ImportOptions:
     """The uploader's answers about a file.
 
     Attributes:
-        column_types: The type of each column, or "" to ignore it.
-        boards: Maps each board label to a board id. Ignored labels are absent.
         first_on: The first day that the file covers.
         last_on: The last day that it covers.
         idle_board_ids: The ids of the boards that have no row because they did not meet.
     """
 
-    column_types: list
-    boards: dict
     first_on: date
     last_on: date
     idle_board_ids: frozenset = field(default_factory=frozenset)
@@ -61,8 +56,8 @@ class ImportPlan:
     meetings.
     """
 
-    def __init__(self, draft: UploadDraft, choices: ImportOptions) -> None:
-        self.draft, self.choices = draft, choices
+    def __init__(self, rows: list[CountsRow], choices: ImportOptions) -> None:
+        self.rows, self.choices = rows, choices
         self.row_warnings = defaultdict(list)
         #: Maps (board id, day, rank within the day) to Counts.
         self.meetings = self._read()
@@ -72,26 +67,24 @@ class ImportPlan:
     def _read(self) -> dict[tuple[int, date, int], Counts]:
         choices, meetings, ranks = self.choices, {}, Counter()
         seen = set()
-        for line in self.draft.table.lines:
-            board = choices.boards.get(line.label)
-            if board is None:
-                self.row_warnings["RCP ignorée"].append(line.number)
-            elif not choices.first_on <= line.day <= (line.until or line.day) <= choices.last_on:
-                self.row_warnings["hors de la période choisie, non compté"].append(line.number)
-            elif (board, line.day, line.values) in seen:
-                self.row_warnings["en double, compté une fois"].append(line.number)
-            elif ranks[board, line.day] >= MAX_DAILY_MEETINGS:
-                self.row_warnings[
-                    f"plus de {MAX_DAILY_MEETINGS} séances d’une RCP en un jour, non compté"
-                ].append(line.number)
+        for row in self.rows:
+            key, last_on = (row.board, row.day), row.until or row.day
+            content = (key, frozenset(row.figures.items()))
+            if rules.get_fortnight(last_on) != rules.get_fortnight(row.day):
+                warnings = [STRADDLING_WARNING]
+            elif not choices.first_on <= row.day <= last_on <= choices.last_on:
+                warnings = ["hors de la période choisie, non compté"]
+            elif content in seen:
+                warnings = ["en double, compté une fois"]
+            elif ranks[key] >= MAX_DAILY_MEETINGS:
+                warnings = [f"plus de {MAX_DAILY_MEETINGS} séances d’une RCP en un jour, non compté"]
             else:
-                seen.add((board, line.day, line.values))
-                values = dict(zip(choices.column_types, line.values, strict=True))
-                counts, warnings = build_counts(values, is_meeting=line.until is None)
-                for warning in warnings:
-                    self.row_warnings[warning].append(line.number)
-                meetings[board, line.day, ranks[board, line.day]] = counts
-                ranks[board, line.day] += 1
+                seen.add(content)
+                counts, warnings = build_counts(row.figures, is_meeting=row.until is None)
+                meetings[*key, ranks[key]] = counts
+                ranks[key] += 1
+            for warning in warnings:
+                self.row_warnings[warning].append(row.line)
         return meetings
 
     @cached_property
@@ -174,16 +167,9 @@ class ImportPlan:
     @property
     def fingerprint(self) -> str:
         """A hash that changes whenever the file, the options or the rows to replace change."""
-        choices = self.choices
-        options = (
-            choices.column_types,
-            sorted(choices.boards.items()),
-            choices.first_on,
-            choices.last_on,
-            sorted(choices.idle_board_ids),
-        )
+        options = self.choices.first_on, self.choices.last_on, sorted(self.choices.idle_board_ids)
         replaced = sorted(row[0] for row in (*self.before.values(), *self.totals_before.values()))
-        return hashlib.sha256(repr((self.draft.sha256, options, replaced)).encode()).hexdigest()
+        return hashlib.sha256(repr((sorted(self.meetings.items()), options, replaced)).encode()).hexdigest()
 
     def by_board(self) -> dict[int, list[int | None]]:
         """Map each board id to [meetings, cases, cases already stored for these dates or None]."""
@@ -263,11 +249,7 @@ class ImportPlan:
             for warning, row_numbers in self.row_warnings.items()
             if (lines := sorted(set(row_numbers)))
         ]
-        if totals := self.draft.table.totals:
-            remarks.append(
-                f"{format_large_count(totals, 'ligne de total ignorée', 'lignes de total ignorées')}."
-            )
-        if days := [line.until or line.day for line in self.draft.table.lines]:
+        if days := [row.until or row.day for row in self.rows]:
             gaps = [(a, b) for a, b in pairwise(sorted(set(days))) if b - a > timedelta(weeks=6)]
             remarks += [
                 f"Aucune ligne entre le {a:%d/%m/%Y} et le {b:%d/%m/%Y} : vérifiez les dates."

@@ -1,69 +1,45 @@
-"""Services that validate, import and withdraw a file of counts."""
+"""Services that import and withdraw an upload of counts."""
 
 from __future__ import annotations
 
-import hashlib
-from collections.abc import Mapping
 from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db import transaction
 
-from association.records.names import normalize_for_search
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from observatory.activity import rules
 from observatory.activity.services import raise_alerts
 from observatory.models import (
-    BoardAlias,
     Extract,
     FortnightTotal,
     MeetingCount,
     ObservatorySettings,
-    RejectedUpload,
 )
-from observatory.uploads import patient_data_filter
-from observatory.uploads.drafts import UploadDraft
 from observatory.uploads.plans import ImportOptions, ImportPlan
-from observatory.uploads.rules.rejections import FileRejectedError
+from observatory.uploads.rules.rows import CountsRow
 
 if TYPE_CHECKING:
     from association.people.models import User
-    from observatory.uploads.directory import BoardDirectory
 
 
 BATCH_SIZE = 900
 STALE_PREVIEW_MESSAGE = "Un autre import vient de modifier ces chiffres : vérifiez à nouveau l’aperçu."
 
 
-def validate_upload(*, file_name: str, content: bytes, directory: BoardDirectory) -> UploadDraft:
-    """Run a file through the patient-data filter and return it as a draft, without storing it.
-
-    Raises:
-        BusinessRuleError: The file is rejected. Only the user, the time and the reason are logged.
-    """
-    try:
-        table = patient_data_filter.parse_counts_file(file_name, content, directory.vocabulary(), today())
-    except FileRejectedError as rejected:
-        rule, message = rejected.rule, str(rejected)
-    else:
-        return UploadDraft(table, hashlib.sha256(content).hexdigest())
-    RejectedUpload.objects.create(sent_by=directory.user, rule=rule)
-    raise BusinessRuleError(message)
-
-
 @transaction.atomic
-def import_draft(
+def import_counts(
     *,
-    draft: UploadDraft,
+    rows: list[CountsRow],
     choices: ImportOptions,
     displayed_version: str | None = None,
     user: User | None = None,
     by_directory_contact: bool = False,
     on: date | None = None,
 ) -> Extract:
-    """Import a draft, replacing the stored counts of its boards for its dates.
+    """Import rows, replacing the stored counts of their boards for the chosen dates.
 
     Args:
         displayed_version: The fingerprint of the plan that the user previewed. None skips that check.
@@ -73,7 +49,7 @@ def import_draft(
         BusinessRuleError: The file changes nothing, or the plan has changed since the preview.
     """
     on, settings = on or today(), ObservatorySettings.locked()
-    plan = ImportPlan(draft, choices)
+    plan = ImportPlan(rows, choices)
     if not plan.has_changes:
         raise BusinessRuleError(plan.describe_choice()[0])
     if displayed_version not in (None, plan.fingerprint):
@@ -81,7 +57,6 @@ def import_draft(
     extract = Extract.objects.create(
         received_on=on, received_by=user, by_directory_contact=by_directory_contact,
         first_on=choices.first_on, last_on=choices.last_on,
-        sha256=draft.sha256, layout=draft.layout, column_types=choices.column_types,
         meetings=plan.sum_measure("meetings"), cases=plan.sum_measure("cases"),
     )  # fmt: skip
     extract.boards.add(*plan.boards)
@@ -136,7 +111,7 @@ def get_withdrawal_error(extract: Extract) -> str:
 
 @transaction.atomic
 def withdraw_extract(*, extract: Extract, user: User | None = None) -> None:
-    """Withdraw an extract: delete its counts and aliases, and restore the counts that it replaced.
+    """Withdraw an extract: delete its counts, and restore the counts that it replaced.
 
     Raises:
         BusinessRuleError: It is already withdrawn, or a later extract covers the same boards and fortnights.
@@ -148,23 +123,7 @@ def withdraw_extract(*, extract: Extract, user: User | None = None) -> None:
     for model in (MeetingCount, FortnightTotal):
         model.objects.filter(extract=extract).delete()
         model.objects.filter(replaced_by=extract).update(replaced_by=None)
-    extract.aliases.all().delete()
     extract.withdrawn_on = today()
     extract.save(update_fields=["withdrawn_on"])
     audit.record(extract, "observatory.withdraw", user=user)
     raise_alerts()
-
-
-def save_aliases(*, boards: Mapping[str, int], user: User, extract: Extract | None = None) -> None:
-    """Save a user's board aliases, given as {name: board id}, replacing those with the same names."""
-    new = {
-        normalize_for_search(name): BoardAlias(
-            name=name[:250], board_id=board, noted_by=user, extract=extract
-        )
-        for name, board in boards.items()
-    }
-    user_aliases = BoardAlias.objects.filter(noted_by=user)
-    user_aliases.filter(
-        pk__in=[alias.pk for alias in user_aliases if normalize_for_search(alias.name) in new]
-    ).delete()
-    BoardAlias.objects.bulk_create(new.values())

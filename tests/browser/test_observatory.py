@@ -1,91 +1,25 @@
-"""Browser tests of the observatory for an assistant, its manager and a sentinel on mobile."""
+"""Browser tests of the observatory for its manager and a sentinel on mobile."""
 
 import pytest
 import time_machine
 from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
-from observatory.models import Difficulty, MeetingCount
+from observatory.models import Difficulty
 from observatory.sentinels import services
 from observatory.tasks import monitor_activity
 from tests.browser.conftest import NARROW
 from tests.care import making as care
-from tests.observatory import drill, files, making
+from tests.observatory import making
 from tests.public_site import make_territory
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
-#: Simulates dropping a file on the page.
-DROP = """([name, bytes]) => {
-  const dataTransfer = new DataTransfer();
-  dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
-  document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
-}"""
 
 
 @pytest.fixture(autouse=True)
 def observatory(site):
     make_territory()
     making.page(site.home)
-
-
-def file_payload(name, content):
-    return {"name": name, "mimeType": "application/octet-stream", "buffer": content}
-
-
-def test_counts_made_offline_are_accepted_and_raw_export_is_rejected(signed_in, chromium, sound, tmp_path):
-    centre = care.centre()
-    digestive, breast = making.board("RCP digestive", centre), making.board("RCP sein", centre)
-    page = signed_in(care.secretary(centre))
-    page.goto("/espace/")
-    page.get_by_role("link", name="Mes RCP", exact=True).click()
-    page.get_by_role("link", name="Activité de mes RCP").click()
-    page.get_by_role("link", name="Transmettre l’activité des RCP").click()
-    with page.expect_download() as download:
-        page.get_by_role("link", name="Télécharger le compteur").click()
-    download.value.save_as(tmp_path / "compteur.html")
-
-    with chromium.new_context(offline=True, locale="fr-FR") as offline:
-        counter = offline.new_page()
-        counter.goto((tmp_path / "compteur.html").as_uri())
-        counter.get_by_label("Glissez-le ici").set_input_files(
-            file_payload(*files.raw_export(form=files.as_xlsx))
-        )
-        expect(counter.get_by_role("status")).to_contain_text("20 dossiers en 2 séances")
-        counter.get_by_label("TUBE").select_option(digestive.reference)
-        name, content = files.raw_export(36, lambda rows: files.as_csv(rows, encoding="cp1252"))
-        counter.evaluate(DROP, [name, list(content)])
-        expect(counter.get_by_role("status")).to_contain_text("36 dossiers en 4 séances")
-        sound(counter, fits=True)
-        with counter.expect_download() as download:
-            counter.get_by_role("button", name="Enregistrer le fichier d’activité").click()
-        counts = download.value.path().read_bytes()
-        offline.set_offline(False)
-        with counter.expect_console_message(lambda message: "Content Security Policy" in message.text):
-            assert (
-                counter.evaluate(
-                    "url => fetch(url, { mode: 'no-cors' }).then(() => 'sent', () => 'forbidden')", page.url
-                )
-                == "forbidden"
-            )
-    assert drill.find_patient_traces([("counts", counts.decode())]) == []
-
-    page.get_by_label("Fichier d’activité").set_input_files(file_payload(*files.raw_export()))
-    page.get_by_role("button", name="Vérifier le fichier").click()
-    expect(page.get_by_role("alert")).to_contain_text("Fichier refusé. Son contenu n’a pas été conservé.")
-    sound(page, fits=True)
-    page.get_by_label("Fichier d’activité").set_input_files(file_payload("comptes.csv", counts))
-    page.get_by_role("button", name="Vérifier le fichier").click()
-    expect(page.get_by_text("36 dossiers en 4 séances, pour 2 RCP")).to_be_visible()
-    sound(page, fits=True)
-    page.get_by_role("button", name="Enregistrer ces chiffres").click()
-    expect(page.get_by_text("les chiffres sont enregistrés")).to_be_visible()
-    sound(page, fits=True)
-    board_counts = MeetingCount.objects.filter(board=breast).order_by("on")
-    assert list(board_counts.values_list("cases", "first_presentations", "quorums")) == [
-        (12, 3, 1),
-        (12, 3, 1),
-    ]
-    assert drill.find_patient_traces(drill.dump_tables()) == []
 
 
 def test_missing_centre_is_shown_to_staff_and_public(enter, sound):

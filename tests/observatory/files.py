@@ -1,4 +1,4 @@
-"""Generated files for the patient-data filter: valid ones, and ones that hide patient data."""
+"""Generated activity files: valid ones, and ones that hide patient data."""
 
 import csv
 from datetime import date, timedelta
@@ -7,6 +7,7 @@ from itertools import cycle, islice, product
 from random import Random
 from zipfile import ZipFile
 
+from django.db import connection
 from openpyxl import Workbook
 from openpyxl.comments import Comment
 from openpyxl.workbook.defined_name import DefinedName
@@ -23,6 +24,18 @@ HEADINGS = (
     ["date_rcp", "nom_rcp", "nb fiches", "1ères présentations", "Médecins présents", "quorum atteint"],
     ["DATE RÉUNION", "Libellé RCP", "Dossiers examinés", "Premières soumissions", "Nb de médecins", "QUORUM"],
 )
+
+
+def dump_tables():
+    with connection.cursor() as cursor:
+        for table in connection.introspection.table_names():
+            cursor.execute(f"SELECT * FROM {connection.ops.quote_name(table)}")
+            yield table, repr(cursor.fetchall())
+
+
+def find_patient_traces(places):
+    """Return the locations, among (location, text) pairs, that contain patient data."""
+    return [where for where, text in places if any(trace.lower() in text.lower() for trace in TRACES)]
 
 
 def meetings(seed=0):

@@ -20,9 +20,8 @@ from observatory.submissions import services as return_links
 from observatory.submissions import services as returns_services
 from observatory.submissions.services import SubmissionLink
 from observatory.uploads import services
-from observatory.uploads.drafts import UploadDraft
 from observatory.uploads.plans import ImportOptions
-from observatory.uploads.rules.tables import CountsRow, CountsTable
+from observatory.uploads.rules.rows import CountsRow
 from tests import factories
 from tests.care import making as care
 from tests.public_site import add
@@ -45,14 +44,11 @@ def board(title="RCP digestive", centre=None, organisation=None):
 
 def deposit(meetings, first_on, last_on, column_types=("cases",), **options):
     """Record (board, day, *values) tuples as an extract covering `first_on` to `last_on`."""
-    lines = [
-        CountsRow(2, day, None, str(tumor_board.pk), tuple(values)) for tumor_board, day, *values in meetings
+    rows = [
+        CountsRow(tumor_board.pk, day, dict(zip(column_types, values, strict=True)))
+        for tumor_board, day, *values in meetings
     ]
-    draft = UploadDraft(CountsTable([(name, name) for name in column_types], lines), "0" * 64)
-    choices = ImportOptions(
-        list(column_types), {label: int(label) for label in draft.labels}, first_on, last_on
-    )
-    return services.import_draft(draft=draft, choices=choices, **options)
+    return services.import_counts(rows=rows, choices=ImportOptions(first_on, last_on), **options)
 
 
 def deliver(counts, **options):

@@ -18,13 +18,11 @@ from observatory.forwarding.services import forward
 from observatory.models import Alert, Bulletin, ExcludedPeriod, FortnightTotal, Forwarding, MeetingCount
 from observatory.tasks import monitor_activity
 from observatory.uploads import services
-from observatory.uploads.directory import BoardDirectory
 from observatory.uploads.forms import ImportOptionsForm
-from tests import factories
+from observatory.uploads.rules.rows import CountsRow
 from tests.care import making as care
 from tests.cms.backoffice.forms import shown
 from tests.observatory import making
-from tests.observatory.files import as_csv
 from tests.observatory.making import NOW
 
 SENTENCE = "1 670 dossiers dans 2 RCP sur 3. Évolution : −1,8 % (1 670 contre 1 700 en 2026"
@@ -197,16 +195,17 @@ def test_results_of_2020_study_are_reproduced_at_scale(site):
     lines = [
         [
             rules.first_day(number) + timedelta(1 + index % 4 + 7 * (index % 2)),
-            boards[(index + 78 * (number % 2)) % 191].reference,
+            boards[(index + 78 * (number % 2)) % 191].pk,
         ]
         for number, held in enumerate(meetings)
         for index in range(held)
     ]
-    rows = [[*line, *values] for line, *values in zip(lines, counts, spread(30_127, 3943), strict=True)]
-    directory = BoardDirectory(factories.UserFactory())
-    name, content = as_csv([["Date", "RCP", "Dossiers", "Premières présentations"], *rows])
-    draft = services.validate_upload(file_name=name, content=content, directory=directory)
-    services.import_draft(draft=draft, choices=ImportOptionsForm(draft=draft, directory=directory).choices())
+    rows = [
+        CountsRow(board, day, {"cases": cases, "first_presentations": first})
+        for (day, board), cases, first in zip(lines, counts, spread(30_127, 3943), strict=True)
+    ]
+    form = ImportOptionsForm(rows=rows, boards={board.pk: board for board in boards})
+    services.import_counts(rows=rows, choices=form.choices())
     sums = MeetingCount.objects.aggregate(Sum("meetings"), Sum("cases"), Sum("first_presentations"))
     assert list(sums.values()) == [3943, 72_070, 30_127]
 

@@ -16,7 +16,7 @@ from observatory.indicators.services import install_default_indicators
 from observatory.models import Collection, Indicator, IndicatorValue, Submission
 from observatory.submissions import services
 from tests.care import making as care
-from tests.observatory import drill, files, making
+from tests.observatory import files, making
 from tests.observatory.test_activity import mails, read
 from tests.observatory.test_assessments import plain
 from tests.observatory.test_indicators import figure
@@ -154,7 +154,7 @@ def test_exported_spreadsheet_is_reimported_and_other_files_rejected(submission)
         submission, "tableur", more={"counts_file": SimpleUploadedFile(*files.raw_export())}
     ).content.decode()
     assert "pas le tableur téléchargé sur cette page" in page
-    assert drill.find_patient_traces([("page", page)]) == []
+    assert files.find_patient_traces([("page", page)]) == []
 
 
 def test_median_is_shown_anonymously_from_five_submissions(manager, submission):

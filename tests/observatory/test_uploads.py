@@ -1,37 +1,56 @@
-"""Tests of importing meeting counts from a file: preview, remembered choices, replacement and rollback."""
+"""Tests of importing meeting counts as the browser sends them: validation, preview, replacement and rollback."""
 
+import json
 from datetime import date
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
+from hypothesis import given
+from hypothesis import strategies as st
 
+from care.models import TumorBoard
 from cms.core.errors import BusinessRuleError
-from observatory.models import BoardAlias, Extract, FortnightTotal, MeetingCount
+from observatory.models import Extract, FortnightTotal, MeetingCount
 from observatory.uploads import services
 from observatory.uploads.rules.counts import Counts, build_counts, sum_counts
+from observatory.uploads.rules.rows import CountsRow, dump_rows, load_rows
 from tests.care import making as care
 from tests.cms.backoffice.forms import shown
-from tests.observatory import making
-from tests.observatory.drill import send
-from tests.observatory.files import as_csv
+from tests.observatory import files, making
 from tests.queries import count_page_queries
 from tests.racing import run_race, without_locks
 
-HEAD = ["Date", "nom_rcp", "Nombre de dossiers", "nb_medecins"]
-TWO = [["12/01/2027", "RCP digestive", 18, 7], ["21/01/2027", "RCP digestive", 0, ""]]
+TWO = [["12/01/2027", "RCP digestive", 18, 7], ["21/01/2027", "RCP digestive", 0, None]]
+ROW = {"line": 2, "board": 1, "day": "2027-01-12", "until": None, "cases": 18}
+
+
+def send(client, meetings, name="extract:deposit", until=None):
+    """Post [date, board title, cases, physicians] lists as the browser would."""
+    boards = dict(TumorBoard.objects.values_list("title", "pk"))
+    rows = [
+        CountsRow(
+            boards[title],
+            date(*map(int, day.split("/")[::-1])),
+            {"cases": cases, "physicians": physicians},
+            until,
+        )
+        for day, title, cases, physicians in meetings
+    ]
+    return client.post(reverse(name), {"counts": dump_rows(rows)})
 
 
 def confirm(client, preview, **answers):
     """Submit the form of a preview response with its current values, overridden by `answers`."""
     form, plan = preview.context["form"], preview.context["plan"]
     data = {field.name: field.value() for field in form if field.value() is not None}
-    data |= {"draft": preview.context["packed"], "displayed_version": plan.fingerprint if plan else ""}
+    data |= {"counts": preview.context["counts"], "displayed_version": plan.fingerprint if plan else ""}
     return client.post(preview.request["PATH_INFO"], data | answers)
 
 
-def deposit(client, *rows, head=HEAD, name="extract:deposit"):
-    response = confirm(client, send(client, as_csv([head, *rows]), name))
+def deposit(client, *rows):
+    response = confirm(client, send(client, rows))
     assert response.status_code == 302, shown(response)
 
 
@@ -46,31 +65,27 @@ def board(site):
 
 
 def test_file_is_previewed_then_recorded_as_counts(manager, board):
-    preview = send(manager, as_csv([HEAD, *TWO, ["", "Total général", 18]]))
+    preview = send(manager, TWO)
     assert "18 dossiers en 1 séance, pour 1 RCP, du 11 au 24 janvier 2027." in shown(preview)
-    assert "1 ligne de total ignorée" in shown(preview)
     assert not Extract.objects.exists()
     confirm(manager, preview)
     assert known() == [(12, 18), (21, 0)]
     total = FortnightTotal.objects.delivered().get()
     assert (total.meetings, total.cases, total.physicians, total.first_presentations) == (1, 18, 7, None)
-    assert len(Extract.objects.get().sha256) == 64
 
 
 def test_duplicate_file_or_double_submit_adds_nothing(manager, board):
-    preview = send(manager, as_csv([HEAD, *TWO]))
+    preview = send(manager, TWO)
     confirm(manager, preview)
     assert "Aucun changement" in shown(confirm(manager, preview))
-    assert "Aucun changement" in shown(send(manager, as_csv([HEAD, *TWO])))
+    assert "Aucun changement" in shown(send(manager, TWO))
     assert Extract.objects.count() == 1
 
 
 def test_new_extract_replaces_its_days_and_boards_and_can_be_rolled_back(manager, board):
     other = making.board("RCP sein")
     deposit(manager, *TWO, ["13/01/2027", "RCP sein", 9, 4], ["27/01/2027", "RCP digestive", 5, 4])
-    preview = send(
-        manager, as_csv([HEAD, ["12/01/2027", "RCP digestive", 20, 7], ["19/01/2027", "RCP digestive", 6, 7]])
-    )
+    preview = send(manager, [["12/01/2027", "RCP digestive", 20, 7], ["19/01/2027", "RCP digestive", 6, 7]])
     confirm(manager, confirm(manager, preview, last_on="2027-01-24"))
     assert known() == [(12, 20), (13, 9), (19, 6), (27, 5)]
     totals = FortnightTotal.objects.filter(board=board, fortnight=making.NOW).order_by("pk")
@@ -96,44 +111,44 @@ def test_meetings_of_fortnight_spanning_two_years_count_in_their_own_year(manage
     assert MeetingCount.objects.get(on__year=2026).cases == 10
 
 
-def test_ambiguous_board_name_is_confirmed_once(manager, board):
-    twin = making.board()
-    preview = send(manager, as_csv([HEAD, *TWO]))
-    assert "De quelle RCP s’agit-il" in shown(preview)
-    assert "Choisissez la RCP correspondante" in shown(confirm(manager, preview))
-    second_preview = confirm(manager, preview, board_0=twin.pk)
-    assert not BoardAlias.objects.exists()
-    confirm(manager, second_preview)
-    deposit(manager, ["02/02/2027", "rcp DIGESTIVE", 4, 5])
-    assert {count.board for count in MeetingCount.objects.all()} == {twin}
-    for extract in Extract.objects.all():
-        services.withdraw_extract(extract=extract)
-    assert not BoardAlias.objects.exists()
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"name": "Durand"}, {"name": None}, {"cases": "Durand"}, {"cases": 8001234567}, {"cases": float("nan")},
+        {"cases": -1}, {"quorum": 2}, {"board": 2}, {"board": "1"}, {"day": "1948-03-07"}, {"day": "Durand"},
+        {"until": "1948-03-07"}, {"line": "Durand"}, {"line": 8001234567},
+    ],
+    ids=str,
+)  # fmt: skip
+def test_row_with_anything_but_a_board_dates_and_counts_is_refused(change):
+    assert load_rows(json.dumps([ROW]), {1})
+    assert load_rows(json.dumps([ROW, ROW | change]), {1}) is None
 
 
-def test_unknown_board_name_is_rejected_until_added_as_alias(manager, board):
-    file = as_csv([HEAD, ["12/01/2027", "RCP IUCTO", 18, 7]])
-    assert "Autres noms des RCP" in send(manager, file).context["refusal"]
-    manager.post(reverse("extract:aliases"), {"name": "RCP IUCTO", "board": board.pk})
-    assert confirm(manager, send(manager, file)).status_code == 302
-    manager.post(reverse("extract:aliases"), {"oublier": BoardAlias.objects.get().pk})
-    assert send(manager, file).context["refusal"]
+@given(st.recursive(st.none() | st.integers() | st.text(), lambda item: st.lists(item, max_size=3)))
+def test_arbitrary_json_is_refused_without_crash(value):
+    assert load_rows(json.dumps(value), {1}) is None
 
 
-def test_columns_are_confirmed_once(manager, board):
-    head = [*HEAD[:3], "Nouveaux patients"]
-    preview = send(manager, as_csv([head, *TWO]))
-    assert "correspondent à la même donnée" in shown(confirm(manager, preview, column_1="cases"))
-    confirm(manager, confirm(manager, preview, column_1="first_presentations"))
-    deposit(manager, ["02/02/2027", "RCP digestive", 9, 5], head=head)
-    assert MeetingCount.objects.get(on__day=2).counts == Counts(1, 9, first_presentations=5)
+def test_posted_file_or_text_is_neither_read_nor_quoted(manager, board):
+    name, content = files.raw_export()
+    for counts in (SimpleUploadedFile(name, content), content.decode()):
+        page = manager.post(reverse("extract:deposit"), {"counts": counts}).content.decode()
+        assert "Seuls des dates, des RCP" in page
+        assert files.find_patient_traces([("page", page), *files.dump_tables()]) == []
+
+
+def test_total_over_several_fortnights_is_skipped_with_advice(manager, board):
+    preview = send(manager, TWO[:1], until=date(2027, 1, 31))
+    assert "à cheval sur plusieurs quinzaines" in shown(preview)
+    assert not preview.context["plan"].has_changes
 
 
 @pytest.mark.parametrize(("idle_board_ids", "delivered"), [("on", [0]), ("", [])])
 def test_board_absent_from_file_is_either_idle_or_unreported(manager, board, idle_board_ids, delivered):
     monthly = making.board("RCP sarcomes", board.centre)
     making.deliver({making.NOW - 1: {monthly: 6}})
-    preview = send(manager, as_csv([HEAD, *TWO]))
+    preview = send(manager, TWO)
     assert "RCP absentes du fichier" in shown(preview)
     if (response := confirm(manager, preview, idle_board_ids=idle_board_ids)).status_code == 200:
         confirm(manager, response)
@@ -165,17 +180,13 @@ def test_unknown_is_not_zero_and_contradictions_are_reported():
 
 def test_secretary_can_upload_only_for_own_boards(client, manager, board):
     other_board = making.board("RCP sein")
-    manager_draft = send(manager, as_csv([HEAD, *TWO])).context["packed"]
     making.deliver({making.NOW: {other_board: 30}}, by_directory_contact=True)
     client = Client()
     client.force_login(care.secretary(board.centre))
-    preview = send(
-        client, as_csv([HEAD, *TWO, ["13/01/2027", other_board.reference, 2, 4]]), "espace_deposit"
-    )
-    assert confirm(client, preview, board_1=other_board.pk).context["form"].errors
-    client.post(reverse("espace_deposit"), {"draft": manager_draft})
+    refused = send(client, [*TWO, ["13/01/2027", "RCP sein", 2, 4]], "espace_deposit")
+    assert "RCP de votre annuaire" in shown(refused)
     assert client.post(reverse("espace_activity"), {"annuler": Extract.objects.get().pk}).status_code == 404
-    confirm(client, preview, board_1="aucune")
+    confirm(client, send(client, TWO, "espace_deposit"))
     assert known() == [(12, 18), (14, 30), (21, 0)]
     assert "RCP sein" not in client.get(reverse("espace_counter")).content.decode()
     page = shown(client.get(reverse("espace_activity")))
@@ -185,15 +196,6 @@ def test_secretary_can_upload_only_for_own_boards(client, manager, board):
     assert "Les chiffres manquent pour 1 RCP" in shown(client.get("/espace/"))
     client.post(reverse("espace_activity"), {"annuler": Extract.objects.first().pk})
     assert known() == [(14, 30)]
-
-
-def test_filled_template_passes_patient_data_filter(manager, board):
-    head, line = (
-        manager.get(reverse("extract:deposit"), {"modele": ""}).content.decode("utf-8-sig").splitlines()
-    )
-    file = "modele.csv", f"{head}\n12/01/2027{line};oui;18;7;5;3;15;6;oui".encode()
-    confirm(manager, send(manager, file))
-    assert MeetingCount.objects.get().counts == (1, 18, 7, 5, 3, 15, 6, 1)
 
 
 def test_list_and_report_query_counts_are_constant(manager):
@@ -239,7 +241,7 @@ def test_manual_entry_of_meetings_flags_likely_typo(manager, board):
 
 def test_mistyped_year_removes_nothing_without_confirmation(manager, board):
     making.deliver({number: {board: 20} for number in range(making.NOW - 9, making.NOW)})
-    preview = send(manager, as_csv([HEAD, ["12/01/2026", *TWO[0][1:]], TWO[1]]))
+    preview = send(manager, [["12/01/2026", *TWO[0][1:]], TWO[1]])
     assert "vérifiez les dates" in shown(preview)
     assert "9 séances déjà enregistrées seront supprimées" in shown(confirm(manager, preview))
     confirm(manager, preview, removing="on")
@@ -247,7 +249,7 @@ def test_mistyped_year_removes_nothing_without_confirmation(manager, board):
 
 
 def test_monthly_file_covers_no_day_of_next_month(manager, board):
-    preview = send(manager, as_csv([HEAD, ["02/09/2026", *TWO[0][1:]], ["30/09/2026", *TWO[0][1:]]]))
+    preview = send(manager, [["02/09/2026", *TWO[0][1:]], ["30/09/2026", *TWO[0][1:]]])
     assert "du 1er au 30 septembre 2026" in shown(preview)
 
 
@@ -260,7 +262,7 @@ def test_single_board_file_does_not_mark_other_boards_idle(manager, board):
 
 def test_meetings_per_board_and_day_are_limited(manager, board, monkeypatch):
     monkeypatch.setattr("observatory.uploads.plans.MAX_DAILY_MEETINGS", 1)
-    preview = send(manager, as_csv([HEAD, *TWO, ["12/01/2027", "RCP digestive", 9, 4]]))
+    preview = send(manager, [*TWO, ["12/01/2027", "RCP digestive", 9, 4]])
     assert "séances d’une RCP en un jour, non compté" in shown(preview)
     confirm(manager, preview)
     assert known() == [(12, 18), (21, 0)]
@@ -268,8 +270,8 @@ def test_meetings_per_board_and_day_are_limited(manager, board, monkeypatch):
 
 def test_file_comparison_size_is_bounded(manager, board, monkeypatch):
     deposit(manager, *TWO)
-    preview = send(manager, as_csv([HEAD, ["13/01/2027", "RCP digestive", 9, 4]]))
+    preview = send(manager, [["13/01/2027", "RCP digestive", 9, 4]])
     monkeypatch.setattr("observatory.uploads.plans.MAX_COMPARED_MEETINGS", 1)
-    for response in (confirm(manager, preview), send(manager, as_csv([HEAD, *TWO]))):
+    for response in (confirm(manager, preview), send(manager, TWO)):
         assert "importez une année à la fois" in shown(response)
     assert known() == [(12, 18), (21, 0)]

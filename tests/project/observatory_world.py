@@ -8,7 +8,6 @@ from observatory.activity import rules, services
 from observatory.models import (
     Alert,
     Answer,
-    BoardAlias,
     Bulletin,
     Chapter,
     Cycle,
@@ -39,7 +38,6 @@ def build(canary):
     making.deliver({last - 27: {board: 30}, last - 1: {board: 30}})
     services.publish_bulletin()
     making.deliver({last: {board: 31}})
-    BoardAlias.objects.create(name="RCP DIG", board=board)
     figures = {"scope": "region", "label": "Toute la région", "observed": 1, "expected": 30}
     Alert.objects.create(fortnight=last - 9, cause="real", explanation=REPORTED, **figures)
     ExcludedPeriod.objects.create(reason="Panne", first_on=date(2021, 1, 4), last_on=date(2021, 1, 8))

@@ -60,7 +60,6 @@ NOT_THERE = {
     "/espace/activite/": "wants a board of one’s own",
     "/espace/activite/compteur/": "wants a board of one’s own",
     "/espace/activite/deposer/": "wants a board of one’s own",
-    "/espace/activite/noms/": "wants a board of one’s own",
     "/espace/besoins/": "wants an organisation one speaks for",
     "/espace/formation/<int:pk>/": "wants a registration of one’s own",
     "/espace/formation/<int:pk>/certificat.pdf": "wants a registration of one’s own",

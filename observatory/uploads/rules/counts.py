@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from observatory.uploads.rules.headings import HELD, QUORUM, ColumnMeasure
-
 #: A meeting above these numbers is unusual, and the uploader is asked to check it.
 MANY_CASES, MANY_PHYSICIANS = 150, 60
 #: A quorum needs at least three specialties (Code de la santé publique, D. 6124-131).
@@ -41,13 +39,11 @@ def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[
     A breakdown that contradicts the number of cases is treated as unknown.
 
     Args:
-        values: The row's values, keyed by column type.
+        values: The row's values, keyed by measure.
         is_meeting: Whether the row is a single meeting rather than the total of a period.
     """
     warnings = []
-    cases, recorded, discussed = (
-        values.get(item) for item in (ColumnMeasure.CASES, ColumnMeasure.RECORDED, ColumnMeasure.DISCUSSED)
-    )
+    cases, recorded, discussed = map(values.get, ("cases", "recorded", "discussed"))
     if recorded is not None and discussed is not None:
         if cases is None:
             cases = recorded + discussed
@@ -56,19 +52,19 @@ def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[
                 "la somme des dossiers enregistrés et discutés diffère du total : ce détail est ignoré"
             )
             recorded = discussed = None
-    meetings = values.get(ColumnMeasure.MEETINGS, values.get(HELD))
+    meetings = values.get("meetings", values.get("held"))
     if meetings is None and is_meeting and cases is not None:
         meetings = int(cases > 0)
     if meetings == 0:
         return ZERO_COUNTS, ["séance non tenue : ses dossiers ne sont pas comptés"] if cases else []
-    parts = [values.get(ColumnMeasure.FIRST), values.get(ColumnMeasure.NEW), recorded, discussed]
+    parts = [values.get("first_presentations"), values.get("new_patients"), recorded, discussed]
     if cases is not None and any((part or 0) > cases for part in parts):
         warnings.append("un détail dépasse le nombre de dossiers : il est ignoré")
         parts = [None if (part or 0) > cases else part for part in parts]
-    physicians, mean = values.get(ColumnMeasure.PHYSICIANS), values.get(ColumnMeasure.MEAN_PHYSICIANS)
+    physicians, mean = values.get("physicians"), values.get("mean_physicians")
     if physicians is None and mean is not None and meetings:
         physicians = mean * meetings
-    quorums = values.get(QUORUM) if meetings == 1 else None
+    quorums = values.get("quorum") if meetings == 1 else None
     numbers = (meetings, cases, *parts, physicians, quorums)
     counts = Counts(*(None if item is None else round(item) for item in numbers))
     return counts, warnings + (_get_meeting_warnings(counts) if is_meeting else [])

@@ -1,22 +1,13 @@
-"""Detection of personal identifiers in text.
-
-In uploaded files, allow-lists decide what is accepted: these patterns mainly explain a rejection.
-"""
+"""Detection of patient identifiers in free text."""
 
 import re
 
-#: No board used a shared cancer record before this year, so an earlier date is taken for a birth date.
-FIRST_YEAR = 2006
 SOCIAL_SECURITY_NUMBER_PATTERN = re.compile(
     r"(?<!\d)[1-478](?:[ .-]?\d){4}[ .-]?(?:2[AB]|\d\d)(?:[ .-]?\d){8}(?!\d)", re.IGNORECASE
 )
 OLD_DATE_PATTERN = re.compile(
     r"\b\d{1,2}[/.-]\d{1,2}[/.-](?:19\d\d|200[0-5]|[4-9]\d)\b|\b(?:19\d\d|200[0-5])-\d\d-\d\d\b"
 )
-EMAIL_PATTERN = re.compile(r"[\w.+-]@[\w-]{1,63}\.\w")
-PHONE_PATTERN = re.compile(r"(?<!\d)(?:0|\+33 ?)[1-9](?:[ .-]?\d\d){4}(?!\d)")
-#: A tumour code of the International Classification of Diseases.
-ICD_CODE_PATTERN = re.compile(r"\b[CD]\d\d(?:\.?\d)?\b")
 CIVILITY_PATTERN = re.compile(
     r"\b(?:M\.|(?:Mr|M[Mm][Ee]|Mlle|[Mm]onsieur|[Mm]adame|[Mm]ademoiselle)\.?)\s{1,3}[A-ZÀ-Ý]"
 )
@@ -51,15 +42,3 @@ def find_patient_identifier(text: str) -> str:
         "l’âge d’une personne": AGE_AND_SEX_PATTERN.search(text),
     }
     return next((hint for hint, match in hints.items() if match), "")
-
-
-def find_cell_identifier(text: str) -> str:
-    """Do as `find_patient_identifier`, and also detect e-mail addresses, phone numbers and ICD codes."""
-    patterns = {
-        "une adresse e-mail": EMAIL_PATTERN,
-        "un numéro de téléphone": PHONE_PATTERN,
-        "un code de diagnostic": ICD_CODE_PATTERN,
-    }
-    return find_patient_identifier(text) or next(
-        (hint for hint, pattern in patterns.items() if pattern.search(text)), ""
-    )

@@ -1,95 +1,142 @@
-// The counter, 2 of 3: from a line a file to a line a meeting. No text of the export is ever copied out.
+// The activity reader, 4 of 5: turns the rows of a layout into figures by board name and date.
 "use strict";
 
-const DAY = 86400000;
-const folded = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase().replace(/[^\p{L}\p{N}]+/gu, " ").trim();
-const iso = (moment) => new Date(moment).toISOString().slice(0, 10);
+const isTotalLabel = (text) => /^((sous|ss) )?tota(l|ux)\b|^(somme|ensemble|moyenne|cumul|toutes)\b|\btotal$/.test(normalize(text));
 
-// What a column may be, and how its heading is recognised, best first.
-const COLUMNS = {
-  date: [/date.* (rcp|reunion|seance)/, /^date$/],
-  board: [/^(nom|libelle|intitule|code) (de la |de )?(rcp|reunion)$/, /^(rcp|reunion)$/],
-  place: [/(etablissement|site).* (rcp|organisateur)/, /^(etablissement|site)$/],
-  first: [/(premiere?|1ere|1re|1er) (presentation|passage|soumission)/],
-  fresh: [/nouveau patient/],
-  handling: [/discute|(type|mode) (de )?(presentation|passage)/],
-  physicians: [/(nb|nombre).* (medecins|participants)/],
-  quorum: [/quorum/],
-};
+/**
+ * Return {entries, skipped}. An entry is {line, name, place, day, until, values}, and `day` is empty for a
+ * total whose period is written nowhere. `skipped` lists the line numbers of what was left out, by reason.
+ */
+function countLayout(layout, findBoard) {
+  const skipped = { totals: [], undated: [], unreadable: [] };
+  const records = layout.tables.flatMap((table) => readRecords(table, layout.roles, findBoard, skipped));
+  const entries = layout.isPerCase ? countCases(records, skipped) : readFigures(records, skipped);
+  // Figures that are all dated on the first of a month are monthly totals, not meetings.
+  const days = getDistinct(entries.map((entry) => entry.day));
+  if (days.length > 1 && days.every((day) => day.endsWith("-01"))) for (const entry of entries) entry.until ??= getMonthEnd(entry.day);
+  return { entries, skipped };
+}
 
-function guessedColumn(kind, headings) {
-  for (const sign of COLUMNS[kind]) {
-    const rank = headings.findIndex((heading) => sign.test(folded(heading)));
-    if (rank >= 0) return rank;
+/** Return one record per row, or per row and period or board when these head the columns. Its cells are by role. */
+function readRecords(table, roles, findBoard, skipped) {
+  const { anchor, columns } = table;
+  const indexesOf = (role) => columns.flatMap((column, index) => (roles[column.key] === role ? [index] : []));
+  const [dateAt, untilAt, measureAt] = ["date", "until", "measure"].map((role) => indexesOf(role)[0]);
+  const readDate = (text = "", index) => {
+    if (!isNumber(text)) return parsePeriod(text, anchor);
+    const number = parseInt(text, 10);
+    if (number <= 53) return /\bsem/i.test(columns[index].heading) ? parsePeriod(`S${number}`, anchor) : null;
+    return number < 60000 ? parsePeriod(formatSerialDay(number), anchor) : null;
+  };
+  const readTitleDate = (text) => (/\b(a jour|maj|edite|imprime|extrait|export|envoye|fait)/.test(normalize(text)) ? null : parsePeriod(text, anchor));
+  const titleDates = table.titles.map(readTitleDate).filter(Boolean);
+  const [boardAt, placeAt] = [indexesOf("board"), indexesOf("place")];
+  // A blank cell repeats the one above. Without its own column, a board or a date comes from a title.
+  const above = {
+    name: boardAt.length ? "" : (table.titles.find(findBoard) ?? table.titles.find((title) => /\brcp\b/i.test(title)) ?? table.titles.find(Boolean)),
+    place: "",
+    period: dateAt === undefined ? (titleDates.find((period) => period.until) ?? titleDates[0]) : null,
+  };
+  const records = [];
+  for (const { line, cells } of table.rows) {
+    const join = (indexes) => getDistinct(indexes.map((index) => cells[index])).filter((text) => !/^(["»〃]|idem)$/i.test(text)).join(" ");
+    const [name, place, dateText, texts] = [join(boardAt), join(placeAt), join([dateAt]), getDistinct(cells)];
+    const period = dateText && !isTotalLabel(dateText) ? readDate(dateText, dateAt) : null;
+    const isBlank = (boardAt.length || dateAt !== undefined) && !name && !dateText && !cells[measureAt];
+    if (texts.length === 1 && !isNumber(texts[0])) {
+      if (findBoard(texts[0]) || name || /^rcp\b/i.test(texts[0])) above.name = texts[0];
+      else above.period = readTitleDate(texts[0]) ?? above.period;
+      continue;
+    }
+    if (isTotalLabel(name) || (!period && texts.slice(0, 3).some(isTotalLabel) && !cells[measureAt]) || isBlank) {
+      if (texts.some(isNumber)) skipped.totals.push(line);
+      continue;
+    }
+    if (dateText && !period) {
+      // In a pivot table, a board and its subtotal sit above its dates, in the same column.
+      if (!boardAt.length && findBoard(dateText)) above.name = dateText;
+      else skipped.undated.push(line);
+      continue;
+    }
+    if (period && untilAt !== undefined) period.until = readDate(cells[untilAt], untilAt)?.day ?? period.until;
+    Object.assign(above, { name: name || above.name, place: place || above.place, period: period ?? above.period });
+    const byHeading = new Map();
+    columns.forEach((column, index) => {
+      const role = measureAt !== undefined && roles[column.key] === "cases" ? guessRole(cells[measureAt] ?? "") : roles[column.key];
+      if (!(role in MEASURES) || ((column.period || column.label) && parseCount(cells[index] ?? "") === null)) return;
+      const key = column.period?.day ?? column.label;
+      if (!byHeading.has(key)) byHeading.set(key, { column, cells: [] });
+      byHeading.get(key).cells.push([role, cells[index] ?? ""]);
+    });
+    if (!columns.some((column) => column.period || column.label) && !byHeading.size) byHeading.set("", { column: {}, cells: [] });
+    for (const { column, cells: figures } of byHeading.values()) {
+      const { day = "", until = null } = column.period ?? above.period ?? {};
+      const isPartial = measureAt !== undefined;
+      records.push({ line, name: column.label ?? above.name, place: above.place, day, until, figures, isPartial, texts, isDated: Boolean(period) });
+    }
   }
-  return -1;
+  return records;
 }
 
-// « 2020-03-16 », or "" for what is no day of a meeting: a date before 2006 is a birth.
-function dayOf(text = "") {
-  const french = /^(\d\d?)[/.-](\d\d?)[/.-](\d{4}|\d\d)(?!\d)/.exec(text);
-  let day = /^\d{4}-\d\d-\d\d/.exec(text)?.[0] ?? "";
-  if (french) day = `${french[3].padStart(4, "20")}-${french[2].padStart(2, "0")}-${french[1].padStart(2, "0")}`;
-  if (/^[345]\d{4}([.,]\d+)?$/.test(text)) day = iso((parseInt(text, 10) - 25569) * DAY);
-  return day >= "2006" && !Number.isNaN(Date.parse(day)) && iso(Date.parse(day)) === day ? day : "";
-}
+const getMeetingKey = ({ name, place, day }) => `${day} ${name} ${place}`;
 
-// true, false, or null for a value that is not understood.
-function answerOf(text = "") {
-  const word = folded(text);
-  if (/^non (renseigne|precise|connu)/.test(word)) return null;
-  if (/^(oui|o|1|x|vrai|true|atteint|premiere?\b.*|1ere\b.*|discutee?\b.*)$/.test(word)) return true;
-  return /^(|non\b.*|n|0|faux|false|suivi|nouvelle presentation|enregistree?\b.*|standard|simple|presentation simple)$/.test(word) ? false : null;
-}
-
-const labelOf = (row, columns) => [row[columns.board], row[columns.place]].filter(Boolean).join(" – ");
-
-// The reference of the only board that a label can mean, or "".
-function boardMeant(label, known) {
-  const name = folded(label);
-  const words = name.split(" ").filter((word) => word && !known.idle.includes(word));
-  const titled = (board) => folded(board.title).split(" ").every((word) => known.idle.includes(word) || words.includes(word));
-  const fitting = known.boards.filter((board) => words.length && words.every((word) => board.words.includes(word)));
-  const begins = (board) => words.length && words.every((word) => word.length > 2 && board.words.some((one) => one.startsWith(word)));
-  const tries = [known.boards.filter((board) => board.aliases.includes(name)), fitting, fitting.filter(titled), known.boards.filter(begins)];
-  return tries.find((found) => found.length === 1)?.[0].reference ?? "";
-}
-
-// The lines of each meeting, by day then board. paired: label → reference of its board.
-function meetingsOf(rows, columns, paired, from, to) {
-  const meetings = new Map();
-  const left = { undated: 0, outside: 0, unpaired: 0 };
-  for (const row of rows) {
-    const [day, reference] = [dayOf(row[columns.date]), paired.get(labelOf(row, columns))];
-    if (!day) left.undated++;
-    else if (day < from || day > to) left.outside++;
-    else if (!reference) left.unpaired++;
-    else meetings.get(`${day} ${reference}`)?.push(row) ?? meetings.set(`${day} ${reference}`, [row]);
-  }
-  return { meetings: [...meetings].sort(([a], [b]) => a.localeCompare(b)), left };
-}
-
-// What is written of a meeting: the column read, the heading, and its value from the cells of that column.
-const howMany = (wanted) => (cells) => {
-  const answers = cells.map(answerOf);
-  return answers.includes(null) || !cells.some(Boolean) ? "" : answers.filter((answer) => answer === wanted).length;
-};
-const MEASURES = [
-  ["first", "Premières présentations", howMany(true)],
-  ["fresh", "Nouveaux patients", howMany(true)],
-  ["handling", "Enregistrés", (cells) => (cells.every(Boolean) ? howMany(false)(cells) : "")],
-  ["handling", "Discutés", (cells) => (cells.every(Boolean) ? howMany(true)(cells) : "")],
-  ["physicians", "Nombre de médecins", (cells) => Math.max(0, ...cells.filter((cell) => /^\d\d?$/.test(cell)).map(Number)) || ""],
-  ["quorum", "Quorum", (cells) => (cells.some((cell) => !cell || answerOf(cell) === null) ? "" : cells.every(answerOf) ? "oui" : "non")],
-];
-
-function countsOf(meetings, columns, known) {
-  const measures = MEASURES.filter(([kind]) => columns[kind] >= 0);
-  const titles = new Map(known.boards.map((board) => [board.reference, board.name]));
-  const lines = meetings.map(([key, rows]) => {
-    const [day, reference] = key.split(" ");
-    const values = measures.map(([kind, , valueOf]) => valueOf(rows.map((row) => row[columns[kind]] ?? "")));
-    return [day.split("-").reverse().join("/"), `${reference} ${titles.get(reference)}`, rows.length, ...values];
+function readFigures(records, skipped) {
+  const entries = new Map();
+  records.forEach(({ line, name, place, day, until, figures, isPartial, texts, isDated }, rank) => {
+    const values = {};
+    for (const [role, text] of figures) {
+      const value = ["held", "quorum"].includes(role) ? parseAnswer(text) : parseCount(text);
+      if (isCancelled(text) && Number.isNaN(value)) values.held = 0;
+      else if (Number.isNaN(value)) skipped.unreadable.push(line);
+      else if (value !== null) values[role] = (values[role] ?? 0) + value;
+    }
+    if (!Object.keys(values).length) {
+      if (isDated && texts.some(isCancelled)) values.held = 0;
+      // A past meeting without figures is sent as unknown, so that it is not taken for a day without a meeting.
+      else if (!day || day > getToday() || !(isDated || figures.some(([, text]) => text))) return;
+    }
+    const key = isPartial ? getMeetingKey({ name, place, day }) : rank;
+    entries.set(key, { line, name, place, day, until, values: { ...entries.get(key)?.values, ...values } });
   });
-  return [["Date", "RCP", "Nombre de dossiers", ...measures.map(([, heading]) => heading)], ...lines];
+  return [...entries.values()];
+}
+
+/** Count the rows of each meeting. A figure is left unknown if one of its cells is not understood. */
+function countCases(records, skipped) {
+  const meetings = new Map();
+  for (const record of records) {
+    if (!record.day) skipped.undated.push(record.line);
+    else meetings.get(getMeetingKey(record))?.push(record) ?? meetings.set(getMeetingKey(record), [record]);
+  }
+  return [...meetings.values()].map((cases) => {
+    const { line, name, place, day, until, figures } = cases[0];
+    const values = { cases: cases.length };
+    for (const [role] of figures) {
+      if (!["first_presentations", "new_patients", "recorded", "discussed", "physicians", "quorum"].includes(role)) continue;
+      const answers = cases.map((row) => (role === "physicians" ? parseCount : parseAnswer)(row.figures.find(([other]) => other === role)?.[1] ?? ""));
+      const unreadable = cases.filter((_, index) => Number.isNaN(answers[index]));
+      skipped.unreadable.push(...unreadable.map((row) => row.line));
+      if (unreadable.length || answers.every((answer) => answer === null)) continue;
+      if (role === "physicians") values[role] = Math.max(...answers);
+      else if (role === "quorum") values[role] = Number(!answers.includes(0));
+      else values[role] = answers.filter(Boolean).length;
+      if (role === "discussed" && !answers.includes(null)) values.recorded ??= cases.length - values.discussed;
+    }
+    return { line, name, place, day, until, values };
+  });
+}
+
+/** Tick the layouts to read: the most detailed first, then those that do not repeat its boards and dates. */
+function selectLayouts(layouts, findBoard) {
+  const getEntries = (layout) => countLayout(layout, findBoard).entries.filter(({ values }) => "cases" in values || "discussed" in values);
+  const getBoard = (entry) => findBoard(`${entry.name} ${entry.place}`)?.id ?? findBoard(entry.name)?.id ?? entry.name;
+  const overlap = (a, b) => (!a.day || !b.day || (a.day <= (b.until ?? b.day) && b.day <= (a.until ?? a.day))) && (a.board === b.board || typeof a.board === "string");
+  const candidates = layouts.map((layout) => ({ layout, entries: getEntries(layout).map((entry) => ({ ...entry, board: getBoard(entry) })) }));
+  const getDetail = ({ layout, entries }) => (layout.isHidden ? 0 : entries.length + 2 * entries.filter((entry) => entry.day && !entry.until).length);
+  const kept = [];
+  for (const { layout, entries } of candidates.sort((a, b) => getDetail(b) - getDetail(a))) {
+    layout.isRead = !layout.isHidden && entries.length > 0 && !entries.slice(0, 200).some((entry) => kept.some((other) => overlap(entry, other)));
+    if (layout.isRead) for (const entry of entries) kept.push(entry);
+  }
+  if (!kept.length) candidates[0].layout.isRead = true;
 }

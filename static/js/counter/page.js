@@ -1,116 +1,213 @@
-// The counter, 3 of 3: its screen.
+// The activity reader, 5 of 5: its screen, on the upload page and in the offline counter.
+// Only `getRows` decides what leaves the browser. No control that holds the file or its text has a name.
 "use strict";
 
-const known = JSON.parse(document.getElementById("connu").textContent);
-const part = (id) => document.getElementById(id);
-const made = (name, properties = {}, ...children) => {
-  const element = Object.assign(document.createElement(name), properties);
-  element.append(...children);
-  return element;
-};
-const counted = (number, one, many) => `${number.toLocaleString("fr")} ${number > 1 ? many : one}`;
-// More different names than this, and the column is not that of the boards.
-const MOST_LABELS = 400;
-let [headings, rows, paired, counts] = [[], [], new Map(), []];
+{
+  const form = document.getElementById("reader");
+  const part = (name) => document.getElementById(`reader-${name}`);
+  const boards = JSON.parse(part("boards").textContent);
+  const IGNORED = "ignored";
+  // With more names than this, the chosen column is not that of the boards.
+  const MAX_NAMES = 400;
+  const SKIPPED_REASONS = { totals: "Totaux ignorés", undated: "Date non reconnue, rien n’est compté", unreadable: "Valeur non reconnue, laissée vide" };
+  let [layouts, entries, notes, choices] = [[], [], [], new Map()];
 
-// Choices are kept in this browser for next time: headings, and names that were paired with a board.
-function remembered(key, value) {
-  try {
-    if (value !== undefined) localStorage.setItem(`compteur ${key}`, value);
-    return localStorage.getItem(`compteur ${key}`);
-  } catch {
-    return null;
+  const create = (tag, properties, ...children) => {
+    const element = Object.assign(document.createElement(tag), properties);
+    element.append(...children);
+    return element;
+  };
+  const pluralize = (number, noun) => `${number.toLocaleString("fr")} ${noun}${number > 1 ? "s" : ""}`;
+  const formatFrench = (day) => day.split("-").reverse().join("/");
+  const getLabel = ({ name, place }) => getDistinct([name, place]).join(" – ") || "Sans nom";
+
+  // Answers are remembered under a hash, so that the browser's storage holds no text from the file.
+  const getStorageKey = (text) => `activity ${[...text].reduce((hash, sign) => Math.imul(hash ^ sign.codePointAt(0), 16777619), 2166136261)}`;
+  const access = (action) => {
+    try {
+      return action();
+    } catch {
+      return null; // The storage is disabled or full.
+    }
+  };
+  const recall = (text) => access(() => JSON.parse(localStorage.getItem(getStorageKey(text))));
+  const remember = (text, value) => access(() => localStorage.setItem(getStorageKey(text), JSON.stringify(value)));
+
+  const matches = new Map();
+  function findBoard(name) {
+    if (!matches.has(name)) matches.set(name, boards.find((board) => board.id === recall(normalize(name))) ?? matchBoard(name, boards));
+    return matches.get(name);
   }
-}
 
-const columns = () => Object.fromEntries(Object.keys(COLUMNS).map((kind) => [kind, Number(part(kind).value)]));
-
-async function open(file) {
-  part("suite").hidden = true;
-  part("erreur").textContent = "";
-  try {
-    const all = await rowsOf(file);
-    const widths = all.slice(0, 20).map((row) => row.filter(Boolean).length);
-    const top = widths.indexOf(Math.max(...widths));
-    [headings, rows] = [all[top], all.slice(top + 1)];
-    if (!rows.length || headings.length < 2) throw new Error("Ce fichier ne contient pas de tableau.");
-  } catch (error) {
-    part("erreur").textContent = error.constructor === Error ? error.message : "Ce fichier est illisible\u00a0: enregistrez-le en CSV.";
-    return;
+  function loadLibrary() {
+    if (window.XLSX) return null;
+    return new Promise((onload, reject) => {
+      const onerror = () => reject(new FileError("La connexion a été interrompue : rechargez la page."));
+      document.head.append(create("script", { src: form.dataset.library, onload, onerror }));
+    });
   }
-  for (const kind of Object.keys(COLUMNS)) {
-    const options = headings.map((heading, rank) => new Option(heading || `Colonne ${rank + 1}`, rank));
-    const before = headings.indexOf(remembered(kind));
-    part(kind).replaceChildren(new Option("Aucune", -1), ...options);
-    part(kind).value = before >= 0 ? before : guessedColumn(kind, headings);
+
+  async function openFile(file) {
+    part("result").hidden = true;
+    part("error").textContent = "";
+    part("file").setAttribute("aria-busy", "true");
+    try {
+      layouts = findLayouts(await readWorksheets(file, loadLibrary), file.name.replace(/\.\w+$/, "").replaceAll("_", " "), findBoard);
+      if (!layouts.length) throw new FileError("Ce fichier ne contient pas de tableau de chiffres.");
+      for (const layout of layouts) {
+        const saved = recall(layout.key);
+        layout.isKnown = Boolean(saved);
+        if (!saved) continue;
+        layout.isPerCase = saved.isPerCase;
+        for (const key of Object.keys(layout.roles)) layout.roles[key] = saved.roles[getStorageKey(key)] ?? layout.roles[key];
+      }
+      selectLayouts(layouts, findBoard);
+      const isKnown = layouts.every((layout) => layout.isKnown || !layout.isRead);
+      part("columns").open = !isKnown;
+      part("columns-title").textContent = isKnown ? "Colonnes : comme la dernière fois" : "Colonnes à vérifier, la première fois seulement";
+      part("layouts").replaceChildren(...layouts.map(renderLayout));
+      choices = new Map();
+      part("from").value = part("until").value = "";
+      recount();
+      part("result").hidden = false;
+    } catch (error) {
+      part("error").textContent = error instanceof FileError ? error.message : "Ce fichier est illisible : enregistrez-le à nouveau, en XLSX ou en CSV.";
+    }
+    part("file").removeAttribute("aria-busy");
   }
-  part("suite").hidden = false;
-  pair();
-}
 
-function pair() {
-  const chosen = columns();
-  const days = rows.map((row) => dayOf(row[chosen.date])).filter(Boolean).sort();
-  const today = new Date().toLocaleDateString("sv");
-  [part("du").value, part("au").value] = [days[0] ?? "", days.at(-1) > today ? today : (days.at(-1) ?? "")];
-  const labels = chosen.board < 0 ? [] : [...new Set(rows.filter((row) => dayOf(row[chosen.date])).map((row) => labelOf(row, chosen)))];
-  const shown = labels.length > MOST_LABELS ? [] : labels.filter(Boolean).sort();
-  const isKnown = (reference) => known.boards.some((board) => board.reference === reference);
-  paired = new Map(shown.map((label) => [label, [remembered(label), boardMeant(label, known)].find(isKnown) ?? ""]));
-  part("noms").replaceChildren(...shown.sort((a, b) => Boolean(paired.get(a)) - Boolean(paired.get(b))).map(question));
-  count();
-}
+  function renderSelect(id, label, options, value, onChange) {
+    const select = create("select", { id: `reader-${id}` }, ...options.map(([key, text]) => new Option(text, key)));
+    select.value = value;
+    select.addEventListener("change", () => onChange(select.value));
+    return create("div", { className: "field" }, create("label", { htmlFor: select.id }, label), select);
+  }
 
-function question(label, rank) {
-  const options = known.boards.map((board) => new Option(board.name, board.reference));
-  const select = made("select", { id: `nom-${rank}` }, new Option("À choisir (sinon ignorée)", ""), ...options);
-  select.value = paired.get(label);
-  select.addEventListener("change", () => {
-    paired.set(label, select.value);
-    remembered(label, select.value);
-    count();
+  function renderLayout(layout, rank) {
+    const change = (target, key, value) => {
+      target[key] = value;
+      recount();
+    };
+    const kinds = [["", "Une séance ou un total"], ["case", "Un dossier"]];
+    const fields = create(
+      "div",
+      { className: "reader__fields", hidden: !layout.isRead },
+      renderSelect(`kind-${rank}`, "Chaque ligne correspond à", kinds, layout.isPerCase ? "case" : "", (kind) => change(layout, "isPerCase", Boolean(kind))),
+      ...Object.entries(layout.headings).map(([key, heading], index) =>
+        renderSelect(`column-${rank}-${index}`, `« ${heading} »`, Object.entries(ROLES), layout.roles[key], (role) => change(layout.roles, key, role)),
+      ),
+    );
+    if (layouts.length === 1) return fields;
+    const box = create("input", { type: "checkbox", checked: layout.isRead });
+    box.addEventListener("change", () => {
+      fields.hidden = !box.checked;
+      change(layout, "isRead", box.checked);
+    });
+    return create("fieldset", {}, create("legend", {}, create("label", {}, box, ` Lire le tableau ${describeLayout(layout)}`)), fields);
+  }
+
+  function describeLayout({ tables }) {
+    const sheets = getDistinct(tables.map((table) => table.sheet.name));
+    return `${sheets.length ? `« ${sheets.join(" », « ")} », ` : ""}à partir de la ligne ${tables[0].rows[0].line}`;
+  }
+
+  function proposeBoard(entry) {
+    const label = getLabel(entry);
+    if (recall(normalize(label)) === IGNORED) return IGNORED;
+    const hasOnePlace = entries.every((other) => other.name !== entry.name || other.place === entry.place);
+    const board = findBoard(label) ?? (hasOnePlace ? findBoard(entry.name) : undefined);
+    return board?.id ?? (/\b(test|formation)\b/i.test(label) ? IGNORED : "");
+  }
+
+  function recount() {
+    const results = layouts.filter((layout) => layout.isRead).map((layout) => countLayout(layout, findBoard));
+    entries = results.flatMap((result) => result.entries);
+    notes = layouts.filter((layout) => !layout.isRead).map((layout) => `Tableau non lu : ${describeLayout(layout)}.`);
+    for (const [reason, text] of Object.entries(SKIPPED_REASONS)) {
+      const lines = getDistinct(results.flatMap((result) => result.skipped[reason]));
+      if (lines.length) notes.push(`${text} : ligne${lines.length > 1 ? "s" : ""} ${lines.slice(0, 8).join(", ")}${lines.length > 8 ? ` et ${pluralize(lines.length - 8, "autre")}` : ""}.`);
+    }
+    let byLabel = new Map(entries.map((entry) => [getLabel(entry), entry]));
+    if (byLabel.size > MAX_NAMES) [entries, byLabel] = [[], new Map()];
+    choices = new Map([...byLabel].map(([label, entry]) => [label, choices.get(label) ?? proposeBoard(entry)]));
+    const options = [["", "À choisir"], [IGNORED, "Ignorer ces lignes"], ...boards.map((board) => [board.id, board.name])];
+    const renderName = ([label, choice], rank) => {
+      const field = renderSelect(`name-${rank}`, `« ${label} »`, options, choice, (value) => {
+        choices.set(label, Number(value) || value);
+        renderSummary();
+      });
+      field.lastChild.required = true;
+      return field;
+    };
+    const sorted = [...choices].sort(([, a], [, b]) => Boolean(a) - Boolean(b));
+    part("names").replaceChildren(...sorted.map(renderName));
+    part("matching").open = sorted.some(([label, choice]) => recall(normalize(label)) !== choice);
+    part("period").hidden = part("period").disabled = entries.every((entry) => entry.day);
+    renderSummary();
+  }
+
+  /** Return what is sent: for each meeting, a line number, a board id, dates and numbers. */
+  function getRows() {
+    return entries
+      .map((entry) => ({
+        line: entry.line,
+        board: choices.get(getLabel(entry)),
+        day: entry.day || part("from").value,
+        until: entry.day ? entry.until : part("until").value,
+        ...entry.values,
+      }))
+      .filter((row) => Number.isInteger(row.board));
+  }
+
+  function renderSummary() {
+    const rows = getRows();
+    const cases = rows.reduce((sum, row) => sum + (row.held === 0 ? 0 : (row.cases ?? (row.recorded ?? 0) + (row.discussed ?? 0))), 0);
+    const waiting = [...choices.values()].filter((choice) => !choice).length;
+    const sentences = [
+      rows.length && `${pluralize(cases, "dossier")}, pour ${new Set(rows.map((row) => row.board)).size} RCP.`,
+      waiting && `Il reste ${pluralize(waiting, "nom")} à associer à une RCP.`,
+    ];
+    part("total").textContent = sentences.filter(Boolean).join(" ") || "Aucun chiffre trouvé : vérifiez les colonnes.";
+    part("notes").replaceChildren(...notes.map((note) => create("li", {}, note)));
+    part("until").min = part("from").value;
+    part("submit").disabled = !rows.length && !waiting;
+  }
+
+  /** Download the rows as a CSV file that the upload page reads without a question. */
+  function saveRows(rows) {
+    const measures = Object.keys(MEASURES).filter((measure) => rows.some((row) => measure in row));
+    const lines = rows.map((row) => [
+      formatFrench(row.day),
+      formatFrench(row.until ?? ""),
+      boards.find((board) => board.id === row.board).label,
+      ...measures.map((measure) => row[measure] ?? ""),
+    ]);
+    const quote = (cell) => `"${String(cell).replaceAll('"', '""')}"`;
+    const text = [["Date", "Au", "RCP", ...measures.map((measure) => MEASURES[measure])], ...lines].map((line) => line.map(quote).join(";")).join("\r\n");
+    create("a", { href: URL.createObjectURL(new Blob(["\ufeff", text], { type: "text/csv" })), download: "activite-rcp.csv" }).click();
+  }
+
+  form.addEventListener("submit", (event) => {
+    for (const { key, roles, isPerCase } of layouts.filter((layout) => layout.isRead)) {
+      remember(key, { isPerCase, roles: Object.fromEntries(Object.entries(roles).map(([column, role]) => [getStorageKey(column), role])) });
+    }
+    for (const [label, choice] of choices) remember(normalize(label), choice);
+    if (form.elements.counts) form.elements.counts.value = JSON.stringify(getRows());
+    else {
+      event.preventDefault();
+      saveRows(getRows());
+    }
   });
-  return made("p", {}, made("label", { htmlFor: select.id }, label), select);
+  // A field that is required but folded away must be shown for the browser to point at it.
+  form.addEventListener("invalid", (event) => event.target.closest("details")?.setAttribute("open", ""), true);
+  part("period").addEventListener("change", renderSummary);
+  part("file").addEventListener("change", (event) => event.target.files[0] && openFile(event.target.files[0]));
+  document.addEventListener("dragover", (event) => event.preventDefault());
+  document.addEventListener("drop", (event) => {
+    if (!event.dataTransfer.files.length) return;
+    event.preventDefault();
+    part("file").files = event.dataTransfer.files;
+    openFile(event.dataTransfer.files[0]);
+  });
+  form.hidden = false;
 }
-
-function count() {
-  const { meetings, left } = meetingsOf(rows, columns(), paired, part("du").value, part("au").value);
-  counts = countsOf(meetings, columns(), known);
-  const [titles, ...lines] = counts;
-  const files = lines.reduce((sum, line) => sum + line[2], 0);
-  part("total").textContent = lines.length
-    ? `${counted(files, "dossier", "dossiers")} en ${counted(lines.length, "séance", "séances")}.`
-    : paired.size
-      ? "Aucun dossier n’est encore compté."
-      : "Aucune séance trouvée\u00a0: vérifiez les colonnes de la date et de la RCP.";
-  const waiting = [...paired.values()].filter((reference) => !reference).length;
-  if (waiting) part("total").textContent += ` Il reste ${counted(waiting, "nom", "noms")} à associer à une RCP, ci-dessus.`;
-  const reasons = { undated: "sans date de séance", outside: "hors de ces dates", unpaired: "d’une RCP non comptée" };
-  const aside = Object.keys(left).filter((why) => left[why]).map((why) => `${counted(left[why], "ligne", "lignes")} ${reasons[why]}`);
-  const blank = titles.filter((_, rank) => lines.some((line) => line[rank] === ""));
-  part("reste").textContent = [
-    aside.length ? `Lignes ignorées\u00a0: ${aside.join(", ")}.` : "",
-    blank.length ? `Colonnes laissées vides (valeurs non reconnues)\u00a0: ${blank.join(", ")}.` : "",
-  ].join(" ");
-  const row = (cells, name) => made("tr", {}, ...cells.map((cell) => made(name, {}, String(cell))));
-  part("comptes").replaceChildren(made("thead", {}, row(titles, "th")), made("tbody", {}, ...lines.map((line) => row(line, "td"))));
-  part("enregistrer").disabled = !lines.length;
-}
-
-function save() {
-  const text = counts.map((line) => line.map((cell) => `"${String(cell).replaceAll('"', '""')}"`).join(";")).join("\r\n");
-  const href = URL.createObjectURL(new Blob(["\ufeff", text], { type: "text/csv" }));
-  made("a", { href, download: `comptes-rcp-${part("du").value}-${part("au").value}.csv` }).click();
-  for (const [kind, rank] of Object.entries(columns())) if (rank >= 0) remembered(kind, headings[rank]);
-}
-
-part("export").addEventListener("change", (event) => event.target.files[0] && open(event.target.files[0]));
-document.addEventListener("dragover", (event) => event.preventDefault());
-document.addEventListener("drop", (event) => {
-  event.preventDefault();
-  part("export").files = event.dataTransfer.files;
-  if (event.dataTransfer.files[0]) open(event.dataTransfer.files[0]);
-});
-for (const kind of Object.keys(COLUMNS)) part(kind).addEventListener("change", ["date", "board", "place"].includes(kind) ? pair : count);
-for (const end of ["du", "au"]) part(end).addEventListener("change", count);
-part("enregistrer").addEventListener("click", save);

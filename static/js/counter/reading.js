@@ -1,25 +1,71 @@
-// The counter, 1 of 3: reads a CSV or XLSX file into rows of texts, in the memory of the browser.
+// The activity reader, 1 of 5: turns a file into worksheets of text cells, in the browser's memory.
 "use strict";
 
-async function rowsOf(file) {
+/** An error whose French message is shown to the user. Other errors could quote a cell, and are not shown. */
+class FileError extends Error {}
+
+/** Return [{name, isHidden, rows}]. Rows keep their position, and dates are written as 2026-03-16. */
+async function readWorksheets(file, loadLibrary) {
   const bytes = new Uint8Array(await file.arrayBuffer());
-  if (bytes[0] === 0xd0 && bytes[1] === 0xcf) {
-    throw new Error("Ce classeur est d’un ancien format, ou protégé\u00a0: enregistrez-le en CSV.");
+  const text = ["80,75", "208,207"].includes(bytes.subarray(0, 2).join()) ? null : decodeText(bytes);
+  // Some programs export an HTML or XML table under the name of a workbook.
+  if (text !== null && !text.trimStart().startsWith("<")) {
+    if (/^%PDF|\0/.test(text)) throw new FileError("Ce fichier n’est pas un tableau : choisissez un classeur ou un fichier CSV.");
+    return [{ name: "", isHidden: false, rows: parseCsv(text.replace(/\r\n?/g, "\n")) }];
   }
-  const rows = bytes[0] === 0x50 && bytes[1] === 0x4b ? await workbookRows(bytes) : csvRows(decoded(bytes));
-  return rows.map((row) => Array.from(row, (cell) => (cell ?? "").trim())).filter((row) => row.some(Boolean));
+  await loadLibrary();
+  let book;
+  try {
+    book = XLSX.read(text ?? bytes, { type: text ? "string" : "array", raw: true, cellNF: true, cellText: false, cellHTML: false });
+  } catch (error) {
+    throw /password|encrypt/i.test(error.message) ? new FileError("Ce classeur est protégé : enregistrez-en une copie sans mot de passe.") : error;
+  }
+  return book.SheetNames.map((name, index) => ({
+    name,
+    isHidden: Boolean(book.Workbook?.Sheets?.[index]?.Hidden),
+    rows: readCells(book.Sheets[name], book.Workbook?.WBProps?.date1904),
+  }));
 }
 
-function decoded(bytes) {
+function readCells(sheet, date1904) {
+  const rows = [];
+  for (const [address, cell] of Object.entries(sheet)) {
+    const text = address.startsWith("!") ? "" : formatCell(cell, date1904);
+    if (!text) continue;
+    const { r, c } = XLSX.utils.decode_cell(address);
+    (rows[r] ??= [])[c] = text;
+  }
+  // A merged label applies to each of its cells, whereas a merged number must be counted once.
+  const width = rows.reduce((widest, row) => Math.max(widest, row.length), 0);
+  for (const { s: start, e: end } of sheet["!merges"] ?? []) {
+    const text = rows[start.r]?.[start.c];
+    if (!text || isNumber(text)) continue;
+    for (let r = start.r; r <= end.r && r < rows.length; r++) {
+      for (let c = start.c; c <= end.c && c < width; c++) (rows[r] ??= [])[c] = text;
+    }
+  }
+  return Array.from(rows, (row) => Array.from(row ?? [], (cell) => cell ?? ""));
+}
+
+function formatCell({ t: type, v: value, z: format }, date1904) {
+  if (type === "b") return value ? "oui" : "non";
+  if (type === "d") return formatDay(value);
+  if (type === "e" || value === undefined) return "";
+  if (type !== "n" || !format || !XLSX.SSF.is_date(format)) return String(value).trim();
+  return value < 1 ? "" : formatSerialDay(value + (date1904 ? 1462 : 0));
+}
+
+function decodeText(bytes) {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder("utf-16le").decode(bytes);
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {
-    return new TextDecoder("windows-1252").decode(bytes);
+    // Excel for Mac writes é as 0x8E, and Excel for Windows as 0xE9.
+    return new TextDecoder(bytes.includes(0x8e) && !bytes.includes(0xe9) ? "macintosh" : "windows-1252").decode(bytes);
   }
 }
 
-function csvRows(text) {
+function parseCsv(text) {
   const sample = text.slice(0, 5000).replace(/"[^"]*"/g, "");
   const [separator] = [";", "\t", ",", "|"].sort((a, b) => sample.split(b).length - sample.split(a).length);
   const rows = [[""]];
@@ -30,54 +76,9 @@ function csvRows(text) {
     if (quoted && sign === '"' && text[at + 1] === '"') row[row.length - 1] += text[at++];
     else if (sign === '"' && (quoted || !row.at(-1))) quoted = !quoted;
     else if (!quoted && sign === separator) row.push("");
-    else if (!quoted && (sign === "\n" || sign === "\r")) rows.push([""]);
+    else if (!quoted && sign === "\n") rows.push([""]);
     else row[row.length - 1] += sign;
   }
-  if (quoted) throw new Error("Un guillemet de ce fichier n’est jamais refermé\u00a0: sa fin est illisible.");
-  return rows;
-}
-
-// Name of each part of a zip archive → a function that gives its text.
-function zipParts(bytes) {
-  const view = new DataView(bytes.buffer);
-  const short = (at) => view.getUint16(at, true);
-  const long = (at) => view.getUint32(at, true);
-  let end = bytes.length - 22;
-  while (long(end) !== 0x06054b50) end--;
-  const parts = new Map();
-  for (let at = long(end + 16), left = short(end + 10); left > 0; left--) {
-    const [packed, size, header] = [short(at + 10), long(at + 20), long(at + 42)];
-    const start = header + 30 + short(header + 26) + short(header + 28);
-    parts.set(new TextDecoder().decode(bytes.subarray(at + 46, at + 46 + short(at + 28))), () => {
-      const stream = new Blob([bytes.subarray(start, start + size)]).stream();
-      return new Response(packed ? stream.pipeThrough(new DecompressionStream("deflate-raw")) : stream).text();
-    });
-    at += 46 + short(at + 28) + short(at + 30) + short(at + 32);
-  }
-  return parts;
-}
-
-// The longest sheet is the export; the others are covers and summaries.
-async function workbookRows(bytes) {
-  const parts = zipParts(bytes);
-  const within = (node, name) => Array.from(node.getElementsByTagNameNS("*", name));
-  const read = async (name) => new DOMParser().parseFromString(await parts.get(name)(), "application/xml");
-  const textOf = (node) => within(node, "t").map((piece) => piece.textContent).join("");
-  const shared = parts.has("xl/sharedStrings.xml") ? within(await read("xl/sharedStrings.xml"), "si").map(textOf) : [];
-  let longest = [];
-  for (const name of parts.keys()) {
-    if (!/^xl\/worksheets\/[^/]+\.xml$/.test(name)) continue;
-    const rows = within(await read(name), "row").map((row) => {
-      const cells = [];
-      for (const cell of row.children) {
-        const letters = (cell.getAttribute("r") ?? "").replace(/\d/g, "");
-        const column = letters ? [...letters].reduce((sum, one) => sum * 26 + one.charCodeAt(0) - 64, 0) - 1 : cells.length;
-        const value = within(cell, "v")[0]?.textContent;
-        cells[column] = cell.getAttribute("t") === "s" ? shared[value] : (value ?? textOf(cell));
-      }
-      return cells;
-    });
-    if (rows.length > longest.length) longest = rows;
-  }
-  return longest;
+  if (quoted) throw new FileError("Un guillemet de ce fichier n’est jamais refermé : sa fin est illisible.");
+  return rows.map((row) => row.map((cell) => cell.trim()));
 }

@@ -55,7 +55,7 @@ def test_export_lists_every_table_with_purpose_and_content():
         "socialaccount.SocialToken", "imports.ImportEffect", "merging.Merge", "merging.PossibleDuplicate",
         "charter.FundingCharter", "security.SecurityEvent", "registration.SessionDocument",
         "care.DirectoryContact",
-        "observatory.Extract", "observatory.Edition", "observatory.Bulletin", "observatory.RejectedUpload",
+        "observatory.Extract", "observatory.Edition", "observatory.Bulletin",
         "observatory.Sentinel", "observatory.Answer", "steering.Acknowledgement",
         "registration.FeedbackInvitation",
     }  # fmt: skip

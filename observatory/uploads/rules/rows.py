@@ -1,0 +1,71 @@
+"""The only form in which activity figures reach the server: board ids, dates and small numbers."""
+
+import json
+from collections.abc import Container, Iterable, Mapping
+from datetime import date
+from typing import NamedTuple
+
+#: No board used a shared cancer record before this year, so an earlier date could be a birth date.
+FIRST_YEAR = 2006
+#: A larger number could be an identifier.
+MAX_COUNT = 500
+#: The row limit is ten years of 100 weekly boards. The line limit is that of a worksheet.
+MAX_ROWS, MAX_LINE_NUMBER = 52_000, 1_048_576
+MAX_BY_MEASURE = {"held": 1, "quorum": 1} | dict.fromkeys(
+    (
+        "cases", "first_presentations", "new_patients", "recorded", "discussed", "physicians",
+        "mean_physicians", "meetings",
+    ),
+    MAX_COUNT,
+)  # fmt: skip
+
+
+class CountsRow(NamedTuple):
+    """The figures of one meeting, or of one board over a period.
+
+    Attributes:
+        figures: The known values, keyed as MAX_BY_MEASURE.
+        until: The last day of a period total, or None for a single meeting.
+        line: The row number in the user's file, which warnings quote.
+    """
+
+    board: int
+    day: date
+    figures: Mapping[str, float | None]
+    until: date | None = None
+    line: int = 1
+
+
+def dump_rows(rows: Iterable[CountsRow]) -> str:
+    """Serialise rows as the browser does."""
+    items = [
+        {"line": row.line, "board": row.board, "day": row.day, "until": row.until, **row.figures}
+        for row in rows
+    ]
+    return json.dumps(items, default=str, separators=(",", ":"))
+
+
+def load_rows(text: str, board_ids: Container[int]) -> list[CountsRow] | None:
+    """Parse the JSON that the browser sends. Return None if it holds anything but the expected values."""
+    try:
+        rows = [_load_row(board_ids, **item) for item in json.loads(text)]
+    except (ValueError, TypeError, KeyError, RecursionError):
+        return None
+    return rows or None
+
+
+def _load_row(
+    board_ids: Container[int], /, line: int, board: int, day: str, until: str | None, **figures: float | None
+) -> CountsRow:
+    first_on, last_on = date.fromisoformat(day), date.fromisoformat(day if until is None else until)
+    if not (
+        type(line) is type(board) is int
+        and 0 < line <= MAX_LINE_NUMBER
+        and board in board_ids
+        and min(first_on, last_on).year >= FIRST_YEAR
+        and all(
+            MAX_BY_MEASURE[name] >= (0 if value is None else value) >= 0 for name, value in figures.items()
+        )
+    ):
+        raise ValueError
+    return CountsRow(board, first_on, figures, last_on if until else None, line)

@@ -1,0 +1,169 @@
+"""Browser tests of the reader of activity files. `make drill-gate` reads all the generated files, not a sample."""
+
+import json
+import os
+from collections import Counter
+from itertools import islice
+from pathlib import Path
+from urllib.parse import parse_qs, unquote_plus
+
+import pytest
+from django.conf import settings
+from playwright.sync_api import expect
+
+from cms.backoffice.roles import Role
+from observatory.models import MeetingCount
+from tests.care import making as care
+from tests.observatory import files, making
+from tests.public_site import make_territory
+
+pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+SAMPLE_STEP = 1 if os.environ.get("FULL_DRILL") else 13
+#: Simulates dropping a file on the page.
+DROP = """([name, bytes]) => {
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
+  document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+}"""
+#: Answers every question, as a careless user would.
+ANSWER_ALL = """() => document.querySelectorAll("#reader :is(select, input):invalid").forEach((field) => {
+  field.value = field.type === "date" ? "2026-11-02" : field.options[2].value;
+  field.dispatchEvent(new Event("change", { bubbles: true }));
+})"""
+
+
+@pytest.fixture
+def centre(site):
+    make_territory()
+    return care.centre()
+
+
+def choose(page, name, content):
+    payload = {"name": name, "mimeType": "application/octet-stream", "buffer": content}
+    page.get_by_label("Fichier d’activité").set_input_files(payload)
+    expect(page.locator("#reader [aria-busy]")).to_have_count(0)
+
+
+def submit_and_stay(page):
+    """Click « Continuer » without leaving the page, and return (rows sent, the server's answer)."""
+    if not (page.is_visible("#reader-submit") and page.is_enabled("#reader-submit")):
+        return [], ""
+    page.route("**/deposer/", lambda route: route.fulfill(status=204), times=1)
+    with page.expect_request("**/deposer/") as sent:
+        page.locator("#reader-submit").dispatch_event("click")
+    fields = parse_qs(sent.value.post_data)
+    assert fields.keys() == {"csrfmiddlewaretoken", "counts"}
+    answer = page.request.post(page.url, form={name: value for name, (value,) in fields.items()})
+    return json.loads(fields["counts"][0]), answer.text()
+
+
+def test_raw_export_is_counted_in_the_page_and_answers_are_remembered(centre, signed_in, sound):
+    digestive, breast = making.board("RCP digestive", centre), making.board("RCP sein", centre)
+    page = signed_in(care.secretary(centre))
+    page.goto("/espace/activite/")
+    page.get_by_role("link", name="Transmettre l’activité des RCP").click()
+    choose(page, *files.raw_export(form=files.as_xlsx))
+    expect(page.get_by_text("20 dossiers, pour 1 RCP. Il reste 1 nom à associer")).to_be_visible()
+    sound(page, fits=True)
+    page.screenshot(path="/tmp/rd/a.png", full_page=True)  # TMP
+    page.get_by_label("TUBE").select_option(str(digestive.pk))
+    page.get_by_role("button", name="Continuer").click()
+    expect(page.get_by_text("30 dossiers en 4 séances, pour 2 RCP")).to_be_visible()
+
+    page.goto("/espace/activite/deposer/")
+    name, content = files.raw_export(36, lambda rows: files.as_csv(rows, encoding="cp1252"))
+    page.evaluate(DROP, [name, list(content)])
+    expect(page.get_by_text("comme la dernière fois")).to_be_visible()
+    page.get_by_role("button", name="Continuer").click()
+    expect(page.get_by_text("36 dossiers en 4 séances, pour 2 RCP")).to_be_visible()
+    sound(page, fits=True)
+    page.get_by_role("button", name="Enregistrer ces chiffres").click()
+    expect(page.get_by_text("les chiffres sont enregistrés")).to_be_visible()
+    counts = MeetingCount.objects.filter(board=breast).values_list("cases", "first_presentations", "quorums")
+    assert list(counts) == [(12, 3, 1)] * 2
+
+
+def test_offline_counter_cannot_connect_and_its_file_and_the_template_are_read(
+    centre, enter, chromium, sound, tmp_path
+):
+    making.board("RCP sein", centre)
+    page = enter(Role.OBSERVATORY_MANAGER)
+    page.goto("/admin/extract/deposer/")
+    (tmp_path / "compteur.html").write_bytes(page.request.get("/admin/extract/compteur/").body())
+    with chromium.new_context(locale="fr-FR") as context:
+        counter = context.new_page()
+        counter.goto((tmp_path / "compteur.html").as_uri())
+        choose(counter, *files.raw_export(form=files.as_xlsx))
+        counter.get_by_label("TUBE").select_option("ignored")
+        sound(counter, fits=True)
+        with counter.expect_download() as download:
+            counter.get_by_role("button", name="Enregistrer le fichier de totaux").click()
+        totals = download.value.path().read_bytes()
+        fetch = "url => fetch(url, { mode: 'no-cors' }).then(() => 'sent', () => 'forbidden')"
+        assert counter.evaluate(fetch, page.url) == "forbidden"
+    assert files.find_patient_traces([("totals", totals.decode())]) == []
+    choose(page, "totaux.csv", totals)
+    sound(page, fits=True)
+    page.screenshot(path="/tmp/rd/b.png", full_page=True)  # TMP
+    assert [(row["cases"], row["first_presentations"]) for row in submit_and_stay(page)[0]] == [(10, 3)] * 2
+
+    headings, line = page.request.get(f"{page.url}?modele").text().splitlines()
+    choose(page, "modele.csv", f"{headings}\n03/11/2026{line};oui;18;7;5;3;15;6;oui".encode())
+    (row,), _ = submit_and_stay(page)
+    measures = (
+        "held",
+        "cases",
+        "first_presentations",
+        "new_patients",
+        "recorded",
+        "discussed",
+        "physicians",
+        "quorum",
+    )
+    assert [row[name] for name in measures] == [1, 18, 7, 5, 3, 15, 6, 1]
+
+
+def test_patient_data_never_leaves_the_browser(centre, enter, caplog):
+    for title in files.TITLES:
+        making.board(title, centre)
+    page, requests, received, answers = enter(Role.OBSERVATORY_MANAGER), [], [], []
+    page.goto("/admin/extract/deposer/")
+    page.on("request", lambda request: requests.append(unquote_plus(f"{request.url} {request.post_data}")))
+    started_at = Path(settings.DATA_DIR).stat().st_mtime
+    attacks = [*islice(files.generate_patient_files(), 0, None, SAMPLE_STEP)]
+    for place, file in attacks:
+        requests.clear()
+        choose(page, *file)
+        page.evaluate(ANSWER_ALL)
+        rows, answer = submit_and_stay(page)
+        answers.append((f"the answer to {place}", answer))
+        is_case_list = max(Counter((row["board"], row["day"]) for row in rows).values(), default=0) > 3
+        if is_case_list or files.find_patient_traces([(place, " ".join(requests))]):
+            received.append(place)
+    written = [
+        (str(path), path.name + path.read_bytes().decode("latin-1"))
+        for path in Path(settings.DATA_DIR).rglob("*")
+        if "sqlite3" not in path.name and path.is_file() and path.stat().st_mtime >= started_at
+    ]
+    storage = page.evaluate("JSON.stringify(localStorage)")
+    traces = files.find_patient_traces(
+        [*files.dump_tables(), *written, *answers, ("logs", caplog.text), ("storage", storage)]
+    )
+
+    page.evaluate("localStorage.clear()")
+    page.reload()
+    valid_files, misread = [*islice(files.generate_valid_files(), 0, None, SAMPLE_STEP)], []
+    for shape, file, total in valid_files:
+        choose(page, *file)
+        if (
+            not page.inner_text("#reader-total").startswith(f"{total} dossiers")
+            or f"{total} dossiers" not in submit_and_stay(page)[1]
+        ):
+            misread.append(shape)
+    figures = {"patient_data_received": received, "traces": traces, "honest_misread": misread}
+    print(
+        f"{len(attacks)} files with patients, {len(valid_files)} honest:",
+        {name: len(places) for name, places in figures.items()},
+    )
+    assert figures == dict.fromkeys(figures, [])
+    assert files.find_patient_traces([("control", files.raw_export()[1].decode())]) == ["control"]
