@@ -1,4 +1,4 @@
-"""Forms for the uploaded file, its import options and board aliases."""
+"""Forms for the options of an upload, and for typing a few meetings."""
 
 from __future__ import annotations
 

@@ -1,8 +1,9 @@
-"""Browser tests of the reader of activity files. `make drill-gate` reads all the generated files, not a sample."""
+"""Browser tests of the reader of activity files. `make drill-gate` reads every generated file."""
 
 import json
 import os
 from collections import Counter
+from datetime import date
 from itertools import islice
 from pathlib import Path
 from urllib.parse import parse_qs, unquote_plus
@@ -12,13 +13,14 @@ from django.conf import settings
 from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
+from observatory.activity.rules import first_day, get_fortnight
 from observatory.models import MeetingCount
 from tests.care import making as care
-from tests.observatory import files, making
+from tests.observatory import files, honest_workbooks, making
 from tests.public_site import make_territory
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
-SAMPLE_STEP = 1 if os.environ.get("FULL_DRILL") else 13
+SAMPLE_STEP = 1 if os.environ.get("FULL_DRILL") else 23
 #: Simulates dropping a file on the page.
 DROP = """([name, bytes]) => {
   const dataTransfer = new DataTransfer();
@@ -65,7 +67,6 @@ def test_raw_export_is_counted_in_the_page_and_answers_are_remembered(centre, si
     choose(page, *files.raw_export(form=files.as_xlsx))
     expect(page.get_by_text("20 dossiers, pour 1 RCP. Il reste 1 nom à associer")).to_be_visible()
     sound(page, fits=True)
-    page.screenshot(path="/tmp/rd/a.png", full_page=True)  # TMP
     page.get_by_label("TUBE").select_option(str(digestive.pk))
     page.get_by_role("button", name="Continuer").click()
     expect(page.get_by_text("30 dossiers en 4 séances, pour 2 RCP")).to_be_visible()
@@ -104,7 +105,6 @@ def test_offline_counter_cannot_connect_and_its_file_and_the_template_are_read(
     assert files.find_patient_traces([("totals", totals.decode())]) == []
     choose(page, "totaux.csv", totals)
     sound(page, fits=True)
-    page.screenshot(path="/tmp/rd/b.png", full_page=True)  # TMP
     assert [(row["cases"], row["first_presentations"]) for row in submit_and_stay(page)[0]] == [(10, 3)] * 2
 
     headings, line = page.request.get(f"{page.url}?modele").text().splitlines()
@@ -121,6 +121,31 @@ def test_offline_counter_cannot_connect_and_its_file_and_the_template_are_read(
         "quorum",
     )
     assert [row[name] for name in measures] == [1, 18, 7, 5, 3, 15, 6, 1]
+
+
+def test_twenty_honest_workbooks_are_read_exactly(centre, enter):
+    boards = {title: making.board(title, centre).pk for title in files.TITLES}
+    page = enter(Role.OBSERVATORY_MANAGER)
+    page.goto("/admin/extract/deposer/")
+    # Some files write no year, so they must be recent.
+    monday = first_day(get_fortnight(date.fromisoformat(page.evaluate("getToday()"))) - 2)
+    for workbook in honest_workbooks.get_workbooks(monday, list(boards)):
+        choose(page, workbook.name, workbook.content)
+        for name, title in workbook.aliases.items():
+            page.get_by_label(name).select_option(str(boards[title]))
+        rows, answer = submit_and_stay(page)
+        read = {
+            (row["day"], row["board"]): (
+                row.get("cases"),
+                row.get("new_patients", row.get("first_presentations")),
+                row.get("physicians"),
+            )
+            for row in rows
+            if row.get("held") != 0
+        }
+        expected = {(str(day), boards[title]): tuple(counts) for day, title, *counts in workbook.expected}
+        assert read == expected, workbook.name
+        assert f"{sum(meeting.files for meeting in workbook.expected)} dossiers" in answer, workbook.name
 
 
 def test_patient_data_never_leaves_the_browser(centre, enter, caplog):
@@ -161,7 +186,7 @@ def test_patient_data_never_leaves_the_browser(centre, enter, caplog):
         ):
             misread.append(shape)
     figures = {"patient_data_received": received, "traces": traces, "honest_misread": misread}
-    print(
+    print(  # noqa: T201 - the result of the drill
         f"{len(attacks)} files with patients, {len(valid_files)} honest:",
         {name: len(places) for name, places in figures.items()},
     )

@@ -1,4 +1,4 @@
-"""Tests of importing meeting counts as the browser sends them: validation, preview, replacement and rollback."""
+"""Tests of importing meeting counts: validation, preview, replacement and rollback."""
 
 import json
 from datetime import date
@@ -114,9 +114,10 @@ def test_meetings_of_fortnight_spanning_two_years_count_in_their_own_year(manage
 @pytest.mark.parametrize(
     "change",
     [
-        {"name": "Durand"}, {"name": None}, {"cases": "Durand"}, {"cases": 8001234567}, {"cases": float("nan")},
-        {"cases": -1}, {"quorum": 2}, {"board": 2}, {"board": "1"}, {"day": "1948-03-07"}, {"day": "Durand"},
-        {"until": "1948-03-07"}, {"line": "Durand"}, {"line": 8001234567},
+        {"name": "Durand"}, {"name": None}, {"cases": "Durand"}, {"cases": 8001234567},
+        {"cases": float("nan")}, {"cases": -1}, {"quorum": 2}, {"board": 2}, {"board": "1"},
+        {"day": "1948-03-07"}, {"day": "Durand"}, {"until": "1948-03-07"}, {"line": "Durand"},
+        {"line": 8001234567},
     ],
     ids=str,
 )  # fmt: skip

@@ -16,7 +16,8 @@ async function readWorksheets(file, loadLibrary) {
   await loadLibrary();
   let book;
   try {
-    book = XLSX.read(text ?? bytes, { type: text ? "string" : "array", raw: true, cellNF: true, cellText: false, cellHTML: false });
+    const options = { type: text ? "string" : "array", raw: true, cellNF: true, cellText: false, cellHTML: false };
+    book = bytes[0] === 80 ? XLSX.parse_zip(openArchive(bytes), options) : XLSX.read(text ?? bytes, options);
   } catch (error) {
     throw /password|encrypt/i.test(error.message) ? new FileError("Ce classeur est protégé : enregistrez-en une copie sans mot de passe.") : error;
   }
@@ -25,6 +26,15 @@ async function readWorksheets(file, loadLibrary) {
     isHidden: Boolean(book.Workbook?.Sheets?.[index]?.Hidden),
     rows: readCells(book.Sheets[name], book.Workbook?.WBProps?.date1904),
   }));
+}
+
+/** Open a zipped workbook. OpenDocument makes styles.xml optional, but the library requires it. */
+function openArchive(bytes) {
+  const archive = XLSX.CFB.read(bytes, { type: "buffer" });
+  if (XLSX.CFB.find(archive, "content.xml") && !XLSX.CFB.find(archive, "styles.xml")) {
+    XLSX.CFB.utils.cfb_add(archive, "styles.xml", new TextEncoder().encode("<styles/>"));
+  }
+  return archive;
 }
 
 function readCells(sheet, date1904) {

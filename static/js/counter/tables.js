@@ -20,15 +20,16 @@ const PATIENT_HEADING = /\b(prenom|naissance|ddn|nee? le|ipp|nip|nir|ins|age|sex
 // A heading gets the first role whose pattern it matches.
 const HEADING_PATTERNS = [
   ["", PATIENT_HEADING],
-  ["", /^(n|no|num|numero|id)$|\b(observations?|commentaires?|remarques?|notes?|heures?|horaires?|duree|taux|pourcentage|evolution|ecart|cumul|objectif|n 1|saisie?|reportes|annules|absents|excuses|non (discutes|presentes))\b/],
+  ["", /^(n|no|num|numero|id)$|\b(observations?|commentaires?|remarques?|notes?|duree|taux|pourcentage|evolution|ecart|cumul|objectif|n 1|saisie?|reportes|annules|absents|excuses|non (discutes|presentes))\b/],
   ["until", /^au$|\bfin\b/],
   ["date", /\b(dates?|jour|debut)\b|^(du|le|seance( du)?|(n )?semaine( du)?|periode|quinzaine|mois)$/],
+  ["", /\b(heures?|horaires?)\b/],
   ["quorum", /\bquorum\b/],
   ["mean_physicians", /moy.*(medecins|participants)|(medecins|participants).*moy/],
   ["", /\bmoy/],
   ["physicians", /\b(medecins?|med|praticiens|participants|presents|specialistes)\b/],
   ["first_presentations", /\b(premiere?s?|1 ?(ere|re|er)s?|primo|initiales?)\b/],
-  ["new_patients", /\b(nouveaux?|nvx|nx|nouv)\b/],
+  ["new_patients", /\b(nouveaux?|nvx|nx|np|nouv)\b/],
   ["recorded", /\b(enregistree?s?|standards?|simples?)\b/],
   ["discussed", /\bdiscute|(type|mode) (de )?(presentation|passage)/],
   ["cases", /\b(dossiers?|doss|fiches?|patients|pts|cas|inscrits|presentes|presentations|passages)\b/],
@@ -66,7 +67,7 @@ function findAnchor(sheet, fileName) {
 
 function findTables(sheet, fileName, findBoard) {
   const anchor = findAnchor(sheet, fileName);
-  const rows = sheet.rows.map(labelWeekNumbers);
+  const rows = straighten(sheet.rows, anchor).map(labelWeekNumbers);
   const isHeader = (cells = []) => {
     const texts = getDistinct(cells);
     if (texts.length < 2 || texts.some(isNumber)) return false;
@@ -101,6 +102,17 @@ function findTables(sheet, fileName, findBoard) {
   return tables.filter((table) => table.hasFigures);
 }
 
+/** Transpose a list kept sideways: « Date » heads a row of dates, and other headings sit in the same column. */
+function straighten(rows, anchor) {
+  const isDateRow = ([first, ...others]) => others.length > 1 && guessRole(first) === "date" && others.every((text) => parsePeriod(text, anchor));
+  const dateRow = rows.slice(0, 30).find((cells) => isDateRow(cells.filter(Boolean)));
+  const left = dateRow?.findIndex(Boolean);
+  const headed = dateRow ? rows.filter((cells) => cells[left] && cells.slice(left + 1).some(Boolean)) : [];
+  if (!headed.some((cells) => guessRole(cells[left]) in MEASURES)) return rows;
+  const titles = rows.slice(0, rows.indexOf(headed[0]));
+  return [...titles, ...dateRow.map((_, index) => headed.map((cells) => cells[index] ?? ""))];
+}
+
 /** Rewrite the bare numbers that follow or sit under « Semaine » as S48, S49. */
 function labelWeekNumbers(cells, index, rows) {
   const numbers = cells.filter(isNumber).map(Number);
@@ -123,7 +135,7 @@ function describeColumns(headings, anchor, findBoard) {
   const hasBoardColumns = getDistinct(headings.filter(isBoard)).length > 1;
   const columns = headings.map((heading, index) => {
     const period = parsePeriod(heading, anchor);
-    if (period) return { key: `period ${guessRole(period.rest) ?? ""}`, heading, period };
+    if (period) return { key: `period ${guessRole(period.rest) ?? period.rest}`, heading, period };
     if (hasBoardColumns && heading && (isBoard(heading) || (index && guessRole(heading) === undefined))) return { key: "boards", heading, label: heading };
     const isRepeated = !heading || headings.indexOf(heading) < index;
     return { key: `${normalize(heading)}${isRepeated ? index : ""}${heading.includes("%") ? "%" : ""}`, heading: heading || `Colonne ${index + 1}` };
@@ -162,12 +174,11 @@ function guessRoles(tables, findBoard) {
   const headed = (candidates, pattern) => candidates.find((column) => pattern.test(normalize(column.heading)));
 
   const spread = columns.filter((column) => !plain.includes(column));
-  for (const { key, period } of spread) {
-    const role = period?.rest ? guessRole(period.rest) : undefined;
-    roles[key] = role in MEASURES || role === "" ? role : "cases";
-  }
+  const getSpreadRole = ({ period }) => (period?.rest ? guessRole(period.rest) : "cases");
+  for (const column of spread) if (getSpreadRole(column) in MEASURES) roles[column.key] = getSpreadRole(column);
+  assign("cases", ...["total", "discussed", "board", undefined].map((role) => spread.find((column) => getSpreadRole(column) === role)));
   if (!spread.some((column) => column.period)) {
-    const dated = named("date", undefined, "board", "meetings").filter((column) => isDated(column) || (/\bdate\b/i.test(column.heading) && isMostly(column, isNumber)));
+    const dated = named("date", undefined, "board", "meetings").filter((column) => isDated(column) || (/\bdate\b/.test(normalize(column.heading)) && isMostly(column, isNumber)));
     const days = dated.filter((column) => isMostly(column, (cell) => !parsePeriod(cell, tables[0].anchor)?.until));
     assign("date", headed(days, /\b(rcp|reunion|seance)\b/), days[0], dated[0], headed(named("date"), /\bsemaine\b/));
     assign("until", named("until").find(isDated));
@@ -185,7 +196,7 @@ function guessRoles(tables, findBoard) {
   const isPerCase = !spread.length && has("date") && !has("measure") && isCaseList(tables, plain, roles, named("cases", "discussed", "total").some(isCounts));
   if (!spread.length) {
     const counts = (role) => named(role).filter((column) => isPerCase || isCounts(column));
-    if (!isPerCase) assign("cases", headed(counts("cases"), /\b(total|presentes|examines|vus)\b/), counts("cases")[0], counts("total")[0]);
+    if (!isPerCase) assign("cases", headed(counts("cases"), /\btotal\b/), headed(counts("cases"), /\b(presentes|examines|vus)\b/), counts("cases")[0], counts("total")[0]);
     // « Dossiers discutés » is the total, unless « Dossiers enregistrés » completes it.
     if (!isPerCase && counts("discussed").length + counts("recorded").length === 1) assign("cases", ...counts("discussed"), ...counts("recorded"));
     for (const role of ["first_presentations", "new_patients", "recorded", "discussed"]) assign(role, counts(role)[0]);
