@@ -126,7 +126,7 @@ def test_row_with_anything_but_a_board_dates_and_counts_is_refused(change):
     assert load_rows(json.dumps([ROW, ROW | change]), {1}) is None
 
 
-@given(st.recursive(st.none() | st.integers() | st.text(), lambda item: st.lists(item, max_size=3)))
+@given(st.none() | st.text() | st.lists(st.integers() | st.dictionaries(st.sampled_from([*ROW]), st.text())))
 def test_arbitrary_json_is_refused_without_crash(value):
     assert load_rows(json.dumps(value), {1}) is None
 
@@ -189,7 +189,7 @@ def test_secretary_can_upload_only_for_own_boards(client, manager, board):
     assert client.post(reverse("espace_activity"), {"annuler": Extract.objects.get().pk}).status_code == 404
     confirm(client, send(client, TWO, "espace_deposit"))
     assert known() == [(12, 18), (14, 30), (21, 0)]
-    assert "RCP sein" not in client.get(reverse("espace_counter")).content.decode()
+    assert other_board.reference not in client.get(reverse("espace_counter")).content.decode()
     page = shown(client.get(reverse("espace_activity")))
     assert "du 8 au 21 février 2027 manquent pour 1 RCP" in page
     assert "33,3 % (1/3)" in page.replace("\u00a0", " ")
