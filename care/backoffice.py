@@ -24,6 +24,7 @@ from care.models import (
     ValidationBatch,
 )
 from cms.backoffice import dashboard, reports
+from cms.backoffice.dashboard import MAX_PANEL_LINES
 from cms.backoffice.display import link_to_record
 from cms.backoffice.views.inspection import FieldsSection, TableSection
 from cms.core.dated import today
@@ -33,7 +34,6 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-MAX_PANEL_LINES = 3
 CHANGE_BOARD_PERMISSION = "care.change_tumorboard"
 
 
@@ -104,13 +104,11 @@ def _build_changes_panel(model: type[Entry], title: str) -> dashboard.DashboardP
 
 @dashboard.register(permission="care.change_leafletprint", priority=dashboard.Priority.LOW)
 def outdated_leaflets_panel(user: User) -> dashboard.DashboardPanel:
-    leaflet_prints = list(LeafletPrint.objects.exclude(changes=""))
-    lines = [
-        (f"{leaflet} ({leaflet.changes})", leaflet.get_backoffice_url())
-        for leaflet in leaflet_prints[:MAX_PANEL_LINES]
-    ]
-    return dashboard.DashboardPanel(
-        "Dépliants à réimprimer", len(leaflet_prints), reverse("leafletprint:index"), lines
+    return dashboard.build_panel(
+        "Dépliants à réimprimer",
+        LeafletPrint.objects.exclude(changes=""),
+        reverse("leafletprint:index"),
+        describe=lambda leaflet: f"{leaflet} ({leaflet.changes})",
     )
 
 

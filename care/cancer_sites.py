@@ -15,9 +15,6 @@ from care.care_services.models import CareService
 from care.care_services.search import ServiceSearch, get_site_condition
 from care.facilities.rules import LICENCES_BY_ORGAN
 
-#: The kinds of services that patients do not contact themselves.
-PROFESSIONAL_KINDS = ("tumorotheques", "emrc")
-
 
 @dataclass(frozen=True)
 class CareOffer:
@@ -57,9 +54,5 @@ def get_care_offer(site: TumourSite | None, organ: str) -> CareOffer:
         facility_count=counts["facility"],
         board_count=counts["board"],
         board_departments=sorted({(code, name) for _, code, name in rows if code}),
-        services=[
-            (kind, counts[kind.code])
-            for kind in kinds
-            if counts[kind.code] and kind.code not in PROFESSIONAL_KINDS
-        ],
+        services=[(kind, counts[kind.code]) for kind in kinds if counts[kind.code] and kind.is_for_patients],
     )

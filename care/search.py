@@ -84,10 +84,6 @@ def get_board_ids(organisation: Organisation) -> Iterable[int]:
     return TumorBoard.objects.filter(organisation=organisation.pk).values_list("pk", flat=True)
 
 
-def get_site_organisation_ids(site: AssociatedSite) -> list[int]:
-    return [site.organisation_id]
-
-
 def get_associated_facilities(partner_id: int) -> list[int]:
     return list(AssociatedSite.objects.filter(partner=partner_id).values_list("organisation", flat=True))
 
@@ -117,7 +113,7 @@ registry.register(
                     *get_associated_facilities(licence.organisation_id),
                 ],
             ),
-            (AssociatedSite, get_site_organisation_ids),
+            (AssociatedSite, lambda site: [site.organisation_id]),
             *BULK_WRITE_TRIGGERS,
         ),
         page_type=FacilitiesPage,

@@ -4,17 +4,17 @@ from django.urls import path
 
 from care.boards.public.calendars import serve_calendar
 from care.care_services.public import contact_views, joining
-from care.entries.public import BatchValidationView, ErrorReportView, ErrorSentView
+from care.entries.public import BatchValidationView, ErrorReportView
 from care.sharing import views as sharing
 
 urlpatterns = [
     path("agendas/<slug:kind>/<slug:slug>.ics", serve_calendar, name="care_calendar"),
     path("erreur/<slug:kind>/<slug:slug>/", ErrorReportView.as_view(), name="care_error"),
-    path("erreur/<slug:kind>/<slug:slug>/merci/", ErrorSentView.as_view(), name="care_error_sent"),
+    path("erreur/<slug:kind>/<slug:slug>/merci/", ErrorReportView.as_view(sent=True), name="care_error_sent"),
     path("rejoindre/", joining.JoinDirectoryView.as_view(), name="care_join"),
-    path("rejoindre/merci/", joining.JoinSentView.as_view(), name="care_join_sent"),
+    path("rejoindre/merci/", joining.JoinDirectoryView.as_view(sent=True), name="care_join_sent"),
     path("mon-lien/", joining.RequestContactLinkView.as_view(), name="care_link"),
-    path("mon-lien/merci/", joining.LinkSentView.as_view(), name="care_link_sent"),
+    path("mon-lien/merci/", joining.RequestContactLinkView.as_view(sent=True), name="care_link_sent"),
     path(
         "mes-fiches/<str:token>/", contact_views.ContactServicesView.as_view(), name="care_contact_services"
     ),

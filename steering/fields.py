@@ -7,6 +7,7 @@ from typing import Any
 from django.core.validators import MinValueValidator
 from django.db import models
 
+from cms.core.french import euros
 from observatory.texts import validate_no_patient_data
 
 
@@ -35,3 +36,8 @@ def optional_foreign_key(
     return models.ForeignKey(
         model, on_delete, null=True, blank=True, related_name=related_name, verbose_name=name, **options
     )
+
+
+def format_amount(amount: Decimal | None) -> str:
+    """Format the value of an `amount_field()` in euros, or return "" if there is none."""
+    return "" if amount is None else euros(amount)

@@ -4,7 +4,6 @@ from django.db.models import Q
 from django.shortcuts import get_object_or_404
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 
-from care.page_urls import get_public_page_url
 from cms.backoffice.uploaded_documents import document_response
 from cms.core.dated import today
 from cms.core.french import euros
@@ -24,11 +23,6 @@ class ProjectsPage(RoutablePageMixin, IntroducedPage):
 
     class Meta:
         verbose_name = "page des projets"
-
-    @classmethod
-    def address(cls):
-        """Return the URL of the page, or None if it is not public."""
-        return get_public_page_url(cls)
 
     @path("", name="list")
     def projects(self, request):

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
+from care.page_urls import get_public_page_url
 from cms.site.pages.search_kinds import SearchKind
 from cms.site.search import registry
 from steering.models import Project, ProjectsPage
@@ -10,7 +11,7 @@ PROJECT_SEARCH_KIND = SearchKind("projets", "Projets et études", order=72, icon
 
 
 def get_project_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
-    if page_url := ProjectsPage.address():
+    if page_url := get_public_page_url(ProjectsPage):
         for project in Project.objects.filter(pk__in=ids, public=True):
             text = " ".join(filter(None, (project.summary, project.results, project.method)))
             url = f"{page_url}{project.pk}/"

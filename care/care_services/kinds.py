@@ -16,6 +16,7 @@ class ServiceKind:
         required: The fields that must be filled in before publication.
         is_measured: Whether the coverage report measures who lives far from such a service.
         schema_type: The schema.org type.
+        is_for_patients: Whether patients contact such a service themselves, and so are offered it.
     """
 
     code: str
@@ -25,6 +26,7 @@ class ServiceKind:
     required: tuple = ()
     is_measured: bool = True
     schema_type: str = "MedicalClinic"
+    is_for_patients: bool = True
 
 
 SUPPORT, HOME_CARE, TRIAL = "soins-de-support", "domicile", "essais"
@@ -91,6 +93,7 @@ SERVICE_KINDS_BY_CODE = {
             required=("techniques",),
             is_measured=False,
             schema_type="DiagnosticLab",
+            is_for_patients=False,
         ),
         ServiceKind(
             "tumorotheques",
@@ -100,6 +103,7 @@ SERVICE_KINDS_BY_CODE = {
             {"sites": "", "criteria": "prélèvement et circuit"},
             is_measured=False,
             schema_type="DiagnosticLab",
+            is_for_patients=False,
         ),
         ServiceKind(
             TRIAL,
@@ -117,6 +121,7 @@ SERVICE_KINDS_BY_CODE = {
             {"sites": "", "criteria": "quand faire appel à elle"},
             is_measured=False,
             schema_type="Organization",
+            is_for_patients=False,
         ),
         ServiceKind(
             "recours",

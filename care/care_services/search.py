@@ -108,7 +108,8 @@ class ServiceSearch:
     Invalid values are ignored.
     """
 
-    kinds = tuple(SERVICE_KINDS_BY_CODE.values())
+    kinds = tuple(kind for kind in SERVICE_KINDS_BY_CODE.values() if kind.is_for_patients)
+    professional_kinds = tuple(kind for kind in SERVICE_KINDS_BY_CODE.values() if not kind.is_for_patients)
     common_needs = tuple(need for need in NEEDS_BY_CODE.values() if need.is_common)
 
     def __init__(self, query: Mapping[str, str], *, professional: bool = False) -> None:
@@ -164,6 +165,8 @@ class ServiceSearch:
         )
         if self.kind:
             condition &= Q(kind=self.kind.code)
+        elif not self.text:
+            condition &= ~Q(kind__in=[kind.code for kind in self.professional_kinds])
         if self.site:
             condition &= get_site_condition(self.site)
         if self.free:

@@ -1,15 +1,15 @@
 """The register of regional needs (circular DHOS/CNAMTS/INCA/2007/357)."""
 
 from django.db import models
-from django.urls import reverse
 
 from association.organisations.models import Organisation
 from cms.backoffice.fields import validate_plausible_date
 from cms.core.account_field import account_field
 from cms.core.dated import today
+from cms.core.detail_pages import DetailPageMixin
 
 
-class RegionalNeed(models.Model):
+class RegionalNeed(DetailPageMixin, models.Model):
     """A need that the network identified or that one of its members submitted."""
 
     class Topic(models.TextChoices):
@@ -54,6 +54,3 @@ class RegionalNeed(models.Model):
 
     def __str__(self):
         return self.title
-
-    def get_backoffice_url(self):
-        return reverse("regionalneed:inspect", args=[self.pk])

@@ -75,11 +75,6 @@ class ErrorReportView(VisitorFormView):
         report_error(organisation=self.organisation, entry=self.entry, **values)
 
 
-class ErrorSentView(ErrorReportView):
-    http_method_names = ["get", "head"]
-    sent = True
-
-
 # The health authority answers a batch through the link that it is sent, without an account.
 
 

@@ -4,13 +4,12 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel
 from wagtail.admin.ui.tables import Column
 
 from association.organisations.backoffice.organisations import organisation_chooser
-from care.entries.backoffice.entries import ConfirmEntryView, EditEntryView, EntryViewSet
+from care.entries.backoffice.entries import ConfirmEntryView, CreateEntryView, EditEntryView, EntryViewSet
 from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS, EntryForm
 from care.entries.status import get_entry_status
-from care.facilities.detail_sections import FacilityRecordCreateView
+from care.facilities.detail_sections import FacilityRecordViewSet, get_requested_facility
 from care.models import AssociatedSite, DccDeployment, DeclaredActivity
 from cms.backoffice.display import AbsoluteDateColumn
-from cms.backoffice.viewsets import RecordViewSet
 
 
 class AssociatedSiteForm(EntryForm):
@@ -29,8 +28,16 @@ class AssociatedSiteForm(EntryForm):
             self.fields[name].widget = organisation_chooser.widget_class()
 
 
+class AssociatedSiteCreateView(CreateEntryView):
+    def get_form(self):
+        form = super().get_form()
+        form.initial["organisation"] = get_requested_facility(self.request)
+        return form
+
+
 class AssociatedSiteViewSet(EntryViewSet):
     model = AssociatedSite
+    add_view_class = AssociatedSiteCreateView
     icon = "home"
     add_label = "Ajouter un site associé"
     entry_form = AssociatedSiteForm
@@ -54,11 +61,10 @@ class AssociatedSiteViewSet(EntryViewSet):
         return super().get_queryset(request).prefetch_related("partner__licences__activity")
 
 
-class DeclaredActivityViewSet(RecordViewSet):
+class DeclaredActivityViewSet(FacilityRecordViewSet):
     """The viewset of declared activity. It has no export: the figures must stay in the back office."""
 
     model = DeclaredActivity
-    add_view_class = FacilityRecordCreateView
     icon = "table"
     add_label = "Ajouter une activité"
     list_filter = ("year",)
@@ -95,9 +101,8 @@ class DeclaredActivityViewSet(RecordViewSet):
     ]
 
 
-class DccViewSet(RecordViewSet):
+class DccViewSet(FacilityRecordViewSet):
     model = DccDeployment
-    add_view_class = FacilityRecordCreateView
     icon = "desktop"
     add_label = "Suivre un établissement"
     form_fields = ("organisation", "stage", "in_use_on", "trained_count", "accounts")

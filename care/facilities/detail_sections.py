@@ -6,6 +6,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from django.db.models import Q
+from django.http import HttpRequest
 from django.urls import reverse
 
 from association.organisations.backoffice import sections
@@ -13,8 +14,9 @@ from association.organisations.models import Organisation
 from care.entries.status import get_entry_status
 from care.models import AssociatedSite, CentreAttachment, DccDeployment, DeclaredActivity
 from cms.backoffice.display import link_to_record
-from cms.backoffice.views.editing import RecordCreateView
-from cms.backoffice.views.inspection import TableSection
+from cms.backoffice.views.editing import RecordCreateView, RecordEditView
+from cms.backoffice.views.inspection import Tab, TableSection
+from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
 
@@ -22,13 +24,37 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-class FacilityRecordCreateView(RecordCreateView):
-    """The create view of a record about a facility. `?etablissement=<pk>` preselects the facility."""
+OFFER_TAB, ACTIVITY_TAB = "Offre de soins", "Activité"
 
+
+def get_requested_facility(request: HttpRequest) -> Organisation | None:
+    """Return the facility that `?etablissement=<pk>` preselects in a form."""
+    return Organisation.objects.filter(pk=parse_pk(request.GET.get("etablissement"))).first()
+
+
+class FacilityRecordFormMixin:
+    """Mixin for the forms of a record about a facility, which return to the facility's page."""
+
+    @property
+    def facility_field(self) -> str:
+        return "facility" if self.model is CentreAttachment else "organisation"
+
+    def get_success_url(self):
+        tab = Tab(OFFER_TAB if self.model is CentreAttachment else ACTIVITY_TAB, [])
+        return f"{getattr(self.object, self.facility_field).get_backoffice_url()}#{tab.id}"
+
+
+class FacilityRecordCreateView(FacilityRecordFormMixin, RecordCreateView):
     def get_initial(self):
-        facility = Organisation.objects.filter(pk=parse_pk(self.request.GET.get("etablissement"))).first()
-        field_name = "facility" if self.model is CentreAttachment else "organisation"
-        return super().get_initial() | ({field_name: facility} if facility else {})
+        return super().get_initial() | {self.facility_field: get_requested_facility(self.request)}
+
+
+class FacilityRecordEditView(FacilityRecordFormMixin, RecordEditView):
+    pass
+
+
+class FacilityRecordViewSet(RecordViewSet):
+    add_view_class, edit_view_class = FacilityRecordCreateView, FacilityRecordEditView
 
 
 def _add_creation_link(
@@ -56,7 +82,7 @@ def build_attachments_section(organisation: Organisation, user: User) -> TableSe
         for attachment in attachments.select_related("facility", "centre")
     ]
     headings = ["Établissement", "3C", "À partir du", "Jusqu’au"]
-    section = TableSection("Rattachements aux 3C", headings, rows, "Aucun.", tab="Offre de soins")
+    section = TableSection("Rattachements aux 3C", headings, rows, "Aucun.", tab=OFFER_TAB)
     return _add_creation_link(section, "centreattachment", "Rattacher à un 3C", organisation, user)
 
 
@@ -77,7 +103,8 @@ def build_associated_sites_section(organisation: Organisation, user: User) -> Ta
         for site in sites.prefetch_related("changes", "partner__licences__activity")
     ]
     headings = ["Site associé", "Établissement autorisé", "Convention du", "Statut"]
-    return TableSection("Sites associés", headings, rows, tab="Offre de soins") if rows else None
+    section = TableSection("Sites associés", headings, rows, "Aucun.", tab=OFFER_TAB)
+    return _add_creation_link(section, "associatedsite", "Ajouter un site associé", organisation, user)
 
 
 @sections.register_section
@@ -95,7 +122,7 @@ def build_declared_activity_section(organisation: Organisation, user: User) -> T
         for declared in activities.order_by("-year", "pk")
     ]
     headings = ["Activité", "Année", "Déclaré", "Seuil"]
-    section = TableSection("Activité déclarée", headings, rows, "Aucune.", tab="Activité")
+    section = TableSection("Activité déclarée", headings, rows, "Aucune.", tab=ACTIVITY_TAB)
     return _add_creation_link(section, "declaredactivity", "Ajouter une activité", organisation, user)
 
 
@@ -113,7 +140,7 @@ def build_dcc_section(organisation: Organisation, user: User) -> TableSection | 
         for deployment in DccDeployment.objects.filter(organisation=organisation)
     ]
     headings = ["Avancement", "En service le", "Personnes formées", "Comptes"]
-    section = TableSection("Déploiement du DCC", headings, rows, "Non suivi.", tab="Activité")
+    section = TableSection("Déploiement du DCC", headings, rows, "Non suivi.", tab=ACTIVITY_TAB)
     if rows:
         return section
     return _add_creation_link(section, "dccdeployment", "Suivre le déploiement", organisation, user)

@@ -62,7 +62,6 @@ class PrintViewSet(RecordViewSet):
     add_label = RecordPrintView.label
     add_view_class, inspect_view_class = RecordPrintView, PrintDetailView
     edit_enabled, delete_enabled = False, True
-    form_fields = ()
     list_display = [
         "title",
         AbsoluteDateColumn("printed_on", label="Imprimé le", sort_key="printed_on"),

@@ -11,6 +11,8 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from urllib.parse import urlencode
 
+from django.template.defaultfilters import truncatechars
+
 from association.governance.models import Body
 from association.groups.models import WorkingGroup
 from association.membership.directory import members
@@ -52,7 +54,7 @@ class Leaflet:
             "address": self.address,
             "parts": [{"heading": heading, "text": text} for heading, text in self.parts if text],
             "lines": [
-                {"heading": _truncate(heading, 76), **_format_service_line(service)}
+                {"heading": truncatechars(heading, 76), **_format_service_line(service)}
                 for heading, service in self.lines
             ],
         }
@@ -198,7 +200,7 @@ def _build_poster(slug: str, services: list[CareService], address: str) -> Leafl
         [*(result.service for result in rank_services(own)), *(result.service for result in near)], own
     )
     query = urlencode({"commune": f"{town.name} {town.postcode}"}) if town else ""
-    title = f"Trouver de l’aide à proximité : {_truncate(str(own[0].organisation), 70)}"
+    title = f"Trouver de l’aide à proximité : {truncatechars(own[0].organisation, 70)}"
     return Leaflet(title, f"{address}?{query}".rstrip("?"), lines=lines)
 
 
@@ -232,11 +234,11 @@ def _meets_need(service, need):
 
 
 def _format_service_line(service: CareService) -> dict[str, str]:
-    owner = _truncate(str(service.organisation or ""), 52)
-    where = ", ".join(filter(None, (owner, "" if service.town in owner else _truncate(service.town, 30))))
+    owner = truncatechars(str(service.organisation or ""), 52)
+    where = ", ".join(filter(None, (owner, "" if service.town in owner else truncatechars(service.town, 30))))
     reach = (service.telephone and phone(service.telephone), service.get_price_display())
-    return {"title": _truncate(service.title, 46), "where": where, "reach": " · ".join(filter(None, reach))}
-
-
-def _truncate(text: str, max_length: int) -> str:
-    return text if len(text) <= max_length else f"{text[: max_length - 1].rstrip()}…"
+    return {
+        "title": truncatechars(service.title, 46),
+        "where": where,
+        "reach": " · ".join(filter(None, reach)),
+    }

@@ -1,16 +1,16 @@
 """The record of the leaflets that staff have printed."""
 
 from django.db import models
-from django.urls import reverse
 
 from cms.core.dated import today
+from cms.core.detail_pages import DetailPageMixin
 
 
-class LeafletPrint(models.Model):
+class LeafletPrint(DetailPageMixin, models.Model):
     """The latest print run of a leaflet.
 
     Attributes:
-        content_hashes: The result of Leaflet.marks() on the day of printing.
+        content_hashes: The result of Leaflet.content_hashes() on the day of printing.
     """
 
     name = models.CharField(max_length=250, unique=True, editable=False)
@@ -31,6 +31,3 @@ class LeafletPrint(models.Model):
 
     def __str__(self):
         return self.title
-
-    def get_backoffice_url(self):
-        return reverse("leafletprint:inspect", args=[self.pk])

@@ -62,10 +62,16 @@ def leaflet_file(name):
     return leaflet.as_pdf(), "application/pdf", f"{name[:80]}-{today()}.pdf"
 
 
-def _rows():
+def _get_directory_urls_or_404() -> dict[str, str | None]:
+    """Return the URLs of the directories, provided that the directory of care services is public."""
     urls = get_directory_urls()
     if not urls["careservice"]:
         raise Http404
+    return urls
+
+
+def _rows():
+    urls = _get_directory_urls_or_404()
     return open_data.get_rows(urls["careservice"], urls["tumorboard"])
 
 
@@ -106,9 +112,7 @@ def data_json():
 @require_safe
 @cacheable()
 def serve_news_feed(request):
-    directory_url = get_directory_urls()["careservice"]
-    if not directory_url:
-        raise Http404
+    directory_url = _get_directory_urls_or_404()["careservice"]
     title = clean_xml_text(f"{NetworkSettings.current().name} – Mises à jour des annuaires")
     rss = Rss201rev2Feed(title=title, link=f"{directory_url}nouveautes/", description=title, language="fr")
     for news, url in get_news_with_urls(today() - FEED_MAX_AGE)[:MAX_FEED_ITEMS]:
@@ -133,9 +137,7 @@ def embedded_list(request, slug):
     Any site may frame this page, so it is rendered without the request: it shows no user data and offers no
     action.
     """
-    directory_url = get_directory_urls()["careservice"]
-    if not directory_url:
-        raise Http404
+    directory_url = _get_directory_urls_or_404()["careservice"]
     organisations = Organisation.objects.filter(pk__in=CareService.objects.validated().values("organisation"))
     organisation = get_object_or_404(organisations, slug=slug)
     context = {

@@ -86,15 +86,23 @@ class HasDetailPage(Protocol):
 
 
 def build_panel(
-    title: str, records: Iterable[HasDetailPage], url: str, is_urgent: bool = False
+    title: str,
+    records: Iterable[HasDetailPage],
+    url: str,
+    is_urgent: bool = False,
+    describe: Callable[..., str] = str,
 ) -> DashboardPanel:
     """Build a panel that counts records and links the first few to their detail pages.
 
-    A queryset is counted in SQL, and only the listed rows are fetched.
+    A queryset is counted in SQL, and only the listed rows are fetched. `describe` labels each of them.
     """
     rows = records if isinstance(records, QuerySet) else list(records)
     count = rows.count() if isinstance(rows, QuerySet) else len(rows)
-    lines = [(str(record), record.get_backoffice_url()) for record in rows[:MAX_PANEL_LINES]] if count else []
+    lines = (
+        [(describe(record), record.get_backoffice_url()) for record in rows[:MAX_PANEL_LINES]]
+        if count
+        else []
+    )
     return DashboardPanel(title, count, url, lines, is_urgent)
 
 

@@ -132,6 +132,10 @@ MEMBERS = Section(
             "Organisations", "organisation:index", "organisations.view_organisation", "hôpital clinique 3C"
         ),
         Screen("Partenariats", "partnership:index", "organisations.view_partnership", "partenaires"),
+        Screen("Rattachements aux 3C", "centreattachment:index", "care.view_centreattachment"),
+        Screen("Sites associés", "associatedsite:index", "care.view_associatedsite"),
+        Screen("Activité déclarée", "declaredactivity:index", "care.view_declaredactivity"),
+        Screen("Déploiement du DCC", "dccdeployment:index", "care.view_dccdeployment", "dossier communicant"),
         make_import_screen("organisations"),
         make_import_screen("facilities", "Importer depuis FINESS"),
     ),
@@ -310,13 +314,6 @@ CARE = Section(
         make_import_screen("services"),
     ),
     Subject(
-        Screen("Rattachements aux 3C", "centreattachment:index", "care.view_centreattachment"),
-        Screen("Sites associés", "associatedsite:index", "care.view_associatedsite"),
-        Screen("Activité déclarée", "declaredactivity:index", "care.view_declaredactivity"),
-        Screen("Déploiement du DCC", "dccdeployment:index", "care.view_dccdeployment", "dossier communicant"),
-        label="Établissements et 3C",
-    ),
-    Subject(
         Screen("Annuaires à compléter", "care_gaps", "care.view_tumorboard"),
         Screen("Erreurs signalées", "errorreport:index", "care.view_errorreport"),
         Screen("Lots de validation", "validationbatch:index", "care.view_validationbatch", "ARS"),
@@ -367,8 +364,7 @@ OBSERVATORY = Section(
     Subject(
         Screen("Enquêtes sentinelles", "cycle:index", "observatory.view_cycle"),
         Screen("Difficultés signalées", "difficulty:index", "observatory.view_difficulty"),
-        Screen("Sentinelles", "sentinel:index", "observatory.view_sentinel"),
-        Screen("Structures sans sentinelle", "observatory_coverage", "observatory.view_sentinel"),
+        Screen("Sentinelles", "sentinel:index", "observatory.view_sentinel", "structures sans sentinelle"),
     ),
     Screen("Collectes", "collection:index", "observatory.view_collection", "données des 3C"),
     Screen("Audits de pratiques", "practiceaudit:index", "observatory.view_practiceaudit"),

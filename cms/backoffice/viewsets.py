@@ -56,6 +56,8 @@ class RecordViewSet(ModelViewSet):
     delete_enabled = False
     add_enabled = True
     edit_enabled = True
+    #: Wagtail requires form fields or panels, even if the records are only written by actions.
+    form_fields: Sequence[str] = ()
     add_to_reference_index = False
     list_per_page = 50
     sort_order_field = None

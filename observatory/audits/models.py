@@ -5,12 +5,12 @@ from decimal import Decimal
 
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
 from wagtail.models import Orderable
 
 from cms.backoffice.fields import validate_plausible_date
+from cms.core.detail_pages import DetailPageMixin
 from knowledge.models import GuidelinePage
 from observatory.indicators.rules import Unit, format_indicator_value
 from observatory.indicators.small_counts import MIN_PUBLISHED_PATIENTS, is_too_small_to_publish
@@ -19,7 +19,7 @@ from observatory.texts import validate_no_patient_data
 RATE_PATTERN = re.compile(r"\s*(?:≥|>=?|au moins)?\s*(\d{1,3}(?:[.,]\d+)?)\s*%\s*")
 
 
-class PracticeAudit(ClusterableModel):
+class PracticeAudit(DetailPageMixin, ClusterableModel):
     title = models.CharField("nom", max_length=160)
     guideline = models.ForeignKey(
         GuidelinePage, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="référentiel"
@@ -42,9 +42,6 @@ class PracticeAudit(ClusterableModel):
 
     def __str__(self):
         return self.title
-
-    def get_backoffice_url(self) -> str:
-        return reverse("practiceaudit:inspect", args=[self.pk])
 
 
 class PracticeMeasure(Orderable):

@@ -105,9 +105,12 @@ def build_lessons_section(record: PracticeAudit | Indicator, name: str) -> Table
         ]
         for lesson in record.lessons.select_related("responsible")
     ]
-    add = link("Ajouter un constat et une action", reverse("lesson:add", query={name: record.pk}))
     return TableSection(
-        "Actions à mener", ["Constat", "Responsable", "Échéance", "Statut"], [*rows, [add, "", "", ""]]
+        "Actions à mener",
+        ["Constat", "Responsable", "Échéance", "Statut"],
+        rows,
+        "Aucune action n’est prévue.",
+        add_link=("Ajouter un constat et une action", reverse("lesson:add", query={name: record.pk})),
     )
 
 

@@ -5,11 +5,11 @@ from typing import Self
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
 
 from association.people.models import Person
 from association.records.follow_up_tasks import FollowUpTask, FollowUpTaskQuerySet
 from cms.core.dated import today
+from cms.core.detail_pages import DetailPageMixin
 from cms.site.editorial.models import Crisis
 from observatory.texts import validate_no_patient_data
 
@@ -31,7 +31,7 @@ def patient_free_text_field(name: str, **options) -> models.TextField:
     return models.TextField(name, max_length=2000, validators=[validate_no_patient_data], **options)
 
 
-class Lesson(FollowUpTask):
+class Lesson(DetailPageMixin, FollowUpTask):
     class Kind(models.TextChoices):
         FAILED = "failed", "Point à améliorer"
         WORKED = "worked", "Point fort"
@@ -99,6 +99,3 @@ class Lesson(FollowUpTask):
     @property
     def status_display(self) -> str:
         return super().status_display if self.action else "Sans suite"
-
-    def get_backoffice_url(self) -> str:
-        return reverse("lesson:inspect", args=[self.pk])

@@ -5,12 +5,12 @@ from typing import Self
 
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
 
 from association.organisations.models import Organisation
 from association.people.models import Person
 from cms.core.account_field import account_field
 from cms.core.dated import Dated, DatedQuerySet, today
+from cms.core.detail_pages import DetailPageMixin
 from cms.core.french import french_date
 from observatory.sentinels import rules
 
@@ -23,7 +23,7 @@ class SentinelQuerySet(DatedQuerySet):
         return self.active(day).filter(still_open, person__departed_on=None)
 
 
-class Sentinel(Dated):
+class Sentinel(DetailPageMixin, Dated):
     """A person appointed to answer surveys for an organisation, as its correspondent or deputy."""
 
     class Role(models.TextChoices):
@@ -59,9 +59,6 @@ class Sentinel(Dated):
     def __str__(self):
         return f"{self.person}, pour {self.organisation}"
 
-    def get_backoffice_url(self):
-        return reverse("sentinel:inspect", args=[self.pk])
-
 
 class CycleQuerySet(models.QuerySet):
     def published(self) -> Self:
@@ -73,7 +70,7 @@ class CycleQuerySet(models.QuerySet):
         return latest if latest and not latest.figures else None
 
 
-class Cycle(models.Model):
+class Cycle(DetailPageMixin, models.Model):
     """One survey of the sentinels, with its public synthesis."""
 
     opened_on = models.DateField("ouverte le", default=today, unique=True)
@@ -102,9 +99,6 @@ class Cycle(models.Model):
     def participation(self) -> str:
         return rules.describe_participation(self.figures)
 
-    def get_backoffice_url(self):
-        return reverse("cycle:inspect", args=[self.pk])
-
 
 class Answer(models.Model):
     """An organisation's answer to a survey. `answered_at` is None until it answers."""
@@ -126,7 +120,7 @@ class Answer(models.Model):
         return f"{self.organisation}, {str(self.cycle).lower()}"
 
 
-class Difficulty(models.Model):
+class Difficulty(DetailPageMixin, models.Model):
     class Theme(models.TextChoices):
         DIAGNOSIS = "diagnostic", "Dépistage et diagnostic"
         BOARDS = "rcp", "Tenue des RCP"
@@ -161,6 +155,3 @@ class Difficulty(models.Model):
 
     def __str__(self):
         return f"{self.get_theme_display()}, {self.answer.organisation}"
-
-    def get_backoffice_url(self):
-        return reverse("difficulty:inspect", args=[self.pk])

@@ -187,7 +187,6 @@ class RoundViewSet(RecordViewSet):
     add_label = RequestReadingView.label
     add_view_class, inspect_view_class = RequestReadingView, AcknowledgementRoundDetailView
     edit_enabled = False
-    form_fields = []
     search_fields = ("version__page__title", "founding_text__version", "group__name")
     ordering = ("-pk",)
     transitions = (AskNewcomersView, RecordAcknowledgementsView, CloseReadingRoundView)

@@ -5,13 +5,13 @@ from typing import Self
 from django.conf import settings
 from django.db import models
 from django.db.models import Count, F, Q
-from django.urls import reverse
 
 from association.groups.models import WorkingGroup
 from association.membership.models import FoundingText
 from association.people.models import Person
 from cms.core.account_field import account_field
 from cms.core.dated import today
+from cms.core.detail_pages import DetailPageMixin
 from knowledge.models import GuidelineVersion
 from steering.fields import optional_foreign_key
 
@@ -25,7 +25,7 @@ class RoundQuerySet(models.QuerySet):
         )
 
 
-class AcknowledgementRound(models.Model):
+class AcknowledgementRound(DetailPageMixin, models.Model):
     """A request that an audience (`audience`) read one version of a text by a due date."""
 
     class Audience(models.TextChoices):
@@ -77,9 +77,6 @@ class AcknowledgementRound(models.Model):
             return not self.closed_on
         lifecycle = self.version.page.lifecycle
         return lifecycle.current_version_id == self.version_id and not lifecycle.withdrawn_on
-
-    def get_backoffice_url(self):
-        return reverse("acknowledgementround:inspect", args=[self.pk])
 
 
 class Acknowledgement(models.Model):

@@ -11,7 +11,6 @@ from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import F, Q
-from django.urls import reverse
 
 from association.governance.models import Resolution
 from association.organisations.models import Organisation
@@ -20,10 +19,10 @@ from care.entries.models.entries import optional_date_field
 from cms.backoffice.fields import validate_plausible_date
 from cms.core.account_field import account_field
 from cms.core.dated import today
-from cms.core.french import euros
+from cms.core.detail_pages import DetailPageMixin
 from cms.reminders import get_due_reminder
 from steering import agreement_terms
-from steering.fields import amount_field, long_text_field, optional_foreign_key
+from steering.fields import amount_field, format_amount, long_text_field, optional_foreign_key
 
 
 class AgreementQuerySet(models.QuerySet):
@@ -37,7 +36,7 @@ class AgreementQuerySet(models.QuerySet):
         return [agreement for agreement in undecided if agreement.renewal_alert_level]
 
 
-class Agreement(models.Model):
+class Agreement(DetailPageMixin, models.Model):
     class Kind(models.TextChoices):
         PARTNERSHIP = "partenariat", "Partenariat"
         NETWORK = "reseau", "Réseau lié"
@@ -153,7 +152,7 @@ class Agreement(models.Model):
 
     @property
     def amount_display(self) -> str:
-        return "" if self.amount is None else euros(self.amount)
+        return format_amount(self.amount)
 
     @property
     def ends_on(self) -> date | None:
@@ -179,6 +178,3 @@ class Agreement(models.Model):
         if self.start_on > today():
             return "À venir"
         return "À renouveler" if self.renewal_alert_level and not self.is_settled else "En vigueur"
-
-    def get_backoffice_url(self):
-        return reverse("agreement:inspect", args=[self.pk])

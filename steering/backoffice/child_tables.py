@@ -71,20 +71,22 @@ class DetailViewWithChildTables(RecordInspectView):
             *map(self.build_table_section, self.viewset.get_child_tables(self.object)),
         ]
 
-    def build_table_section(self, lines: ChildTable) -> TableSection:
+    def build_table_section(self, table: ChildTable) -> TableSection:
         can_edit = self.user_has_permission("change")
-        url = reverse(self.viewset.get_url_name("line"), args=[lines.name, self.object.pk])
-        children = getattr(self.object, lines.name).all()
+        url = reverse(self.viewset.get_url_name("line"), args=[table.name, self.object.pk])
+        children = getattr(self.object, table.name).all()
         rows = []
-        for line in children.select_related(*lines.related) if lines.related else children:
-            cells = (cell(line) if callable(cell) else getattr(line, cell) for cell in lines.columns.values())
+        for child in children.select_related(*table.related) if table.related else children:
+            cells = (
+                cell(child) if callable(cell) else getattr(child, cell) for cell in table.columns.values()
+            )
             rows.append(["" if cell is None else display_value(cell) for cell in cells])
             if can_edit:
                 edit_link = '<a href="{}?ligne={}">Modifier<span class="w-sr-only"> {}</span></a>'
-                rows[-1].append(format_html(edit_link, url, line.pk, line))
-        headings = [*lines.columns, *(["Action"] if can_edit else [])]
+                rows[-1].append(format_html(edit_link, url, child.pk, child))
+        headings = [*table.columns, *(["Action"] if can_edit else [])]
         return TableSection(
-            lines.heading, headings, rows, add_link=(lines.add_label, url) if can_edit else None
+            table.heading, headings, rows, add_link=(table.add_label, url) if can_edit else None
         )
 
 
@@ -94,52 +96,52 @@ class ChildRowView(TransitionView):
     button_label = "Enregistrer"
 
     @cached_property
-    def lines(self):
+    def table(self):
         for table in self.viewset.get_child_tables(self.object):
             if table.name == self.kwargs["what"]:
                 return table
         raise Http404
 
     @cached_property
-    def line(self):
-        rows = getattr(self.object, self.lines.name)
+    def child(self):
+        rows = getattr(self.object, self.table.name)
         if "ligne" in self.request.GET:
             return get_object_or_404(rows, pk=parse_pk(self.request.GET["ligne"]))
         return rows.model(**{rows.field.name: self.object})
 
     @property
     def label(self):
-        return f"{self.lines.heading} : modifier" if self.line.pk else self.lines.add_label
+        return f"{self.table.heading} : modifier" if self.child.pk else self.table.add_label
 
     def get_detail_url(self, record):
-        return f"{super().get_detail_url(record)}#{Tab(self.lines.heading, []).id}"
+        return f"{super().get_detail_url(record)}#{Tab(self.table.heading, []).id}"
 
     def get_consequences(self):
         is_public = (
             isinstance(self.object, Project)
             and self.object.public
-            and self.lines.name not in ("attachments", "participants")
+            and self.table.name not in ("attachments", "participants")
         )
         warning = (
             "Cette fiche est publique : ces informations seront affichées sur le site, sauf le responsable "
             "et l’échéance."
         )
-        return [*self.lines.outcome, *([warning] if is_public else [])]
+        return [*self.table.outcome, *([warning] if is_public else [])]
 
     def get_form(self):
-        lines = self.lines
+        table = self.table
         form = forms.modelform_factory(
-            type(self.line),
+            type(self.child),
             form=FileForm,
-            fields=list(lines.form_fields),
-            labels={name: label for name, label in lines.form_fields.items() if label},
-            widgets=lines.widgets,
+            fields=list(table.form_fields),
+            labels={name: label for name, label in table.form_fields.items() if label},
+            widgets=table.widgets,
             formfield_callback=formfield_for_dbfield,
-        )(instance=self.line, **self.get_form_kwargs())
-        if self.line.pk:
+        )(instance=self.child, **self.get_form_kwargs())
+        if self.child.pk:
             help_text = (
                 "Le fichier sera supprimé."
-                if isinstance(self.line, Attachment)
+                if isinstance(self.child, Attachment)
                 else "La suppression sera enregistrée dans l’historique."
             )
             form.fields["removed"] = forms.BooleanField(label="Retirer", required=False, help_text=help_text)
@@ -147,11 +149,11 @@ class ChildRowView(TransitionView):
 
     def perform(self, data):
         if data.get("removed"):
-            services.delete_child_row(record=self.object, line=self.line, user=self.request.user)
+            services.delete_child_row(record=self.object, line=self.child, user=self.request.user)
         else:
-            services.save_child_row(record=self.object, line=self.line, user=self.request.user)
-            if self.lines.after_save:
-                self.lines.after_save(self.line)
+            services.save_child_row(record=self.object, line=self.child, user=self.request.user)
+            if self.table.after_save:
+                self.table.after_save(self.child)
         return self.object
 
 

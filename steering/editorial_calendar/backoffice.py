@@ -83,7 +83,7 @@ class PublicationScheduleViewSet(RecordViewSet):
     ]
     sections = [
         (
-            "Rendez-vous",
+            "Publication récurrente",
             [
                 ("Page", lambda schedule: format_page_edit_link(schedule.page)),
                 "newsletter",
@@ -162,7 +162,9 @@ class WatchItemDetailView(RecordInspectView):
 
 
 def describe_reuse(item: WatchItem) -> str:
-    return ", ".join(name for name, key in (("actualité", item.news_id), ("lettre", item.issue_id)) if key)
+    return ", ".join(
+        name for name, key in (("actualité", item.news_id), ("newsletter", item.issue_id)) if key
+    )
 
 
 class WatchViewSet(RecordViewSet):

@@ -8,13 +8,13 @@ from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import OuterRef, Subquery
 from django.db.models.functions import Coalesce
-from django.urls import reverse
 from django.utils import timezone
 from wagtail.models import Page
 
 from cms.backoffice.fields import validate_plausible_date
 from cms.core.account_field import account_field
 from cms.core.dated import today
+from cms.core.detail_pages import DetailPageMixin
 from cms.site.pages.models import Theme
 from newsletter.issues.models import IssuePage, Newsletter
 from observatory.indicators.sources import INDICATOR_SOURCES
@@ -65,7 +65,7 @@ class PublicationScheduleQuerySet(models.QuerySet):
         return [schedule for schedule in self.with_last() if schedule.due_on and schedule.due_on <= today()]
 
 
-class PublicationSchedule(models.Model):
+class PublicationSchedule(DetailPageMixin, models.Model):
     """An entry of the editorial calendar: a page, newsletter or indicator to update at regular intervals."""
 
     class Kind(models.TextChoices):
@@ -139,9 +139,6 @@ class PublicationSchedule(models.Model):
         if self.due_on is None:
             return "Inactif"
         return "À publier" if self.due_on <= today() else "À jour"
-
-    def get_backoffice_url(self):
-        return reverse("publicationschedule:inspect", args=[self.pk])
 
 
 class WatchItem(models.Model):

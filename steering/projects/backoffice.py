@@ -1,7 +1,5 @@
 """Back-office views for projects, plans and studies, and for calls for projects."""
 
-from collections.abc import Callable
-
 from django import forms
 from django.urls import reverse
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
@@ -9,13 +7,17 @@ from wagtail.admin.ui.tables import Column, StatusTagColumn
 
 from association.people.backoffice.choosers import person_chooser
 from association.people.services.follow_up_tasks import notify_responsible
+from care.page_urls import get_public_page_url
 from cms.backoffice.display import AbsoluteDateColumn, link, link_to_record
 from cms.backoffice.link_permissions import can_view_model
+from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.views.inspection import Notice, TableSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.french import euros
+from cms.core.french import euros, french_date
+from cms.core.primary_keys import parse_pk
 from steering.backoffice import child_tables
 from steering.backoffice.kinds import KindCreateView, KindDependentForm, OwnedRecordForm
+from steering.fields import format_amount
 from steering.models import Call, Project, ProjectsPage
 
 Kind = Project.Kind
@@ -88,7 +90,7 @@ class ProjectDetailView(child_tables.DetailViewWithChildTables):
         return " · ".join(filter(None, (self.object.get_kind_display(), self.object.phase_name)))
 
     def get_notices(self):
-        if not self.object.public or ProjectsPage.address():
+        if not self.object.public or get_public_page_url(ProjectsPage):
             return []
         return [
             Notice("La page « Projets » n’est pas encore en ligne : activez-la dans « Rubriques du site ».")
@@ -110,11 +112,25 @@ class ProjectDetailView(child_tables.DetailViewWithChildTables):
         section = TableSection(
             "Financement", ["Origine", "Financeur", "Montant"], rows, empty, add_link=add_link
         )
-        return [*super().get_sections(), *([section] if funded else [])]
+        return [*super().get_sections(), *([section, *self.get_call_sections()] if funded else [])]
+
+    def get_call_sections(self) -> list[TableSection]:
+        """List the calls to which the project was or will be submitted, whatever their outcome."""
+        if not can_view_model(Call):
+            return []
+        rows = [
+            [link_to_record(call), call.funder, french_date(call.closes_on), call.status_display]
+            for call in self.object.calls.all()
+        ]
+        headings = ["Appel", "Financeur", "Date limite", "Statut"]
+        section = TableSection("Appels à projets", headings, rows, "Aucun.", tab="Financement")
+        if self.request.user.has_perm("steering.add_call"):
+            section.add_link = (CallViewSet.add_label, reverse("call:add", query={"projet": self.object.pk}))
+        return [section]
 
 
 def format_public_page_link(project: Project) -> str:
-    page_url = project.public and ProjectsPage.address()
+    page_url = project.public and get_public_page_url(ProjectsPage)
     return link("Voir sur le site", f"{page_url}{project.pk}/") if page_url else "Non"
 
 
@@ -190,8 +206,10 @@ class ProjectViewSet(RecordViewSet):
         ]
 
 
-def make_euro_accessor(name: str) -> Callable[[Call], str]:
-    return lambda call: "" if getattr(call, name) is None else euros(getattr(call, name))
+class CallCreateView(RecordCreateView):
+    def get_initial(self):
+        """Preselect the project given by `?projet=<pk>`."""
+        return {"project": parse_pk(self.request.GET.get("projet"))}
 
 
 class CallDetailView(child_tables.DetailViewWithChildTables):
@@ -203,7 +221,7 @@ class CallViewSet(RecordViewSet):
     model = Call
     icon = "pick"
     add_label = "Ajouter un appel à projets"
-    inspect_view_class = CallDetailView
+    add_view_class, inspect_view_class = CallCreateView, CallDetailView
     delete_enabled = True
     select_related = ("project",)
     search_fields = ("title", "funder")
@@ -244,9 +262,9 @@ class CallViewSet(RecordViewSet):
             "Dossier",
             [
                 "submitted_on",
-                ("Demandé", make_euro_accessor("requested_amount")),
+                ("Demandé", lambda call: format_amount(call.requested_amount)),
                 "decided_on",
-                ("Accordé", make_euro_accessor("granted_amount")),
+                ("Accordé", lambda call: format_amount(call.granted_amount)),
                 "agreement",
             ],
         ),

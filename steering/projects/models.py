@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Self
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Count, F, OuterRef, Q, Subquery
-from django.urls import reverse
 
 from association.governance.models import Body
 from association.groups.models import WorkingGroup
@@ -19,6 +18,7 @@ from care.entries.models.entries import optional_date_field
 from cms.backoffice.fields import validate_plausible_date
 from cms.core.account_field import account_field
 from cms.core.dated import today
+from cms.core.detail_pages import DetailPageMixin
 from observatory.texts import validate_no_patient_data
 from steering.fields import amount_field, long_text_field, optional_foreign_key
 
@@ -35,7 +35,7 @@ class ProjectQuerySet(models.QuerySet):
         )
 
 
-class Project(models.Model):
+class Project(DetailPageMixin, models.Model):
     class Kind(models.TextChoices):
         PROJECT = "projet", "Projet"
         PLAN = "plan", "Plan d’actions commun"
@@ -117,9 +117,6 @@ class Project(models.Model):
         return [(source, source.organisation or source.other_parties, source.amount) for source in paid] + [
             (source, source.funder, source.granted_amount) for source in won
         ]
-
-    def get_backoffice_url(self):
-        return reverse("project:inspect", args=[self.pk])
 
 
 def project_foreign_key(related_name: str) -> models.ForeignKey:
@@ -248,7 +245,7 @@ class CallQuerySet(models.QuerySet):
         return self.filter(submitted_on=None, is_dropped=False, closes_on__gte=today())
 
 
-class Call(models.Model):
+class Call(DetailPageMixin, models.Model):
     """A funder's call for projects, and the network's application. Its status is derived from its dates."""
 
     title = models.CharField("appel", max_length=200)
@@ -305,6 +302,3 @@ class Call(models.Model):
         if self.submitted_on:
             return "Déposé"
         return "Sans suite" if self.is_dropped else "Date passée" if self.closes_on < today() else "À déposer"
-
-    def get_backoffice_url(self):
-        return reverse("call:inspect", args=[self.pk])

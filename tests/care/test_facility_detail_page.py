@@ -1,6 +1,7 @@
 """The lists that the directories add to the detail page of a facility."""
 
 import pytest
+from django.urls import reverse
 
 from association.organisations.models import CancerActivity
 from care.models import AssociatedSite, DccDeployment, DeclaredActivity
@@ -37,4 +38,12 @@ def test_add_links_preselect_the_facility(staff_client):
         staff_client(Role.DIRECTORY_MANAGER),
     )
     urls = [section.add_link[1] for section in get_sections(manager, hospital).values()]
-    assert ["Hôpital du Lac" in manager.get(url).text for url in urls] == [True] * 3
+    assert ["Hôpital du Lac" in manager.get(url).text for url in urls] == [True] * 4
+
+
+def test_forms_return_to_the_facility(staff_client):
+    hospital, manager = making.facility(), staff_client(Role.DIRECTORY_MANAGER)
+    data = {"organisation": hospital.pk, "stage": "prevu", "trained_count": 0, "accounts": 0}
+    added = manager.post(reverse("dccdeployment:add"), data)
+    edited = manager.post(reverse("dccdeployment:edit", args=[DccDeployment.objects.get().pk]), data)
+    assert added.url == edited.url == f"{hospital.get_backoffice_url()}#onglet-activite"

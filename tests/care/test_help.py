@@ -308,3 +308,13 @@ def test_board_held_in_dcc_links_to_dcc(client):
         True,
         False,
     ]
+
+
+def test_services_for_professionals_are_listed_only_on_request(client):
+    making.service("Psychologue")
+    making.service("Tumorothèque", kind="tumorotheques")
+    assert search_titles(client, "commune=Toulouse") == ["Psychologue"]
+    assert search_titles(client, "type=tumorotheques") == ["Tumorothèque"]
+    for_patients, for_professionals = client.get("/aide/").text.split("Annuaires destinés aux professionnels")
+    assert "tumorotheques" not in for_patients
+    assert "?type=tumorotheques" in for_professionals

@@ -136,7 +136,11 @@ def test_severe_difficulty_notifies_coordinator_and_forwarding_is_recorded(manag
         manager, Difficulty.objects.get().get_backoffice_url()
     )
     data = {"authority": "inca", "on": "28/02/2027", "text": "Dit par téléphone."}
-    manager.post(reverse("difficulty:transmettre", args=[Difficulty.objects.get().pk]), data)
+    cycle_url = Cycle.objects.get().get_backoffice_url()
+    forward_url = reverse("difficulty:transmettre", args=[Difficulty.objects.get().pk])
+    assert forward_url in manager.get(cycle_url).text
+    assert manager.post(forward_url, data).url == cycle_url
+    assert "INCa, le 28/02/2027" in read(manager, cycle_url)
     assert "Dit par téléphone" in read(manager, Difficulty.objects.get(severity=0).get_backoffice_url())
     assert not mails("forward")
 
@@ -167,7 +171,7 @@ def test_departing_sentinel_names_successor_for_staff_to_record(manager):
     assert not Sentinel.objects.exclude(successor_email="").exists()
 
 
-def test_appointment_replaces_sentinel_and_vacancies_are_listed(site):
+def test_appointment_replaces_sentinel_and_vacancies_are_listed(manager):
     authorised = care.facility(None, "ME025")
     at_home = care.facility(type=OrganisationType.objects.get(code="had"))
     care.facility()
@@ -179,6 +183,7 @@ def test_appointment_replaces_sentinel_and_vacancies_are_listed(site):
     assert list(Sentinel.objects.in_office()) == [second]
     assert Client().get(making.link(first)).status_code == 410
     assert list(get_organisations_without_sentinel()) == [at_home]
+    assert f"?structure={at_home.pk}" in manager.get(reverse("sentinel:index")).text
 
 
 def test_shares_are_based_on_answers_and_no_answer_is_not_zero():
@@ -287,7 +292,7 @@ def test_view_query_counts_are_independent_of_sentinel_count(manager):
             care.facility(None, "ME025")
             Lesson.objects.create(title="Constat", responsible=factories.person())
         services.run_survey_schedule()
-        names = ("sentinel:index", "cycle:index", "difficulty:index", "lesson:index", "observatory_coverage")
+        names = ("sentinel:index", "cycle:index", "difficulty:index", "lesson:index")
         return [
             count_page_queries(manager, url) for url in (*map(reverse, names), cycle.get_backoffice_url())
         ]

@@ -159,3 +159,12 @@ def test_attachment_form_does_not_expose_file_url(director, media):
     attachment = project.attachments.get()
     form = director.get(line(project, "attachments", attachment)).text
     assert "Un fichier est déjà enregistré" in form and attachment.file.name not in form
+
+
+def test_project_page_lists_its_calls_and_preselects_itself_in_a_new_one(director):
+    project = making.project(kind="etude")
+    Call.objects.create(title="Appel régional", funder="ARS", closes_on=factories.today(), project=project)
+    sections = director.get(project.get_backoffice_url()).context["sections"]
+    (calls,) = (section for section in sections if section.heading == "Appels à projets")
+    assert [row[-1] for row in calls.rows] == ["À déposer"]
+    assert director.get(calls.add_link[1]).context["form"].initial["project"] == project.pk

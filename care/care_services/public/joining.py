@@ -22,11 +22,6 @@ class JoinDirectoryView(VisitorFormView):
         service_contacts.ask_to_join(values=PractitionerApplicationForm.values_from(data))
 
 
-class JoinSentView(JoinDirectoryView):
-    http_method_names = ["get", "head"]
-    sent = True
-
-
 class RequestContactLinkView(VisitorFormView):
     template_name = "care/ask_link.html"
     form_class = EmailAddressForm
@@ -37,8 +32,3 @@ class RequestContactLinkView(VisitorFormView):
 
     def process_data(self, data):
         service_contacts.send_link(address=data["email"])
-
-
-class LinkSentView(RequestContactLinkView):
-    http_method_names = ["get", "head"]
-    sent = True

@@ -165,7 +165,6 @@ class BatchViewSet(RecordViewSet):
     add_label = "Préparer un lot"
     add_view_class, inspect_view_class = CreateBatchView, BatchDetailView
     edit_enabled = False
-    form_fields = ()
     list_display = [
         "__str__",
         AbsoluteDateColumn("sent_on", label="Lien envoyé le"),

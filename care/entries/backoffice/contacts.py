@@ -5,7 +5,7 @@ from wagtail.admin.ui.tables import Column
 
 from care.boards.services.centres import update_board_centres
 from care.entries.services.contacts import send_contact_welcome
-from care.facilities.detail_sections import FacilityRecordCreateView
+from care.facilities.detail_sections import FacilityRecordViewSet
 from care.models import CentreAttachment, DirectoryContact
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.viewsets import RecordViewSet
@@ -17,9 +17,8 @@ PERIOD_COLUMNS = [
 ]
 
 
-class AttachmentViewSet(RecordViewSet):
+class AttachmentViewSet(FacilityRecordViewSet):
     model = CentreAttachment
-    add_view_class = FacilityRecordCreateView
     icon = "link"
     add_label = "Rattacher un établissement"
     search_fields = ("facility__search_text", "centre__search_text")

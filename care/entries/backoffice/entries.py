@@ -232,7 +232,6 @@ class EntryViewSet(RecordViewSet):
     entry_form = None
     pk_path_converter = "record"
     edit_enabled = False
-    form_fields = ()
     add_view_class = CreateEntryView
     inspect_view_class = EntryDetailView
     filterset_class = EntryFilterSet

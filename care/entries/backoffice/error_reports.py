@@ -43,7 +43,6 @@ class ErrorReportViewSet(RecordViewSet):
     model = ErrorReport
     icon = "warning"
     add_enabled = edit_enabled = False
-    form_fields = ()
     filterset_class = ReportFilterSet
     select_related = ("organisation", "entry__organisation")
     list_display = [

@@ -2,16 +2,16 @@
 
 from django.db import models
 from django.db.models import Q
-from django.urls import reverse
 
 from care.entries.models.entries import Entry
 from cms.core.account_field import account_field
 from cms.core.dated import today
+from cms.core.detail_pages import DetailPageMixin
 from cms.core.french import french_date
 from cms.imports.models import private_storage
 
 
-class ValidationBatch(models.Model):
+class ValidationBatch(DetailPageMixin, models.Model):
     """A dated list of changes submitted to the health authority, with its answer.
 
     Only one batch awaits an answer at a time.
@@ -34,10 +34,7 @@ class ValidationBatch(models.Model):
         permissions = [("manage_validationbatch", "Gérer les lots de validation")]
 
     def __str__(self):
-        return f"Validation du  {french_date(self.created_on)}"
-
-    def get_backoffice_url(self):
-        return reverse("validationbatch:inspect", args=[self.pk])
+        return f"Validation du {french_date(self.created_on)}"
 
 
 class Change(models.Model):

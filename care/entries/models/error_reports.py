@@ -1,15 +1,15 @@
 """Errors that visitors report in the directories."""
 
 from django.db import models
-from django.urls import reverse
 
 from association.organisations.models import Organisation
 from care.entries.models.entries import Entry
 from cms.core.account_field import account_field
 from cms.core.dated import today
+from cms.core.detail_pages import DetailPageMixin
 
 
-class ErrorReport(models.Model):
+class ErrorReport(DetailPageMixin, models.Model):
     """An error reported in an entry or on the page of an organisation.
 
     The sender's e-mail address is erased once the report is answered.
@@ -44,6 +44,3 @@ class ErrorReport(models.Model):
 
     def __str__(self):
         return str(self.entry or self.organisation)
-
-    def get_backoffice_url(self):
-        return reverse("errorreport:inspect", args=[self.pk])

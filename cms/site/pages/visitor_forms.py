@@ -1,6 +1,7 @@
 """Base classes for short public forms that redirect to a thank-you page."""
 
 from django import forms
+from django.http import HttpResponseNotAllowed
 from django.shortcuts import redirect
 from django.utils.cache import add_never_cache_headers
 from django.views.generic import TemplateView
@@ -31,7 +32,7 @@ class VisitorFormView(TemplateView):
     Attributes:
         form_class: A subclass of HoneypotForm.
         success_url_name: The URL name of the thank-you page, which takes the same parameters as this view.
-        sent: True in the subclass that serves the thank-you page.
+        sent: True for the thank-you page, which accepts no POST: `as_view(sent=True)`.
     """
 
     form_class = None
@@ -49,6 +50,8 @@ class VisitorFormView(TemplateView):
         return {"sent": self.sent, "form": kwargs.pop("form", None) or self.form_class(), **kwargs}
 
     def post(self, request, **kwargs):
+        if self.sent:
+            return HttpResponseNotAllowed(["GET", "HEAD"])
         form = self.form_class(request.POST)
         if form.is_honeypot_filled:
             return redirect(self.success_url_name, **kwargs)

@@ -225,10 +225,21 @@ class CycleDetailView(RecordInspectView):
             return [Notice(message, "info")]
         return []
 
-    def note(self, answer: Answer, label: str) -> str:
+    def format_answer_link(self, answer: Answer, label: str) -> str:
         """Return a link to the telephone answer form, or "" if the user cannot record an answer."""
         can_edit = self.is_current and self.user_has_permission("change")
         return link(label, reverse("cycle:call", args=[answer.pk])) if can_edit else ""
+
+    def format_forwarding(self, difficulty: Difficulty) -> str:
+        """Return to whom a difficulty was forwarded or, if it was not, a link to forward it."""
+        if forwardings := difficulty.forwardings.all():
+            return " ; ".join(map(str, forwardings))
+        can_forward = ForwardDifficultyView.is_available(self.request.user, difficulty)
+        return (
+            link("Transmettre", reverse("difficulty:transmettre", args=[difficulty.pk]))
+            if can_forward
+            else ""
+        )
 
     def get_sections(self):
         answers = self.object.answers.select_related("organisation", "sentinel__person", "noted_by")
@@ -242,17 +253,21 @@ class CycleDetailView(RecordInspectView):
                 record.answer.organisation,
                 format_severity_html(record),
                 record.text,
+                format_phone_contacts(
+                    sentinels.get(record.answer.organisation_id, ()), record.answer.organisation
+                ),
+                self.format_forwarding(record),
             ]
-            for record in Difficulty.objects.filter(answer__cycle=self.object).select_related(
-                "answer__organisation"
-            )
+            for record in Difficulty.objects.filter(answer__cycle=self.object)
+            .select_related("answer__organisation")
+            .prefetch_related("forwardings")
         ]
         unanswered = [
             [
                 record.organisation,
                 format_phone_contacts(sentinels.get(record.organisation_id, ()), record.organisation),
             ]
-            + [french_date(record.called_on, "j F"), self.note(record, "Saisir sa réponse")]
+            + [french_date(record.called_on, "j F"), self.format_answer_link(record, "Saisir sa réponse")]
             for record in answers
             if not record.answered_at
         ]
@@ -260,7 +275,7 @@ class CycleDetailView(RecordInspectView):
             [record.organisation, french_date(record.answered_at, "j F à H:i")]
             + [
                 record.sentinel.person if record.sentinel else record.noted_by or "",
-                self.note(record, "Corriger"),
+                self.format_answer_link(record, "Corriger"),
             ]
             for record in answers
             if record.answered_at
@@ -268,7 +283,7 @@ class CycleDetailView(RecordInspectView):
         sections = [
             TableSection(
                 "Difficultés",
-                ["Thème", "Structure", "Gravité", "Précisions"],
+                ["Thème", "Structure", "Gravité", "Précisions", "Contact", "Transmission"],
                 difficulties,
                 "Aucune difficulté signalée.",
             ),
@@ -311,7 +326,6 @@ class CycleViewSet(RecordViewSet):
     add_label = OpenCycleView.label
     add_view_class, inspect_view_class = OpenCycleView, CycleDetailView
     edit_enabled = False
-    form_fields = ()
     transitions = (PublishSynthesisView, CorrectSynthesisView, WithdrawSynthesisView)
     list_display = [
         "__str__",
@@ -327,6 +341,9 @@ class CycleViewSet(RecordViewSet):
 
 class ForwardDifficultyView(ForwardToAuthorityView):
     service_argument = "difficulty"
+
+    def get_detail_url(self, record):
+        return record.answer.cycle.get_backoffice_url()
 
     def proposed_text(self):
         difficulty = self.object
@@ -351,7 +368,6 @@ class DifficultyViewSet(RecordViewSet):
     icon = "warning"
     add_enabled = edit_enabled = False
     inspect_view_class = DifficultyDetailView
-    form_fields = ()
     select_related = ("answer__organisation", "answer__cycle")
     ordering = ("-answer__cycle__opened_on", "-severity", "pk")
     list_filter = ("theme", "severity")

@@ -4,24 +4,20 @@ from __future__ import annotations
 
 import django_filters
 from django import forms
-from django.db.models import QuerySet
 from django.urls import reverse
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.widgets.button import HeaderButton
 
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.organisations.models import Organisation
 from association.people.backoffice.choosers import person_chooser
 from association.people.models import Person
-from cms.backoffice import reports
 from cms.backoffice.display import AbsoluteDateColumn, link, link_to_record
 from cms.backoffice.filters import checkbox_filter
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.dated import today
 from cms.core.primary_keys import parse_pk
 from observatory.models import Sentinel
 from observatory.sentinels import services
@@ -131,12 +127,25 @@ class SentinelFilters(WagtailFilterSet):
 
 
 class SentinelIndexView(RecordIndexView):
-    @property
-    def header_buttons(self):
-        coverage_button = HeaderButton(
-            CoverageReport.page_title, url=reverse(CoverageReport.url_name), icon_name="warning"
+    template_name = "backoffice/observatory/sentinels.html"
+
+    def get_vacancies_section(self) -> CollapsedTableSection:
+        """List the organisations that have no sentinel, each with a link to appoint one."""
+        add_url = reverse("sentinel:add")
+        rows = [
+            [
+                link_to_record(organisation),
+                organisation.city,
+                organisation.phone,
+                link("Nommer", f"{add_url}?structure={organisation.pk}"),
+            ]
+            for organisation in get_organisations_without_sentinel().order_by("department", "search_text")
+        ]
+        return CollapsedTableSection(
+            f"Structures sans sentinelle ({len(rows)})",
+            ["Structure", "Commune", "Téléphone", "Sentinelle"],
+            rows,
         )
-        return [*super().header_buttons, coverage_button]
 
 
 class SentinelViewSet(RecordViewSet):
@@ -149,7 +158,6 @@ class SentinelViewSet(RecordViewSet):
         SentinelDetailView,
     )
     edit_enabled = False
-    form_fields = ()
     filterset_class = SentinelFilters
     search_fields = ("person__search_text", "organisation__search_text")
     ordering = ("organisation__search_text", "-role", "-pk")
@@ -179,54 +187,4 @@ class SentinelViewSet(RecordViewSet):
         return Sentinel.objects.select_related("person", "organisation").prefetch_related("person__emails")
 
 
-class CoverageReport(reports.ReportView):
-    model = Sentinel
-    page_title = "Structures sans sentinelle"
-    header_icon = "warning"
-    url_name = "observatory_coverage"
-    template_name = "backoffice/observatory/coverage.html"
-
-    def get_uncovered_organisations(self) -> QuerySet[Organisation]:
-        return (
-            get_organisations_without_sentinel().select_related("type").order_by("department", "search_text")
-        )
-
-    def get_export_table(self):
-        rows = [
-            [
-                str(organisation),
-                organisation.type or "",
-                organisation.city,
-                organisation.phone,
-                organisation.email,
-            ]
-            for organisation in self.get_uncovered_organisations()
-        ]
-        return (
-            f"{self.page_title} {today():%Y-%m-%d}",
-            ["Structure", "Type", "Commune", "Téléphone", "E-mail"],
-            rows,
-        )
-
-    def get_context_data(self, **kwargs):
-        add_url = reverse("sentinel:add")
-        rows = [
-            [
-                link_to_record(organisation),
-                organisation.city,
-                organisation.phone,
-                link("Nommer", f"{add_url}?structure={organisation.pk}"),
-            ]
-            for organisation in self.get_uncovered_organisations()
-        ]
-        listing = TableSection(
-            f"Sans sentinelle ({len(rows)})",
-            ["Structure", "Commune", "Téléphone", "Sentinelle"],
-            rows,
-            "Toutes les structures ont une sentinelle.",
-        )
-        return super().get_context_data(**kwargs) | {"section": listing}
-
-
-reports.register(CoverageReport, "sentinelles")
 sentinel_viewset = SentinelViewSet()
