@@ -19,46 +19,43 @@ def merge_sentinels(sides):
     return move_all_rows(sides)
 
 
-def merge_answers(sides):
-    """Move the survey answers, keeping the more informative one when both are in the same cycle.
+def _keep_fuller_rows(sides, key, is_final, describe_conflict, is_started=lambda row: False):
+    """Move the rows. Of two with the same key, keep the final one, else the started one, else the survivor's.
 
-    The merge is blocked if both report difficulties.
+    Two final rows block the merge, with the message that `describe_conflict(row)` returns.
     """
-    survivor_by_cycle, steps, moved = {row.cycle_id: row for row in sides.survivor_rows}, [], []
+    survivor_by_key, steps, moved = {key(row): row for row in sides.survivor_rows}, [], []
     for row in sides.absorbed_rows:
-        duplicate = survivor_by_cycle.get(row.cycle_id)
-        if duplicate is None:
-            moved.append(row)
-        elif not row.difficulties.exists() and (duplicate.answered_at or not row.answered_at):
-            steps.append(DropStep(row, into=duplicate))
-        elif not duplicate.difficulties.exists():
-            steps.append(DropStep(duplicate, into=row))
-            moved.append(row)
-        else:
-            return [
-                MergeObstacle(
-                    f"Les deux fiches ont signalé des difficultés lors de l’{str(row.cycle).lower()}."
-                )
-            ]
-    return steps + ([MoveStep(moved)] if moved else [])
-
-
-def merge_submissions(sides):
-    """Move the submissions, dropping the unsubmitted one when both are in the same collection.
-
-    The merge is blocked if both were submitted.
-    """
-    survivor_by_collection, steps, moved = {row.collection_id: row for row in sides.survivor_rows}, [], []
-    for row in sides.absorbed_rows:
-        duplicate = survivor_by_collection.get(row.collection_id)
-        if duplicate and duplicate.submitted_on and row.submitted_on:
-            return [MergeObstacle(f"Les deux fiches ont transmis leurs données (« {row.collection} »).")]
-        if duplicate and not row.submitted_on:
+        duplicate = survivor_by_key.get(key(row))
+        if duplicate and is_final(row) and is_final(duplicate):
+            return [MergeObstacle(describe_conflict(row))]
+        if duplicate and (is_final(row), is_started(row)) <= (is_final(duplicate), is_started(duplicate)):
             steps.append(DropStep(row, into=duplicate))
         else:
             steps += [DropStep(duplicate, into=row)] if duplicate else []
             moved.append(row)
     return steps + ([MoveStep(moved)] if moved else [])
+
+
+def merge_answers(sides):
+    return _keep_fuller_rows(
+        sides,
+        key=lambda row: row.cycle_id,
+        is_final=lambda row: row.difficulties.exists(),
+        is_started=lambda row: bool(row.answered_at),
+        describe_conflict=lambda row: (
+            f"Les deux fiches ont signalé des difficultés lors de l’{str(row.cycle).lower()}."
+        ),
+    )
+
+
+def merge_submissions(sides):
+    return _keep_fuller_rows(
+        sides,
+        key=lambda row: row.collection_id,
+        is_final=lambda row: bool(row.submitted_on),
+        describe_conflict=lambda row: f"Les deux fiches ont transmis leurs données (« {row.collection} »).",
+    )
 
 
 def merge_indicator_values(sides):

@@ -230,7 +230,7 @@ class EntryReader(LineReader):
         """Add to a row the messages about its completeness and its validation by the authority.
 
         Args:
-            lacking: The result of Entry.obstacles() for the values after the import.
+            lacking: The result of Entry.get_submission_errors() for the values after the import.
         """
         if line_result.is_rejected or line_result.state == State.UNCHANGED:
             return
