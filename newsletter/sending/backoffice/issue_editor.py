@@ -194,6 +194,11 @@ class SendIssueView(IssueActionView):
             )
         if not self.issue.live:
             sentences.append("Le numéro sera publié sur le site au moment de l’envoi.")
+        if draft.go_live_at and draft.go_live_at > (scheduled_at or timezone.now()):
+            sentences.append("Il sera publié avant sa date de mise en ligne, qui sera effacée.")
+        if earlier := self.issue.campaigns.filter(state=Campaign.State.SCHEDULED).first():
+            day = french_date(earlier.scheduled_at, "j F Y à H:i")
+            sentences.append(f"L’envoi déjà programmé le {day} sera annulé.")
         return [
             *sentences,
             "Vous pouvez le corriger jusque-là : la dernière version enregistrée partira."

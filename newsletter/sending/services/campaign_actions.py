@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Collection
 from datetime import datetime
 from typing import TYPE_CHECKING
@@ -25,6 +26,7 @@ if TYPE_CHECKING:
     from newsletter.audiences.models import Segment
 
 
+logger = logging.getLogger(__name__)
 State = Delivery.State
 
 
@@ -39,8 +41,11 @@ def send_issue(
     """Send the latest draft of an issue now, or schedule it. This replaces any earlier schedule.
 
     Raises:
-        BusinessRuleError: See prepare_campaign() and apply_campaign_action().
+        BusinessRuleError: Somebody else locked the issue. See also prepare_campaign() and
+            apply_campaign_action().
     """
+    if issue.locked and issue.locked_by != user:
+        raise BusinessRuleError("Ce numéro est verrouillé par une autre personne : déverrouillez-le d’abord.")
     for earlier in issue.campaigns.select_for_update(of=("self",)).filter(state=Campaign.State.SCHEDULED):
         apply_campaign_action(campaign=earlier, action=CampaignAction.CANCEL, user=user)
     campaign = prepare_campaign(issue=issue.get_latest_revision_as_object(), segments=segments, user=user)
@@ -153,6 +158,9 @@ def start_due_campaigns(now: datetime | None = None) -> int:
             release_campaign(campaign)
         except BusinessRuleError as error:
             pause_automatically(campaign, Truncator(str(error)).chars(300))
+        except Exception:  # The other campaigns must still start.
+            logger.exception("Campaign %s could not be released.", campaign.pk)
+            pause_automatically(campaign, "Une erreur technique a empêché la publication du numéro.")
     return len(campaigns)
 
 

@@ -89,6 +89,19 @@ def test_unfinished_correction_pauses_the_campaign_until_it_is_fixed(draft, sche
     assert (drain(newsletter_queue), IssuePage.objects.get(pk=draft.pk).live) == (2, True)
 
 
+def test_unexpected_error_at_departure_pauses_the_campaign(scheduled, monkeypatch):
+    monkeypatch.setattr("newsletter.sending.services.campaign_actions.store_links", lambda campaign: 1 / 0)
+    assert start_due_campaigns(scheduled.scheduled_at) == 1
+    assert "erreur technique" in Campaign.objects.get().pause_reason
+    assert not IssuePage.objects.get(pk=scheduled.issue_id).live
+
+
+def test_issue_locked_by_a_colleague_is_not_sent(draft, press, staff):
+    draft.locked, draft.locked_by = True, staff(Role.COMMUNICATION_OFFICER)
+    with pytest.raises(BusinessRuleError, match="verrouillé"):
+        send_issue(issue=draft, segments=[press])
+
+
 def test_new_schedule_replaces_the_earlier_one_unless_it_fails(draft, scheduled, press):
     with pytest.raises(BusinessRuleError, match="Personne ne recevrait"):
         send_issue(issue=draft)
