@@ -1,7 +1,7 @@
 // The activity reader, 4 of 5: turns the rows of a layout into figures by board name and date.
 "use strict";
 
-const isTotalLabel = (text) => /^((sous|ss) )?tota(l|ux)\b|^(somme|ensemble|moyenne|cumul|toutes)\b|\btotal$/.test(normalize(text));
+const isTotalLabel = (text) => /^[stemc]|total/i.test(text) && /^((sous|ss) )?tota(l|ux)\b|^(somme|ensemble|moyenne|cumul|toutes)\b|\btotal$/.test(normalize(text));
 
 /**
  * Return {entries, skipped}. An entry is {line, name, place, day, until, values}, and `day` is empty for a
@@ -22,11 +22,17 @@ function readRecords(table, roles, findBoard, skipped) {
   const { anchor, columns } = table;
   const indexesOf = (role) => columns.flatMap((column, index) => (roles[column.key] === role ? [index] : []));
   const [dateAt, untilAt, measureAt] = ["date", "until", "measure"].map((role) => indexesOf(role)[0]);
-  const readDate = (text = "", index) => {
+  const parseDate = (text = "", index) => {
     if (!isNumber(text)) return parsePeriod(text, anchor);
     const number = parseInt(text, 10);
     if (number <= 53) return /\bsem/i.test(columns[index].heading) ? parsePeriod(`S${number}`, anchor) : null;
     return number < 60000 ? parsePeriod(formatSerialDay(number), anchor) : null;
+  };
+  // A list of cases repeats each date many times.
+  const dates = new Map();
+  const readDate = (text, index) => {
+    if (!dates.has(text)) dates.set(text, parseDate(text, index));
+    return dates.get(text) && { ...dates.get(text) };
   };
   const readTitleDate = (text) => (/\b(a jour|maj|edite|imprime|extrait|export|envoye|fait)/.test(normalize(text)) ? null : parsePeriod(text, anchor));
   const titleDates = table.titles.map(readTitleDate).filter(Boolean);

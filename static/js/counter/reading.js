@@ -19,7 +19,7 @@ async function readWorksheets(file, loadLibrary) {
     const options = { type: text ? "string" : "array", raw: true, cellNF: true, cellText: false, cellHTML: false };
     book = bytes[0] === 80 ? XLSX.parse_zip(openArchive(bytes), options) : XLSX.read(text ?? bytes, options);
   } catch (error) {
-    throw /password|encrypt/i.test(error.message) ? new FileError("Ce classeur est protégé : enregistrez-en une copie sans mot de passe.") : error;
+    throw /password|encryption ?info/i.test(error.message) ? new FileError("Ce classeur est protégé : enregistrez-en une copie sans mot de passe.") : error;
   }
   return book.SheetNames.map((name, index) => ({
     name,

@@ -115,6 +115,7 @@ function straighten(rows, anchor) {
 
 /** Rewrite the bare numbers that follow or sit under « Semaine » as S48, S49. */
 function labelWeekNumbers(cells, index, rows) {
+  if (!/semaine/i.test(`${cells} ${rows[index - 1]}`)) return cells;
   const numbers = cells.filter(isNumber).map(Number);
   const isSequence = numbers.length > 1 && numbers.every((number, rank) => !rank || number === numbers[rank - 1] + 1 || (number === 1 && numbers[rank - 1] > 51));
   const isLabelled = isSequence && [...cells, rows[index - 1]?.[cells.findLastIndex(isNumber)] ?? ""].some((cell) => /\bsemaines?$/.test(normalize(cell)));
