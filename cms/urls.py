@@ -11,6 +11,7 @@ from wagtail.documents import urls as wagtaildocs_urls
 
 from association.meetings.date_poll_views import DatePollAnswerView
 from association.membership.confirmations.public_page import ConfirmationView
+from association.organisations.views import town_suggestions
 from association.people.accounts.backoffice.own_name import AccountView
 from association.people.declaration_link_views import RequestedDeclarationView
 from association.people.experts import ExpertsView
@@ -60,6 +61,7 @@ urlpatterns = [
     path("personnes/", ExpertsView.as_view(), name="experts"),
     path("personnes/<slug:slug>/", PublicProfileView.as_view(), name="public_profile"),
     path("declaration/<str:token>/", RequestedDeclarationView.as_view(), name="declaration_asked"),
+    path("recherche/communes/", town_suggestions, name="town_suggestions"),
     path("recherche/", include("cms.site.search.urls")),
     path("reunions/sondage/<str:token>/", DatePollAnswerView.as_view(), name="date_poll_answer"),
     path("reunions/", include("association.groups.answer_page")),

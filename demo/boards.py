@@ -49,6 +49,11 @@ REGIONAL = [
     ("RCP sarcomes", "sarcome", "216", f"{TRIO}, anapath", "rares"),
     ("RCP pédiatrique", "pediatrie", "429", "pediatrie (2), radiotherapie, chirurgie", "pediatrique"),
 ]
+#: Boards for a situation rather than an organ, also in the two largest facilities.
+DEDICATED = [
+    ("RCP d’oncogériatrie", "polyvalente", "220", TRIO, "standard"),
+    ("RCP adolescents et jeunes adultes", "aja", "221", f"{TRIO}, pediatrie", "standard"),
+]
 SARCOMA_GUIDANCE = "Contactez la RCP sarcomes dès la suspicion, avant toute biopsie."
 HOURS = ("8 h", "12 h 30", "13 h", "17 h", "17 h 30", "18 h", "18 h 30")
 
@@ -76,7 +81,7 @@ def make(staff):
 
 def _plan_boards(facilities):
     """Return (facility, 3C, subject) for each board. All facilities but three have at least one."""
-    firsts, others = [], []
+    firsts, others, dedicated = [], [], []
     for facility, centre, codes in facilities[:10] + facilities[13:]:
         largest = codes is care_facilities.ALL
         subjects = [
@@ -89,11 +94,12 @@ def _plan_boards(facilities):
         always = subjects + REGIONAL if largest else subjects[:1]
         firsts += [(facility, centre, subject) for subject in always]
         others += [(facility, centre, subject) for subject in subjects if subject not in always]
+        dedicated += [(facility, centre, subject) for subject in DEDICATED if largest]
     spare = [
         (entry, centre, ("RCP polyvalente", "polyvalente", "221", TRIO, "standard"))
         for entry, centre, _ in facilities[13:]
     ]
-    return [*firsts, *others, *spare][:COUNT]
+    return [*firsts, *others, *spare][: COUNT - len(dedicated)] + dedicated
 
 
 def _board(facility, centre, title, code, quorum, kind):

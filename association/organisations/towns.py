@@ -3,20 +3,25 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from difflib import get_close_matches
 from functools import cache, lru_cache
 from pathlib import Path
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from association.organisations.rules.display_names import recase_town
 from association.organisations.rules.places import get_postcode_department
 from association.records.names import normalize_for_search
 
+if TYPE_CHECKING:
+    from association.organisations.models.reference import Department
+
 TOWNS_FILE = Path(__file__).parent / "reference/towns.csv"
 #: Names are truncated to this length before being looked up and cached. The longest in France has 45
 #: characters.
 MAX_TOWN_NAME_LENGTH = 120
+MAX_QUERY_LENGTH = 80
+MAX_SUGGESTIONS = 8
 
 
 class Town(NamedTuple):
@@ -115,9 +120,12 @@ def parse_town_query(text: str, departments: Iterable[str]) -> Town | None:
     if postcode is None:
         department = find_department_for_town(text, departments) if text else None
         return find_town("", text, department) if department else None
-    if name := text.replace(postcode[0], "").strip(" ,()"):
+    if name := normalize_town_name(text.replace(postcode[0], "")):
         return find_town(postcode[0], name)
-    return _get_central_town(postcode[0])
+    # La Poste reserves the CEDEX codes whose third digit is 0 for the prefecture: 31059 is Toulouse.
+    return _get_central_town(postcode[0]) or (
+        _get_largest_town(f"{postcode[0][:2]}000") if postcode[0][2] == "0" else None
+    )
 
 
 @lru_cache(maxsize=10_000)
@@ -130,16 +138,92 @@ def _get_central_town(postcode: str) -> Town | None:
 
 
 def suggest_towns(text: str, departments: Iterable[str]) -> list[Town]:
-    """Return up to six towns of the given departments that a text may refer to, best match first.
+    """Return the towns that a text may refer to, even if it is only partly typed, best match first.
 
-    Close spellings come first, then towns whose full name is in the text, as in « à côté de Mende ».
+    Args:
+        text: A name, a postcode or a CEDEX code, or the beginning of one.
+        departments: The codes of the departments to search for a name alone.
     """
-    typed, by_name = f" {normalize_town_name(text)} ", {}
-    for town in (town for code in departments for town in get_department_towns(code)):
-        by_name.setdefault(town.normalized_name, {}).setdefault(get_postcode_department(town.postcode), town)
-    names = sorted((name for name in by_name if f" {name} " in typed), key=len, reverse=True)
-    names = list(dict.fromkeys([*get_close_matches(typed.strip(), by_name, 4, 0.78), *names]))
-    return [town for name in names for town in by_name[name].values()][:6]
+    digits = re.search(r"^\d{2,5}\b|\b\d{5}\b", text, re.ASCII)
+    postcode = digits[0] if digits else ""
+    name = normalize_town_name(text.replace(postcode, ""))
+    if name:
+        codes = [get_postcode_department(postcode)] if postcode else departments
+        towns = _match_name(name, [town for code in codes for town in _get_towns_by_size(code)])
+    else:
+        towns = _match_postcode(postcode) if postcode else []
+    # A large town has several postcodes, but is suggested once.
+    unique = {}
+    for town in towns:
+        unique.setdefault((town.name, town.latitude), town)
+    return list(unique.values())[:MAX_SUGGESTIONS]
+
+
+def _match_name(name: str, towns: list[Town]) -> list[Town]:
+    """Return the towns with a word that starts with a normalised name, otherwise those spelt like it.
+
+    The exact name comes first, then names that start with it (article aside), each from the largest town.
+    """
+    starts = tuple(article + name for article in ("", "l ", "le ", "la ", "les "))
+    matches = [town for town in towns if f" {name}" in f" {town.normalized_name}"]
+    matches.sort(
+        key=lambda town: (
+            town.normalized_name != name,
+            not town.normalized_name.startswith(starts),
+            -town.population,
+        )
+    )
+    if matches:
+        return matches
+    close = get_close_matches(name, {town.normalized_name for town in towns}, 4, 0.78)
+    # The name may also be part of a sentence, as in « à côté de Mende ».
+    matches = [
+        town for town in towns if town.normalized_name in close or f" {town.normalized_name} " in f" {name} "
+    ]
+    return sorted(matches, key=lambda town: -town.population)
+
+
+def _match_postcode(prefix: str) -> list[Town]:
+    """Return the towns whose postcode starts with these digits, from the largest.
+
+    CEDEX codes are not in the file. Most follow the ordinary postcode of their town (81108 for Castres,
+    81100), and the others belong to the department's largest town (34295 for Montpellier).
+    """
+    towns = [
+        town
+        for town in _get_towns_by_size(get_postcode_department(prefix))
+        if town.postcode.startswith(prefix)
+    ]
+    return towns or [town for length in (3, 4, 2) if (town := _get_largest_town(prefix[:length]))]
+
+
+def _get_largest_town(prefix: str) -> Town | None:
+    towns = _get_towns_by_size(get_postcode_department(prefix))
+    return next((town for town in towns if town.postcode.startswith(prefix)), None)
+
+
+def _get_towns_by_size(department: str) -> list[Town]:
+    """Return a department's towns from the largest, each under all its postcodes."""
+    towns = get_department_towns(department)
+    sizes = {town.name: town.population for town in towns if town.population}
+    return sorted(towns, key=lambda town: -sizes.get(town.name, 0))
+
+
+class TownSearch:
+    """The base of a public search that has a « commune » field.
+
+    Attributes:
+        town: The town that was typed, or None if there is none, or if it is unknown or ambiguous.
+    """
+
+    def __init__(self, query: Mapping[str, str], departments: Iterable[Department]) -> None:
+        self.departments = list(departments)
+        self.town_query = query.get("commune", "").strip()[:MAX_QUERY_LENGTH]
+        self.town = parse_town_query(self.town_query, [department.code for department in self.departments])
+
+    @property
+    def suggested_towns(self) -> list[Town]:
+        return suggest_towns(self.town_query, [department.code for department in self.departments])
 
 
 def _manhattan_distance(town: Town, other: Town) -> float:
@@ -162,7 +246,7 @@ def normalize_town_name(town: str) -> str:
 
     « ST-BRIEUC CEDEX 1 » becomes "saint brieuc", and « Paris 13e » becomes "paris".
     """
-    return re.sub(r" (cedex|\d).*", "", _normalize_abbreviations(town))
+    return re.sub(r"(^cedex| cedex| \d).*", "", _normalize_abbreviations(town))
 
 
 def _normalize_abbreviations(town: str) -> str:

@@ -84,8 +84,14 @@ NEEDS_BY_CODE = {need.code: need for need in (
     Need(
         "demarches", "Argent, droits, démarches",
         "argent, financier, financière, loyer, factures, payer, crédit, emprunt, prêt, assurance, mutuelle, "
-        "droits, démarches, papiers, sociale, mdph, ald, indemnités, transport, taxi, logement",
+        "droits, démarches, papiers, sociale, mdph, ald, indemnités, logement",
         ("social",),
+    ),
+    Need(
+        "transport", "Transport, hébergement",
+        "transport, taxi, vsl, trajet, emmener, emmène, amener, conduire, véhicule, voiture, hébergement, "
+        "héberger, hôtel, loger, où dormir, dormir près, dormir sur place, maison parents",
+        ("social",), is_common=False,
     ),
     Need(
         "quotidien", "Enfants, ménage, courses",
@@ -100,7 +106,7 @@ NEEDS_BY_CODE = {need.code: need for need in (
     Need(
         "proches", "Aider un proche",
         "proche, aidant, mon mari, ma femme, conjoint, ma mère, mon père, deuil, répit, parler enfants, "
-        "annoncer enfants",
+        "annoncer enfants, dire enfants, expliquer enfants",
         ("soutien-proches",),
     ),
     Need(
@@ -139,7 +145,8 @@ NEEDS_BY_CODE = {need.code: need for need in (
     Need("palliatifs", "Soins palliatifs", "palliatif, fin vie", ("soins-palliatifs",), is_common=False),
     Need(
         "heredite", "Savoir si c’est héréditaire",
-        "héréditaire, hérédité, génétique, oncogénétique, brca, lynch, cancers famille",
+        "héréditaire, hérédité, génétique, oncogénétique, brca, lynch, cancers famille, "
+        "antécédents familiaux, ont eu cancer, ma mère ont eu cancer, mon père ont eu cancer",
         kinds=("genetique",), is_common=False,
     ),
     Need(

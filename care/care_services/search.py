@@ -9,7 +9,7 @@ from django.db.models import Q, QuerySet
 
 from association.organisations.models import TumourSite
 from association.organisations.territory import network_departments
-from association.organisations.towns import Town, normalize_town_name, parse_town_query, suggest_towns
+from association.organisations.towns import Town, TownSearch, normalize_town_name
 from care.care_services import areas
 from care.care_services.kinds import HOME_CARE, SERVICE_KINDS_BY_CODE
 from care.care_services.models import CareService
@@ -18,7 +18,7 @@ from care.facilities.rules import distance_km
 from cms.core.dated import today
 from cms.core.words import get_search_terms, tokenize_text
 
-#: Within this distance, being free and open to all ranks a service higher than being close.
+#: Within this distance, being free ranks a service higher than being close.
 NEARBY_RADIUS_KM = 30
 
 
@@ -74,14 +74,14 @@ class ServiceResult:
 
     @property
     def rank(self) -> tuple[float, ...]:
-        """The sort key: availability, then nearby services by openness and price, then distance."""
+        """The sort key: availability, being open to all, price if nearby, then distance."""
         service = self.service
         distance = 0 if self.makes_home_visits else self.distance
         unavailable = service.is_suspended or not service.is_recruiting
         if distance is not None and distance > NEARBY_RADIUS_KM:
-            return (unavailable, 1, distance)
+            return (unavailable, not service.open_to_all, 1, distance)
         price = {service.Price.FREE: 0, service.Price.PAID: 2}.get(service.price, 1)
-        return (unavailable, 2 if distance is None else 0, not service.open_to_all, price, distance or 0)
+        return (unavailable, not service.open_to_all, 2 if distance is None else 0, price, distance or 0)
 
 
 def rank_services(services: Iterable[CareService], town: Town | None = None) -> list[ServiceResult]:
@@ -102,7 +102,7 @@ def rank_services(services: Iterable[CareService], town: Town | None = None) -> 
     return sorted(results, key=lambda result: result.rank)
 
 
-class ServiceSearch:
+class ServiceSearch(TownSearch):
     """A visitor's filters: need (typed or chosen), town, kind, department, tumour site, price, home visits.
 
     Invalid values are ignored.
@@ -117,12 +117,10 @@ class ServiceSearch:
         self.need = None if self.text else NEEDS_BY_CODE.get(query.get("pour"))
         self.needs = [self.need] if self.need else detect_needs(self.text)
         self.kind = SERVICE_KINDS_BY_CODE.get(query.get("type"))
-        self.departments = list(network_departments())
+        super().__init__(query, network_departments())
         self.department = next(
             (choice for choice in self.departments if choice.code == query.get("departement")), None
         )
-        self.town_query = query.get("commune", "").strip()[:80]
-        self.town = parse_town_query(self.town_query, [choice.code for choice in self.departments])
         if not self.town and (
             matching_departments := [
                 choice
@@ -138,10 +136,6 @@ class ServiceSearch:
     @property
     def _is_by_site(self):
         return self.kind and "sites" in self.kind.fields
-
-    @property
-    def suggested_towns(self):
-        return suggest_towns(self.town_query, [department.code for department in self.departments])
 
     def get_results(self) -> list[ServiceResult]:
         """Return the ranked results. A text that names no need is searched for in names and summaries."""

@@ -11,6 +11,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import HeaderButton
 
 from care.coverage import documents
+from care.coverage.maps import build_coverage_map
 from care.coverage.measures import FAR_KM, NEAR_KM, RegionalCoverage
 from care.coverage.services import (
     NO_OPEN_NEEDS_MESSAGE,
@@ -65,7 +66,7 @@ class CoverageReport(reports.ReportView):
         )
         return [
             (
-                measure.label,
+                measure,
                 finding,
                 link_to_record(needs_by_title[measure.label], "Voir le besoin")
                 if measure.label in needs_by_title
@@ -75,9 +76,22 @@ class CoverageReport(reports.ReportView):
             if (finding := self.coverage.finding(measure))
         ]
 
+    def get_mapped_measure(self):
+        """Return the care chosen with `?soin=`, else the worst covered of those that the region offers."""
+        return max(
+            self.coverage.measures,
+            key=lambda measure: (
+                measure.code == self.request.GET.get("soin"),
+                bool(measure.places),
+                sum(measure.population_beyond[FAR_KM].values()),
+            ),
+        )
+
     def get_context_data(self, **kwargs):
         headings, rows = self.coverage.grid()
         return super().get_context_data(**kwargs) | {
+            "measures": self.coverage.measures,
+            "map": build_coverage_map(self.coverage, self.get_mapped_measure()),
             "findings": self.findings(),
             "distances": TableSection("Part des habitants loin de chaque soin", *self.coverage.distances()),
             "grid": TableSection(

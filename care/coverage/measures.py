@@ -35,6 +35,8 @@ class CoverageMeasure:
         counts: The number of services, by department code.
         population_beyond: The population out of reach, as {distance in km: {department code: inhabitants}}.
         at_home: Whether this is home care. A town is then covered if it is served, whatever the distance.
+        reached: The indexes of the towns within reach, by distance in km.
+        places: The (latitude, longitude) of the services. Home care has none.
     """
 
     code: str
@@ -42,6 +44,8 @@ class CoverageMeasure:
     counts: Counter
     population_beyond: dict
     at_home: bool
+    reached: dict
+    places: set
 
 
 class RegionalCoverage:
@@ -69,7 +73,7 @@ class RegionalCoverage:
             served = {
                 index for index, town in enumerate(self.towns) if parts & areas.get_parts_covering(town)
             }
-            reached = dict.fromkeys((NEAR_KM, FAR_KM), served)
+            reached, places = dict.fromkeys((NEAR_KM, FAR_KM), served), set()
         else:
             # Positions are rounded to about a kilometre, so that services in the same town count as one
             # place.
@@ -95,6 +99,8 @@ class RegionalCoverage:
             Counter(code for service in services for code in service.departments),
             population_beyond,
             at_home,
+            reached,
+            places,
         )
 
     def format_share_beyond(self, measure: CoverageMeasure, limit: int) -> str:

@@ -12,7 +12,7 @@ from django.db.models import Q, QuerySet
 
 from association.organisations.models import Organisation, TreatmentLicence
 from association.organisations.territory import network_departments
-from association.organisations.towns import parse_town_query, suggest_towns
+from association.organisations.towns import TownSearch
 from care.boards.models import TumorBoard
 from care.care_services.models import CareService
 from care.entries.models.contacts import CentreAttachment
@@ -72,7 +72,7 @@ class FacilityRow:
         return bool(self.codes & rules.PAEDIATRIC_LICENCES)
 
 
-class FacilitySearch:
+class FacilitySearch(TownSearch):
     """A search for facilities by treatment, organ, age group and nearby town.
 
     Invalid filter values are ignored. An unknown town is reported to the visitor.
@@ -84,13 +84,7 @@ class FacilitySearch:
         self.treatment = next((choice for choice in Treatment if choice == query.get("traitement")), None)
         self.organ = next((choice for choice in Organ if choice == query.get("organe")), None)
         self.age = next((choice for choice in AgeGroup if choice == query.get("age")), None)
-        self.departments = list(network_departments())
-        self.town_query = query.get("commune", "").strip()[:80]
-        self.town = parse_town_query(self.town_query, [department.code for department in self.departments])
-
-    @property
-    def suggested_towns(self):
-        return suggest_towns(self.town_query, [department.code for department in self.departments])
+        super().__init__(query, network_departments())
 
     def facilities(self) -> list[FacilityRow]:
         """Return the matching facilities, nearest first if a town is given, else by department and name."""

@@ -1,11 +1,12 @@
-// Titles proposed while one types a search (a combobox with its list). Without it, the form does it all.
+// Suggestions shown while one types a search or a town (a combobox with its list). The forms work without them.
 const WAIT = 180;
 const SHORTEST = 2;
 
-function follow(form) {
-  const input = form.querySelector("input[type=search]");
+// `source` is the URL of the suggestions, `holder` receives their list, and `choose` is given the chosen one.
+function follow(input, holder, source, choose) {
   const list = document.createElement("ul");
   const said = document.createElement("span");
+  let suggestions = [];
   let options = [];
   let active = -1;
   let timer = 0;
@@ -22,7 +23,7 @@ function follow(form) {
   input.setAttribute("aria-autocomplete", "list");
   input.setAttribute("aria-expanded", "false");
   input.setAttribute("aria-controls", list.id);
-  form.append(list, said);
+  holder.append(list, said);
 
   function close() {
     window.clearTimeout(timer);
@@ -43,13 +44,12 @@ function follow(form) {
     }
   }
 
-  function optionFor({ title, kind, url }, number) {
+  function optionFor({ title, kind }, number) {
     const option = document.createElement("li");
     const name = document.createElement("span");
     const sort = document.createElement("span");
     option.id = `${list.id}-${number}`;
     option.className = "suggestion";
-    option.dataset.url = url;
     option.setAttribute("role", "option");
     name.textContent = title;
     sort.textContent = kind;
@@ -58,7 +58,13 @@ function follow(form) {
     return option;
   }
 
-  function show(suggestions) {
+  function pick(place) {
+    close();
+    choose(suggestions[place]);
+  }
+
+  function show(received) {
+    suggestions = received;
     options = suggestions.map(optionFor);
     list.replaceChildren(...options);
     mark(-1);
@@ -71,7 +77,7 @@ function follow(form) {
   async function ask(text) {
     asking.abort();
     asking = new AbortController();
-    const address = new URL(form.dataset.suggestions, window.location.href);
+    const address = new URL(source, window.location.href);
     address.searchParams.set("q", text);
     try {
       const response = await fetch(address, { signal: asking.signal, headers: { Accept: "application/json" } });
@@ -103,7 +109,7 @@ function follow(form) {
       mark(((active + 1 + step + places) % places) - 1);
       event.preventDefault();
     } else if (event.key === "Enter" && active >= 0) {
-      window.location.assign(options[active].dataset.url);
+      pick(active);
       event.preventDefault();
     } else if (event.key === "Escape") {
       close();
@@ -115,9 +121,30 @@ function follow(form) {
   list.addEventListener("click", (event) => {
     const option = event.target.closest("[role=option]");
     if (option) {
-      window.location.assign(option.dataset.url);
+      pick(options.indexOf(option));
     }
   });
 }
 
-document.querySelectorAll("[data-suggestions]").forEach(follow);
+document.querySelectorAll("[data-suggestions]").forEach((form) => {
+  follow(form.querySelector("input[type=search]"), form, form.dataset.suggestions, ({ url }) => window.location.assign(url));
+});
+
+// A search names its town field "commune", and a postal address names it "city".
+const townsUrl = document.currentScript.dataset.towns;
+document.querySelectorAll("input[name=commune], input[name=city]").forEach((input) => {
+  const postcodeInput = input.form.elements.postcode;
+  const holder = document.createElement("div");
+  holder.className = "town-suggestions";
+  input.after(holder);
+  if (!postcodeInput) {
+    input.autocomplete = "off";
+  }
+  follow(input, holder, townsUrl, ({ title: town, kind: postcode }) => {
+    input.value = postcodeInput ? town : `${town} (${postcode})`;
+    // A postcode that was typed is kept: it may be a CEDEX code, or one of the town's other postcodes.
+    if (postcodeInput && (!postcodeInput.value || postcodeInput.value === postcodeInput.dataset.suggested)) {
+      postcodeInput.value = postcodeInput.dataset.suggested = postcode;
+    }
+  });
+});

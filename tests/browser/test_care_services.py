@@ -56,7 +56,9 @@ def test_mobile_visitor_finds_and_calls_free_psychological_help(open_page, hospi
     page = open_page(NARROW)
     page.goto("/aide/")
     page.get_by_label("De quoi avez-vous besoin").fill("parler à quelqu'un")
-    page.get_by_label("Votre commune").fill("Chanac")
+    page.get_by_label("Votre commune").fill("Chan")
+    page.get_by_role("option", name="Chanac").click()
+    expect(page.get_by_label("Votre commune")).to_have_value("Chanac (48230)")
     page.keyboard.press("Enter")
     first = page.locator(".offer").first
     expect(first).to_contain_text(re.compile(r"Écoute gratuite.*à\s1\d\skm.*Gratuit", re.DOTALL))
@@ -120,10 +122,15 @@ def test_private_psychologist_joins_confirms_and_withdraws(open_page, enter, hos
     field_values = {
         "Votre nom et votre profession": "Claire Fabre, psychologue",
         "Votre adresse e-mail": "claire@ville.invalid",
-        "Code postal": "48000", "Commune": "Mende", "Téléphone public": "04 65 71 00 42",
+        "Téléphone public": "04 65 71 00 42", "Commune": "mend",
     }  # fmt: skip
     for label, text in field_values.items():
         page.get_by_label(label, exact=True).fill(text)
+    expect(page.get_by_role("option", name="Mende")).to_be_visible()
+    sound(page, fits=True)
+    for key in ("ArrowDown", "Enter"):
+        page.keyboard.press(key)
+    expect(page.get_by_label("Code postal")).to_have_value("48000")
     page.get_by_label("Prise en charge psychologique").check()
     page.get_by_label("Prix").select_option(label="Payant")
     page.get_by_label("J’accepte").check()

@@ -52,7 +52,7 @@ def get_public_outputs(client, service):
     return texts | {name: read_leaflet(client, name).words for name in leaflets}
 
 
-def test_nearby_results_are_sorted_by_free_then_distance(client):
+def test_results_are_sorted_by_open_to_all_then_free_nearby_then_distance(client):
     making.service("Loin et gratuit")
     making.service("Payant ici", making.facility(**MENDE), price="payant")
     making.service("Gratuit à côté", making.facility(**MARVEJOLS))
@@ -62,7 +62,7 @@ def test_nearby_results_are_sorted_by_free_then_distance(client):
     making.service("Suspendu ici", making.facility(**MENDE), **pause)
     making.service_draft("Pas validé", making.facility(**MENDE))
     assert search_titles(client, "besoin=parler+à+quelqu’un&commune=mende") == [
-        "Gratuit à côté", "Payant ici", "Réservé ici", "Loin et gratuit", "Suspendu ici",
+        "Gratuit à côté", "Payant ici", "Loin et gratuit", "Réservé ici", "Suspendu ici",
     ]  # fmt: skip
     page = shown(client.get("/aide/?pour=parler&commune=48000"))
     assert "à vol d’oiseau" in page and re.search(r"à&nbsp;1\d&nbsp;km", page)
@@ -125,6 +125,18 @@ def test_misspelt_town_offers_suggestions(client, typed, offered):
     making.service()
     for path in ("/aide/", "/etablissements/"):
         assert offered in client.get(path, {"commune": typed}).text
+
+
+def test_coverage_map_shows_the_chosen_care_and_accounts_for_every_inhabitant(staff_client):
+    making.service("Centre", making.facility(**MENDE), "fertilite")
+    making.service("HAD", kind="domicile", towns_served="48")
+    manager = staff_client(Role.DIRECTORY_MANAGER)
+    default, at_home = (
+        manager.get(reverse("care_coverage"), {"soin": code}).context["map"] for code in ("?", "domicile")
+    )
+    assert default["measure"].code == "fertilite" and default["places"].count("M") == 1
+    assert len({sum(zone["population"] for zone in drawn["zones"]) for drawn in (default, at_home)}) == 1
+    assert [label["name"] for label in at_home["departments"] if not label["share"]] == ["Lozère"]
 
 
 def test_home_care_search_matches_town_and_hides_unauthorised_chemo(client):

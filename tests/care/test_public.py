@@ -59,6 +59,44 @@ def test_finder_shows_replacement_board_and_widens_empty_search(client, clock):
     assert [offer.board for offer in client.get(f"{FINDER}&departement=48").context["offers"]] == [other]
 
 
+def test_finder_orders_boards_by_distance_from_a_town_to_their_nearest_organiser(client):
+    making.board("Toulouse")
+    making.board("Rodez", making.facility(**RODEZ))
+    making.board("Sans adresse", making.facility(city="", postcode=""))
+    making.board("Partagée").co_organisers.add(making.facility("Hôpital voisin", **making.MENDE))
+    url = f"{FINDER}&commune=Marvejols"
+    response = client.get(url)
+    titles = [offer.board.title for offer in response.context["offers"]]
+    assert titles == ["Partagée", "Rodez", "Toulouse", "Sans adresse"]
+    assert "avec Hôpital voisin" in response.text
+    assert count_page_queries(client, url) <= get_query_budget(url)
+
+
+def test_finder_selects_the_boards_dedicated_to_a_situation(client):
+    making.board("Ordinaire")
+    making.board("Oncogériatrie", site="polyvalente", code="220")
+    making.board("AJA", site="aja", code="221")
+    making.board("Sarcomes", site="sarcome", code="216")
+    for query, titles in [
+        ("situation=personne-agee", ["Oncogériatrie"]),
+        ("situation=personne-agee&localisation=digestif", ["Oncogériatrie"]),
+        ("situation=jeune-adulte", ["AJA"]),
+        ("situation=cancer-rare", ["Sarcomes"]),
+        ("situation=cancer-rare&localisation=digestif", []),
+    ]:
+        response = client.get(f"/rcp/trouver/?{query}")
+        assert [offer.board.title for offer in response.context["offers"]] == titles
+    assert "Aucune RCP dédiée" in response.text
+
+
+def test_finder_gives_the_last_working_day_before_a_weekend_deadline(client, clock):
+    making.board(schedule="mardi 18 h", cutoff_hours=48)
+    making.board()
+    clock.move_to(at(2027, 6, 2, 9).timestamp())
+    offers = client.get(FINDER).context["offers"]
+    assert [offer.last_day_to_call for offer in offers] == [date(2027, 6, 4), None]
+
+
 def test_finder_shows_referral_guidance_of_active_group_for_tumour_site(client):
     making.board()
     sarcoma = making.board("RCP sarcomes", site="sarcome", code="216").sites.get()

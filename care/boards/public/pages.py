@@ -55,14 +55,18 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
 
     @path("trouver/", name="finder")
     def find(self, request):
-        """Serve the finder, which lists the boards that can take a case soonest."""
+        """Serve the finder, which lists the boards that can take a case soonest, or nearest."""
         search = BoardSearch(request.GET)
-        results = get_board_availabilities(search.boards()) if search.site else []
-        elsewhere = bool(search.site and search.department and not any(offer.session for offer in results))
+        is_asked = bool(search.site or search.situation)
+        results = get_board_availabilities(search.boards(), search.town) if is_asked else []
+        elsewhere = bool(is_asked and search.department and not any(offer.session for offer in results))
         context = {
             "search": search,
-            "offers": get_board_availabilities(search.boards(anywhere=True)) if elsewhere else results,
+            "offers": get_board_availabilities(search.boards(anywhere=True), search.town)
+            if elsewhere
+            else results,
             "elsewhere": elsewhere,
+            "is_asked": is_asked,
             "breadcrumbs": self.get_breadcrumbs_to(request, "Quelle RCP pour ce dossier ?"),
         }
         response = self.render(request, template="care/board_search.html", context_overrides=context)

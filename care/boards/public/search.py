@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from django.db.models import Count, Exists, F, OuterRef, Q, Subquery
@@ -13,7 +13,10 @@ from django.utils import timezone
 from association.groups.models import WorkingGroup
 from association.organisations.models import Department, Organisation, TumourSite
 from association.organisations.territory import network_departments
+from association.organisations.towns import Town, TownSearch
+from association.records.working_days import is_working_day
 from care.boards.models import BoardSession, TumorBoard
+from care.facilities.rules import distance_km
 from cms.core import shared_cache
 from cms.core.french import french_date, french_time
 
@@ -23,6 +26,37 @@ if TYPE_CHECKING:
 
 #: The finder shows this many boards at most. The full list has the others.
 MAX_FINDER_RESULTS = 10
+#: The codes of the tumour sites whose boards discuss any organ.
+ANY_ORGAN_SITES = ("polyvalente", "aja", "pediatrie", "cancers-rares")
+
+
+@dataclass(frozen=True)
+class Situation:
+    """A patient's situation that has dedicated boards.
+
+    Attributes:
+        condition: Selects these boards by their official code (ANS table TRE_R211), kind or tumour site.
+    """
+
+    code: str
+    label: str
+    condition: Q
+
+
+SITUATIONS = (
+    Situation("personne-agee", "Personne âgée", Q(code__code="220")),
+    Situation("jeune-adulte", "Adolescent ou jeune adulte", Q(sites__code="aja")),
+    Situation(
+        "enfant",
+        "Enfant",
+        Q(code__code="429") | Q(kind=TumorBoard.Kind.PAEDIATRIC) | Q(sites__code="pediatrie"),
+    ),
+    Situation(
+        "cancer-rare",
+        "Cancer rare",
+        Q(code__code="216") | Q(kind=TumorBoard.Kind.RARE) | Q(sites__code="cancers-rares"),
+    ),
+)
 
 
 def _load_filter_choices() -> tuple[list[TumourSite], list[Department]]:
@@ -48,13 +82,20 @@ def _load_filter_choices() -> tuple[list[TumourSite], list[Department]]:
     return list(sites.values()), list(network_departments())
 
 
-class BoardSearch:
-    """A visitor's filters: tumour site, kind, department and videoconference. Invalid values are ignored."""
+class BoardSearch(TownSearch):
+    """A visitor's filters: tumour site, situation, kind, town, department and videoconference.
 
-    kinds = tuple(TumorBoard.Kind)
+    Invalid values are ignored.
+    """
+
+    kinds, situations = tuple(TumorBoard.Kind), SITUATIONS
 
     def __init__(self, query: Mapping[str, str]) -> None:
-        self.sites, self.departments = shared_cache.cached("care.choices", _load_filter_choices)
+        self.sites, departments = shared_cache.cached("care.choices", _load_filter_choices)
+        super().__init__(query, departments)
+        self.situation = next(
+            (choice for choice in SITUATIONS if choice.code == query.get("situation")), None
+        )
         self.site = next((choice for choice in self.sites if choice.code == query.get("localisation")), None)
         self.department = next(
             (choice for choice in self.departments if choice.code == query.get("departement")), None
@@ -65,7 +106,12 @@ class BoardSearch:
     def boards(self, *, anywhere: bool = False) -> BoardQuerySet:
         """Return the public boards that match the filters. `anywhere` ignores the department filter."""
         boards = TumorBoard.objects.public().select_related("organisation")
-        if self.site:
+        if self.situation:
+            dedicated = TumorBoard.objects.filter(self.situation.condition)
+            if self.site:
+                dedicated = dedicated.filter(sites__code__in=(self.site.code, *ANY_ORGAN_SITES))
+            boards = boards.filter(pk__in=dedicated.values("pk"))
+        elif self.site:
             boards = boards.filter(sites=self.site)
         if self.kind:
             boards = boards.filter(kind=self.kind)
@@ -83,7 +129,12 @@ class BoardSearch:
     @property
     def summary(self) -> str:
         """The active filters, in French."""
-        criteria = (self.site, self.kind and self.kind.label, self.department and self.department.name)
+        criteria = (
+            self.site,
+            self.situation and self.situation.label,
+            self.kind and self.kind.label,
+            self.department and self.department.name,
+        )
         return ", ".join([*map(str, filter(None, criteria)), *(["en visioconférence"] if self.video else [])])
 
 
@@ -94,11 +145,14 @@ class BoardAvailability:
     Attributes:
         session: The first session that still accepts cases, or None.
         missed_sessions: The upcoming sessions before it.
+        distance: Kilometres, in a straight line, from the town searched for to `nearest_organiser`.
     """
 
     board: TumorBoard
     session: BoardSession | None
     missed_sessions: list
+    distance: int | None = None
+    nearest_organiser: Organisation | None = None
 
     @property
     def deadline(self) -> str:
@@ -107,6 +161,13 @@ class BoardAvailability:
         days = (closes.date() - timezone.localdate()).days
         day = {0: "à aujourd’hui", 1: "à demain"}.get(days) or f"au {french_date(closes, 'l j F')},"
         return f"jusqu’{day} {french_time(closes)}"
+
+    @property
+    def last_day_to_call(self) -> date | None:
+        """The last working day before a deadline that falls on a day off, or None if there is none left."""
+        today, deadline = timezone.localdate(), timezone.localdate(self.session.closes_at)
+        days = (deadline - timedelta(days=count) for count in range((deadline - today).days + 1))
+        return None if is_working_day(deadline) else next(filter(is_working_day, days), None)
 
     @property
     def missed_deadline_message(self) -> str:
@@ -131,14 +192,33 @@ class BoardAvailability:
         return next((session for session in self.missed_sessions if session.substitute_session), None)
 
 
-def get_board_availabilities(boards: BoardQuerySet) -> list[BoardAvailability]:
-    """Return the availability of the boards whose registration closes soonest, in two queries."""
+def _find_nearest_organiser(board: TumorBoard, town: Town) -> tuple[int, Organisation] | tuple[()]:
+    """Return (kilometres, facility) for the board's organiser nearest to a town, or () if none is located."""
+    places = [
+        (round(distance_km((town.latitude, town.longitude), facility.map_position)), facility)
+        for facility in (board.organisation, *board.co_organisers.all())
+        if facility.map_position and not facility.is_closed
+    ]
+    return min(places, key=lambda place: place[0], default=())
+
+
+def get_board_availabilities(boards: BoardQuerySet, town: Town | None = None) -> list[BoardAvailability]:
+    """Return the availability of the boards nearest to a town, else of those that close soonest."""
     now = timezone.now()
     still_open = BoardSession.objects.held().filter(
         board=OuterRef("pk"), starts_at__gt=now, closes_at__gt=now
     )
     boards = boards.annotate(closes_at=Subquery(still_open.order_by("starts_at").values("closes_at")[:1]))
-    boards = list(boards.order_by(F("closes_at").asc(nulls_last=True), "title", "pk")[:MAX_FINDER_RESULTS])
+    boards = boards.order_by(F("closes_at").asc(nulls_last=True), "title", "pk")
+    nearest = {}
+    if town:
+        nearest = {
+            board: _find_nearest_organiser(board, town) for board in boards.prefetch_related("co_organisers")
+        }
+        boards = sorted(
+            nearest, key=lambda board: (board.is_suspended, not nearest[board], nearest[board][:1])
+        )
+    boards = list(boards[:MAX_FINDER_RESULTS])
     wanted = Q(pk__in=[])
     for board in boards:
         wanted |= Q(board=board.pk, closes_at__lte=board.closes_at or now + timedelta(days=31))
@@ -153,7 +233,6 @@ def get_board_availabilities(boards: BoardQuerySet) -> list[BoardAvailability]:
         first = next(
             (session for session in board_sessions if session.is_held and session.closes_at > now), None
         )
-        availabilities.append(
-            BoardAvailability(board, first, [session for session in board_sessions if session is not first])
-        )
+        missed = [session for session in board_sessions if session is not first]
+        availabilities.append(BoardAvailability(board, first, missed, *nearest.get(board, ())))
     return availabilities

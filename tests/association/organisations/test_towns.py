@@ -1,11 +1,19 @@
 """Tests of the bundled locations of French towns and departments."""
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
 from association.organisations.models import Department
 from association.organisations.outlines import get_department_outlines
 from association.organisations.rules.places import is_within_outline
-from association.organisations.towns import find_department_for_town, find_town, get_official_town_name
+from association.organisations.towns import (
+    MAX_SUGGESTIONS,
+    find_department_for_town,
+    find_town,
+    get_official_town_name,
+    suggest_towns,
+)
 
 #: Postcodes of the prefectures whose postcode is not the department code followed by zeros.
 POSTCODES = {"2A": "20000", "2B": "20200"}
@@ -73,3 +81,30 @@ def test_town_without_postcode_resolves_within_network_region():
 )
 def test_official_town_spelling_is_displayed(postcode, typed, read):
     assert get_official_town_name(postcode, typed) == read
+
+
+@pytest.mark.parametrize(
+    ("typed", "first_names"),
+    [
+        ("Bagnères", ["Bagnères-de-Bigorre", "Bagnères-de-Luchon"]),
+        ("villefranche", ["Villefranche-de-Rouergue", "Villefranche-de-Lauragais"]),
+        ("to", ["Toulouse", "Tournefeuille"]),
+        ("st gau", ["Saint-Gaudens"]),
+        ("luchon", ["Bagnères-de-Luchon"]),
+        ("union", ["L’Union"]),
+        ("Toulouze", ["Toulouse"]),
+        ("311", ["Toulouse", "Tournefeuille"]),
+        ("15000 aur", ["Aurillac"]),
+        ("81108", ["Castres"]),
+        ("34295 cedex 5", ["Sète", "Servian", "Montpellier"]),
+    ],
+)
+def test_towns_are_suggested_by_prefix_then_size(typed, first_names):
+    names = [town.name for town in suggest_towns(typed, ["12", "31", "65"])]
+    assert names[: len(first_names)] == first_names
+
+
+@given(st.text(max_size=20) | st.from_regex(r"[0-9]{1,6}", fullmatch=True))
+def test_any_text_gives_a_short_list_of_distinct_towns(text):
+    towns = suggest_towns(text, ["48"])
+    assert len({(town.name, town.latitude) for town in towns}) == len(towns) <= MAX_SUGGESTIONS
