@@ -26,9 +26,9 @@ def build_coverage_map(coverage: RegionalCoverage, measure: CoverageMeasure) -> 
         [("near", "Communes desservies", near), ("far", "Communes non desservies", beyond)]
         if measure.at_home
         else [
-            ("near", f"À moins de {NEAR_KM} km", near),
-            ("middle", f"De {NEAR_KM} à {FAR_KM} km", within_reach - near),
-            ("far", f"À plus de {FAR_KM} km", beyond),
+            ("near", f"À moins de {NEAR_KM} km", near),
+            ("middle", f"De {NEAR_KM} à {FAR_KM} km", within_reach - near),
+            ("far", f"À plus de {FAR_KM} km", beyond),
         ]
     )
     return {
