@@ -2,6 +2,8 @@
 
 from collections import defaultdict
 from datetime import date, timedelta
+from itertools import accumulate, pairwise
+from statistics import mean
 
 from association.records.working_days import is_working_day
 from care.models import DirectoryContact, TumorBoard
@@ -17,18 +19,20 @@ from observatory.uploads.drafts import UploadDraft
 from observatory.uploads.plans import ImportOptions
 from observatory.uploads.rules.tables import CountsRow, CountsTable
 
-MEANINGS = ["cases", "first_presentations", "physicians", "quorum", "recorded"]
+MEANINGS = ["cases", "first_presentations", "physicians", "quorum", "recorded", "new_patients"]
 #: The number of reporting boards per 3C, and of recent fortnights that are uploaded one at a time. Each of
 #: those uploads completes the previous one.
 BOARDS_PER_CENTRE, RECENT_FORTNIGHTS = 3, 7
 #: (first day, last day, remaining share of the usual activity).
 ACTIVITY_DROPS = [
-    (date(2020, 3, 16), date(2020, 4, 12), 0.77),
     (date(2020, 4, 13), date(2020, 5, 10), 0.67),
     (date(2020, 5, 11), date(2020, 6, 7), 0.86),
     (date(2020, 10, 30), date(2020, 12, 14), 0.82),
 ]
 FIRST_UPLOAD_SHARE = 0.88
+#: The first month of the lockdown, and what remained of the meetings, the cases and the physicians per
+#: meeting of a year earlier, according to Grosclaude et al. (Bull Cancer 2020).
+STUDY_PERIOD, STUDY_SHARES = (date(2020, 3, 16), date(2020, 4, 12)), (0.92, 0.77, 0.75)
 
 
 def make(staff):
@@ -57,6 +61,7 @@ def make(staff):
         for board in sorted(boards)
         for day, counts in _meetings(board, rules.last_day(last))
     ]
+    meetings = _reproduce_study(meetings)
     first = last - RECENT_FORTNIGHTS + 1
     _upload_counts(meetings, 0, first - 1, rules.last_day(first), staff)
     recent = [meeting for meeting in meetings if meeting[1] >= rules.first_day(first)]
@@ -104,6 +109,7 @@ def _meetings(board, until):
             rng.randint(5, 11),
             int(rng.random() < 0.9),
             cases // 6,
+            round(cases * 0.3),
         )
         # A meeting that falls on a public holiday moves to a nearby working day.
         yield (
@@ -123,7 +129,37 @@ def _meetings(board, until):
 
 
 def _scale_counts(counts, share):
-    return (round(counts[0] * share), int(counts[1] * share), *counts[2:4], int(counts[4] * share))
+    return (
+        round(counts[0] * share),
+        int(counts[1] * share),
+        *counts[2:4],
+        *(int(count * share) for count in counts[4:]),
+    )
+
+
+def _reproduce_study(meetings):
+    """Cancel and shrink meetings of the study's period, so that the region shows its results."""
+    (first, last), year = STUDY_PERIOD, timedelta(weeks=52)
+    before = [counts for _, day, counts in meetings if first <= day + year <= last]
+    planned = [meeting for meeting in meetings if first <= meeting[1] <= last]
+    held = seeded_random("confinement").sample(planned, round(len(before) * STUDY_SHARES[0]))
+    cases = _apportion(
+        sum(counts[0] for counts in before) * STUDY_SHARES[1], [counts[0] for *_, counts in held]
+    )
+    physicians = _apportion(
+        mean(counts[2] for counts in before) * STUDY_SHARES[2] * len(held), [counts[2] for *_, counts in held]
+    )
+    studied = []
+    for (board, day, counts), case_count, present in zip(held, cases, physicians, strict=True):
+        scaled = [round(count * case_count / counts[0]) for count in counts]
+        studied.append((board, day, (case_count, scaled[1], present, counts[3], *scaled[4:])))
+    return sorted([meeting for meeting in meetings if not first <= meeting[1] <= last] + studied)
+
+
+def _apportion(total, weights):
+    """Split a total into integers that are proportional to the weights."""
+    bounds = [round(total * share / sum(weights)) for share in accumulate(weights, initial=0)]
+    return [end - start for start, end in pairwise(bounds)]
 
 
 def _upload_counts(meetings, first, last, on, user, by_directory_contact=False):

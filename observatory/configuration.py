@@ -4,7 +4,8 @@ from typing import Self
 
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
-from wagtail.admin.panels import MultiFieldPanel
+from modelcluster.models import ClusterableModel
+from wagtail.admin.panels import FieldRowPanel, InlinePanel, MultiFieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
 
@@ -18,7 +19,7 @@ def bounded_integer_field(
 
 
 @register_setting(icon="crosshairs")
-class ObservatorySettings(BaseGenericSetting):
+class ObservatorySettings(BaseGenericSetting, ClusterableModel):
     class Cadence(models.TextChoices):
         PAUSED = "asleep", "Jamais"
         MONTHLY = "monthly", "Chaque mois"
@@ -50,6 +51,14 @@ class ObservatorySettings(BaseGenericSetting):
         MultiFieldPanel(
             ["delivery_days", "publishing_days", "settling_days", "watch_percent", "alert_percent"],
             heading="Activité des RCP",
+        ),
+        InlinePanel(
+            "excluded_periods",
+            ["reason", FieldRowPanel(["first_on", "last_on"])],
+            heading="Périodes exclues des comparaisons",
+            label="période",
+            help_text="Une période exceptionnelle ne sert pas de référence aux alertes ni aux bulletins : "
+            "l’année suivante est comparée à celle qui la précède.",
         ),
         MultiFieldPanel(["cadence", "coordinator_email"], heading="Sentinelles"),
     ]

@@ -5,7 +5,6 @@ from cms.backoffice.roles import Role, grant
 ACTIONS_BY_MODEL = {
     "extract": "add view",
     "alert": "change view",
-    "excludedperiod": "add change delete view",
     "sentinel": "add change view",
     "cycle": "add change view",
     "difficulty": "change view",

@@ -3,7 +3,7 @@
 from wagtail import hooks
 
 from observatory import dashboard as dashboard
-from observatory.activity.backoffice import alerts, excluded_periods
+from observatory.activity.backoffice import alerts
 from observatory.audits.backoffice import audits
 from observatory.indicators.backoffice.views import indicators
 from observatory.lessons.backoffice import lessons
@@ -24,7 +24,6 @@ def register_viewsets():
         difficulties,
         sentinel_viewset,
         lessons,
-        excluded_periods,
         report_viewset,
         collection_viewset,
         audits,

@@ -355,14 +355,16 @@ OBSERVATORY = Section(
             "Tableau de bord", "observatory_dashboard", "observatory.view_indicator", "chiffres évaluation"
         ),
         Screen("Indicateurs", "indicator:index", "observatory.view_indicator", "INCa"),
-        make_settings_screen("Réglages", "observatory.observatorysettings", "seuils"),
+        make_settings_screen("Réglages", "observatory.observatorysettings", "seuils périodes exclues"),
     ),
     Subject(
         Screen("Activité des RCP", "observatory_activity", "observatory.view_extract"),
+        Screen(
+            "Comparer deux périodes", "observatory_comparison", "observatory.view_extract", "export séances"
+        ),
         Screen("Alertes", "alert:index", "observatory.view_alert"),
         Screen("Imports d’activité", "extract:index", "observatory.view_extract", "transmettre"),
         Screen("Qualité des données", "observatory_quality", "observatory.view_extract"),
-        Screen("Périodes exclues", "excludedperiod:index", "observatory.view_excludedperiod"),
     ),
     Subject(
         Screen("Enquêtes sentinelles", "cycle:index", "observatory.view_cycle"),

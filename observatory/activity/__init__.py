@@ -3,5 +3,5 @@
 The public reads a `Bulletin`, which never changes once published. Staff see the current counts and their
 deviation from the expected counts. A large drop raises an `Alert`, which staff must explain before forwarding
 it to an authority. `series.py` loads the counts, `rules.py` assesses them, and `services.py` raises alerts,
-publishes bulletins and sends reminders.
+publishes bulletins and sends reminders. `comparison.py` compares any two periods, meeting by meeting.
 """

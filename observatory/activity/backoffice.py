@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from itertools import count
 from typing import TYPE_CHECKING
 
 from django import forms
@@ -10,38 +11,36 @@ from django.contrib import messages
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
-from django.utils.html import format_html
+from django.utils.html import format_html, format_html_join
 from django.utils.text import capfirst
 from wagtail.admin.ui.tables import Column
 
 from cms.backoffice import reports
-from cms.backoffice.display import AbsoluteDateColumn, link
+from cms.backoffice.display import link
 from cms.backoffice.fields import parse_plausible_date
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from observatory.activity import charts, rules, services
+from observatory.activity.comparison_views import get_comparison_url
 from observatory.activity.rules import format_figure
 from observatory.activity.series import (
-    MEASURE_UNITS,
     REGION_SCOPE_KEY,
-    SCOPE_KINDS,
-    BoardScope,
     FortnightlySeries,
     get_latest_submitted_fortnight,
 )
-from observatory.activity.services import explain_alert, raise_alerts
+from observatory.activity.services import explain_alert
 from observatory.forwarding.backoffice import ForwardToAuthorityView, get_forwarding_sections
-from observatory.models import Alert, Bulletin, ExcludedPeriod, Extract, ObservatoryPage
+from observatory.models import Alert, Bulletin, Extract, ObservatoryPage
 from observatory.texts import make_patient_free_text_field
 
 if TYPE_CHECKING:
     from django.utils.safestring import SafeString
 
 
-# Alerts and excluded periods.
+# Alerts.
 
 
 class ExplainAlertForm(forms.Form):
@@ -119,8 +118,7 @@ def build_boards_to_call_section(alert: Alert) -> TableSection:
 
 
 def render_chart_link(alert: Alert) -> str:
-    query = {"perimetre": alert.scope, "jour": rules.first_day(alert.fortnight + 2)}
-    return link("Voir la courbe", reverse("observatory_activity", query=query))
+    return link("Voir la courbe", get_comparison_url(alert.scope, alert.fortnight - 5, alert.fortnight + 1))
 
 
 class AlertViewSet(RecordViewSet):
@@ -152,30 +150,7 @@ class AlertViewSet(RecordViewSet):
     ]
 
 
-class ExcludedPeriodViewSet(RecordViewSet):
-    model = ExcludedPeriod
-    icon = "calendar"
-    add_label = "Exclure une période"
-    delete_enabled = True
-    form_fields = ("reason", "first_on", "last_on")
-    list_display = [
-        "reason",
-        AbsoluteDateColumn("first_on", label="Du"),
-        AbsoluteDateColumn("last_on", label="Au"),
-    ]
-    sections = [
-        (
-            "L’année suivante sera comparée à celle qui précède cette période",
-            ["reason", "first_on", "last_on"],
-        )
-    ]
-
-    def after_save(self, period, user):
-        raise_alerts()
-        return period
-
-
-alerts, excluded_periods = AlertViewSet(), ExcludedPeriodViewSet()
+alerts = AlertViewSet()
 
 
 # The activity dashboard (« Activité des RCP »).
@@ -188,10 +163,9 @@ def render_level_badge(assessment: rules.FortnightAssessment) -> SafeString:
 
 
 class ActivityDashboardView(reports.ReportView):
-    """The activity dashboard: the assessment, a chart, recent fortnights, then each part of the region.
+    """The activity dashboard: the region's latest fortnight, its assessment, a chart and recent fortnights.
 
-    Query parameters: `jour` (any day of the fortnight, such as 2020-04-20), `perimetre` (a scope key, such as
-    3c-12) and `mesure` (such as meetings).
+    The query parameter `jour` (any day, such as 2020-04-20) selects an earlier fortnight.
     """
 
     model = Extract
@@ -202,26 +176,10 @@ class ActivityDashboardView(reports.ReportView):
 
     @cached_property
     def series(self) -> FortnightlySeries:
-        params, ended = self.request.GET, rules.get_last_ended_fortnight(today())
-        day = parse_plausible_date(params.get("jour", ""))
+        ended = rules.get_last_ended_fortnight(today())
+        day = parse_plausible_date(self.request.GET.get("jour", ""))
         last = min(rules.get_fortnight(day), ended) if day else get_latest_submitted_fortnight(ended)
-        return FortnightlySeries(
-            ended if last is None else last,
-            params.get("mesure") if params.get("mesure") in MEASURE_UNITS else "cases",
-        )
-
-    @cached_property
-    def scope(self) -> BoardScope:
-        return self.series.scopes.get(self.request.GET.get("perimetre"), self.series.scopes[REGION_SCOPE_KEY])
-
-    def address(self, scope: BoardScope, fortnight: int) -> str:
-        """Return the URL of this dashboard for a scope and a fortnight."""
-        query = {
-            "perimetre": scope.key,
-            "jour": rules.first_day(fortnight),
-            "mesure": self.series.measure,
-        }
-        return reverse(self.url_name, query=query)
+        return FortnightlySeries(ended if last is None else last)
 
     def get_export_table(self):
         series = self.series
@@ -230,7 +188,7 @@ class ActivityDashboardView(reports.ReportView):
             "Du",
             "Au",
             "RCP",
-            capfirst(series.unit),
+            "Dossiers",
             "Mêmes RCP",
             "Mêmes RCP, référence",
         ]
@@ -254,81 +212,42 @@ class ActivityDashboardView(reports.ReportView):
         ]
         return f"{self.page_title} {today():%Y-%m-%d}", [*headings, "Attendu", "État de l’activité"], rows
 
-    def cells(self, verdict: rules.FortnightAssessment) -> list[str]:
-        """Return the table cells for a fortnight's total and its change over a year."""
-        compared = verdict.comparison
-        total = format_figure(compared.total) if compared.boards else "–"
-        return [total, str(self.series.get_evolution(compared) or "–")]
-
-    def recent(self) -> TableSection:
-        """Build the table of the recent fortnights of the selected scope."""
-        alerts_by_fortnight = {
-            scope_alert.fortnight: scope_alert for scope_alert in Alert.objects.filter(scope=self.scope.key)
-        }
-        rows = []
-        for assessment in self.series.get_assessments(self.scope):
-            fortnight = assessment.comparison.fortnight
-            alert = alerts_by_fortnight.get(fortnight)
-            rows.append(
-                [
-                    link(capfirst(rules.format_fortnight(fortnight)), self.address(self.scope, fortnight)),
-                    render_level_badge(assessment),
-                    *self.cells(assessment),
-                    str(
-                        self.series.get_evolution(
-                            self.series.compare_with_two_years_earlier(self.scope, fortnight)
-                        )
-                        or "–"
-                    ),
-                    link(alert.get_cause_display() or "À expliquer", alert.get_backoffice_url())
-                    if alert
-                    else "",
-                ]
-            )
-        headings = [
-            "Quinzaine",
-            "État de l’activité",
-            capfirst(self.series.unit),
-            "Sur un an",
-            "Sur deux ans",
-            "Cause",
-        ]
-        return TableSection("Les dernières quinzaines, à périmètre constant", headings, rows)
-
-    def parts(self) -> list[CollapsedTableSection]:
-        """Build one table per kind of scope, with the latest figures and the last settled level."""
+    def build_recent_section(self) -> TableSection:
+        """Build the table of the recent fortnights, each with the 3Cs and cancer sites that are falling."""
         series = self.series
-        settled = min(series.settled_until, series.last)
-        headings = [
-            capfirst(series.unit),
-            "Sur un an",
-            f"État de l’activité {rules.format_fortnight(settled)}",
+        region, *parts = series.scopes.values()
+        rows = [
+            [
+                link(
+                    capfirst(rules.format_fortnight(number)), get_comparison_url(region.key, number, number)
+                ),
+                render_level_badge(assessment),
+                format_figure(assessment.comparison.total) if assessment.comparison.boards else "–",
+                str(series.get_evolution(assessment.comparison) or "–"),
+                format_html_join(
+                    ", ",
+                    '<a href="{}">{}</a>',
+                    (
+                        (get_comparison_url(part.key, number - 5, number), part.label)
+                        for part in parts
+                        if series.get_assessments(part)[series.last - number].level
+                        in (rules.AlertLevel.WATCH, rules.AlertLevel.ALERT)
+                    ),
+                ),
+            ]
+            for number, assessment in zip(count(series.last, -1), series.get_assessments(region))
         ]
-        return [
-            CollapsedTableSection(
-                heading,
-                [capfirst(heading.removeprefix("Par ")), *headings],
-                [
-                    [
-                        link(scope.label, self.address(scope, series.last)),
-                        *self.cells(series.get_assessments(scope)[0]),
-                        render_level_badge(series.get_assessments(scope)[series.last - settled]),
-                    ]
-                    for scope in series.scopes.values()
-                    if scope.kind == kind
-                ],
-            )
-            for kind, heading in SCOPE_KINDS.items()
-        ]
+        headings = ["Quinzaine", "État de l’activité", "Dossiers", "Sur un an", "En baisse"]
+        return TableSection("Les dernières quinzaines, à périmètre constant", headings, rows)
 
     def get_context_data(self, **kwargs):
         series, context = self.series, super().get_context_data(**kwargs)
-        if not series.scopes[REGION_SCOPE_KEY].boards:
+        if not (region := series.scopes[REGION_SCOPE_KEY]).boards:
             return context | {
                 "verdict": None,
                 "has_counts": Extract.objects.filter(withdrawn_on=None).exists(),
             }
-        assessment, due = series.get_assessments(self.scope)[0], services.get_due_fortnight()
+        assessment, due = series.get_assessments(region)[0], services.get_due_fortnight()
         bulletin = Bulletin.objects.first()
         days = timedelta(days=series.settings.publishing_days)
         return context | {
@@ -336,16 +255,11 @@ class ActivityDashboardView(reports.ReportView):
             "level": render_level_badge(assessment),
             "period": rules.format_fortnight(series.last),
             "day": rules.first_day(series.last).isoformat(),
-            "headline": series.headline(self.scope, assessment.comparison),
+            "headline": series.headline(assessment.comparison),
             "remarks": [*series.remarks(assessment.comparison), rules.describe_assessment(assessment)],
-            "curves": charts.build_three_year_chart(series.totals(self.scope), series.last),
+            "curves": charts.build_three_year_chart(series.totals(region), series.last),
             "provisional": max(series.last - series.settled_until, 0),
-            "measures": MEASURE_UNITS,
-            "groups": [
-                (heading, [scope for scope in series.scopes.values() if scope.kind == kind])
-                for kind, heading in SCOPE_KINDS.items()
-            ],
-            "sections": [self.recent(), *self.parts()],
+            "section": self.build_recent_section(),
             "alerts": Alert.objects.filter(cause=""),
             "late": services.list_submitter_names(services.get_late_boards(due)),
             "due": rules.format_fortnight(due),

@@ -5,6 +5,7 @@ from typing import Self
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
+from modelcluster.fields import ParentalKey
 
 from cms.backoffice.fields import validate_plausible_date
 from cms.core.account_field import account_field
@@ -20,6 +21,13 @@ TOO_FEW_CASES_MESSAGE = f"Moins de {MIN_PUBLISHED_PATIENTS} dossiers."
 class ExcludedPeriod(models.Model):
     """A period too unusual to serve as a reference. The following year is compared with the preceding one."""
 
+    #: The settings are a single row.
+    settings = ParentalKey(
+        "observatory.ObservatorySettings",
+        on_delete=models.CASCADE,
+        related_name="excluded_periods",
+        default=1,
+    )
     reason = models.CharField("motif", max_length=120, help_text="Publié dans la méthode.")
     first_on = models.DateField("du", validators=[validate_plausible_date])
     last_on = models.DateField("au", validators=[validate_plausible_date])
@@ -28,6 +36,7 @@ class ExcludedPeriod(models.Model):
         verbose_name = "période exclue des comparaisons"
         verbose_name_plural = "périodes exclues"
         ordering = ["-first_on"]
+        default_permissions = ()
         constraints = [
             models.CheckConstraint(
                 condition=Q(last_on__gte=F("first_on")),

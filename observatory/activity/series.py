@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from django.db.models import Max
 from django.utils.functional import cached_property
 
+from association.records.names import normalize_for_search
 from care.models import TumorBoard
 from cms.core.dated import today
 from observatory.activity import rules
@@ -23,17 +24,18 @@ if TYPE_CHECKING:
     from association.organisations.models import Organisation
 
 
-#: The measures that can be monitored, each with the French noun that follows a number.
-MEASURE_UNITS = {
-    "cases": "dossiers",
-    "first_presentations": "premières présentations",
-    "new_patients": "nouveaux patients",
-    "meetings": "séances",
-}
 #: The number of fortnights that screens and bulletins list individually.
 RECENT_FORTNIGHT_COUNT = 6
 REGION_SCOPE_KEY = "region"
-SCOPE_KINDS = {"3c": "Par 3C", "localisation": "Par localisation", "departement": "Par département"}
+SCOPE_KINDS = {
+    "departement": "Par département",
+    "3c": "Par 3C",
+    "localisation": "Par localisation",
+    "rcp": "Par RCP",
+}
+#: The kinds of scope that raise alerts. Departments would duplicate their 3Cs, and testing each board would
+#: raise false alerts every fortnight.
+ALERT_SCOPE_KINDS = ("3c", "localisation")
 
 
 @dataclass(frozen=True)
@@ -41,7 +43,7 @@ class BoardScope:
     """A group of boards, according to the current directory.
 
     Attributes:
-        key: "region", "3c-12", "localisation-thorax", "departement-33"…
+        key: "region", "3c-12", "localisation-thorax", "departement-33", "rcp-7"…
         boards: The ids of its boards.
     """
 
@@ -52,6 +54,31 @@ class BoardScope:
     @property
     def kind(self) -> str:
         return self.key.partition("-")[0]
+
+
+def build_scopes(boards: Collection[TumorBoard], kinds: Collection[str]) -> dict[str, BoardScope]:
+    """Group boards into scopes, by key: the region first, then the scopes of these kinds, sorted by label."""
+    parts = defaultdict(set)
+    for board in boards:
+        parts[f"rcp-{board.pk}", f"{board.title}, {board.organisation}"].add(board.pk)
+        if board.centre:
+            parts[f"3c-{board.centre_id}", str(board.centre)].add(board.pk)
+        if department := board.organisation.department:
+            parts[f"departement-{department.code}", department.name].add(board.pk)
+        for site in board.sites.all():
+            parts[f"localisation-{site.code}", site.label].add(board.pk)
+    region = BoardScope(REGION_SCOPE_KEY, "Toutes les RCP suivies", frozenset(board.pk for board in boards))
+    return {REGION_SCOPE_KEY: region} | {
+        key: BoardScope(key, label, frozenset(parts[key, label]))
+        for key, label in sorted(parts, key=lambda part: normalize_for_search(part[1]))
+        if key.partition("-")[0] in kinds
+    }
+
+
+def load_boards() -> dict[int, TumorBoard]:
+    """Return the boards of the directory by id, with what `build_scopes()` reads."""
+    boards = TumorBoard.objects.validated().select_related("organisation__department", "centre")
+    return boards.prefetch_related("sites").in_bulk()
 
 
 def get_latest_submitted_fortnight(until: int) -> int | None:
@@ -65,15 +92,18 @@ def get_submitter(board: TumorBoard) -> Organisation:
     return board.centre or board.organisation
 
 
+def list_submitter_names(boards: Iterable[TumorBoard]) -> list[str]:
+    return sorted({str(get_submitter(board)) for board in boards})
+
+
 class FortnightlySeries:
-    """The fortnightly counts of one measure, up to the fortnight `last`.
+    """The fortnightly counts of cases, up to the fortnight `last`.
 
     The number of queries does not depend on the number of boards or of years stored.
     """
 
-    def __init__(self, last: int, measure: str = "cases", on: date | None = None) -> None:
-        self.last, self.measure, self.unit = last, measure, MEASURE_UNITS[measure]
-        self.settings = ObservatorySettings.current()
+    def __init__(self, last: int, on: date | None = None) -> None:
+        self.last, self.settings = last, ObservatorySettings.current()
         self.settled_until = rules.get_last_ended_fortnight(on or today(), self.settings.settling_days + 1)
         self.excluded = {
             number
@@ -85,7 +115,7 @@ class FortnightlySeries:
 
     @cached_property
     def boards(self) -> dict[int, TumorBoard]:
-        return TumorBoard.objects.validated().select_related("organisation__department", "centre").in_bulk()
+        return load_boards()
 
     @cached_property
     def counts(self) -> dict[int, dict[int, int]]:
@@ -94,36 +124,18 @@ class FortnightlySeries:
         fortnights |= {
             rules.get_reference_fortnight(number, self.excluded) for number in self.assessed_fortnights
         }
-        rows = (
-            FortnightTotal.objects.delivered()
-            .filter(fortnight__in=fortnights)
-            .exclude(**{self.measure: None})
-        )
+        rows = FortnightTotal.objects.delivered().filter(fortnight__in=fortnights).exclude(cases=None)
         counts = defaultdict(dict)
-        for fortnight, board, count in rows.values_list("fortnight", "board", self.measure):
+        for fortnight, board, count in rows.values_list("fortnight", "board", "cases"):
             counts[fortnight][board] = count
         return counts
 
     @cached_property
     def scopes(self) -> dict[str, BoardScope]:
         """Scopes by key: the region first, then those that have counts, sorted by label."""
-        counted = set().union(*self.counts.values())
-        parts = defaultdict(set)
-        for board in (self.boards[key] for key in counted):
-            if board.centre:
-                parts[f"3c-{board.centre_id}", str(board.centre)].add(board.pk)
-            if department := board.organisation.department:
-                parts[f"departement-{department.code}", department.name].add(board.pk)
-        sites = TumorBoard.sites.through.objects.values_list(
-            "tumorboard", "tumoursite__code", "tumoursite__label"
+        return build_scopes(
+            [self.boards[key] for key in set().union(*self.counts.values())], ALERT_SCOPE_KINDS
         )
-        for board, code, label in sites:
-            if board in counted:
-                parts[f"localisation-{code}", label].add(board)
-        named = sorted(parts.items(), key=lambda part: part[0][1])
-        return {
-            REGION_SCOPE_KEY: BoardScope(REGION_SCOPE_KEY, "Toutes les RCP suivies", frozenset(counted))
-        } | {key: BoardScope(key, label, frozenset(boards)) for (key, label), boards in named}
 
     def get_counts(self, scope: BoardScope, fortnight: int) -> dict[int, int]:
         """Return the count of each board (by id) of a scope that submitted a fortnight."""
@@ -131,20 +143,13 @@ class FortnightlySeries:
         return {board: counts[board] for board in scope.boards if board in counts}
 
     @cached_property
-    def _closing_fortnights(self) -> dict[int, int]:
-        """The fortnight in which each board (by id), or its organiser, closed."""
-        ends = {
-            board_id: (board.closed_on, board.organisation.closed_on)
-            for board_id, board in self.boards.items()
-        }
+    def _closing_days(self) -> dict[int, date]:
+        """The day on which each closed board (by id), or its organiser, closed."""
         return {
-            board_id: rules.get_fortnight(min(filter(None, days)))
-            for board_id, days in ends.items()
-            if any(days)
+            key: min(days)
+            for key, board in self.boards.items()
+            if (days := [day for day in (board.closed_on, board.organisation.closed_on) if day])
         }
-
-    def get_closed_board_ids(self, fortnight: int) -> set[int]:
-        return {board for board, since in self._closing_fortnights.items() if since <= fortnight}
 
     @cached_property
     def _departments(self) -> dict[int, str | None]:
@@ -152,9 +157,8 @@ class FortnightlySeries:
 
     def compare(self, scope: BoardScope, fortnight: int, reference: int) -> FortnightComparison:
         now, before = self.get_counts(scope, fortnight), self.get_counts(scope, reference)
-        return rules.compare_fortnights(
-            fortnight, reference, now, before, self.get_closed_board_ids(fortnight), self._departments
-        )
+        closed = {board for board, day in self._closing_days.items() if day <= rules.last_day(fortnight)}
+        return rules.compare_fortnights(fortnight, reference, now, before, closed, self._departments)
 
     def get_assessments(self, scope: BoardScope) -> list[rules.FortnightAssessment]:
         """Return the assessments of a scope's recent fortnights, latest first."""
@@ -170,10 +174,6 @@ class FortnightlySeries:
             self._verdicts[scope.key] = assessments[: -RECENT_FORTNIGHT_COUNT - 1 : -1]
         return self._verdicts[scope.key]
 
-    def get_submitter_names(self, board_ids: Iterable[int]) -> list[str]:
-        """Return the sorted names of the organisations that submit counts for these boards."""
-        return sorted({str(get_submitter(self.boards[key])) for key in board_ids})
-
     @cached_property
     def _snapshots(self) -> dict[tuple[int, int], list[tuple[int, int]]]:
         """The successive (age in days, count) of each recent or provisional (board id, fortnight)."""
@@ -183,11 +183,11 @@ class FortnightlySeries:
             fortnight__gt=self.settled_until - rules.HISTORY_FORTNIGHTS, is_complete=True
         )
         # Only the last total of each day counts, however many times a file was uploaded again.
-        days = rows.exclude(**{self.measure: None}).values("board", "fortnight", "extract__received_on")
+        days = rows.exclude(cases=None).values("board", "fortnight", "extract__received_on")
         rows = rows.filter(pk__in=days.annotate(last=Max("pk")).values("last")).order_by("extract_id")
         snapshots = defaultdict(list)
         for board, fortnight, day, count in rows.values_list(
-            "board", "fortnight", "extract__received_on", self.measure
+            "board", "fortnight", "extract__received_on", "cases"
         ):
             snapshots[board, fortnight].append(((day - rules.last_day(fortnight)).days, count))
         return snapshots
@@ -217,22 +217,18 @@ class FortnightlySeries:
         day = rules.last_day(fortnight)
         return len({key for key, board in self.boards.items() if not board.is_paused(day)} | set(counted))
 
-    def headline(self, scope: BoardScope, comparison: FortnightComparison) -> str:
-        """Return the sentence that states the total of a fortnight and the number of boards it covers."""
+    def headline(self, comparison: FortnightComparison) -> str:
+        """Return the sentence that states the region's total for a fortnight and the boards it covers."""
         if not comparison.boards:
             return "Aucun chiffre n’a été transmis."
-        listed = (
-            self.count_listed(comparison.fortnight, comparison.boards)
-            if scope.key == REGION_SCOPE_KEY
-            else None
-        )
-        return rules.describe_total(comparison.total, self.unit, len(comparison.boards), listed)
+        listed = self.count_listed(comparison.fortnight, comparison.boards)
+        return rules.describe_total(comparison.total, "dossiers", len(comparison.boards), listed)
 
     def remarks(self, comparison: FortnightComparison) -> list[str]:
         """Return the remarks shown to staff under the headline. They name the organisations that are late."""
         evolution = self.get_evolution(comparison)
         remarks = [f"Évolution : {evolution}." if evolution else "", rules.describe_working_days(comparison)]
-        if late := self.get_submitter_names(comparison.missing):
+        if late := list_submitter_names(self.boards[key] for key in comparison.missing):
             remarks.append(f"Chiffres non transmis pour {len(comparison.missing)} RCP : {', '.join(late)}.")
         if estimate := self.estimate(comparison):
             remarks.append(
@@ -245,9 +241,6 @@ class FortnightlySeries:
     def get_evolution(self, comparison: FortnightComparison) -> rules.PercentChange | None:
         """Return the evolution that staff read, which includes an estimate of late entries."""
         return rules.describe_evolution(comparison, self.estimate(comparison))
-
-    def compare_with_two_years_earlier(self, scope: BoardScope, fortnight: int) -> FortnightComparison:
-        return self.compare(scope, fortnight, fortnight - 2 * FORTNIGHTS_PER_YEAR)
 
     def totals(self, scope: BoardScope) -> dict[int, int]:
         """Return a scope's total for each fortnight of the last three years that has a submission."""

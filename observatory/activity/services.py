@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -19,12 +18,11 @@ from cms.mail.services import queue_email
 from observatory.activity import rules
 from observatory.activity.rules import MIN_COVERAGE, AlertLevel, FortnightComparison
 from observatory.activity.series import (
-    MEASURE_UNITS,
     RECENT_FORTNIGHT_COUNT,
     REGION_SCOPE_KEY,
     FortnightlySeries,
     get_latest_submitted_fortnight,
-    get_submitter,
+    list_submitter_names,
 )
 from observatory.indicators.small_counts import is_too_small_to_publish
 from observatory.models import Alert, Bulletin, FortnightTotal, ObservatorySettings
@@ -36,10 +34,6 @@ if TYPE_CHECKING:
 
 
 # Alerts are raised automatically from the counts, then explained by staff.
-
-#: The kinds of scope that raise alerts. Departments would duplicate their 3Cs, and testing each board would
-#: raise false alerts every fortnight.
-ALERT_SCOPE_KINDS = ("3c", "localisation")
 
 
 @transaction.atomic
@@ -82,8 +76,6 @@ def _find_drops(series: FortnightlySeries) -> dict[tuple[str, int], dict]:
     """Return the field values of each alert to raise, by (scope key, fortnight), the region first."""
     drops = {}
     for scope in series.scopes.values():
-        if scope.kind not in (REGION_SCOPE_KEY, *ALERT_SCOPE_KINDS):
-            continue
         for assessment in series.get_assessments(scope):
             comparison = assessment.comparison
             if (
@@ -114,6 +106,7 @@ def explain_alert(
 
 # Content and publication of bulletins.
 
+BULLETIN_MEASURES = ("cases", "first_presentations", "new_patients", "meetings")
 NO_DATA_MESSAGE = "Aucune quinzaine complète n’a encore été transmise."
 UNCHANGED_MESSAGE = "Ces chiffres sont déjà publiés."
 
@@ -142,7 +135,11 @@ def _describe_fortnight(series: FortnightlySeries, compared: FortnightComparison
     is_settled = compared.fortnight <= series.settled_until
     comparisons = (
         compared,
-        series.compare_with_two_years_earlier(series.scopes[REGION_SCOPE_KEY], compared.fortnight),
+        series.compare(
+            series.scopes[REGION_SCOPE_KEY],
+            compared.fortnight,
+            compared.fortnight - 2 * rules.FORTNIGHTS_PER_YEAR,
+        ),
     )
     evolutions = [
         _describe_public_evolution(comparison) if is_settled else None for comparison in comparisons
@@ -177,8 +174,8 @@ def _count_listed(series: FortnightlySeries) -> dict[int, int]:
 def _build_bulletin_rows(last: int) -> list[dict]:
     """Return one row per submitted fortnight. A measure that over a tenth of the boards lack is None."""
     held = Q(meetings__gt=0)
-    sums = {f"sum_{name}": Sum(name) for name in MEASURE_UNITS}
-    known = {f"with_{name}": Count(name) for name in MEASURE_UNITS}
+    sums = {f"sum_{name}": Sum(name) for name in BULLETIN_MEASURES}
+    known = {f"with_{name}": Count(name) for name in BULLETIN_MEASURES}
     rows = (
         FortnightTotal.objects.delivered()
         .filter(fortnight__lte=last)
@@ -196,7 +193,7 @@ def _build_bulletin_rows(last: int) -> list[dict]:
     )
     return [
         {"fortnight": row["fortnight"], "boards": row["boards"]}
-        | {name: _get_publishable_total(row, name) for name in MEASURE_UNITS}
+        | {name: _get_publishable_total(row, name) for name in BULLETIN_MEASURES}
         | {
             "cases_a_meeting": _mean(row["files"], row["of_meetings"])
             if _get_publishable_total(row, "cases")
@@ -313,10 +310,6 @@ def get_submission_status(fortnight: int, boards: BoardQuerySet) -> dict[TumorBo
     day = rules.last_day(fortnight)
     running = boards.public().select_related("organisation", "centre")
     return {board: board.pk in delivered for board in running if not board.is_paused(day)}
-
-
-def list_submitter_names(boards: Iterable[TumorBoard]) -> list[str]:
-    return sorted({str(get_submitter(board)) for board in boards})
 
 
 def send_submission_reminders(on: date | None = None) -> None:

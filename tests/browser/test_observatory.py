@@ -1,11 +1,13 @@
 """Browser tests of the observatory for an assistant, its manager and a sentinel on mobile."""
 
+from datetime import date, timedelta
+
 import pytest
 import time_machine
 from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
-from observatory.models import Difficulty, MeetingCount
+from observatory.models import Difficulty, ExcludedPeriod, MeetingCount
 from observatory.sentinels import services
 from observatory.tasks import monitor_activity
 from tests.browser.conftest import NARROW
@@ -99,6 +101,32 @@ def test_missing_centre_is_shown_to_staff_and_public(enter, sound):
             page.goto(url)
             expect(page.get_by_text(summary)).to_be_visible()
             sound(page, fits=True)
+
+
+def test_manager_compares_two_periods_and_excludes_one(enter, sound):
+    boards = [making.board(centre=care.centre(display_name=f"3C {letter}")) for letter in "AB"]
+    meetings = [
+        (board, date(2019, 3, 19) + timedelta(weeks=week), *((20, 8) if week < 52 else (15 + week % 2, 6)))
+        for board in boards
+        for week in range(56)
+    ]
+    making.deposit(meetings, date(2019, 3, 18), date(2020, 4, 12), ("cases", "physicians"))
+    page = enter(Role.OBSERVATORY_MANAGER)
+    page.goto("/admin/reports/comparaison-des-rcp/")
+    page.get_by_role("link", name="premier mois du confinement").click()
+    expect(page.get_by_role("link", name="124 contre 160")).to_contain_text("−22,5")
+    page.get_by_text("détail par 3C").click()
+    sound(page, fits=True)
+    page.get_by_role("link", name="3C B").click()
+    expect(page.get_by_text("62 contre 80")).to_be_visible()
+
+    page.goto("/admin/settings/observatory/observatorysettings/")
+    page.get_by_role("button", name="Ajouter").click()
+    for name, value in {"reason": "Panne", "first_on": "2021-01-04", "last_on": "2021-01-08"}.items():
+        page.locator(f"#id_excluded_periods-0-{name}").fill(value)
+    page.locator("#id_excluded_periods-0-reason").press("Enter")
+    expect(page.locator(".messages .success")).to_be_visible()
+    assert ExcludedPeriod.objects.get().last_on == date(2021, 1, 8)
 
 
 def test_sentinel_answers_on_mobile_and_summary_is_published(open_page, enter, sound):

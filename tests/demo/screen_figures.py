@@ -166,6 +166,8 @@ OF_THIS_YEAR = {
     "groupes.reunions": lambda s: len(s.rows("groupmeeting", "Début", Statut="Tenue")),
     "groupes.presence": Screens.attendance,
     "rcp.nombre": lambda s: len(s.rows("tumorboard")),
+    # Too few boards submit their counts for this ratio to be known.
+    "rcp.exhaustivite": lambda s: None,
     "rcp.informatisees": lambda s: (len(s.rows("tumorboard", DCC="oui")), len(s.rows("tumorboard"))),
     "referentiels.publies": lambda s: len(s.online_guidelines()),
     "referentiels.valides": lambda s: sum(
@@ -211,7 +213,6 @@ OF_ALL_YEARS = {
     "rcp.medecins": ("physicians", "meetings"),
     "rcp.quorum": ("quorums", "meetings"),
     "rcp.enregistres": ("recorded", "cases"),
-    "rcp.exhaustivite": ("new_patients",),
 }
 
 

@@ -41,6 +41,7 @@ from cms.site.pages.models import NetworkSettings, NewsPage
 from demo.organisations import SOURCE
 from demo.staff import ACCOUNTS, DEMO_PASSWORD, TEAM
 from observatory.activity import rules
+from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison
 from observatory.activity.series import REGION_SCOPE_KEY, FortnightlySeries
 from observatory.models import Alert, Bulletin, Cycle, Sentinel
 from tests.demo.loaded import DemoTestCase
@@ -171,6 +172,17 @@ class TestRealAndInvented(DemoTestCase):
         assert Alert.objects.filter(scope__startswith="3c-").count() == 1
         assert (Sentinel.objects.count(), Cycle.objects.count()) == (60, 3)
         assert not Entry.objects.filter(organisation__in=self.real()).exists()
+
+    def test_comparison_of_the_first_lockdown_reproduces_the_2020_study(self):
+        comparison = PeriodComparison(
+            PeriodActivity(date(2020, 3, 16), date(2020, 4, 12)),
+            PeriodActivity(date(2019, 3, 18), date(2019, 4, 14)),
+        )
+        results = [
+            comparison.compare(MEASURES[key], comparison.missing)
+            for key in ("seances", "dossiers", "medecins")
+        ]
+        assert [round(100 * result.now / result.before) - 100 for result in results] == [-8, -23, -25]
 
     def real(self):
         return Organisation.objects.exclude(source=SOURCE)

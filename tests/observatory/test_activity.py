@@ -15,7 +15,15 @@ from observatory.activity import rules
 from observatory.activity import services as activity_services
 from observatory.activity.series import REGION_SCOPE_KEY, FortnightlySeries
 from observatory.forwarding.services import forward
-from observatory.models import Alert, Bulletin, ExcludedPeriod, FortnightTotal, Forwarding, MeetingCount
+from observatory.models import (
+    Alert,
+    Bulletin,
+    ExcludedPeriod,
+    FortnightTotal,
+    Forwarding,
+    MeetingCount,
+    ObservatorySettings,
+)
 from observatory.tasks import monitor_activity
 from observatory.uploads import services
 from observatory.uploads.directory import BoardDirectory
@@ -62,6 +70,7 @@ def test_alert_is_explained_before_external_notification(manager):
     alert = Alert.objects.get()
     assert (alert.label, alert.observed, alert.expected) == ("3C C", 290, 420)
     assert [email.address for email in mails("alerts")] == ["rachid@reseau.invalid"]
+    assert "en 2026) 3C C" in read(manager, reverse("observatory_activity"))
     assert "Alertes à expliquer" in read(manager, "/admin/")
     assert "3C C" not in read(Client(), "/observatoire/")
     forward_data = {
@@ -98,7 +107,12 @@ def test_regional_drop_raises_one_alert_cleared_by_corrected_file(site):
 def test_excluded_period_is_replaced_by_previous_year(manager):
     board = making.board()
     making.deliver({NOW - 52: {board: 100}, NOW - 26: {board: 10}, NOW: {board: 110}})
-    ExcludedPeriod.objects.create(reason="Panne", first_on=date(2026, 1, 13), last_on=date(2026, 1, 14))
+    ExcludedPeriod.objects.create(
+        settings=ObservatorySettings.load(),
+        reason="Panne",
+        first_on=date(2026, 1, 13),
+        last_on=date(2026, 1, 14),
+    )
     assert "+10,0 % (110 contre 100 en 2025)" in read(manager, reverse("observatory_activity"))
 
 
@@ -164,14 +178,12 @@ def test_late_contributor_is_reminded_once(manager):
     assert contact_email.address == "maryse@3c.invalid"
 
 
-@pytest.mark.parametrize(
-    "query", [{}, {"jour": "1901-01-01"}, {"jour": "2200-01-01", "mesure": "x", "perimetre": "3c-0"}]
-)
+@pytest.mark.parametrize("query", [{}, {"jour": "1901-01-01"}, {"jour": "2200-01-01"}])
 def test_views_tolerate_missing_counts_and_invalid_parameters(manager, query):
     assert "Aucun chiffre" in read(manager, reverse("observatory_activity"), query)
     assert "premier bulletin" in read(Client(), "/observatoire/")
     making.three_centres()
-    for more in ({}, {"export": "xlsx"}, {"mesure": "new_patients"}):
+    for more in ({}, {"export": "xlsx"}):
         assert manager.get(reverse("observatory_activity"), query | more).status_code == 200
 
 
@@ -210,18 +222,11 @@ def test_results_of_2020_study_are_reproduced_at_scale(site):
     sums = MeetingCount.objects.aggregate(Sum("meetings"), Sum("cases"), Sum("first_presentations"))
     assert list(sums.values()) == [3943, 72_070, 30_127]
 
-    def verdicts(measure):
-        series = FortnightlySeries(33, measure)
-        return [
-            (
-                item.level,
-                round(item.comparison.common_total / item.comparison.common_total_before * 100) - 100,
-            )
-            for item in series.get_assessments(series.scopes[REGION_SCOPE_KEY])
-        ]
-
-    assert verdicts("cases") == [("alert", -33), ("alert", -23), ("alert", -23), *[("normal", 0)] * 3]
-    assert verdicts("meetings")[1] == ("normal", -8)
+    series = FortnightlySeries(33)
+    assert [
+        (item.level, round(item.comparison.common_total / item.comparison.common_total_before * 100) - 100)
+        for item in series.get_assessments(series.scopes[REGION_SCOPE_KEY])
+    ] == [("alert", -33), ("alert", -23), ("alert", -23), *[("normal", 0)] * 3]
 
 
 @pytest.mark.parametrize(

@@ -18,6 +18,7 @@ from observatory.models import (
     ExcludedPeriod,
     Highlight,
     Lesson,
+    ObservatorySettings,
     PracticeAudit,
     Sentinel,
     Submission,
@@ -42,7 +43,12 @@ def build(canary):
     BoardAlias.objects.create(name="RCP DIG", board=board)
     figures = {"scope": "region", "label": "Toute la région", "observed": 1, "expected": 30}
     Alert.objects.create(fortnight=last - 9, cause="real", explanation=REPORTED, **figures)
-    ExcludedPeriod.objects.create(reason="Panne", first_on=date(2021, 1, 4), last_on=date(2021, 1, 8))
+    ExcludedPeriod.objects.create(
+        settings=ObservatorySettings.load(),
+        reason="Panne",
+        first_on=date(2021, 1, 4),
+        last_on=date(2021, 1, 8),
+    )
     Lesson.objects.create(title="Un constat", finding=REPORTED)
     sentinels = [making.sentinel() for _ in range(3)]
     for opened_on in (date(2026, 1, 5), factories.today()):

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Collection
 from decimal import Decimal
 
-from django.db.models import Count, OuterRef, Q, Subquery, Sum
+from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Sum
 from django.db.models.functions import Coalesce
 
 from care.models import CentreAttachment, TumorBoard
@@ -32,30 +32,30 @@ COUNT_FIELDS_BY_FIGURE = {
 INCIDENCE_CODE = "cancers.incidence"
 
 
-def _get_board_sums(year: ReportingYear) -> list[dict]:
-    """Return a year's sums, grouped by board and by the 3C that it belonged to on the day of the meeting."""
+def get_meetings_with_centre() -> QuerySet[MeetingCount]:
+    """Return the current counts, each with `centre`: the id of its board's 3C on the day of the meeting."""
     attachments = CentreAttachment.objects.filter(
         Q(facility=OuterRef("board__organisation")) | Q(facility=OuterRef("board__organisation__parent")),
         ends_after_q(OuterRef("on")),
         start_on__lte=OuterRef("on"),
     )
-    sums = {"lines": Count("pk")}
-    for name, (column, denominator) in COUNT_FIELDS_BY_FIGURE.items():
-        both = Q(**{f"{field}__isnull": False for field in (column, denominator) if field})
-        sums |= {f"n_{name}": Sum(column, filter=both), f"with_{name}": Count("pk", filter=both)}
-        sums |= {f"d_{name}": Sum(denominator, filter=both)} if denominator else {}
-    rows = MeetingCount.objects.current().filter(on__year=year.number).exclude(meetings=0)
     centre = Coalesce(
         Subquery(attachments.order_by("-start_on").values("centre")[:1]),
         "board__centre",
         output_field=CentreAttachment._meta.pk,
     )
-    return list(
-        rows.annotate(centre=centre)
-        .values("board", "board__organisation", "centre")
-        .annotate(**sums)
-        .order_by()
-    )
+    return MeetingCount.objects.current().annotate(centre=centre)
+
+
+def _get_board_sums(year: ReportingYear) -> list[dict]:
+    """Return a year's sums, grouped by board and by the 3C that it belonged to on the day of the meeting."""
+    sums = {"lines": Count("pk")}
+    for name, (column, denominator) in COUNT_FIELDS_BY_FIGURE.items():
+        both = Q(**{f"{field}__isnull": False for field in (column, denominator) if field})
+        sums |= {f"n_{name}": Sum(column, filter=both), f"with_{name}": Count("pk", filter=both)}
+        sums |= {f"d_{name}": Sum(denominator, filter=both)} if denominator else {}
+    rows = get_meetings_with_centre().filter(on__year=year.number).exclude(meetings=0)
+    return list(rows.values("board", "board__organisation", "centre").annotate(**sums).order_by())
 
 
 def _compute_total(rows: list[dict], name: str) -> int | tuple[int, int] | None:

@@ -1,0 +1,183 @@
+"""Comparison of the tumour board activity of any two periods, from the counts of each meeting."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+from datetime import date, timedelta
+from math import ceil
+from typing import Any, NamedTuple
+
+from association.records.working_days import is_working_day
+from cms.core.french import french_date
+from observatory.activity import rules
+from observatory.uploads.models import FortnightTotal, MeetingCount
+from observatory.uploads.rules.counts import Counts
+
+#: Months, quarters and years differ by up to this many days, and still count as equally long.
+MAX_LENGTH_DIFFERENCE_DAYS = 3
+MAX_CHART_POINTS = 53
+WHOLE_FORTNIGHT_MASK = (1 << rules.FORTNIGHT_DAYS) - 1
+
+
+class Measure(NamedTuple):
+    """A field of `Counts`, either summed or averaged over the meetings that report it."""
+
+    label: str
+    field: str
+    is_mean: bool = False
+
+    def compute(self, meetings: Iterable[Any]) -> float | None:
+        """Return the total or the mean, or None if no meeting reports the measure."""
+        known = [row for row in meetings if getattr(row, self.field) is not None]
+        if not self.is_mean:
+            return sum(getattr(row, self.field) for row in known) if known else None
+        held = sum(row.meetings or 0 for row in known)
+        return sum(getattr(row, self.field) for row in known if row.meetings) / held if held else None
+
+
+MEASURES = {
+    "seances": Measure("Séances", "meetings"),
+    "dossiers": Measure("Dossiers", "cases"),
+    "nouveaux-patients": Measure("Nouveaux patients", "new_patients"),
+    "medecins": Measure("Médecins présents par séance", "physicians", is_mean=True),
+    "premieres-presentations": Measure("Premières présentations", "first_presentations"),
+    "dossiers-par-seance": Measure("Dossiers par séance", "cases", is_mean=True),
+}
+
+
+class PeriodActivity:
+    """The meetings and the submitted days of a period, both ends included.
+
+    Attributes:
+        meetings: The rows of counts, by board id.
+        submitted: A bitmask of the days that each board (by id) has submitted. The lowest bit is `first`.
+    """
+
+    def __init__(self, first: date, last: date) -> None:
+        self.first, self.last, self.days = first, last, (last - first).days + 1
+        self.label = rules.format_period(first, last)
+        self.working_days = sum(is_working_day(first + timedelta(offset)) for offset in range(self.days))
+        self.mask = (1 << self.days) - 1
+        self.meetings, self.submitted = defaultdict(list), defaultdict(int)
+        rows = MeetingCount.objects.current().filter(on__range=(first, last))
+        for row in rows.values_list("board", "on", *Counts._fields, named=True):
+            self.meetings[row.board].append(row)
+        totals = FortnightTotal.objects.current().filter(
+            fortnight__range=(rules.get_fortnight(first), rules.get_fortnight(last))
+        )
+        for board, number, days, is_complete in totals.values_list(
+            "board", "fortnight", "days", "is_complete"
+        ):
+            days, offset = (
+                WHOLE_FORTNIGHT_MASK if is_complete else days,
+                (rules.first_day(number) - first).days,
+            )
+            self.submitted[board] |= (days << offset if offset > 0 else days >> -offset) & self.mask
+
+    def compute_total(self, measure: Measure, boards: Iterable[int]) -> float | None:
+        """Return a measure over everything that these boards submitted, whether or not it can be compared."""
+        return measure.compute(row for board in boards for row in self.meetings[board])
+
+
+class ComparedMeasure(NamedTuple):
+    """A measure in the period and in its reference, and the ids of the boards that both values cover."""
+
+    now: float | None
+    before: float | None
+    boards: list[int]
+
+    @property
+    def change(self) -> str:
+        return "" if self.now is None else rules.format_percent_change(self.now, self.before)
+
+
+class PeriodComparison:
+    """Two periods compared on the same boards and the same days.
+
+    A day that a board has not submitted in one period is left out of both, days being paired by their rank.
+    Periods of different lengths cannot be paired: their totals become weekly averages, over the boards that
+    submitted both in full.
+
+    Attributes:
+        missing: For each board (by id) that can be compared, a bitmask of the days that are left out.
+    """
+
+    def __init__(self, period: PeriodActivity, reference: PeriodActivity) -> None:
+        self.periods = period, reference
+        self.is_weekly = abs(period.days - reference.days) > MAX_LENGTH_DIFFERENCE_DAYS
+        self.missing = {}
+        for board in period.submitted.keys() & reference.submitted.keys():
+            now, before = period.submitted[board], reference.submitted[board]
+            missing = (period.mask ^ now) | (reference.mask ^ before)
+            if now & before and not (self.is_weekly and missing):
+                self.missing[board] = missing
+
+    def is_compared(self, period: PeriodActivity, board: int, day: date) -> bool:
+        return board in self.missing and not self.missing[board] >> (day - period.first).days & 1
+
+    def get_meetings(self, period: PeriodActivity, boards: Iterable[int]) -> list[Any]:
+        """Return the rows of these boards that are compared, in one of the two periods."""
+        return [
+            row
+            for board in boards
+            for row in period.meetings[board]
+            if self.is_compared(period, board, row.on)
+        ]
+
+    def compare(self, measure: Measure, boards: Collection[int]) -> ComparedMeasure:
+        """Compare a measure over the boards that report it in both periods.
+
+        A total needs the measure for every meeting of a board. A mean needs it for one in each period.
+        """
+        boards = [
+            board
+            for board in self.missing.keys() & boards
+            if all(_is_reported(measure, self.get_meetings(period, [board])) for period in self.periods)
+        ]
+        now, before = (self._compute(measure, period, boards) for period in self.periods)
+        return ComparedMeasure(now, before, boards)
+
+    def _compute(self, measure: Measure, period: PeriodActivity, boards: list[int]) -> float | None:
+        value = measure.compute(self.get_meetings(period, boards))
+        if measure.is_mean or not boards:
+            return value
+        return (value or 0) * 7 / period.days if self.is_weekly else value or 0
+
+    def build_chart(self, measure: Measure, boards: Collection[int]) -> tuple[int, list[list[str]]]:
+        """Return the number of days per point, and the rows of a chart that superimposes the two periods.
+
+        A period's last point is dropped if it is shorter than the others, because it would look like a fall.
+        """
+        longest = max(period.days for period in self.periods)
+        step = 1 if longest < 14 else 7 * ceil(longest / 7 / MAX_CHART_POINTS)
+        points = defaultdict(list)
+        for period in self.periods:
+            for row in self.get_meetings(period, boards):
+                points[period, (row.on - period.first).days // step].append(row)
+        return step, [
+            ["À partir du", "Période étudiée", "Référence"],
+            *(
+                [
+                    french_date(self.periods[0].first + timedelta(rank * step), "d/m/y"),
+                    *(
+                        format_value(
+                            measure.compute(points[period, rank]) if rank < period.days // step else None
+                        )
+                        for period in self.periods
+                    ),
+                ]
+                for rank in range(longest // step)
+            ),
+        ]
+
+
+def _is_reported(measure: Measure, meetings: list[Any]) -> bool:
+    if measure.is_mean:
+        return measure.compute(meetings) is not None
+    return all(getattr(row, measure.field) is not None for row in meetings)
+
+
+def format_value(value: float | None) -> str:
+    """Format a count as « 1 234 », an average as « 7,25 », and an unknown value as a dash."""
+    if value is None:
+        return "–"
+    return f"{value:,.{2 if isinstance(value, float) else 0}f}".replace(",", "\u202f").replace(".", ",")

@@ -1,0 +1,226 @@
+"""The back-office screen that compares two periods of tumour board activity, and its export."""
+
+from datetime import date, timedelta
+
+from django import forms
+from django.urls import reverse
+from django.utils.functional import cached_property
+from django.utils.text import capfirst
+
+from association.organisations.models import Organisation
+from cms.backoffice import reports
+from cms.backoffice.display import link
+from cms.backoffice.fields import DateField
+from cms.backoffice.views.inspection import CollapsedTableSection
+from cms.core.dated import today
+from observatory.activity import rules
+from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison, format_value
+from observatory.activity.series import (
+    REGION_SCOPE_KEY,
+    SCOPE_KINDS,
+    BoardScope,
+    build_scopes,
+    get_latest_submitted_fortnight,
+    load_boards,
+)
+from observatory.indicators.sources.boards import get_meetings_with_centre
+from observatory.models import ExcludedPeriod, Extract, ObservatorySettings
+
+#: Maps each exported field of a meeting to its heading.
+COUNT_HEADINGS = {
+    "meetings": "Séances",
+    "cases": "Dossiers",
+    "first_presentations": "Premières présentations",
+    "new_patients": "Nouveaux patients",
+    "recorded": "Dossiers enregistrés",
+    "discussed": "Dossiers discutés",
+    "physicians": "Médecins présents",
+    "quorums": "Séances avec quorum",
+}
+DATE_INPUT = forms.DateInput({"type": "date"}, format="%Y-%m-%d")
+
+
+class ComparisonForm(forms.Form):
+    """The query string of the comparison. The reference defaults to the same weekdays a year earlier."""
+
+    du = DateField(label="Du", widget=DATE_INPUT)
+    au = DateField(label="Au", widget=DATE_INPUT)
+    reference_du = DateField(label="Du", widget=DATE_INPUT, required=False)
+    reference_au = DateField(label="Au", widget=DATE_INPUT, required=False)
+    perimetre = forms.ChoiceField(label="Périmètre")
+    mesure = forms.ChoiceField(choices=[(key, measure.label) for key, measure in MEASURES.items()])
+
+    def clean(self):
+        if self.errors:
+            return
+        data = self.cleaned_data
+        data["reference_du"] = data["reference_du"] or data["du"] - timedelta(weeks=52)
+        data["reference_au"] = data["reference_au"] or data["reference_du"] + (data["au"] - data["du"])
+        if data["au"] < data["du"] or data["reference_au"] < data["reference_du"]:
+            raise forms.ValidationError("La date de fin doit être postérieure à la date de début.")
+
+
+def get_comparison_url(scope_key: str, first: int, last: int) -> str:
+    """Return the URL that compares a scope's fortnights, from `first` to `last`, with a year earlier."""
+    query = {"du": rules.first_day(first), "au": rules.last_day(last), "perimetre": scope_key}
+    return reverse("observatory_comparison", query=query)
+
+
+class ComparisonView(reports.ReportView):
+    """Two periods compared on every measure, then one measure as a chart and by part of the region."""
+
+    model = Extract
+    page_title = "Comparer deux périodes"
+    header_icon = "crosshairs"
+    url_name = "observatory_comparison"
+    template_name = "backoffice/observatory/comparison.html"
+
+    def get(self, request, *args, **kwargs):
+        self.boards = load_boards()
+        self.scopes = build_scopes(self.boards.values(), SCOPE_KINDS)
+        self.settled = rules.get_last_ended_fortnight(
+            today(), ObservatorySettings.current().settling_days + 1
+        )
+        self.form = self.build_form()
+        if not self.form.is_valid():
+            return self.render_to_response(super().get_context_data(form=self.form))
+        data = self.form.cleaned_data
+        self.scope, self.measure = self.scopes[data["perimetre"]], MEASURES[data["mesure"]]
+        self.comparison = PeriodComparison(
+            PeriodActivity(data["du"], data["au"]), PeriodActivity(data["reference_du"], data["reference_au"])
+        )
+        return super().get(request, *args, **kwargs)
+
+    def build_form(self) -> ComparisonForm:
+        """Bind the form. The period defaults to the year's final fortnights, as in the yearly report."""
+        last = get_latest_submitted_fortnight(self.settled) or self.settled
+        first = rules.get_fortnight(date(rules.first_day(last).year - 1, 12, 31)) + 1
+        defaults = {
+            "du": rules.first_day(first),
+            "au": rules.last_day(last),
+            "perimetre": REGION_SCOPE_KEY,
+            "mesure": "dossiers",
+        }
+        form = ComparisonForm(defaults | self.request.GET.dict(), label_suffix="")
+        form.fields["perimetre"].choices = [
+            (REGION_SCOPE_KEY, "Toute la région"),
+            *(
+                (heading, [(key, scope.label) for key, scope in self.scopes.items() if scope.kind == kind])
+                for kind, heading in SCOPE_KINDS.items()
+            ),
+        ]
+        return form
+
+    def build_row(self, scope: BoardScope) -> list[str]:
+        """Return the cells of a part of the selected scope, for the selected measure."""
+        boards = scope.boards & self.scope.boards
+        compared = self.comparison.compare(self.measure, boards)
+        return [
+            link(scope.label, reverse(self.url_name, query=self.form.data | {"perimetre": scope.key})),
+            compared.change or "–",
+            format_value(compared.now),
+            format_value(compared.before),
+            f"{len(compared.boards)} sur {len(boards & self.listed)}",
+        ]
+
+    @cached_property
+    def listed(self) -> set[int]:
+        """The ids of the scope's boards that were running at the end of a period, or submitted it anyway."""
+        return {
+            board
+            for board in self.scope.boards
+            for period in self.comparison.periods
+            if period.submitted.get(board) or not self.boards[board].is_paused(period.last)
+        }
+
+    def get_context_data(self, **kwargs):
+        comparison, boards = self.comparison, self.scope.boards
+        (period, reference), compared = comparison.periods, comparison.missing.keys() & boards
+        results = {key: comparison.compare(measure, boards) for key, measure in MEASURES.items()}
+        step, chart = comparison.build_chart(self.measure, results[self.form.cleaned_data["mesure"]].boards)
+        headings = ["Période étudiée", "Référence"]
+        parts = [
+            CollapsedTableSection(
+                f"{self.measure.label} : détail par {heading.removeprefix('Par ')}",
+                [capfirst(heading.removeprefix("Par ")), "Évolution", *headings, "RCP comparées"],
+                [
+                    self.build_row(scope)
+                    for scope in self.scopes.values()
+                    if scope.kind == kind and scope.boards & compared
+                ],
+            )
+            for kind, heading in SCOPE_KINDS.items()
+            if self.scope.kind not in (kind, "rcp")
+        ]
+        totals = CollapsedTableSection(
+            "Tous les chiffres transmis, comparables ou non",
+            ["Mesure", *headings],
+            [
+                [
+                    measure.label,
+                    *(format_value(side.compute_total(measure, boards)) for side in (period, reference)),
+                ]
+                for measure in MEASURES.values()
+            ],
+        )
+        return super().get_context_data(**kwargs) | {
+            "form": self.form,
+            "period": period,
+            "reference": reference,
+            "compared_count": len(compared),
+            "partial_count": sum(bool(comparison.missing[board]) for board in compared),
+            "is_provisional": max(period.last, reference.last) > rules.last_day(self.settled),
+            "unusual_periods": [
+                unusual
+                for unusual in ExcludedPeriod.with_lockdown()
+                if unusual.first_on <= reference.last and reference.first <= unusual.last_on
+            ],
+            "results": [
+                (key, MEASURES[key], result, format_value(result.now), format_value(result.before))
+                for key, result in results.items()
+            ],
+            "step": step,
+            "chart": chart,
+            "sections": [*(part for part in parts if part.rows), totals],
+            "last_year": today().year - 1,
+        }
+
+    def get_export_table(self):
+        """Return one row per meeting of each period, with whether the comparison counts it."""
+        centres = {
+            centre.pk: str(centre)
+            for centre in Organisation.objects.filter(attached_facilities__isnull=False).distinct()
+        }
+        descriptions = {
+            key: [
+                board.reference,
+                board.title,
+                str(board.organisation),
+                board.organisation.department_id,
+                ", ".join(site.label for site in board.sites.all()),
+                str(board.centre or ""),
+            ]
+            for key, board in self.boards.items()
+        }
+        rows = [
+            [
+                name,
+                meeting.on,
+                *descriptions[meeting.board_id],
+                centres.get(meeting.centre, descriptions[meeting.board_id][-1]),
+                *(getattr(meeting, field) for field in COUNT_HEADINGS),
+                self.comparison.is_compared(period, meeting.board_id, meeting.on),
+            ]
+            for name, period in zip(("Étudiée", "Référence"), self.comparison.periods, strict=True)
+            for meeting in get_meetings_with_centre()
+            .filter(on__range=(period.first, period.last), board__in=self.scope.boards)
+            .order_by("on", "board_id", "rank")
+        ]
+        headings = [
+            "Période", "Date", "Identifiant de la RCP", "RCP", "Établissement", "Département",
+            "Localisations", "3C actuel", "3C à la date de la séance", *COUNT_HEADINGS.values(), "Comparée",
+        ]  # fmt: skip
+        return f"Séances de RCP {self.comparison.periods[0].label}", headings, rows
+
+
+reports.register(ComparisonView, "comparaison-des-rcp")

@@ -1,0 +1,108 @@
+"""Tests of the comparison of two periods and of its export."""
+
+import csv
+from datetime import date, timedelta
+
+import pytest
+from django.urls import reverse
+
+from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison
+from observatory.indicators.sources.boards import compare_fortnights, get_grouped_totals
+from observatory.indicators.sources.year import ReportingYear
+from tests.care import making as care
+from tests.observatory import making
+from tests.observatory.making import NOW
+from tests.observatory.test_activity import read
+
+#: Two periods of four weeks, each made of two fortnights.
+JANUARY_2026, JANUARY_2025 = (date(2026, 1, 12), date(2026, 2, 8)), (date(2025, 1, 13), date(2025, 2, 9))
+
+
+def submit(board, first, weeks, cases, physicians=None):
+    """Record whole weeks in which a board meets on Tuesday."""
+    meetings = [(board, first + timedelta(1 + 7 * week), cases, physicians) for week in range(weeks)]
+    making.deposit(meetings, first, first + timedelta(7 * weeks - 1), ("cases", "physicians"))
+
+
+def compare(key, period=JANUARY_2026, reference=JANUARY_2025):
+    comparison = PeriodComparison(PeriodActivity(*period), PeriodActivity(*reference))
+    now, before, boards = comparison.compare(MEASURES[key], comparison.missing)
+    return now, before, len(boards)
+
+
+def test_days_missing_from_one_period_are_left_out_of_both(site):
+    whole, late, new = (making.board() for _ in range(3))
+    for board in (whole, late):
+        submit(board, JANUARY_2025[0], 4, 10)
+    for board, weeks in ((whole, 4), (late, 1), (new, 4)):
+        submit(board, JANUARY_2026[0], weeks, 11)
+    assert compare("dossiers") == (55, 50, 2)
+    assert compare(
+        "dossiers", (date(2026, 1, 14), date(2026, 1, 27)), (date(2025, 1, 15), date(2025, 1, 28))
+    ) == (22, 20, 2)
+
+
+def test_board_that_does_not_report_a_measure_is_left_out_of_that_measure_only(site):
+    for physicians in (8, None):
+        board = making.board()
+        submit(board, JANUARY_2025[0], 4, 10, physicians)
+        submit(board, JANUARY_2026[0], 4, 10, 6)
+    assert compare("medecins") == (6, 8, 1)
+    assert compare("seances") == (8, 8, 2)
+    assert compare("nouveaux-patients") == (None, None, 0)
+
+
+def test_periods_of_different_lengths_are_compared_by_week(site):
+    for weeks in (4, 3):
+        board = making.board()
+        submit(board, JANUARY_2025[0], weeks, 10)
+        submit(board, JANUARY_2026[0], 2, 12)
+    assert compare("dossiers", (date(2026, 1, 12), date(2026, 1, 25))) == (12, 10, 1)
+
+
+def test_screen_states_the_coverage_and_narrows_to_a_scope(manager):
+    a, b, _ = making.three_centres()
+    making.deliver({NOW: {a: 980, b: 690}})
+    page = read(manager, reverse("observatory_comparison"))
+    assert "2 RCP sur 3 ont transmis" in page
+    assert "Dossiers −1,8 % 1 670 contre 1 700, dans 2 RCP" in page
+    assert "3C B −1,4 % 690 700 1 sur 1" in page
+    for scope in (f"3c-{a.centre_id}", f"rcp-{a.pk}"):
+        assert "980 contre 1 000" in read(manager, reverse("observatory_comparison"), {"perimetre": scope})
+
+
+def test_export_gives_the_totals_and_the_evolution_of_the_yearly_report(manager):
+    a, b = (making.board(centre=care.centre(display_name=f"3C {letter}")) for letter in "AB")
+    submit(a, JANUARY_2025[0], 2, 10)
+    for board in (a, b):
+        submit(board, JANUARY_2026[0], 4, 12)
+    query = {"du": "2026-01-01", "au": "2026-12-31", "export": "csv"}
+    content = manager.get(reverse("observatory_comparison"), query).content.decode("utf-8-sig")
+    rows = list(csv.DictReader(content.splitlines(), delimiter=";"))
+
+    def total(period, column, value):
+        return sum(int(row["Dossiers"]) for row in rows if (row["Période"], row[column]) == (period, value))
+
+    year = ReportingYear(2026)
+    assert (
+        total("Étudiée", "3C à la date de la séance", "3C B")
+        == get_grouped_totals(year, "cases")[b.centre_id]
+    )
+    now, before, _ = compare_fortnights("cases", year, ReportingYear(2025))
+    assert (
+        [total(period, "Comparée", "oui") for period in ("Étudiée", "Référence")]
+        == [now.numerator, before.numerator]
+        == [24, 20]
+    )
+
+
+@pytest.mark.parametrize(
+    ("query", "message"),
+    [
+        ({}, "0 RCP sur 0"),
+        ({"du": "2026-02-01", "au": "2026-01-01", "export": "csv"}, "La date de fin doit être postérieure"),
+        ({"du": "hier", "perimetre": "3c-0"}, "Saisissez une date valide"),
+    ],
+)
+def test_screen_explains_missing_counts_and_invalid_parameters(manager, query, message):
+    assert message in read(manager, reverse("observatory_comparison"), query)
