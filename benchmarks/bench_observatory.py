@@ -2,7 +2,7 @@
 
     make bench-observatory     (python -m benchmarks.bench_observatory)
 
-The public page (bypassing the page cache) and the status report of every scope are compared with a minimal
+The public page (bypassing the page cache) and the staff's comparison of two years are compared with a minimal
 view. Times are medians in milliseconds, and the query count is the same at both sizes. Each year is imported
 from CSV bytes through the patient-data filter, alternating with a plain bulk_create of its meetings. Both
 rates are medians, in lines per second.

@@ -11,7 +11,11 @@ from cms.backoffice import dashboard, overview
 from cms.backoffice.dashboard import MAX_PANEL_LINES, DashboardPanel, build_panel
 from cms.core.dated import today
 from observatory.activity import rules, services
-from observatory.activity.series import FortnightlySeries, get_latest_submitted_fortnight
+from observatory.activity.series import (
+    FortnightlySeries,
+    get_latest_submitted_fortnight,
+    list_submitter_names,
+)
 from observatory.configuration import ObservatorySettings
 from observatory.models import (
     Alert,
@@ -52,7 +56,7 @@ def alerts_to_explain(user: User) -> DashboardPanel:
 @dashboard.register(permission="observatory.add_extract")
 def late_deliveries(user: User) -> DashboardPanel:
     due, url = services.get_due_fortnight(), reverse("observatory_quality")
-    names = services.list_submitter_names(services.get_late_boards(due))
+    names = list_submitter_names(services.get_late_boards(due))
     return DashboardPanel(
         f"Chiffres attendus {rules.format_fortnight(due)}",
         len(names),
@@ -135,7 +139,14 @@ def count_cases(day: date) -> overview.Figure | None:
         rules.format_fortnight(fortnight),
         comparison.common_total,
         comparison.common_total_before,
-        reverse("observatory_activity", query={"jour": rules.first_day(fortnight)}),
+        reverse(
+            "observatory_activity",
+            query={
+                "du": rules.first_day(fortnight),
+                "au": rules.last_day(fortnight),
+                "reference_du": rules.first_day(reference),
+            },
+        ),
         f"en {rules.last_day(reference).year}, mêmes RCP",
     )
 

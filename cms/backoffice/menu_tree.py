@@ -358,10 +358,7 @@ OBSERVATORY = Section(
         make_settings_screen("Réglages", "observatory.observatorysettings", "seuils périodes exclues"),
     ),
     Subject(
-        Screen("Activité des RCP", "observatory_activity", "observatory.view_extract"),
-        Screen(
-            "Comparer deux périodes", "observatory_comparison", "observatory.view_extract", "export séances"
-        ),
+        Screen("Activité des RCP", "observatory_activity", "observatory.view_extract", "comparer périodes"),
         Screen("Alertes", "alert:index", "observatory.view_alert"),
         Screen("Imports d’activité", "extract:index", "observatory.view_extract", "transmettre"),
         Screen("Qualité des données", "observatory_quality", "observatory.view_extract"),

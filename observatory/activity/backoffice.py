@@ -2,43 +2,27 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
-from itertools import count
-from typing import TYPE_CHECKING
-
 from django import forms
 from django.contrib import messages
 from django.shortcuts import redirect
 from django.urls import reverse
-from django.utils.functional import cached_property
-from django.utils.html import format_html, format_html_join
 from django.utils.text import capfirst
 from wagtail.admin.ui.tables import Column
 
-from cms.backoffice import reports
 from cms.backoffice.display import link
-from cms.backoffice.fields import parse_plausible_date
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from observatory.activity import charts, rules, services
-from observatory.activity.comparison_views import get_comparison_url
-from observatory.activity.rules import format_figure
+from observatory.activity import rules, services
 from observatory.activity.series import (
-    REGION_SCOPE_KEY,
     FortnightlySeries,
-    get_latest_submitted_fortnight,
 )
 from observatory.activity.services import explain_alert
+from observatory.activity.views import get_comparison_url
 from observatory.forwarding.backoffice import ForwardToAuthorityView, get_forwarding_sections
-from observatory.models import Alert, Bulletin, Extract, ObservatoryPage
+from observatory.models import Alert, ObservatoryPage
 from observatory.texts import make_patient_free_text_field
-
-if TYPE_CHECKING:
-    from django.utils.safestring import SafeString
-
 
 # Alerts.
 
@@ -153,125 +137,7 @@ class AlertViewSet(RecordViewSet):
 alerts = AlertViewSet()
 
 
-# The activity dashboard (« Activité des RCP »).
-
-
-def render_level_badge(assessment: rules.FortnightAssessment) -> SafeString:
-    return format_html(
-        '<span class="level level--{}">{}</span>', assessment.level.value, assessment.level.label
-    )
-
-
-class ActivityDashboardView(reports.ReportView):
-    """The activity dashboard: the region's latest fortnight, its assessment, a chart and recent fortnights.
-
-    The query parameter `jour` (any day, such as 2020-04-20) selects an earlier fortnight.
-    """
-
-    model = Extract
-    page_title = "Activité des RCP"
-    header_icon = "crosshairs"
-    url_name = "observatory_activity"
-    template_name = "backoffice/observatory/activity.html"
-
-    @cached_property
-    def series(self) -> FortnightlySeries:
-        ended = rules.get_last_ended_fortnight(today())
-        day = parse_plausible_date(self.request.GET.get("jour", ""))
-        last = min(rules.get_fortnight(day), ended) if day else get_latest_submitted_fortnight(ended)
-        return FortnightlySeries(ended if last is None else last)
-
-    def get_export_table(self):
-        series = self.series
-        headings = [
-            "Périmètre",
-            "Du",
-            "Au",
-            "RCP",
-            "Dossiers",
-            "Mêmes RCP",
-            "Mêmes RCP, référence",
-        ]
-        rows = [
-            [
-                scope.label,
-                rules.first_day(comparison.fortnight),
-                rules.last_day(comparison.fortnight),
-                len(comparison.boards),
-            ]
-            + [
-                comparison.total,
-                comparison.common_total,
-                comparison.common_total_before,
-                assessment.gap and round(assessment.gap.expected),
-                assessment.level.label,
-            ]
-            for scope in series.scopes.values()
-            for assessment in series.get_assessments(scope)
-            if (comparison := assessment.comparison).boards
-        ]
-        return f"{self.page_title} {today():%Y-%m-%d}", [*headings, "Attendu", "État de l’activité"], rows
-
-    def build_recent_section(self) -> TableSection:
-        """Build the table of the recent fortnights, each with the 3Cs and cancer sites that are falling."""
-        series = self.series
-        region, *parts = series.scopes.values()
-        rows = [
-            [
-                link(
-                    capfirst(rules.format_fortnight(number)), get_comparison_url(region.key, number, number)
-                ),
-                render_level_badge(assessment),
-                format_figure(assessment.comparison.total) if assessment.comparison.boards else "–",
-                str(series.get_evolution(assessment.comparison) or "–"),
-                format_html_join(
-                    ", ",
-                    '<a href="{}">{}</a>',
-                    (
-                        (get_comparison_url(part.key, number - 5, number), part.label)
-                        for part in parts
-                        if series.get_assessments(part)[series.last - number].level
-                        in (rules.AlertLevel.WATCH, rules.AlertLevel.ALERT)
-                    ),
-                ),
-            ]
-            for number, assessment in zip(count(series.last, -1), series.get_assessments(region))
-        ]
-        headings = ["Quinzaine", "État de l’activité", "Dossiers", "Sur un an", "En baisse"]
-        return TableSection("Les dernières quinzaines, à périmètre constant", headings, rows)
-
-    def get_context_data(self, **kwargs):
-        series, context = self.series, super().get_context_data(**kwargs)
-        if not (region := series.scopes[REGION_SCOPE_KEY]).boards:
-            return context | {
-                "verdict": None,
-                "has_counts": Extract.objects.filter(withdrawn_on=None).exists(),
-            }
-        assessment, due = series.get_assessments(region)[0], services.get_due_fortnight()
-        bulletin = Bulletin.objects.first()
-        days = timedelta(days=series.settings.publishing_days)
-        return context | {
-            "verdict": assessment,
-            "level": render_level_badge(assessment),
-            "period": rules.format_fortnight(series.last),
-            "day": rules.first_day(series.last).isoformat(),
-            "headline": series.headline(assessment.comparison),
-            "remarks": [*series.remarks(assessment.comparison), rules.describe_assessment(assessment)],
-            "curves": charts.build_three_year_chart(series.totals(region), series.last),
-            "provisional": max(series.last - series.settled_until, 0),
-            "section": self.build_recent_section(),
-            "alerts": Alert.objects.filter(cause=""),
-            "late": services.list_submitter_names(services.get_late_boards(due)),
-            "due": rules.format_fortnight(due),
-            "bulletin": bulletin,
-            "moved": bulletin and services.describe_change_since(bulletin),
-            "next_on": bulletin and rules.last_day(bulletin.fortnight + 1) + days,
-            "offline": ObservatoryPage.OFFLINE,
-            "site": ObservatoryPage.address(),
-        }
-
-
-reports.register(ActivityDashboardView, "activite-des-rcp")
+# Bulletins.
 
 
 class PublishBulletinView(ActionView):

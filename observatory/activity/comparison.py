@@ -157,7 +157,7 @@ class PeriodComparison:
             ["À partir du", "Période étudiée", "Référence"],
             *(
                 [
-                    french_date(self.periods[0].first + timedelta(rank * step), "d/m/y"),
+                    french_date(self.periods[0].first + timedelta(rank * step), "d/m/Y"),
                     *(
                         format_value(
                             measure.compute(points[period, rank]) if rank < period.days // step else None

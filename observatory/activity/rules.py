@@ -1,4 +1,4 @@
-"""Pure rules for tumour board activity: fortnights, estimates of late entries and detection of drops."""
+"""Pure rules for tumour board activity: fortnights and detection of drops."""
 
 from __future__ import annotations
 
@@ -100,42 +100,6 @@ def format_period(first: date, last: date) -> str:
 
 def format_fortnight(fortnight: int) -> str:
     return format_period(first_day(fortnight), last_day(fortnight))
-
-
-# Cases are entered late, so the final count of a fortnight is estimated from how earlier counts grew.
-
-#: A count taken up to this many days later is treated as having the same age.
-AGE_TOLERANCE_DAYS = 3
-#: No estimate is made from fewer earlier fortnights than this.
-MIN_HISTORY_FORTNIGHTS = 3
-
-
-def estimate_entered_share(age: int, histories: Mapping[tuple[int, int], Sequence[tuple[int, int]]]) -> float:
-    """Estimate the share of cases that are already entered `age` days after the end of a fortnight.
-
-    Args:
-        histories: Maps (board id, settled fortnight) to its (age in days, count) pairs, oldest first.
-
-    Returns:
-        A number above 0 and at most 1. It is 1 when there is not enough history.
-    """
-    early = final = 0
-    fortnights = set()
-    for (_, fortnight), snapshots in histories.items():
-        if early_counts := [
-            count for snapshot_age, count in snapshots if snapshot_age <= age + AGE_TOLERANCE_DAYS
-        ]:
-            early, final = early + early_counts[-1], final + snapshots[-1][1]
-            fortnights.add(fortnight)
-    return early / final if len(fortnights) >= MIN_HISTORY_FORTNIGHTS and 0 < early < final else 1
-
-
-def estimate_final_total(
-    counts: Sequence[tuple[int, int]], histories: Mapping[tuple[int, int], Sequence[tuple[int, int]]]
-) -> int:
-    """Estimate the sum of provisional counts, given as (age in days, count), once late entries are in."""
-    shares = {age: estimate_entered_share(age, histories) for age in {age for age, _ in counts}}
-    return round(sum(count / shares[age] for age, count in counts))
 
 
 # Detection of a drop in activity. Expected count = the same boards a year earlier × the ratio of working days
@@ -361,7 +325,7 @@ def _get_level(comparison: FortnightComparison, gap: Deviation | None, settled_u
     return gap.level if gap else AlertLevel.NO_REFERENCE
 
 
-# French descriptions of totals, changes and assessments.
+# French descriptions of totals and changes.
 
 
 class PercentChange(NamedTuple):
@@ -395,16 +359,11 @@ def describe_same_boards(count: int) -> str:
     return f"pour les {count} mêmes RCP" if count > 1 else "pour la même RCP"
 
 
-def describe_evolution(comparison: FortnightComparison, estimate: int | None = None) -> PercentChange | None:
-    """Compare the boards counted at both dates, or return None if they had nothing to compare with.
-
-    Args:
-        estimate: What these boards should reach once late entries are in. It replaces their count.
-    """
+def describe_evolution(comparison: FortnightComparison) -> PercentChange | None:
+    """Compare the boards counted at both dates, or return None if they had nothing to compare with."""
     if not comparison.common_total_before:
         return None
-    now = f"{format_figure(estimate)} estimés" if estimate else format_figure(comparison.common_total)
-    before = format_figure(comparison.common_total_before)
+    now, before = format_figure(comparison.common_total), format_figure(comparison.common_total_before)
     compared = f"{now} contre {before} en {last_day(comparison.reference).year}"
     if (comparison.total, comparison.total_before) != (
         comparison.common_total,
@@ -412,7 +371,7 @@ def describe_evolution(comparison: FortnightComparison, estimate: int | None = N
     ):
         compared += f", {describe_same_boards(comparison.common_board_count)}"
     return PercentChange(
-        format_percent_change(estimate or comparison.common_total, comparison.common_total_before), compared
+        format_percent_change(comparison.common_total, comparison.common_total_before), compared
     )
 
 
@@ -422,34 +381,3 @@ def describe_working_days(comparison: FortnightComparison) -> str:
     if now == before or not comparison.common_total_before:
         return ""
     return f"Cette quinzaine compte {now} jours ouvrés, celle de référence {before}."
-
-
-def describe_assessment(assessment: FortnightAssessment) -> str:
-    """Describe for staff the deviation from the expected count, or why the fortnight is not assessed."""
-    gap, comparison = assessment.gap, assessment.comparison
-    if gap and assessment.level in (AlertLevel.NORMAL, AlertLevel.WATCH, AlertLevel.ALERT):
-        message = (
-            f"{assessment.level.label} : {format_figure(comparison.common_total)} "
-            f"pour {format_figure(gap.expected)} attendus "
-            f"({format_percent_change(comparison.common_total, round(gap.expected))}), "
-            "d’après les jours ouvrés et la tendance des "
-            "derniers mois."
-        )
-        if assessment.level != gap.level:
-            message += " La baisse dure depuis deux quinzaines au moins."
-        return message + (
-            ""
-            if comparison.common_total
-            else " Vérifiez si les séances ont eu lieu et si leurs chiffres ont été transmis."
-        )
-    if assessment.level == AlertLevel.MISSING:
-        return (
-            "Analyse impossible : à la quinzaine de référence, les RCP qui ont transmis leurs chiffres "
-            f"comptaient pour {format_figure(comparison.common_total_before)} sur "
-            f"{format_figure(comparison.common_total_before + comparison.missing_total_before)}."
-        )
-    return {
-        AlertLevel.PROVISIONAL: "Données en cours de consolidation.",
-        AlertLevel.TOO_FEW: "Analyse impossible : les effectifs sont trop faibles pour que l’écart soit "
-        "significatif.",
-    }.get(assessment.level, "")

@@ -119,8 +119,14 @@ class FortnightlySeries:
 
     @cached_property
     def counts(self) -> dict[int, dict[int, int]]:
-        """Counts by fortnight and board id, for the assessed fortnights, their references and the chart."""
-        fortnights = {*self.assessed_fortnights, *range(self.last - 3 * FORTNIGHTS_PER_YEAR + 1, self.last)}
+        """Counts by fortnight and board id, for the assessed fortnights and those they are compared with."""
+        fortnights = {
+            *self.assessed_fortnights,
+            *(
+                number - 2 * FORTNIGHTS_PER_YEAR
+                for number in self.assessed_fortnights[-RECENT_FORTNIGHT_COUNT:]
+            ),
+        }
         fortnights |= {
             rules.get_reference_fortnight(number, self.excluded) for number in self.assessed_fortnights
         }
@@ -174,79 +180,7 @@ class FortnightlySeries:
             self._verdicts[scope.key] = assessments[: -RECENT_FORTNIGHT_COUNT - 1 : -1]
         return self._verdicts[scope.key]
 
-    @cached_property
-    def _snapshots(self) -> dict[tuple[int, int], list[tuple[int, int]]]:
-        """The successive (age in days, count) of each recent or provisional (board id, fortnight)."""
-        if self.last <= self.settled_until:
-            return {}
-        rows = FortnightTotal.objects.filter(
-            fortnight__gt=self.settled_until - rules.HISTORY_FORTNIGHTS, is_complete=True
-        )
-        # Only the last total of each day counts, however many times a file was uploaded again.
-        days = rows.exclude(cases=None).values("board", "fortnight", "extract__received_on")
-        rows = rows.filter(pk__in=days.annotate(last=Max("pk")).values("last")).order_by("extract_id")
-        snapshots = defaultdict(list)
-        for board, fortnight, day, count in rows.values_list(
-            "board", "fortnight", "extract__received_on", "cases"
-        ):
-            snapshots[board, fortnight].append(((day - rules.last_day(fortnight)).days, count))
-        return snapshots
-
-    def estimate(self, comparison: FortnightComparison) -> int | None:
-        """Estimate the final total of the boards present in both fortnights, once late entries are in.
-
-        Returns:
-            None if the fortnight is settled or no increase is expected.
-        """
-        if comparison.fortnight <= self.settled_until:
-            return None
-        both = self.counts[comparison.reference].keys() & set(comparison.boards)
-        settled = {
-            key: snapshots for key, snapshots in self._snapshots.items() if key[1] <= self.settled_until
-        }
-        latest = [
-            snapshots[-1]
-            for board in both
-            if (snapshots := self._snapshots.get((board, comparison.fortnight)))
-        ]
-        estimate = rules.estimate_final_total(latest, settled)
-        return estimate if estimate > comparison.common_total else None
-
     def count_listed(self, fortnight: int, counted: Collection[int]) -> int:
         """Count the boards of the directory that were running in a fortnight, or submitted it anyway."""
         day = rules.last_day(fortnight)
         return len({key for key, board in self.boards.items() if not board.is_paused(day)} | set(counted))
-
-    def headline(self, comparison: FortnightComparison) -> str:
-        """Return the sentence that states the region's total for a fortnight and the boards it covers."""
-        if not comparison.boards:
-            return "Aucun chiffre n’a été transmis."
-        listed = self.count_listed(comparison.fortnight, comparison.boards)
-        return rules.describe_total(comparison.total, "dossiers", len(comparison.boards), listed)
-
-    def remarks(self, comparison: FortnightComparison) -> list[str]:
-        """Return the remarks shown to staff under the headline. They name the organisations that are late."""
-        evolution = self.get_evolution(comparison)
-        remarks = [f"Évolution : {evolution}." if evolution else "", rules.describe_working_days(comparison)]
-        if late := list_submitter_names(self.boards[key] for key in comparison.missing):
-            remarks.append(f"Chiffres non transmis pour {len(comparison.missing)} RCP : {', '.join(late)}.")
-        if estimate := self.estimate(comparison):
-            remarks.append(
-                "L’estimation ajoute les fiches habituellement saisies en retard : "
-                f"{rules.format_figure(comparison.common_total)} connus, environ "
-                f"{rules.format_figure(estimate)} à terme."
-            )
-        return [remark for remark in remarks if remark]
-
-    def get_evolution(self, comparison: FortnightComparison) -> rules.PercentChange | None:
-        """Return the evolution that staff read, which includes an estimate of late entries."""
-        return rules.describe_evolution(comparison, self.estimate(comparison))
-
-    def totals(self, scope: BoardScope) -> dict[int, int]:
-        """Return a scope's total for each fortnight of the last three years that has a submission."""
-        fortnights = range(self.last - 3 * FORTNIGHTS_PER_YEAR + 1, self.last + 1)
-        return {
-            fortnight: sum(counts.values())
-            for fortnight in fortnights
-            if (counts := self.get_counts(scope, fortnight))
-        }

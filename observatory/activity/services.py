@@ -131,7 +131,7 @@ def build_bulletin_figures(series: FortnightlySeries) -> dict:
 
 
 def _describe_fortnight(series: FortnightlySeries, compared: FortnightComparison) -> dict:
-    """Return what the public reads beside the counts of a fortnight: no name and no estimate."""
+    """Return what the public reads beside the counts of a fortnight. It names nobody."""
     is_settled = compared.fortnight <= series.settled_until
     comparisons = (
         compared,

@@ -72,7 +72,8 @@ def import_draft(
     Raises:
         BusinessRuleError: The file changes nothing, or the plan has changed since the preview.
     """
-    on, settings = on or today(), ObservatorySettings.locked()
+    on = on or today()
+    ObservatorySettings.locked()
     plan = ImportPlan(draft, choices)
     if not plan.has_changes:
         raise BusinessRuleError(plan.describe_choice()[0])
@@ -91,9 +92,7 @@ def import_draft(
         MeetingCount(extract_id=extract.pk, board_id=board, on=day, rank=rank, **counts._asdict())
         for (board, day, rank), counts in plan.written.items()
     )
-    # Provisional totals are saved even when unchanged, because they show how fast late entries arrive.
-    settled = rules.get_last_ended_fortnight(on, settings.settling_days + 1)
-    totals = {key: new for key, new in plan.totals.items() if key in plan.changed_totals or key[1] > settled}
+    totals = {key: new for key, new in plan.totals.items() if key in plan.changed_totals}
     _mark_replaced(
         FortnightTotal, [plan.totals_before[key][0] for key in totals if key in plan.totals_before], extract
     )

@@ -112,13 +112,13 @@ def test_manager_compares_two_periods_and_excludes_one(enter, sound):
     ]
     making.deposit(meetings, date(2019, 3, 18), date(2020, 4, 12), ("cases", "physicians"))
     page = enter(Role.OBSERVATORY_MANAGER)
-    page.goto("/admin/reports/comparaison-des-rcp/")
+    page.goto("/admin/reports/activite-des-rcp/")
     page.get_by_role("link", name="premier mois du confinement").click()
     expect(page.get_by_role("link", name="124 contre 160")).to_contain_text("−22,5")
     page.get_by_text("détail par 3C").click()
     sound(page, fits=True)
     page.get_by_role("link", name="3C B").click()
-    expect(page.get_by_text("62 contre 80")).to_be_visible()
+    expect(page.get_by_role("link", name="62 contre 80")).to_be_visible()
 
     page.goto("/admin/settings/observatory/observatorysettings/")
     page.get_by_role("button", name="Ajouter").click()

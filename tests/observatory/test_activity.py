@@ -51,8 +51,8 @@ def test_missing_centre_is_reported_without_alert(manager):
     making.deliver({NOW: {a: 980, b: 690}})
     monitor_activity()
     staff_page = read(manager, reverse("observatory_activity"))
-    assert SENTENCE in staff_page
-    assert "Chiffres non transmis pour 1 RCP : 3C C." in staff_page
+    assert "Données manquantes 1 670 dossiers dans 2 RCP sur 3. −1,8 % (1 670 contre 1 700" in staff_page
+    assert "2027 : 3C A, 3C B, 3C C." in staff_page
     assert SENTENCE in read(Client(), "/observatoire/")
     assert not Alert.objects.exists()
     making.deliver({NOW: {c: 420}})
@@ -70,7 +70,7 @@ def test_alert_is_explained_before_external_notification(manager):
     alert = Alert.objects.get()
     assert (alert.label, alert.observed, alert.expected) == ("3C C", 290, 420)
     assert [email.address for email in mails("alerts")] == ["rachid@reseau.invalid"]
-    assert "en 2026) 3C C" in read(manager, reverse("observatory_activity"))
+    assert "en 2026) 2 120 3C C" in read(manager, reverse("observatory_activity"))
     assert "Alertes à expliquer" in read(manager, "/admin/")
     assert "3C C" not in read(Client(), "/observatoire/")
     forward_data = {
@@ -116,27 +116,6 @@ def test_excluded_period_is_replaced_by_previous_year(manager):
     assert "+10,0 % (110 contre 100 en 2025)" in read(manager, reverse("observatory_activity"))
 
 
-def test_provisional_fortnight_is_estimated_from_usual_reporting_delay(manager):
-    board = making.board()
-    making.deliver({NOW - 24: {board: 2120}})
-    for number in range(NOW - 3, NOW + 1):
-        making.deliver({number: {board: 880}}, on=rules.last_day(number) + timedelta(7))
-        making.deliver({number: {board: 1000}}, on=rules.last_day(number) + timedelta(30))
-    making.deliver({NOW + 2: {board: 1866}})
-    page = read(manager, reverse("observatory_activity"))
-    assert "stable (2 120 estimés contre 2 120 en 2026)" in page
-    assert "environ 2 120 à terme" in page
-
-
-def test_estimate_uses_last_upload_of_each_day(site):
-    board = making.board()
-    for count in (5, 9, 7):
-        making.deliver({NOW: {board: count}}, on=rules.last_day(NOW) + timedelta(2))
-    assert FortnightlySeries(NOW, on=rules.last_day(NOW) + timedelta(3))._snapshots == {
-        (board.pk, NOW): [(2, 7)]
-    }
-
-
 def test_bulletin_is_published_once_a_fortnight_and_is_immutable(manager):
     board = making.board()
     making.deliver({NOW: {board: 20}, NOW + 1: {board: 30}, NOW + 2: {board: 40}})
@@ -178,7 +157,9 @@ def test_late_contributor_is_reminded_once(manager):
     assert contact_email.address == "maryse@3c.invalid"
 
 
-@pytest.mark.parametrize("query", [{}, {"jour": "1901-01-01"}, {"jour": "2200-01-01"}])
+@pytest.mark.parametrize(
+    "query", [{}, {"du": "1901-01-01", "au": "1901-01-31"}, {"du": "2200-01-01", "au": "2200-01-31"}]
+)
 def test_views_tolerate_missing_counts_and_invalid_parameters(manager, query):
     assert "Aucun chiffre" in read(manager, reverse("observatory_activity"), query)
     assert "premier bulletin" in read(Client(), "/observatoire/")

@@ -118,11 +118,3 @@ def test_fewer_cases_never_give_a_milder_verdict(files, reference, ratios):
     order = [AlertLevel.TOO_FEW, AlertLevel.NORMAL, AlertLevel.WATCH, AlertLevel.ALERT]
     more, fewer = (compute_deviation(count, reference, 9, 10, ratios) for count in (files + 1, files))
     assert order.index(fewer.level) >= order.index(more.level)
-
-
-def test_late_records_are_estimated_from_usual_delay():
-    histories = {(1, number): [(7, 880), (21, 990), (35, 1000)] for number in range(3)}
-    assert rules.estimate_final_total([(7, 1866)], histories) == 2120
-    assert rules.estimate_final_total([(40, 1866)], histories) == 1866
-    del histories[1, 0]
-    assert rules.estimate_final_total([(7, 1866)], histories) == 1866

@@ -63,12 +63,12 @@ def test_periods_of_different_lengths_are_compared_by_week(site):
 def test_screen_states_the_coverage_and_narrows_to_a_scope(manager):
     a, b, _ = making.three_centres()
     making.deliver({NOW: {a: 980, b: 690}})
-    page = read(manager, reverse("observatory_comparison"))
+    page = read(manager, reverse("observatory_activity"))
     assert "2 RCP sur 3 ont transmis" in page
     assert "Dossiers −1,8 % 1 670 contre 1 700, dans 2 RCP" in page
     assert "3C B −1,4 % 690 700 1 sur 1" in page
     for scope in (f"3c-{a.centre_id}", f"rcp-{a.pk}"):
-        assert "980 contre 1 000" in read(manager, reverse("observatory_comparison"), {"perimetre": scope})
+        assert "980 contre 1 000" in read(manager, reverse("observatory_activity"), {"perimetre": scope})
 
 
 def test_export_gives_the_totals_and_the_evolution_of_the_yearly_report(manager):
@@ -77,7 +77,7 @@ def test_export_gives_the_totals_and_the_evolution_of_the_yearly_report(manager)
     for board in (a, b):
         submit(board, JANUARY_2026[0], 4, 12)
     query = {"du": "2026-01-01", "au": "2026-12-31", "export": "csv"}
-    content = manager.get(reverse("observatory_comparison"), query).content.decode("utf-8-sig")
+    content = manager.get(reverse("observatory_activity"), query).content.decode("utf-8-sig")
     rows = list(csv.DictReader(content.splitlines(), delimiter=";"))
 
     def total(period, column, value):
@@ -105,4 +105,4 @@ def test_export_gives_the_totals_and_the_evolution_of_the_yearly_report(manager)
     ],
 )
 def test_screen_explains_missing_counts_and_invalid_parameters(manager, query, message):
-    assert message in read(manager, reverse("observatory_comparison"), query)
+    assert message in read(manager, reverse("observatory_activity"), query)

@@ -198,13 +198,7 @@ def test_filled_template_passes_patient_data_filter(manager, board):
 
 def test_list_and_report_query_counts_are_constant(manager):
     def asked():
-        names = (
-            "extract:index",
-            "observatory_activity",
-            "observatory_comparison",
-            "observatory_quality",
-            "wagtailadmin_home",
-        )
+        names = ("extract:index", "observatory_activity", "observatory_quality", "wagtailadmin_home")
         return [count_page_queries(manager, reverse(name)) for name in names]
 
     def fill(count):

@@ -37,7 +37,7 @@ class IndicatorSource:
 def _meeting_source(name: str) -> IndicatorSource:
     return IndicatorSource(
         boards.make_region_reader(name),
-        "observatory_comparison",
+        "observatory_activity",
         boards.make_centre_reader(name),
         boards.get_coverage,
         compare=partial(boards.compare_fortnights, name),

@@ -1,30 +1,33 @@
-"""The back-office screen that compares two periods of tumour board activity, and its export."""
+"""The back-office screen of tumour board activity: two periods compared, and the recent fortnights."""
 
 from datetime import date, timedelta
 
 from django import forms
 from django.urls import reverse
 from django.utils.functional import cached_property
+from django.utils.html import format_html, format_html_join
 from django.utils.text import capfirst
 
 from association.organisations.models import Organisation
 from cms.backoffice import reports
 from cms.backoffice.display import link
 from cms.backoffice.fields import DateField
-from cms.backoffice.views.inspection import CollapsedTableSection
+from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
 from cms.core.dated import today
-from observatory.activity import rules
+from observatory.activity import rules, services
 from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison, format_value
 from observatory.activity.series import (
     REGION_SCOPE_KEY,
     SCOPE_KINDS,
     BoardScope,
+    FortnightlySeries,
     build_scopes,
     get_latest_submitted_fortnight,
+    list_submitter_names,
     load_boards,
 )
 from observatory.indicators.sources.boards import get_meetings_with_centre
-from observatory.models import ExcludedPeriod, Extract, ObservatorySettings
+from observatory.models import Alert, Bulletin, ExcludedPeriod, Extract, ObservatoryPage, ObservatorySettings
 
 #: Maps each exported field of a meeting to its heading.
 COUNT_HEADINGS = {
@@ -63,17 +66,72 @@ class ComparisonForm(forms.Form):
 def get_comparison_url(scope_key: str, first: int, last: int) -> str:
     """Return the URL that compares a scope's fortnights, from `first` to `last`, with a year earlier."""
     query = {"du": rules.first_day(first), "au": rules.last_day(last), "perimetre": scope_key}
-    return reverse("observatory_comparison", query=query)
+    return reverse("observatory_activity", query=query)
 
 
-class ComparisonView(reports.ReportView):
+def build_recent_section(last: int) -> TableSection:
+    """Build the table of the fortnights up to `last`, with the 3Cs and cancer sites that are falling."""
+    series = FortnightlySeries(last)
+    region, *parts = series.scopes.values()
+    rows = []
+    for rank, assessment in enumerate(series.get_assessments(region)):
+        number, comparison, level = last - rank, assessment.comparison, assessment.level
+        falling = [
+            (get_comparison_url(part.key, number - 5, number), part.label)
+            for part in parts
+            if series.get_assessments(part)[rank].level in (rules.AlertLevel.WATCH, rules.AlertLevel.ALERT)
+        ]
+        listed, is_settled = series.count_listed(number, comparison.boards), number <= series.settled_until
+        rows.append(
+            [
+                link(
+                    capfirst(rules.format_fortnight(number)), get_comparison_url(region.key, number, number)
+                ),
+                format_html('<span class="level level--{}">{}</span>', level.value, level.label),
+                rules.describe_total(comparison.total, "dossiers", len(comparison.boards), listed)
+                if comparison.boards
+                else "–",
+                str((is_settled and rules.describe_evolution(comparison)) or "–"),
+                rules.format_figure(assessment.gap.expected) if is_settled and assessment.gap else "–",
+                format_html_join(", ", '<a href="{}">{}</a>', falling),
+            ]
+        )
+    headings = ["Quinzaine", "État de l’activité", "Transmis", "Sur un an", "Attendu", "En baisse"]
+    return TableSection("Les dernières quinzaines de la région", headings, rows)
+
+
+def get_monitoring_context(day: date) -> dict:
+    """Return the open alerts, the late submissions, the last bulletin and the fortnights up to a day."""
+    last = get_latest_submitted_fortnight(
+        min(rules.get_fortnight(day), rules.get_last_ended_fortnight(today()))
+    )
+    due, bulletin = services.get_due_fortnight(), Bulletin.objects.first()
+    delay = ObservatorySettings.current().publishing_days
+    moved = bulletin and services.describe_change_since(bulletin)
+    return {
+        "recent": None if last is None else build_recent_section(last),
+        "has_counts": Extract.objects.filter(withdrawn_on=None).exists(),
+        "alerts": Alert.objects.filter(cause=""),
+        "late": list_submitter_names(services.get_late_boards(due)),
+        "due": rules.format_fortnight(due),
+        "bulletin": bulletin,
+        "moved": moved,
+        "can_publish": last is not None and (moved or not bulletin or bulletin.fortnight < last),
+        "publishing_days": delay,
+        "next_on": bulletin and rules.last_day(bulletin.fortnight + 1) + timedelta(delay),
+        "offline": ObservatoryPage.OFFLINE,
+        "site": ObservatoryPage.address(),
+    }
+
+
+class ActivityView(reports.ReportView):
     """Two periods compared on every measure, then one measure as a chart and by part of the region."""
 
     model = Extract
-    page_title = "Comparer deux périodes"
+    page_title = "Activité des RCP"
     header_icon = "crosshairs"
-    url_name = "observatory_comparison"
-    template_name = "backoffice/observatory/comparison.html"
+    url_name = "observatory_activity"
+    template_name = "backoffice/observatory/activity.html"
 
     def get(self, request, *args, **kwargs):
         self.boards = load_boards()
@@ -163,27 +221,31 @@ class ComparisonView(reports.ReportView):
                 for measure in MEASURES.values()
             ],
         )
-        return super().get_context_data(**kwargs) | {
-            "form": self.form,
-            "period": period,
-            "reference": reference,
-            "compared_count": len(compared),
-            "partial_count": sum(bool(comparison.missing[board]) for board in compared),
-            "is_provisional": max(period.last, reference.last) > rules.last_day(self.settled),
-            "unusual_periods": [
-                unusual
-                for unusual in ExcludedPeriod.with_lockdown()
-                if unusual.first_on <= reference.last and reference.first <= unusual.last_on
-            ],
-            "results": [
-                (key, MEASURES[key], result, format_value(result.now), format_value(result.before))
-                for key, result in results.items()
-            ],
-            "step": step,
-            "chart": chart,
-            "sections": [*(part for part in parts if part.rows), totals],
-            "last_year": today().year - 1,
-        }
+        return (
+            super().get_context_data(**kwargs)
+            | {
+                "form": self.form,
+                "period": period,
+                "reference": reference,
+                "compared_count": len(compared),
+                "partial_count": sum(bool(comparison.missing[board]) for board in compared),
+                "is_provisional": max(period.last, reference.last) > rules.last_day(self.settled),
+                "unusual_periods": [
+                    unusual
+                    for unusual in ExcludedPeriod.with_lockdown()
+                    if unusual.first_on <= reference.last and reference.first <= unusual.last_on
+                ],
+                "results": [
+                    (key, MEASURES[key], result, format_value(result.now), format_value(result.before))
+                    for key, result in results.items()
+                ],
+                "step": step,
+                "chart": chart,
+                "sections": [*(part for part in parts if part.rows), totals],
+                "last_year": today().year - 1,
+            }
+            | get_monitoring_context(period.last if "au" in self.request.GET else today())
+        )
 
     def get_export_table(self):
         """Return one row per meeting of each period, with whether the comparison counts it."""
@@ -223,4 +285,4 @@ class ComparisonView(reports.ReportView):
         return f"Séances de RCP {self.comparison.periods[0].label}", headings, rows
 
 
-reports.register(ComparisonView, "comparaison-des-rcp")
+reports.register(ActivityView, "activite-des-rcp")
