@@ -11,7 +11,7 @@ from association.organisations.models import TumourSite
 from association.people.models import Affiliation, Person, PersonEmail, User
 from association.records.names import slug_for
 from care.boards.rules.quorum import parse_quorum
-from care.boards.rules.schedule import WEEKDAY_NAMES, clean_schedule
+from care.boards.rules.schedule import WEEKDAY_NAMES, clean_schedule, keep_as_text
 from care.boards.services import sessions
 from care.entries.services import batches, changes
 from care.models import (
@@ -113,10 +113,13 @@ def _board(facility, centre, title, code, quorum, kind):
         centre=centre,
         code=code,
         kind=kind,
-        schedule=clean_schedule(f"{days.format(day)}, {hour}"),
+        schedule=keep_as_text("à la demande")
+        if kind == "pediatrique"
+        else clean_schedule(f"{days.format(day)}, {hour}"),
         cutoff_hours=rng.choice((24, 48, 48, 72)),
         modality=(modality := rng.choice(("sur-place", "mixte", "mixte", "visio"))),
         place="" if modality == "visio" else f"Salle de réunion {rng.choice('ABC')}",
+        video_url="" if modality == "sur-place" else "https://visio.demo.invalid/rcp",
         access="Remplir la fiche RCP dans le dossier communicant. Sans accès : appeler le secrétariat.",
         required_documents="Compte rendu d’anatomopathologie, imagerie récente, compte rendu opératoire.",
         quorum=parse_quorum(quorum if rng.random() > 0.02 else "oncologie, chirurgie, radiologie"),

@@ -64,7 +64,7 @@ class SessionActionView(TransitionView):
         return super().get_form_kwargs() | {"board": self.object}
 
     def perform(self, data):
-        self.success_message = self.form.perform(self.request.user)
+        self.success_message = self.form.save(self.request.user)
         return self.object
 
 
@@ -176,6 +176,7 @@ class BoardViewSet(EntryViewSet):
                 "schedule",
                 "modality",
                 "place",
+                "video_url",
                 "cutoff_hours",
                 "access",
                 "required_documents",

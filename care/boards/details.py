@@ -23,7 +23,9 @@ def format_cutoff(hours: int) -> str:
 
 
 def get_board_details(board: TumorBoard, *, professional: bool) -> list[tuple[str, str, str]]:
-    """Return the non-empty details of a board as (label, text, kind), where kind is "phone", "email" or "".
+    """Return the non-empty details of a board as (label, text, kind), where kind is "" for plain text.
+
+    The other kinds are "phone", "email" and "video".
 
     Args:
         professional: Whether to include the contact details reserved for professionals. This flag is their
@@ -37,6 +39,7 @@ def get_board_details(board: TumorBoard, *, professional: bool) -> list[tuple[st
     details = [
         ("Rythme", capfirst(board.schedule), ""),
         ("Lieu", "\n".join(filter(None, (board.get_modality_display(), board.place, postal_address))), ""),
+        ("Visioconférence", board.video_url if professional else "", "video"),
         ("Inscription", "\n".join(filter(None, (format_cutoff(board.cutoff_hours), board.access))), ""),
         ("Pièces à joindre", board.required_documents, ""),
         ("Coût", board.cost, ""),

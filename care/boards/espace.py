@@ -228,7 +228,7 @@ class BoardSessionFormView(ManagedBoardPage, ServiceFormView):
         return super().get_context_data(**kwargs) | texts
 
     def perform(self, form):
-        return form.perform(self.request.user)
+        return form.save(self.request.user)
 
 
 class YearlyReviewView(ManagedBoardPage, ServiceFormView):

@@ -10,7 +10,9 @@ from association.organisations.models import Organisation, TumourSite
 from association.people.models import Affiliation, Person, User
 from care.boards.querysets import get_managed_organisation_ids
 from care.boards.rules.quorum import PRESENT, WRITTEN, Specialty
-from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS, EntryForm
+from care.boards.rules.schedule import TEXT_SCHEDULE_SUFFIX, clean_schedule, keep_as_text, switch_schedule
+from care.boards.rules.sites import propose_official_code
+from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS, EntryForm, native_date_field
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.facilities.centres import get_centre_id
 from care.models import BoardCode, CentreAttachment, TumorBoard, YearlyReview
@@ -22,10 +24,6 @@ QUORUM_SLOT_CHOICES = [
     (f"3 {PRESENT}", "3 médecins présents"),
     (f"1 {WRITTEN}", "Avis écrit"),
 ]
-FUTURE_SCHEDULE_HELP = (
-    "Pour un changement à venir : « jeudi, 17 h 30, jusqu’au 31/08/2027 ; mardi, 8 h, à partir du "
-    "01/09/2027 »."
-)
 DEFAULT_QUORUM = [
     [specialty, 1, PRESENT] for specialty in (Specialty.ONCOLOGY, Specialty.RADIOTHERAPY, Specialty.SURGERY)
 ]
@@ -53,13 +51,14 @@ def get_allowed_organisers(user: User) -> QuerySet[Organisation]:
 class BoardForm(EntryForm):
     model = TumorBoard
     parts = (
+        ("Nom, établissement et localisations", ("title", "organisation", "kind", "sites")),
         (
-            "Nom, établissements, type et localisations",
-            ("title", "organisation", "centre", "co_organisers", "kind", "recourse_until", "code", "sites"),
+            "Horaires et lieu",
+            ("schedule", "schedule_starts_on", "accepts_text_schedule", "modality", "place", "video_url"),
         ),
-        ("Horaires et lieu", ("schedule", "modality", "place")),
-        ("Présenter un dossier", ("cutoff_hours", "access", "required_documents", "cost", "uses_dcc")),
         ("Contacts", ("secretariat", *CONTACT_FIELDS, "coordinator")),
+        ("Présenter un dossier", ("cutoff_hours", "access", "required_documents", "cost", "uses_dcc")),
+        ("Code officiel et co-organisateurs", ("code", "recourse_until", "centre", "co_organisers")),
         ("Quorum", tuple(f"quorum_{specialty}" for specialty in Specialty.values)),
         ("Charte", ("charter_version", "charter_signed_on")),
         SUSPENSION_FIELDS,
@@ -67,8 +66,17 @@ class BoardForm(EntryForm):
         ("Informations internes", ("notes",)),
     )
 
-    #: The fieldsets that are expanded when an existing board is edited.
-    frequently_changed_fields = ("Horaires et lieu", "Contacts")
+    schedule_starts_on = native_date_field(
+        "Nouveau rythme à partir du",
+        required=False,
+        help_text="Le rythme actuel s’applique jusqu’à la veille. "
+        "Sans date, il est remplacé dès la publication.",
+    )
+    accepts_text_schedule = forms.BooleanField(
+        label="Accepter un rythme sans dates fixes",
+        required=False,
+        help_text="« À la demande », « sauf vacances scolaires »… Le site renvoie alors au secrétariat.",
+    )
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
@@ -79,15 +87,20 @@ class BoardForm(EntryForm):
         slots = self.requested_values["quorum"] if self.entry else DEFAULT_QUORUM
         self.initial |= {f"quorum_{specialty}": f"{count} {mode}" for specialty, count, mode in slots}
         self.fields["access"].help_text = "Indiquez comment un médecin inscrit un dossier."
-        if self.entry:
-            self.fields["schedule"].help_text += f" {FUTURE_SCHEDULE_HELP}"
+        open_parts = self.parts[1:3] if self.entry else self.parts[:3]
+        self.folded_parts = [legend for legend, names in self.parts if (legend, names) not in open_parts]
+        self.initial["accepts_text_schedule"] = self.initial["schedule"].endswith(TEXT_SCHEDULE_SUFFIX)
+        self.initial["schedule"] = self.initial["schedule"].removesuffix(TEXT_SCHEDULE_SUFFIX)
+        self.proposes_code = not (self.entry and self.entry.validated_on)
+        if self.proposes_code:
+            self.fields["code"].empty_label = "Déduit de la localisation"
         self.fields["modality"].choices = [
             choice for choice in TumorBoard.Modality.choices if choice[0] != TumorBoard.Modality.AT_HOME
         ]
         self._offer("code", BoardCode.objects.filter(in_use=True, ended_on=None))
         self._offer("sites", TumourSite.objects.filter(in_use=True))
         if not self.entry:
-            for name in (*SUSPENSION_FIELDS[1], "closed_on"):
+            for name in (*SUSPENSION_FIELDS[1], "closed_on", "schedule_starts_on"):
                 del self.fields[name]
         self.set_field_choices()
 
@@ -99,7 +112,7 @@ class BoardForm(EntryForm):
         affiliations = Affiliation.objects.active().filter(organisation__in=organisers.values("pk"))
         self._offer("coordinator", Person.objects.filter(pk__in=affiliations.values("person"), to_confirm=""))
         self.fields["coordinator"].help_text += " Si son nom n’est pas dans la liste, signalez-le au réseau."
-        self.fields["code"].required = not self.entry or bool(self.requested_values["code"])
+        self.fields["code"].required = not self.proposes_code and bool(self.requested_values["code"])
         del self.fields["centre"], self.fields["recourse_until"]
 
     def _offer(self, name: str, records: QuerySet) -> None:
@@ -112,6 +125,30 @@ class BoardForm(EntryForm):
         self.fields[name].queryset = records.model.objects.filter(
             Q(pk__in=records.values("pk")) | Q(pk__in=current_ids)
         )
+
+    def clean(self):
+        data = self.cleaned_data
+        if data.get("schedule"):
+            self._clean_schedule(data)
+        if self.proposes_code and not data.get("code"):
+            code = propose_official_code([site.code for site in data.get("sites", ())])
+            data["code"] = self.fields["code"].queryset.filter(code=code).first()
+        return super().clean()
+
+    def _clean_schedule(self, data: dict) -> None:
+        """Keep the schedule as text if that is accepted, and make it start on the given date."""
+        try:
+            data["schedule"] = clean_schedule(data["schedule"])
+        except ValueError as error:
+            if not data["accepts_text_schedule"]:
+                self.add_error("schedule", str(error))
+                return
+            data["schedule"] = keep_as_text(data["schedule"])
+        if first := data.get("schedule_starts_on"):
+            try:
+                data["schedule"] = switch_schedule(self.entry.schedule, data["schedule"], first)
+            except ValueError as error:
+                self.add_error("schedule_starts_on", str(error))
 
     def values(self) -> dict[str, object]:
         slots = {

@@ -3,22 +3,28 @@
 import re
 from collections.abc import Collection
 
+from django.db.models import Q
 from django.utils.functional import cached_property
 from import_export import resources
 
 from association.organisations.models import Organisation, TumourSite
 from association.people.imports.shared_columns import organisation_columns
-from care.boards.rules.quorum import format_quorum, parse_quorum
-from care.boards.rules.schedule import clean_schedule
+from association.people.models import Affiliation, Person
+from association.people.rules.names import matches_short_name
+from care.boards.rules.quorum import MIN_SPECIALTIES, format_quorum, parse_quorum
+from care.boards.rules.schedule import clean_schedule, keep_as_text
+from care.boards.rules.sites import find_site_codes, propose_official_code
 from care.entries.imports import EntriesFormat, EntryReader, EntryReference
 from care.entries.services import changes
 from care.entries.values import get_entry_values
 from care.facilities.centres import get_centre_id
 from care.models import BoardCode, TumorBoard
 from cms.core.cleaners import clean_email, clean_phone
-from cms.imports.columns import Column
+from cms.imports.columns import SKIP_CELL_MARKER, Column, normalise_label
+from cms.imports.formats import INFO
 from cms.imports.records import to_json_value
 from cms.imports.widgets import (
+    NO_WORDS,
     CellWidget,
     ChoiceCellWidget,
     DateCellWidget,
@@ -28,7 +34,19 @@ from cms.imports.widgets import (
     TextCellWidget,
     ValidatedCellWidget,
     YesNoCellWidget,
+    split_cell_values,
 )
+
+KIND_SYNONYMS = {"proximité": "standard", "de proximité": "standard", "de recours": "recours"}
+MODALITY_SYNONYMS = {
+    "présentiel": "sur-place",
+    "distanciel": "visio",
+    "visioconférence": "visio",
+    "hybride": "mixte",
+    "présentiel + visio": "mixte",
+    "présentiel et visio": "mixte",
+}
+LINK_PATTERN = re.compile(r"https?://[^\s<>]+")
 
 # The columns of a 3C's spreadsheet, which has one board per row.
 
@@ -37,7 +55,7 @@ class HoursWidget(CellWidget):
     """A cell that holds a number of hours, written as « 48 », « 48 h » or « 2 jours »."""
 
     def clean(self, value, row=None, **kwargs):
-        match = re.fullmatch(r"([0-9]{1,3})\s*(h|heures?|j|jours?)?", value.lower())
+        match = re.fullmatch(r"([0-9]{1,3})\s*(h|heures?|j|jours?)?(?: avant)?", value.lower())
         hours = int(match[1]) * (24 if (match[2] or "").startswith("j") else 1) if match else None
         if hours is None or hours > 720:
             raise ValueError("Indiquez des heures ou des jours, trente jours au plus : 48 h, 2 jours.")
@@ -53,6 +71,30 @@ class QuorumWidget(CellWidget):
 
     def render(self, value, obj=None, **kwargs):
         return format_quorum(value or [])
+
+
+class SitesWidget(MultipleLookupCellWidget):
+    """Tumour sites, under their labels or their usual names: « ORL », « Uro », « Sein / Gynéco »."""
+
+    def clean(self, value, row=None, **kwargs):
+        codes = [
+            code
+            for name in split_cell_values(re.sub(r"[,/+]", ";", value))
+            for code in ([name] if self.find(name) else find_site_codes(name) or [name])
+        ]
+        return super().clean(";".join(codes))
+
+
+class CoordinatorWidget(TextCellWidget):
+    """A name or a reference such as « P00012 », which BoardReader replaces with the person's id."""
+
+    def render(self, value, obj=None, **kwargs):
+        return f"P{value:05d}" if value else ""
+
+
+def rewrite_hour(text: str) -> str:
+    """Reword a time cell (« 17:30:00 ») or a bare number (« 17 », « 17.30 ») as a time."""
+    return re.sub(r"^0?(\d{1,2})(?:[:.,](?:00|(\d\d)))?(?::00)?$", r"\1 h \2", text).strip()
 
 
 class BoardResource(resources.Resource):
@@ -76,35 +118,50 @@ class BoardResource(resources.Resource):
             ("code", "label"),
             missing="« {} » n’est pas un code de RCP (table TRE_R211).",
         ),
-        help="Code du répertoire national (ROR), ou son libellé.",
+        help="Code du répertoire national (ROR), ou son libellé. À défaut, il est déduit de la localisation.",
         example="202",
         aliases=("code", "code ror"),
     )
     sites = Column(
         "Localisations",
-        widget=MultipleLookupCellWidget(TumourSite, ("code", "label"), ask_if_unknown=True),
-        help="Une ou plusieurs, séparées par un point-virgule.",
+        widget=SitesWidget(TumourSite, ("code", "label"), ask_if_unknown=True),
+        help="Une ou plusieurs, séparées par un point-virgule. À défaut, elles sont déduites du nom.",
         example="Digestif",
         aliases=("localisation", "spécialité", "organe"),
     )
     kind = Column(
         "Type",
-        widget=ChoiceCellWidget(TumorBoard.Kind, ask_if_unknown=True),
+        widget=ChoiceCellWidget(TumorBoard.Kind, synonyms=KIND_SYNONYMS, ask_if_unknown=True),
         help="« Standard » par défaut.",
         example="Standard",
     )
     schedule = Column(
         "Rythme",
-        widget=TextCellWidget(200),
+        widget=TextCellWidget(300),
         help="Jour de la séance, suivi de l’heure si le fichier n’a pas de colonne « Heure ».",
         example="1er et 3e mardi, 17 h 30",
-        aliases=("jour", "jour et heure", "périodicité", "fréquence"),
+        aliases=("jour", "jour et heure"),
     )
-    hour = Column("Heure", widget=TextCellWidget(40), aliases=("horaire",))
+    frequency = Column("Fréquence", widget=TextCellWidget(200), aliases=("périodicité",))
+    hour = Column("Heure", widget=TextCellWidget(40, rewrite_hour), aliases=("horaire", "heure de début"))
     modality = Column(
-        "Modalité", widget=ChoiceCellWidget(TumorBoard.Modality, ask_if_unknown=True), example="Sur place"
+        "Modalité",
+        widget=ChoiceCellWidget(TumorBoard.Modality, synonyms=MODALITY_SYNONYMS, ask_if_unknown=True),
+        example="Sur place",
     )
-    place = Column("Lieu", widget=TextCellWidget(200), aliases=("salle",))
+    place = Column("Lieu", widget=TextCellWidget(1000), aliases=("salle",))
+    video_url = Column(
+        "Visio",
+        widget=TextCellWidget(1000),
+        help="Le lien de la réunion, réservé aux professionnels ; ou oui, non.",
+        aliases=("lien visio", "lien de la visio", "visioconférence", "lien teams", "lien de connexion"),
+    )
+    coordinator = Column(
+        "Coordonnateur",
+        widget=CoordinatorWidget(200),
+        help="Nom d’une personne qui travaille dans l’établissement, ou sa référence (P00012).",
+        aliases=("coordinateur", "médecin coordonnateur", "médecin coordinateur", "responsable"),
+    )
     cutoff_hours = Column(
         "Clôture des inscriptions",
         widget=HoursWidget(),
@@ -136,6 +193,11 @@ class BoardResource(resources.Resource):
     charter_version = Column("Version de la charte", widget=TextCellWidget(40))
     charter_signed_on = Column("Charte signée le", widget=DateCellWidget())
     uses_dcc = Column("DCC", widget=YesNoCellWidget(), example="Oui")
+    notes = Column(
+        "Notes internes",
+        widget=MultilineTextCellWidget(1700),
+        aliases=("observations", "remarques", "commentaires"),
+    )
 
 
 # The required fields, with the error shown when each is missing.
@@ -153,7 +215,7 @@ class BoardsFormat(EntriesFormat):
     icon = "group"
     model, resource_class = TumorBoard, BoardResource
     singular_noun = plural_noun = "RCP"
-    lookup_columns = (*EntriesFormat.lookup_columns, "hour")
+    lookup_columns = (*EntriesFormat.lookup_columns, "frequency", "hour")
 
     def get_reader(self, headings):
         return BoardReader(self.entries(), BoardResource(), headings)
@@ -172,7 +234,7 @@ class BoardsFormat(EntriesFormat):
         )
 
     def exported_values(self, entry: TumorBoard) -> dict[str, object]:
-        return super().exported_values(entry) | {"hour": ""}
+        return super().exported_values(entry) | {"frequency": "", "hour": ""}
 
 
 class BoardReader(EntryReader):
@@ -180,15 +242,24 @@ class BoardReader(EntryReader):
     def codes(self) -> dict[int, BoardCode]:
         return BoardCode.objects.select_related("successor").in_bulk()
 
+    @cached_property
+    def site_codes(self) -> dict[int, str]:
+        return dict(TumourSite.objects.filter(in_use=True).values_list("pk", "code"))
+
     def compare_one(self, line_result, cells, owner, board):
-        self._clean_schedule_cell(line_result, cells)
         empty = get_entry_values(TumorBoard())
+        requested = changes.get_requested_values(board) if board else empty
+        self._clean_schedule_cell(line_result, cells)
+        self._clean_video_cell(line_result, cells, requested)
+        if cells.get("coordinator"):
+            self._clean_coordinator_cell(line_result, cells, owner, requested)
         values = {
             name: empty[name] if value is None else to_json_value(value)
             for name, value in cells.items()
             if name not in BoardsFormat.lookup_columns
         }
-        requested = changes.get_requested_values(board) if board else empty
+        if not (board and board.validated_on):
+            values |= self._propose_missing_values(line_result, requested | values)
         merged = requested | values
         for name, message in REQUIRED_FIELD_ERRORS.items():
             if not merged[name]:
@@ -200,9 +271,89 @@ class BoardReader(EntryReader):
         self.add_validation_messages(line_result, TumorBoard.get_publication_errors(merged, code), board)
 
     def _clean_schedule_cell(self, line_result, cells):
-        """Clean the schedule cell in place, adding the time if the file has a separate column for it."""
-        if cells.get("schedule"):
+        """Join the frequency, day and time into the schedule cell. What is not understood is kept as text."""
+        if cells.get("schedule") or cells.get("frequency"):
+            text = ", ".join(filter(None, map(cells.get, ("frequency", "schedule", "hour"))))
             try:
-                cells["schedule"] = clean_schedule(f"{cells['schedule']}, {cells.get('hour') or ''}")
+                cells["schedule"] = clean_schedule(text)
             except ValueError as error:
-                line_result.add_error(str(error), self.heading("schedule"), cells["schedule"])
+                cells["schedule"] = keep_as_text(text)
+                line_result.add_warning(
+                    f"Ce rythme est gardé en texte, sans dates de séance. {error}",
+                    self.heading("schedule"),
+                    text,
+                )
+
+    def _clean_video_cell(self, line_result, cells, requested):
+        """Keep only the link of the video cell, and infer the modality if the row gives none.
+
+        A link written as the place is moved too, because the place is public.
+        """
+        text, place = cells.get("video_url") or "", cells.get("place") or ""
+        if link := LINK_PATTERN.search(f"{text} {place}"):
+            cells["video_url"] = link[0]
+        elif text:
+            del cells["video_url"]
+        if LINK_PATTERN.search(place):
+            cells["place"] = LINK_PATTERN.sub("", place).strip(" -–,:")
+        if len(cells.get("place") or "") > TumorBoard._meta.get_field("place").max_length:
+            line_result.add_error("Ce texte est trop long.", self.heading("place"), place)
+        has_video = link or (text and normalise_label(text) not in NO_WORDS)
+        if has_video and requested["modality"] == TumorBoard.Modality.ON_SITE:
+            cells.setdefault("modality", TumorBoard.Modality.BOTH.value)
+
+    def _clean_coordinator_cell(self, line_result, cells, owner, requested):
+        """Replace the coordinator's name with their id. An unknown name goes to the internal notes.
+
+        A coordinator may edit the board, so the user must confirm a person who has an account.
+        """
+        name, heading = cells.pop("coordinator"), self.heading("coordinator")
+        if reference := re.match(r"P([0-9]{5,9})\b", name):
+            people = list(Person.objects.filter(pk=reference[1]))
+        else:
+            posts = Affiliation.objects.active().filter(
+                Q(organisation__in=(owner.pk, owner.parent_id)) | Q(organisation__parent=owner)
+            )
+            staff = Person.objects.filter(pk__in=posts.values("person"), to_confirm="", departed_on=None)
+            people = [person for person in staff if matches_short_name(person, name)]
+        if len(people) == 1 and (
+            reference or not people[0].user_id or people[0].pk == requested["coordinator"]
+        ):
+            cells["coordinator"] = people[0].pk
+            line_result.add_message(INFO, f"Coordonnateur : {people[0]}.")
+        elif people:
+            choices = [(f"{person.reference} – {person}",) * 2 for person in people]
+            choices.append((SKIP_CELL_MARKER, "Aucune de ces personnes"))
+            line_result.add_question(
+                "De qui s’agit-il ?", heading, choices, value=name, is_likely=len(people) == 1
+            )
+        else:
+            notes = cells.get("notes", requested["notes"]) or ""
+            cells["notes"] = notes if name in notes else f"{notes}\nCoordonnateur : {name}".strip()
+            line_result.add_warning(
+                "Cette personne n’est pas enregistrée dans l’établissement : son nom est gardé dans les "
+                "notes internes.",
+                heading,
+                name,
+            )
+
+    def _propose_missing_values(self, line_result, values):
+        """Return the sites, official code and minimum quorum that a draft lacks, and report them."""
+        named = find_site_codes(values["title"])
+        sites = values["sites"] or sorted(pk for pk, code in self.site_codes.items() if code in named)
+        usual = propose_official_code([self.site_codes.get(pk) for pk in sites])
+        code = self.codes.get(values["code"]) or next(
+            (code for code in self.codes.values() if code.code == usual and not code.retirement_error), None
+        )
+        quorum = parse_quorum(code.required.replace(" ", ",")) if code else []
+        proposals = {
+            "sites": sites,
+            "code": code and code.pk,
+            "quorum": len(quorum) >= MIN_SPECIALTIES and quorum,
+        }
+        proposals = {name: value for name, value in proposals.items() if value and not values[name]}
+        for name, value in proposals.items():
+            line_result.add_message(
+                INFO, f"Valeur proposée : {self.columns[name].display(value)}.", self.heading(name)
+            )
+        return proposals

@@ -14,7 +14,7 @@ from association.people.models import Person
 from association.reference.models import ReferenceEntry
 from care.boards.querysets import BoardQuerySet, SessionQuerySet
 from care.boards.rules import quorum
-from care.boards.rules.schedule import clean_schedule
+from care.boards.rules.schedule import TEXT_SCHEDULE_SUFFIX, clean_schedule
 from care.entries.models.entries import Entry, optional_date_field
 from cms.core.account_field import account_field
 from cms.core.dated import today
@@ -66,9 +66,9 @@ class TumorBoard(Entry):
     SUPPLY_FIELDS = ("code", "sites", "kind", "recourse_until", "co_organisers", *Entry.SUPPLY_FIELDS)
     PRACTICAL_FIELDS = (
         *Entry.PRACTICAL_FIELDS, "centre", "schedule", "cutoff_hours", "required_documents", "quorum",
-        "coordinator", "secretariat", "charter_version", "charter_signed_on", "uses_dcc",
+        "coordinator", "secretariat", "charter_version", "charter_signed_on", "uses_dcc", "video_url",
     )  # fmt: skip
-    PROFESSIONAL_FIELDS = (*Entry.PROFESSIONAL_FIELDS, "coordinator")
+    PROFESSIONAL_FIELDS = (*Entry.PROFESSIONAL_FIELDS, "coordinator", "video_url")
 
     code = models.ForeignKey(
         BoardCode, models.PROTECT, null=True, blank=True, related_name="boards", verbose_name="code officiel"
@@ -89,6 +89,14 @@ class TumorBoard(Entry):
         help_text="« Tous les jeudis, 17 h 30 », « 1er et 3e mardi, de 8 h à 9 h 30, sauf en "
         "août », « un lundi sur deux, 18 h, à partir du 04/01/2027 ».",
     )
+    video_url = models.URLField(
+        "lien de la visioconférence",
+        max_length=1000,
+        blank=True,
+        help_text="Affiché uniquement aux professionnels connus du réseau.",
+    )
+    #: One address per line. The list is never published, so it is saved without review.
+    participant_emails = models.TextField("adresses e-mail des participants", blank=True, editable=False)
     cutoff_hours = models.PositiveSmallIntegerField(
         "clôture des inscriptions, en heures avant la séance", default=48, validators=[MaxValueValidator(720)]
     )
@@ -128,6 +136,10 @@ class TumorBoard(Entry):
     @property
     def managing_organisation_ids(self) -> set[int]:
         return (super().managing_organisation_ids | {self.centre_id}) - {None}
+
+    @property
+    def has_text_schedule(self) -> bool:
+        return self.schedule.endswith(TEXT_SCHEDULE_SUFFIX)
 
     @property
     def quorum_display(self) -> str:

@@ -2,24 +2,25 @@
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
 from django import forms
+from django.core.validators import EmailValidator
+from django.db import transaction
 from django.db.models import BooleanField, ExpressionWrapper, Q
 from django.utils import timezone
 
 from care.boards.services import sessions
 from care.entries.forms import native_date_field
 from care.models import BoardSession, TumorBoard
+from cms.core.french import format_count
 
 if TYPE_CHECKING:
     from association.people.models import User
 
 
-PUBLISHED_AT_ONCE_NOTICE = (
-    "Le site et les agendas abonnés sont mis à jour immédiatement. Les participants ne reçoivent pas "
-    "d’e-mail."
-)
+PUBLISHED_AT_ONCE_NOTICE = "Le site et les agendas abonnés sont mis à jour immédiatement."
 
 
 class SessionField(forms.ModelChoiceField):
@@ -51,11 +52,44 @@ class SessionForm(forms.Form):
     def __init__(self, *args, board: TumorBoard, **kwargs) -> None:
         super().__init__(*args, **kwargs)
         self.board = board
+        self.fields["notify"] = forms.BooleanField(
+            label="Prévenir les participants par e-mail", required=False, initial=True
+        )
+        self.fields["participants"] = forms.CharField(
+            label="Adresses e-mail des participants",
+            required=False,
+            max_length=6000,
+            initial=board.participant_emails,
+            widget=forms.Textarea({"rows": 3}),
+            help_text="Collez-les depuis votre messagerie. Après l’envoi, elles sont conservées pour la "
+            "prochaine fois.",
+        )
         if "session" in self.fields:
             upcoming = board.sessions.filter(starts_at__gt=timezone.now())
             self.fields["session"].queryset = upcoming.filter(
                 pk__in=[session.pk for session in upcoming if self.is_available_for(session)]
             )
+
+    def clean_participants(self) -> list[str]:
+        """Return the addresses found in the text, which may also hold names, as mail programs copy them."""
+        words = re.split(r"""[\s<>,;:"()]+""", self.cleaned_data["participants"].lower())
+        emails = list(dict.fromkeys(word.strip("'.") for word in words if "@" in word))
+        for email in emails:
+            EmailValidator("L’adresse « %(value)s » n’est pas valide.")(email)
+        return emails
+
+    @transaction.atomic
+    def save(self, user: User) -> str:
+        """Perform the action, notify the participants if asked, and return the French success message."""
+        notify, emails = self.cleaned_data.pop("notify"), self.cleaned_data.pop("participants")
+        if not notify:
+            return self.perform(user)
+        before = sessions.get_announced_starts(self.board)
+        message = self.perform(user)
+        count = sessions.notify_participants(board=self.board, emails=emails, before=before, user=user)
+        return (
+            f"{message} Un e-mail est adressé à {format_count(count, 'participant')}." if count else message
+        )
 
 
 class MoveSessionForm(SessionForm):

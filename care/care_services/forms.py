@@ -30,7 +30,7 @@ class ServiceForm(EntryForm):
         self.kind = SERVICE_KINDS_BY_CODE[entry.kind if entry else kind]
         self.parts = self.get_parts(entry)
         super().__init__(*args, entry=entry, **kwargs)
-        self.frequently_changed_fields = [legend for legend, _ in self.parts[:4]]
+        self.folded_parts = [legend for legend, _ in self.parts[4:] if entry and not self.staff]
         for name, label in self.kind.fields.items():
             if label and name in self.fields:
                 self.fields[name].label = capfirst(label)

@@ -39,10 +39,11 @@ class EntryForm(forms.Form):
     Attributes:
         model: The directory's subclass of Entry.
         parts: The fieldsets, as (legend, field names) pairs.
+        folded_parts: The legends of the fieldsets that are seldom needed. They come last, collapsed.
     """
 
     model = None
-    parts = ()
+    parts = folded_parts = ()
     displayed_hash = forms.CharField(widget=forms.HiddenInput, required=False)
 
     def __init__(self, *args, entry, user, staff, **kwargs):
@@ -68,6 +69,8 @@ class EntryForm(forms.Form):
             return native_date_field(
                 model_field.formfield().label, required=False, help_text=model_field.help_text
             )
+        if isinstance(model_field, models.URLField):
+            return model_field.formfield(assume_scheme="https")
         if model_field.many_to_many:
             return model_field.formfield(form_class=RelatedRecordsField, widget=forms.CheckboxSelectMultiple)
         if isinstance(model_field, models.IntegerField) and not model_field.choices:
@@ -81,6 +84,7 @@ class EntryForm(forms.Form):
         fieldsets = [
             (legend, [self[name] for name in names if name in self.fields]) for legend, names in self.parts
         ]
+        fieldsets.sort(key=lambda fieldset: fieldset[0] in self.folded_parts)
         return [(legend, fields) for legend, fields in fieldsets if fields]
 
     def clean(self):

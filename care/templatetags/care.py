@@ -9,7 +9,7 @@ from django import template
 from django.db.models import Q, QuerySet
 
 from association.records.working_days import is_public_holiday
-from care.boards.rules.schedule import get_scheduled_days, parse_schedule
+from care.boards.rules.schedule import get_clauses, get_scheduled_days
 from care.boards.services.sessions import PLANNING_HORIZON
 from care.care_services.needs import detect_needs
 from care.facilities.directory import get_organisations_with_page
@@ -42,7 +42,7 @@ def first_days(schedule: str) -> list[date]:
 
     If the rule changes on a future date, the list starts from that date.
     """
-    clauses = parse_schedule(schedule)
+    clauses = get_clauses(schedule)
     start = max([today(), *(clause.first for clause in clauses if clause.first)])
     return [
         day

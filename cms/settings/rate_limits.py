@@ -42,6 +42,7 @@ ACCOUNT_RATE_LIMITS = {
     "group_request": "20/d/user",
     "group_document": "40/d/user",
     "board_handover": "30/d/key",
+    "board_participants": "100/d/key",
     "regional_need": "10/h/user",
     "observatory_deposit": "120/h/user",
     "training_need": "20/d/user",

@@ -40,6 +40,7 @@ def test_secretary_moves_holiday_session_and_cancels_another(signed_in, enter, s
         expect(page.get_by_role("listitem").filter(has_text="Jeudi 3 juin")).to_contain_text("Jour férié")
         page.get_by_role("link", name="Déplacer la séance du 3 juin").click()
         page.get_by_label("Nouvelle date").fill("2038-06-02")
+        page.get_by_label("Adresses e-mail des participants").fill("eva@chu.invalid")
         page.get_by_role("button", name="Enregistrer").click()
         expect(page.get_by_text("Remplace celle du 3 juin")).to_be_visible()
         page.get_by_text("Août 2038").click()
@@ -52,6 +53,7 @@ def test_secretary_moves_holiday_session_and_cancels_another(signed_in, enter, s
 
         page.get_by_role("link", name="Modifier la fiche").click()
         sound(page, fits=True)
+        expect(page.locator("main .form :is(input, select, textarea):visible")).to_have_count(12)
         page.get_by_label("Lieu").fill("Salle Aubrac")
         page.get_by_role("button", name="Transmettre au réseau").click()
         expect(page.get_by_text("À vérifier par le réseau")).to_be_visible()

@@ -13,7 +13,7 @@ from association.membership.confirmations.services.confirmations import Confirma
 from association.merging.services.merging import merge
 from association.organisations.models import Organisation, TreatmentLicence
 from association.privacy.services.former_contacts import get_former_contacts
-from care.boards.rules.schedule import clean_schedule
+from care.boards.services.sessions import plan_all_sessions
 from care.entries.services import batches, changes, confirmations
 from care.gaps import DirectoryGaps
 from care.models import BoardCode, CentreAttachment, DirectoryContact, TumorBoard
@@ -62,7 +62,6 @@ def test_secretary_declares_board_owned_by_3c_and_checked_by_network(maryse, boa
         "organisation": board.organisation_id,
         "schedule": "1er et 3e mardi 17h30",
         "sites": making.sites("senologie"),
-        "code": BoardCode.objects.get(code="211").pk,
     }
     url = reverse("espace_board_new")
     assert "présent en radiothérapie" in shown(send(maryse, url, **form_data, quorum_radiotherapie=""))
@@ -70,6 +69,7 @@ def test_secretary_declares_board_owned_by_3c_and_checked_by_network(maryse, boa
     assert "existe déjà" in shown(send(maryse, url, **form_data))
     new_board = TumorBoard.objects.get(title="RCP sein")
     assert (new_board.centre, making.days_held(new_board, 2027, 3)) == (board.centre, [2, 16])
+    assert new_board.code == BoardCode.objects.get(code="211")
     staff = staff_client(Role.DIRECTORY_MANAGER)
     assert "RCP modifiées, à vérifier" in shown(staff.get("/admin/"))
     assert "En attente du prochain lot" in shown(
@@ -284,17 +284,55 @@ def test_query_count_is_independent_of_board_count(maryse, board, staff):
     assert costs() == baseline
 
 
-def test_secretary_requests_previews_and_withdraws_schedule_change(maryse, board):
-    schedule = "jeudi 17h30 jusqu'au 31 août 2027 ; mardi 8h à partir du 1/9/2027"
-    page = send(maryse, reverse("espace_board_change", args=[board.pk]), schedule=schedule)
+def test_secretary_requests_previews_and_withdraws_schedule_change(maryse, board, clock):
+    url = reverse("espace_board_change", args=[board.pk])
+    page = send(maryse, url, schedule="mardi 8h", schedule_starts_on="2027-09-01")
+    schedule = board.changes.get().value
     assert "mardi 7 septembre, mardi 14 septembre" in shown(page)
     data = {"demande": board.changes.get().pk}
     url = reverse("espace_board_take_back", args=[board.pk])
     assert "La demande est retirée" in shown(maryse.post(url, data, follow=True))
     assert not board.changes.exists()
     assert "déjà été traitée" in shown(maryse.post(url, data, follow=True))
-    changes.propose(entry=board, values={"schedule": clean_schedule(schedule)}, checked=True)
+    changes.propose(entry=board, values={"schedule": schedule}, checked=True)
     assert [making.days_held(board, 2027, month) for month in (8, 9)] == [[5, 12, 19, 26], [7, 14, 21, 28]]
+    clock.move_to(at(2027, 9, 6, 3).timestamp())
+    plan_all_sessions()
+    assert fresh(board).schedule.split() == ["tous", "les", "mardis,", "8", "h"]
+
+
+def test_rhythm_without_dates_is_published_as_text_only_on_request(site, board, staff_client, client):
+    staff, url = staff_client(Role.DIRECTORY_MANAGER), reverse("tumorboard:modifier", args=[board.pk])
+    assert "n’est pas reconnu" in shown(send(staff, url, schedule="à la demande"))
+    send(staff, url, schedule="à la demande", accepts_text_schedule=True)
+    send(staff, url, video_url="https://visio.invalid/rcp")
+    assert not board.sessions.exists() and "visio.invalid" in shown(staff.get(f"/rcp/{board.slug}/"))
+    client.logout()
+    for path in (f"/rcp/{board.slug}/", "/rcp/trouver/?localisation=digestif"):
+        page = shown(client.get(path))
+        assert "À la demande (dates auprès du secrétariat)" in page and "visio.invalid" not in page
+
+
+def test_participants_are_notified_once_of_a_moved_session_and_remembered(maryse, board):
+    move, cancel = (
+        reverse("espace_board_session", args=[board.pk, slug]) for slug in ("deplacer", "annuler")
+    )
+    data = {"session": making.session(board, 2027, 3, 11).pk, "day": "2027-03-12", "hour": "08:00"}
+    assert "n’est pas valide" in shown(send(maryse, move, **data, participants="eva@chu"))
+    for _ in range(2):
+        send(
+            maryse,
+            move,
+            **data,
+            participants="Durand, Éva <Eva@chu.invalid>; hugo@ch.invalid, eva@chu.invalid",
+        )
+    messages = Message.objects.filter(kind="care.sessions_changed")
+    assert sorted(message.address for message in messages) == ["eva@chu.invalid", "hugo@ch.invalid"]
+    assert "séance du 11 mars déplacée" in messages[0].subject
+    assert "12 mars 2027 à 08:00" in " ".join(messages[0].text.split())
+    send(maryse, cancel, session=making.session(board, 2027, 3, 18).pk, notify="")
+    assert "2 participants" in shown(send(maryse, cancel, session=making.session(board, 2027, 3, 25).pk))
+    assert messages.all().count() == 4
 
 
 def test_suspension_is_withdrawn_whole_but_submitted_change_is_not(board):

@@ -1,5 +1,6 @@
 """The pure rules of the directories: rhythms, sessions, quorums, ages, licences, distances."""
 
+from dataclasses import replace
 from datetime import date, time, timedelta
 
 import pytest
@@ -12,8 +13,12 @@ from care.boards.rules.schedule import (
     LAST_IN_MONTH,
     ScheduleClause,
     clean_schedule,
+    drop_past_dates,
+    get_clauses,
     get_scheduled_days,
+    keep_as_text,
     parse_schedule,
+    switch_schedule,
 )
 from care.boards.rules.sessions import ExistingSession, reconcile_sessions
 from care.entries import rules
@@ -30,6 +35,9 @@ def normalize_spaces(text):
         ("1er et 3e mardi, 17 h 30", "1er et 3e mardi du mois, 17 h 30", [1, 15]),
         ("Tous les JEUDIS à 8h", "tous les jeudis, 8 h", [3, 10, 17, 24]),
         ("les 2ème et 4ème vendredis du mois 12:30", "2e et 4e vendredi du mois, 12 h 30", [11, 25]),
+        ("Hebdo - lundi, 8 h", "tous les lundis, 8 h", [7, 14, 21, 28]),
+        ("1x/mois, 2e ven. après-midi, 14h, hors août", "2e vendredi du mois, 14 h, sauf en août", [11]),
+        ("1 fois par semaine, mardi midi, 12 h 30", "tous les mardis, 12 h 30", [1, 8, 15, 22, 29]),
         ("dernier mercredi, midi", "dernier mercredi du mois, 12 h", [30]),
         ("1ᵉʳ lundi de 17h à 18h30", "1er lundi du mois, de 17 h à 18 h 30", [7]),
         ("lundi semaines paires 18h-19h", "les lundis des semaines paires, de 18 h à 19 h", [14, 28]),
@@ -59,10 +67,11 @@ def test_rhythm_is_parsed_from_french_text(typed, written, days_of_june_2027):
         ("un mardi sur deux, 18 h", "Ajoutez la date d’une séance"),
         ("un mardi sur deux, 18 h, à partir du 07/01/2027", "est un jeudi"),
         ("un mardi sur deux, semaines paires, 18 h", "une seule de ces formes"),
-        ("mardi 18 h, bimensuel", "une seule de ces formes"),
+        ("mardi 18 h, bimensuel", "Précisez le jour du mois"),
+        ("vendredi après-midi", "Il manque l’heure"),
+        ("2 fois par semaine, lundi 8 h", "n’est pas reconnu"),
         ("jeudi", "Il manque l’heure"),
         ("17 h 30", "Il manque le jour"),
-        ("jeudi 17 h hors vacances", "« hors » n’est pas reconnu"),
         ("jeudi 17 h sauf vacances scolaires", "indiquez des mois"),
         ("jeudi 17 h sauf de juin à août", "indiquez des mois"),
         ("du lundi au vendredi 8 h", "Indiquez chaque jour"),
@@ -128,6 +137,34 @@ def test_any_text_parses_as_rhythm_or_gives_error_message(text):
         assert str(error).endswith(".")
     else:
         assert clean_schedule(normalised) == normalised
+
+
+@given(clauses, clauses, st.dates(date(2027, 1, 1), date(2027, 12, 31)))
+def test_switched_rhythm_is_the_old_one_before_its_date_and_the_new_one_after(old, new, first):
+    new = replace(new, first=None)
+    schedule = switch_schedule(str(old), str(new), first)
+    before, after = (
+        (first - timedelta(days=60), first - timedelta(days=1)),
+        (first, first + timedelta(days=60)),
+    )
+    for clause, period in ((old, before), (new, after)):
+        assert list(get_scheduled_days(get_clauses(schedule), *period)) == list(
+            get_scheduled_days([clause], *period)
+        )
+    assert drop_past_dates(schedule, first) == str(new)
+
+
+def test_switch_to_a_fortnightly_rhythm_keeps_its_weeks():
+    schedule = switch_schedule(
+        "mardi 8 h", "un jeudi sur deux, 8 h, à partir du 07/01/2027", date(2027, 1, 11)
+    )
+    assert normalize_spaces(schedule).endswith("à partir du 21/01/2027")
+
+
+@given(clauses.map(str) | st.text(max_size=400))
+def test_rhythm_kept_as_text_is_valid_and_gives_no_date(text):
+    schedule = keep_as_text(text)
+    assert (clean_schedule(schedule), get_clauses(schedule)) == (schedule, [])
 
 
 FIRST, LAST_DAY = date(2027, 3, 1), date(2027, 5, 30)

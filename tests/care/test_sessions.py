@@ -69,6 +69,22 @@ def test_planning_keeps_past_sessions_and_extends_a_year_ahead(board, clock):
     assert board.sessions.last().day == date(2028, 5, 29)
 
 
+@pytest.mark.parametrize(
+    ("old", "new", "days"),
+    [
+        ("mardi 8 h", "jeudi 8 h", [2, 11, 18, 25]),
+        ("mardi et jeudi 8 h", "jeudi 8 h", [2, 4, 11, 18, 25]),
+        ("1er mardi 8 h", "1er mardi et jeudi 8 h", [2, 4]),
+    ],
+)
+def test_new_weekday_does_not_repeat_the_session_already_held_this_week(clock, old, new, days):
+    board = making.board(schedule=old)
+    clock.move_to(at(2027, 3, 3, 9).timestamp())
+    change(board, schedule=clean_schedule(new))
+    sessions.plan_all_sessions()
+    assert days_held(board, 2027, 3) == days
+
+
 def test_handover_notifies_other_secretary_and_can_be_undone(board):
     other = making.board("RCP voisine", schedule="mardi 8 h")
     making.secretary(other.organisation, "voisine@3c.invalid")

@@ -31,6 +31,16 @@ def is_lookalike_name(first: HasName, second: HasName) -> bool:
     return _get_sorted_characters(first) == _get_sorted_characters(second) != []
 
 
+def matches_short_name(person: HasName, text: str) -> bool:
+    """Return whether a text such as "Dr Durand", "É. Durand" or "DURAND Éva" may name a person."""
+    title = TITLE_PATTERN.match(text)
+    words = set(normalize_with_homoglyphs(text[title.end() if title else 0 :]).split())
+    last, first = (
+        set(normalize_with_homoglyphs(name).split()) for name in (person.last_name, person.first_name)
+    )
+    return bool(last) and last <= words <= last | first | {name[0] for name in first}
+
+
 def _get_sorted_characters(person: HasName) -> list[str]:
     words = normalize_with_homoglyphs(f"{person.last_name} {person.first_name}").split()
     return sorted("".join(word for word in words if not TITLE_PATTERN.match(f"{word} ")))

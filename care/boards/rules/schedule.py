@@ -16,7 +16,19 @@ MONTH_NAMES = (
     "juillet", "août", "septembre", "octobre", "novembre", "décembre",
 )  # fmt: skip
 LAST_IN_MONTH = -1
+YEAR = timedelta(days=366)
 MAX_SCHEDULE_LENGTH = 300
+#: The ending of a schedule that is kept as text, such as « à la demande ». No session is generated from it.
+TEXT_SCHEDULE_SUFFIX = " (dates auprès du secrétariat)"
+#: Pattern → the words that the parser reads instead, in a text without capitals or accents.
+SYNONYMS = {
+    r"\b(?:apres[- ]midi|matin|soir|hebdo)s?\b|\bmidi(?=,? \d+ ?[h:])": " ",
+    r"\bmidi\b": "12 h",
+    r"\b(?:1|une) ?(?:x|fois)? ?(?:/|par) ?(?=sem)": " ",
+    r"\b[12] ?(?:x|fois)? ?(?:/|par) ?mois|\b(?:bi-?)?mensuel(?:le)?\b": "mois",
+    r"\bhors\b": "sauf",
+    **{rf"\b{name[:3]}\b\.?": name for name in WEEKDAY_NAMES},
+}
 WEEK_RANK_BY_WORD = {
     "premier": 1,
     "deuxieme": 2,
@@ -52,7 +64,7 @@ AMBIGUOUS_FREQUENCY = (
 )
 #: The period searched for overlaps. Two clauses that ever share a day do so within seven years of both having
 #: begun.
-OVERLAP_CHECK_START, OVERLAP_CHECK_PERIOD = date(2024, 1, 1), timedelta(days=7 * 366)
+OVERLAP_CHECK_START, OVERLAP_CHECK_PERIOD = date(2024, 1, 1), 7 * YEAR
 
 
 @dataclass(frozen=True)
@@ -135,8 +147,18 @@ def parse_schedule(text: str) -> list[ScheduleClause]:
     return clauses
 
 
+def get_clauses(schedule: str) -> list[ScheduleClause]:
+    """Return the clauses of a stored schedule. One that is kept as text has none."""
+    try:
+        return parse_schedule(schedule)
+    except ValueError:
+        return []
+
+
 def clean_schedule(text: str) -> str:
     """Validate a schedule and return its canonical wording, which parses to the same clauses.
+
+    A schedule that is kept as text is returned unchanged.
 
     Raises:
         ValueError: The text is too long or not understood, two clauses share a day, or every clause has an
@@ -144,6 +166,8 @@ def clean_schedule(text: str) -> str:
     """
     if len(text) > MAX_SCHEDULE_LENGTH:
         raise ValueError("Ce texte est trop long.")
+    if text.endswith(TEXT_SCHEDULE_SUFFIX):
+        return text
     clauses = parse_schedule(text)
     for begins in {clause.first or OVERLAP_CHECK_START for clause in clauses}:
         days = [
@@ -156,6 +180,45 @@ def clean_schedule(text: str) -> str:
     if all(clause.last for clause in clauses):
         raise ValueError("Indiquez le rythme suivant après un point-virgule, ou enregistrez une fermeture.")
     return " ; ".join(map(str, clauses))
+
+
+def keep_as_text(text: str) -> str:
+    """Return the stored form of a schedule that is not understood. It refers to the secretariat."""
+    return text[: MAX_SCHEDULE_LENGTH - len(TEXT_SCHEDULE_SUFFIX)] + TEXT_SCHEDULE_SUFFIX
+
+
+def switch_schedule(current: str, new: str, first: date) -> str:
+    """Return the schedule that follows `current` before the day `first`, and `new` from that day.
+
+    Raises:
+        ValueError: The new schedule is kept as text or has dates of its own. The message is in French.
+    """
+    clauses, eve = get_clauses(new), first - timedelta(days=1)
+    if not clauses or any(clause.last or (clause.first and not clause.fortnightly) for clause in clauses):
+        raise ValueError("Avec cette date, indiquez seulement les nouveaux jours et l’heure dans « Rythme ».")
+    ending = [
+        replace(clause, last=min(clause.last or eve, eve))
+        for clause in get_clauses(current)
+        if (clause.first or eve) <= eve
+    ]
+    # A fortnightly clause counts from its first day, which must therefore be the day of a session.
+    starting = [
+        replace(clause, first=min(get_scheduled_days([clause], first, first + YEAR), default=clause.first))
+        if clause.fortnightly
+        else replace(clause, first=first)
+        for clause in clauses
+    ]
+    return clean_schedule(";".join(map(str, ending + starting)))
+
+
+def drop_past_dates(schedule: str, on: date) -> str:
+    """Remove from a schedule the clauses that ended before a day, and the start dates that have passed."""
+    clauses = [
+        replace(clause, first=None) if (clause.first or on) <= on and not clause.fortnightly else clause
+        for clause in get_clauses(schedule)
+        if (clause.last or on) >= on
+    ]
+    return " ; ".join(map(str, clauses)) or schedule
 
 
 def get_scheduled_days(
@@ -180,7 +243,7 @@ def suggest_fortnightly_schedule(text: str, on: date) -> str:
     year = on.year if on.month == 12 else on.year - 1
     if on.month not in (12, 1) or date(year, 12, 28).isocalendar().week != 53:
         return ""
-    clauses, year_end = parse_schedule(text), date.fromisocalendar(year, 53, 7)
+    clauses, year_end = get_clauses(text), date.fromisocalendar(year, 53, 7)
     rewritten = []
     for clause in clauses:
         # The 14 days before December hold a session to count from.
@@ -233,7 +296,7 @@ def _parse_date(day: str, month: str, year: str) -> date:
 
 
 def _parse_days_and_times(text: str) -> ScheduleClause:
-    if re.search(r"sur (deux|2)|quinz|15 jours|(deux|2) semaines|bimensuel", text):
+    if re.search(r"sur (deux|2)|quinz|15 jours|(deux|2) semaines", text):
         raise ValueError(AMBIGUOUS_FREQUENCY)
     hours = [_parse_time(*match) for match in TIME_PATTERN.findall(text)]
     included, _, excluded = TIME_PATTERN.sub(" ", text).partition("sauf")
@@ -310,11 +373,12 @@ def _split_words(text: str) -> list[str]:
 
 
 def _normalise(text: str) -> str:
-    """Lowercase a text and strip its accents. « 1ᵉʳ » becomes « 1er », and « midi » becomes « 12 h »."""
+    """Lowercase a text, strip its accents and apply SYNONYMS. « 1ᵉʳ » becomes « 1er »."""
     decomposed = unicodedata.normalize("NFKD", text).lower()
-    return re.sub(
-        r"\bmidi\b", "12 h", "".join(char for char in decomposed if not unicodedata.combining(char))
-    )
+    text = "".join(char for char in decomposed if not unicodedata.combining(char))
+    for pattern, words in SYNONYMS.items():
+        text = re.sub(pattern, words, text)
+    return text
 
 
 def _parse_time(hours: str, minutes: str) -> time:

@@ -16,7 +16,7 @@ from django.utils import timezone
 
 from association.organisations.models import Organisation
 from association.records.working_days import is_public_holiday
-from care.boards.rules.schedule import ScheduleClause, get_scheduled_days, parse_schedule
+from care.boards.rules.schedule import ScheduleClause, drop_past_dates, get_clauses, get_scheduled_days
 from care.boards.rules.sessions import ExistingSession, get_replaced_day, reconcile_sessions
 from care.entries.services.contacts import email_entry_contacts
 from care.models import BoardSession, Entry, TumorBoard
@@ -24,6 +24,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
+from cms.mail.services import queue_email
 from cms.security.rate_limits import is_rate_limited
 
 if TYPE_CHECKING:
@@ -60,14 +61,14 @@ def plan_sessions(boards: Sequence[TumorBoard]) -> None:
         sessions_by_board[session.board_id].append(session)
     new, changed, obsolete_ids = [], [], []
     for board in boards:
-        clauses = parse_schedule(board.schedule)
+        clauses = get_clauses(board.schedule)
         days = get_scheduled_days(clauses, first, first + PLANNING_HORIZON)
         days = {day: clause for day, clause in days.items() if make_local_datetime(day, clause.begins) > now}
         sessions = sessions_by_board[board.pk]
         existing = [
             ExistingSession(
                 saved.pk,
-                _get_planned_day(saved, clauses),
+                _get_planned_day(saved, clauses, sessions, now),
                 saved.day,
                 saved.is_manual or saved.starts_at <= now,
             )
@@ -94,6 +95,8 @@ def plan_sessions(boards: Sequence[TumorBoard]) -> None:
 def plan_all_sessions(organisation: Organisation | None = None) -> None:
     """Keep a year of sessions ahead, and pause those that a closure or a suspension prevents.
 
+    A change of schedule that took effect before this week is reworded without its dates.
+
     Args:
         organisation: Limits the work to the boards of this facility.
     """
@@ -106,16 +109,26 @@ def plan_all_sessions(organisation: Organisation | None = None) -> None:
     announced = BoardSession.objects.held().filter(starts_at__gt=timezone.now())
     to_plan = Q(pk__in=TumorBoard.objects.running().values("pk")) | Q(pk__in=announced.values("board"))
     boards_to_plan = list(boards.filter(to_plan).select_related("organisation"))
+    monday = today() - timedelta(days=today().weekday())
+    for board in boards_to_plan:
+        if (schedule := drop_past_dates(board.schedule, monday)) != board.schedule:
+            TumorBoard.objects.filter(pk=board.pk).update(schedule=schedule)
     for first in range(0, len(boards_to_plan), PLANNING_BATCH_SIZE):
         plan_sessions(boards_to_plan[first : first + PLANNING_BATCH_SIZE])
 
 
-def _get_planned_day(session: BoardSession, clauses: Sequence[ScheduleClause]) -> date | None:
-    return (
-        get_replaced_day(session.planned_on, clauses)
-        if session.is_manual and session.planned_on
-        else session.planned_on
-    )
+def _get_planned_day(
+    session: BoardSession, clauses: Sequence[ScheduleClause], sessions: Sequence[BoardSession], now: datetime
+) -> date | None:
+    """Return the scheduled day that a session stands for.
+
+    A session that was held counts for its week, so that a change of weekday does not add a second one.
+    """
+    if not (session.planned_on and (session.is_manual or (session.is_held and session.starts_at <= now))):
+        return session.planned_on
+    day = get_replaced_day(session.planned_on, clauses)
+    is_announced = any(other.planned_on == day for other in sessions)
+    return session.planned_on if is_announced and not session.is_manual else day
 
 
 def _set_computed_fields(
@@ -265,6 +278,45 @@ def restore_sessions(*, session: BoardSession, until: date | None = None, user: 
     return len(sessions)
 
 
+def get_announced_starts(board: TumorBoard) -> set[datetime]:
+    """Lock a board, bring its sessions up to date, and return when those to come start."""
+    plan_sessions([_lock_board(board.pk)])
+    return set(board.sessions.held().filter(starts_at__gt=timezone.now()).values_list("starts_at", flat=True))
+
+
+@transaction.atomic
+def notify_participants(
+    *, board: TumorBoard, emails: Sequence[str], before: set[datetime], user: User
+) -> int:
+    """Remember a board's participants and e-mail them the dates that changed. Return the number of e-mails.
+
+    Args:
+        before: The result of get_announced_starts() before the change, in the same transaction.
+
+    Raises:
+        BusinessRuleError: The user is rate-limited.
+    """
+    if "\n".join(emails) != board.participant_emails:
+        TumorBoard.objects.filter(pk=board.pk).update(participant_emails="\n".join(emails))
+    after = get_announced_starts(board)
+    if not emails or after == before:
+        return 0
+    if is_rate_limited(None, "board_participants", key=str(user.pk)):
+        raise BusinessRuleError(
+            "Vous avez atteint le nombre maximal d’envois pour aujourd’hui. Décochez « Prévenir les "
+            "participants par e-mail »."
+        )
+    for email in emails:
+        queue_email(
+            kind="care.sessions_changed",
+            to=email,
+            template="care/sessions_changed",
+            context={"board": board, "removed": sorted(before - after), "added": sorted(after - before)},
+            reply_to=board.professional_email or board.email or user.email,
+        )
+    return len(emails)
+
+
 def _notify_sessions_taken_back(
     substitute: TumorBoard, board: TumorBoard, sessions: list[BoardSession]
 ) -> None:
@@ -277,7 +329,7 @@ def _restore(board: TumorBoard, session: BoardSession, batch: list[BoardSession]
     if not session.is_manual:
         raise BusinessRuleError("Cette séance suit déjà le rythme de la RCP.")
     day = session.planned_on
-    clause = get_scheduled_days(parse_schedule(board.schedule), day, day).get(day) if day else None
+    clause = get_scheduled_days(get_clauses(board.schedule), day, day).get(day) if day else None
     if day and (day < today() or (clause and make_local_datetime(day, clause.begins) <= timezone.now())):
         raise BusinessRuleError(
             f"Sa date d’origine, le {french_date(day)}, est passée : ajoutez plutôt une séance."
