@@ -58,7 +58,7 @@ class SessionActionView(TransitionView):
 
     @classmethod
     def is_possible(cls, board: TumorBoard) -> bool:
-        return not board.is_closed
+        return not board.is_closed and (cls.form_class is not RestoreSessionsForm or board.has_exceptions)
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"board": self.object}
@@ -68,16 +68,10 @@ class SessionActionView(TransitionView):
         return self.object
 
 
-class RestoreSessionsView(SessionActionView):
-    @classmethod
-    def is_possible(cls, board: TumorBoard) -> bool:
-        return super().is_possible(board) and board.has_exceptions
-
-
 SESSION_ACTION_VIEWS = [
     type(
         "SessionAct",
-        (RestoreSessionsView if form is RestoreSessionsForm else SessionActionView,),
+        (SessionActionView,),
         {"slug": slug, "label": form.label, "consequences": form.outcome, "form_class": form},
     )
     for slug, form in SESSION_FORMS.items()

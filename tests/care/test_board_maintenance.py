@@ -329,7 +329,7 @@ def test_participants_are_notified_once_of_a_moved_session_and_remembered(maryse
     messages = Message.objects.filter(kind="care.sessions_changed")
     assert sorted(message.address for message in messages) == ["eva@chu.invalid", "hugo@ch.invalid"]
     assert "séance du 11 mars déplacée" in messages[0].subject
-    assert "12 mars 2027 à 08:00" in " ".join(messages[0].text.split())
+    assert "12 mars 2027 à 8 h" in " ".join(messages[0].text.split())
     send(maryse, cancel, session=making.session(board, 2027, 3, 18).pk, notify="")
     assert "2 participants" in shown(send(maryse, cancel, session=making.session(board, 2027, 3, 25).pk))
     assert messages.all().count() == 4

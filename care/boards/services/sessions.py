@@ -135,20 +135,18 @@ def _set_computed_fields(
     session: BoardSession, board: TumorBoard, days: Mapping[date, ScheduleClause]
 ) -> BoardSession:
     if not session.is_manual:
-        department = board.organisation.department_id if board.organisation else None
         day = cast(date, session.planned_on)  # Only a session added manually has no planned day.
-        _apply_clause(session, day, days[day], department)
+        clause, department = days[day], board.organisation.department_id if board.organisation else None
+        session.starts_at = make_local_datetime(day, clause.begins)
+        session.ends_at = (
+            make_local_datetime(day, clause.ends)
+            if clause.ends
+            else session.starts_at + DEFAULT_SESSION_DURATION
+        )
+        session.state = State.HOLIDAY if is_public_holiday(day, department) else State.PLANNED
     session.closes_at = timezone.localtime(session.starts_at) - timedelta(hours=board.cutoff_hours)
     session.is_suspended = board.is_paused(session.day)
     return session
-
-
-def _apply_clause(session: BoardSession, day: date, clause: ScheduleClause, department: str | None) -> None:
-    session.starts_at = make_local_datetime(day, clause.begins)
-    session.ends_at = (
-        make_local_datetime(day, clause.ends) if clause.ends else session.starts_at + DEFAULT_SESSION_DURATION
-    )
-    session.state = State.HOLIDAY if is_public_holiday(day, department) else State.PLANNED
 
 
 @transaction.atomic
@@ -359,11 +357,7 @@ def _schedule_manually(
 
 
 def _get_other_sessions_on(board: TumorBoard, session: BoardSession, day: date) -> QuerySet[BoardSession]:
-    that_day = {
-        "starts_at__gte": make_local_datetime(day),
-        "starts_at__lt": make_local_datetime(day + timedelta(days=1)),
-    }
-    return board.sessions.filter(**that_day).exclude(pk=session.pk)
+    return board.sessions.filter(starts_at__date=day).exclude(pk=session.pk)
 
 
 def _lock_board(board_id: int) -> TumorBoard:
