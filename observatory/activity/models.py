@@ -26,7 +26,6 @@ class ExcludedPeriod(models.Model):
         "observatory.ObservatorySettings",
         on_delete=models.CASCADE,
         related_name="excluded_periods",
-        default=1,
     )
     reason = models.CharField("motif", max_length=120, help_text="Publié dans la méthode.")
     first_on = models.DateField("du", validators=[validate_plausible_date])
