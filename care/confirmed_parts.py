@@ -17,7 +17,12 @@ if TYPE_CHECKING:
 
 
 def get_organisation_boards(organisation: Organisation) -> QuerySet[TumorBoard]:
-    return TumorBoard.objects.public().held_by([organisation.pk]).select_related("organisation")
+    return (
+        TumorBoard.objects.public()
+        .outside_yearly_form()
+        .held_by([organisation.pk])
+        .select_related("organisation")
+    )
 
 
 def confirm_boards(organisation: Organisation) -> None:

@@ -14,7 +14,6 @@ from association.people.espace.registry import (
     register_espace_panel,
 )
 from association.people.models import Person
-from care.boards.services import reviews
 from care.entries import rules
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.entries.services.confirmations import get_unconfirmed_entries
@@ -36,30 +35,15 @@ def can_manage_boards(request: HttpRequest) -> bool:
 
 
 @register_espace_panel(order=36)
-def board_panels(request: HttpRequest) -> list[EspacePanel] | None:
+def boards_to_confirm(request: HttpRequest) -> EspacePanel | None:
     if not can_manage_boards(request):
         return None
-    boards, url, panels = TumorBoard.objects.visible_to(request.user), reverse("espace_boards"), []
-    if unconfirmed_count := len(get_unconfirmed_entries(boards, rules.REMIND_AFTER_MONTHS)):
-        panels.append(
-            EspacePanel(
-                f"{unconfirmed_count} RCP à confirmer",
-                "Si les informations sont exactes, confirmez-les en un clic.",
-                url,
-                "Voir et confirmer",
-            )
-        )
-    if unreviewed_count := reviews.filter_unreviewed(boards).count():
-        title = f"Bilan de {reviews.reviewed_year()} : {unreviewed_count} RCP sans réponse"
-        panels.append(EspacePanel(title, "Quatre questions par RCP.", url, "Répondre"))
-    return panels
+    boards = TumorBoard.objects.visible_to(request.user).outside_yearly_form()
+    if count := len(get_unconfirmed_entries(boards, rules.REMIND_AFTER_MONTHS)):
+        text = "Si les informations sont exactes, confirmez-les en un clic."
+        return EspacePanel(f"{count} RCP à confirmer", text, reverse("espace_boards"), "Voir et confirmer")
+    return None
 
 
-register_entry(
-    "Demandes au réseau",
-    "espace_need",
-    Section.ORGANISATION,
-    order=45,
-    shown=lambda request: is_representative(request) or can_manage_boards(request),
-)
+register_entry("Demandes au réseau", "espace_need", Section.ORGANISATION, order=45, shown=is_representative)
 register_entry("Mes RCP", "espace_boards", Section.BOARDS, order=44, shown=can_manage_boards)

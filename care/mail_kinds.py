@@ -11,7 +11,6 @@ kinds.register("care.link", "Lien de mise à jour d’une fiche d’annuaire", h
 kinds.register("care.join", "Demande d’un professionnel de ville à confirmer", has_unverified_recipient=True)
 kinds.register("care.needs", "Besoins envoyés à l’autorité ou à l’INCa")
 kinds.register("care.need_answered", "Réponse à la demande d’un membre")
-kinds.register("care.review", "Bilan annuel des RCP")
 kinds.register("care.week_53", "Dates des RCP après une année de 53 semaines")
 kinds.register("care.handed_over", "Dossiers redirigés vers une RCP")
 kinds.register("care.taken_back", "Annulation d’une redirection de dossiers")

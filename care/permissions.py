@@ -14,8 +14,6 @@ grant(
     "care.delete_leafletprint",
     "care.view_errorreport",
     "care.answer_errorreport",
-    "care.add_yearlyreview",
-    "care.view_yearlyreview",
     # Directory managers choose facilities, coordinators and secretaries, and may add a secretary who has no
     # record yet.
     "organisations.view_organisation",

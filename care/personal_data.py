@@ -158,9 +158,8 @@ declare_table(
 )
 declare_table(
     "care.YearlyReview",
-    "Bilans de RCP transmis par la personne, ou qui la citent",
+    "Bilans de RCP qui citent la personne",
     **ENTRY_POLICY,
-    account=("answered_by",),
     texts=("guidelines", "difficulties"),
     export_columns={"RCP": "board__title", "Année": "year", "Difficultés": "difficulties"},
 )

@@ -34,5 +34,5 @@ periodic(
 
 @periodic("care.remind_contacts", label="Rappeler les fiches d’annuaire à confirmer", cron="0 8 * * *")
 def remind_directory_contacts() -> None:
-    confirmations.send_confirmation_reminders(TumorBoard.objects.all())
+    confirmations.send_confirmation_reminders(TumorBoard.objects.outside_yearly_form())
     confirmations.send_confirmation_reminders(CareService.objects.all())

@@ -3,7 +3,7 @@
 from wagtail import hooks
 
 from care import backoffice as backoffice
-from care.boards.backoffice import boards, codes, yearly_reviews
+from care.boards.backoffice import boards, codes
 from care.care_services.backoffice import care_services
 from care.coverage.backoffice import needs
 from care.entries.backoffice.batches import validation_batches
@@ -27,6 +27,5 @@ def register_viewsets():
         associated_sites,
         declared_activities,
         dcc_deployments,
-        yearly_reviews,
         codes,
     ]

@@ -8,7 +8,7 @@ from decimal import Decimal
 
 from association.groups.models import GroupMeeting
 from association.organisations.models import Organisation
-from care.models import DirectoryContact, TumorBoard
+from care.models import DirectoryContact, TumorBoard, YearlyReview
 from cms.core.dated import today
 from demo.boards import SECRETARY
 from demo.chance import seeded_random
@@ -20,6 +20,7 @@ from observatory.indicators.rules import Unit, Value
 from observatory.indicators.sources import boards
 from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Collection, Indicator, IndicatorValue, Lesson, Submission, Target
+from observatory.submissions import reviews
 from observatory.submissions.services import send_submission_emails
 
 FACILITIES, WAITING, LATE, TO_VALIDATE = 13, 4, 3, 3
@@ -133,10 +134,24 @@ def _collect(year, rank, places, centres, indicators, is_open):
                         numerator=numerator, denominator=denominator, source=str(collection),
                     )
                 )  # fmt: skip
+    if is_open:
+        _review_boards(submissions, year)
     Submission.objects.bulk_create(submissions)
     IndicatorValue.objects.bulk_create(values)
     if is_open:
-        send_submission_emails(submissions[:WAITING], "reminder", once=0)
+        send_submission_emails(submissions[:WAITING], "reminder")
+
+
+def _review_boards(submissions, year):
+    """Request the boards' reviews, and answer those of the submissions that were sent."""
+    reviews.request_reviews(submissions, year)
+    answered = YearlyReview.objects.filter(
+        pk__in=reviews.get_reviews(submissions[WAITING:], year).values("pk")
+    )
+    answers = {"quorum_met": "mostly", "schedule_followed": "always", "guidelines": "Référentiels régionaux"}
+    answered.update(answered_on=today() - timedelta(days=3), **answers)
+    for submission in submissions[WAITING:]:
+        submission.cells |= {reviews.get_board_key(board_id): answers for board_id in submission.board_ids}
 
 
 def _value(indicator, organisation, rank, counted):

@@ -41,13 +41,9 @@ def counts_to_deposit(request: HttpRequest) -> EspacePanel | None:
     return None
 
 
-def is_representative_or_board_contact(request: HttpRequest) -> bool:
-    return is_representative(request) or can_manage_boards(request)
-
-
 @register_espace_panel(order=34)
 def submissions_to_fill(request: HttpRequest) -> list[EspacePanel] | None:
-    if not is_representative_or_board_contact(request):
+    if not (is_representative(request) or can_manage_boards(request)):
         return None
     return [
         EspacePanel(
@@ -62,10 +58,6 @@ def submissions_to_fill(request: HttpRequest) -> list[EspacePanel] | None:
 
 
 register_entry(
-    "Données et rapports",
-    "espace_reports",
-    Section.ORGANISATION,
-    order=44,
-    shown=is_representative_or_board_contact,
+    "Données et rapports", "espace_reports", Section.ORGANISATION, order=44, shown=is_representative
 )
 register_entry("Activité de mes RCP", "espace_activity", Section.BOARDS, order=45, shown=has_boards)

@@ -11,7 +11,6 @@ from association.people.backoffice.choosers import person_chooser
 from association.people.backoffice.fields import validate_not_impostor
 from association.reference.backoffice import VocabularyViewSet
 from care.boards.forms import BoardForm
-from care.boards.services import reviews
 from care.boards.session_forms import SESSION_FORMS, RestoreSessionsForm
 from care.entries.backoffice.entries import EntryDetailView, EntryFilterSet, EntryViewSet
 from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS
@@ -22,9 +21,8 @@ from cms.backoffice.display import AbsoluteDateColumn, link_to_record
 from cms.backoffice.fields import SearchableCheckboxSelect
 from cms.backoffice.filters import RelatedRecordsFilter
 from cms.backoffice.search import Number
-from cms.backoffice.transitions import ActionView, TransitionView
+from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, TableSection
-from cms.backoffice.viewsets import RecordViewSet
 
 # The « RCP » screens: the board list, the detail page, and session actions that staff perform when a
 # secretary phones.
@@ -99,18 +97,11 @@ class BoardDetailView(EntryDetailView):
             for record in sessions
         ]
         headings = ["Séance", "Remarque", "RCP de remplacement"]
-        reviews = [
-            [
-                link_to_record(record, str(record.year)),
-                record.get_quorum_met_display(),
-                record.get_schedule_followed_display(),
-            ]
-            for record in board.reviews.all()
-        ]
+        reviews = [[review.year, *review.answers] for review in board.reviews.all()]
         return [
             TableSection("Prochaines séances", headings, rows[:MAX_UNFOLDED_SESSIONS]),
             CollapsedTableSection("Séances suivantes", headings, rows[MAX_UNFOLDED_SESSIONS:]),
-            TableSection("Bilans annuels", ["Année", "Quorum atteint", "Séances tenues"], reviews),
+            TableSection("Bilans annuels", ["Année", *YearlyReview.HEADINGS], reviews),
         ]
 
 
@@ -211,65 +202,3 @@ class BoardCodeViewSet(VocabularyViewSet):
 
 
 boards, codes = BoardViewSet(), BoardCodeViewSet()
-
-
-# The « Bilans annuels » screens show the coordinators' yearly reviews.
-
-
-class RequestReviewsView(ActionView):
-    label = "Demander les bilans"
-    permission_required = "add"
-
-    def get_consequences(self) -> list[str]:
-        unreviewed_count = reviews.filter_unreviewed(TumorBoard.objects.all()).count()
-        return [
-            f"Sans bilan de {reviews.reviewed_year()} : {unreviewed_count} RCP.",
-            "Les responsables de ces RCP reçoivent un e-mail et répondent dans Mon espace. Les "
-            "coordonnateurs peuvent aussi répondre.",
-        ]
-
-    def perform(self, data):
-        reviews.ask_for_reviews()
-
-
-class YearlyReviewViewSet(RecordViewSet):
-    model = YearlyReview
-    icon = "clipboard-list"
-    add_label = RequestReviewsView.label
-    add_view_class = RequestReviewsView
-    edit_enabled = False
-    form_fields = ()
-    list_filter = ("year", "quorum_met", "schedule_followed")
-    search_fields = ("board__title", "board__organisation__search_text")
-    select_related = ("board__organisation",)
-    list_display = [
-        "__str__",
-        Column("get_quorum_met_display", label="Quorum atteint"),
-        Column("get_schedule_followed_display", label="Séances tenues"),
-    ]
-    export = [
-        ("RCP", "board"),
-        ("Année", "year"),
-        ("Quorum atteint", "get_quorum_met_display"),
-        ("Séances tenues", "get_schedule_followed_display"),
-        ("Référentiels suivis", "guidelines"),
-        ("Difficultés", "difficulties"),
-        ("Répondu le", "answered_on"),
-    ]
-    sections = [
-        (
-            "Bilan",
-            [
-                "board",
-                "quorum_met",
-                "schedule_followed",
-                "guidelines",
-                "difficulties",
-                "answered_on",
-                "answered_by",
-            ],
-        )
-    ]
-
-
-yearly_reviews = YearlyReviewViewSet()

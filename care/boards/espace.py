@@ -13,10 +13,9 @@ from django.views.generic import FormView, TemplateView, View
 
 from association.people.espace.pages import PersonalAreaMixin
 from care.boards.details import get_board_details
-from care.boards.forms import BoardForm, ReviewForm, get_allowed_organisers
+from care.boards.forms import BoardForm, get_allowed_organisers
 from care.boards.models import TumorBoard
 from care.boards.rules.schedule import suggest_fortnightly_schedule
-from care.boards.services import reviews
 from care.boards.session_forms import SESSION_FORMS
 from care.entries.rules import REMIND_AFTER_MONTHS
 from care.entries.services.changes import cancel_change, get_requested_values
@@ -38,20 +37,17 @@ class MyBoardsView(PersonalAreaMixin, TemplateView):
         boards = managed.with_last_confirmation().select_related("organisation").prefetch_related("changes")
         settled = list(managed.confirmable().values_list("pk", flat=True))
         due = {board.pk for board in get_unconfirmed_entries(managed, REMIND_AFTER_MONTHS)}
-        unreviewed = set(reviews.filter_unreviewed(managed).values_list("pk", flat=True))
         rows = [
             {
                 "board": board,
                 "status": get_entry_status(board),
                 "refused": any(change.reason for change in open_changes(board)),
-                "unreviewed": board.pk in unreviewed,
                 "due": board.pk in due,
             }
             for board in boards.order_by("organisation__search_text", "title", "pk")
         ]
         return super().get_context_data(**kwargs) | {
             "rows": rows,
-            "year": reviews.reviewed_year(),
             "may_add": get_allowed_organisers(self.request.user).exists(),
             "to_confirm": settled,
         }
@@ -125,8 +121,6 @@ class MyBoardView(ManagedBoardPage, TemplateView):
                 (capfirst(month), month_rows, sum(bool(session.status_note) for session, _ in month_rows))
                 for month, month_rows in months
             ],
-            "year": reviews.reviewed_year(),
-            "reviewable": board.validated_on and board.opened_on.year < today().year,
         }
 
 
@@ -231,28 +225,6 @@ class BoardSessionFormView(ManagedBoardPage, ServiceFormView):
         return form.perform(self.request.user)
 
 
-class YearlyReviewView(ManagedBoardPage, ServiceFormView):
-    form_class = ReviewForm
-
-    def get_form_kwargs(self):
-        review = self.board.reviews.filter(year=reviews.reviewed_year()).first()
-        return super().get_form_kwargs() | {"instance": review}
-
-    def get_context_data(self, **kwargs):
-        lead = (
-            f"{self.board}. À remplir avec le médecin coordonnateur. Ce bilan est visible uniquement par "
-            "l’équipe du réseau et les responsables de cette RCP."
-        )
-        return super().get_context_data(**kwargs) | {
-            "page_title": f"Bilan de {reviews.reviewed_year()}",
-            "lead": lead,
-        }
-
-    def perform(self, form: ReviewForm) -> str:
-        reviews.save_review(board=self.board, user=self.request.user, **form.cleaned_data)
-        return "merci, le bilan est transmis au réseau."
-
-
 urlpatterns = [
     path("", MyBoardsView.as_view(), name="espace_boards"),
     path("confirmer/", ConfirmBoardsView.as_view(), name="espace_boards_confirm"),
@@ -260,6 +232,5 @@ urlpatterns = [
     path("<int:pk>/", MyBoardView.as_view(), name="espace_board"),
     path("<int:pk>/modifier/", ChangeBoardView.as_view(), name="espace_board_change"),
     path("<int:pk>/retirer/", CancelChangeRequestView.as_view(), name="espace_board_take_back"),
-    path("<int:pk>/bilan/", YearlyReviewView.as_view(), name="espace_board_review"),
     path("<int:pk>/dates/<slug:act>/", BoardSessionFormView.as_view(), name="espace_board_session"),
 ]

@@ -1,4 +1,4 @@
-"""Forms for a tumour board and for its yearly review."""
+"""The form of a tumour board."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from care.boards.rules.quorum import PRESENT, WRITTEN, Specialty
 from care.entries.forms import CONTACT_FIELDS, SUSPENSION_FIELDS, EntryForm
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.facilities.centres import get_centre_id
-from care.models import BoardCode, CentreAttachment, TumorBoard, YearlyReview
+from care.models import BoardCode, CentreAttachment, TumorBoard
 
 QUORUM_SLOT_CHOICES = [
     ("", "Non requise"),
@@ -123,10 +123,3 @@ class BoardForm(EntryForm):
         if values.get("centre") is None and ("centre" in values or changes_organisation):
             values["centre"] = get_centre_id(self.cleaned_data["organisation"])
         return values
-
-
-class ReviewForm(forms.ModelForm):
-    class Meta:
-        model = YearlyReview
-        fields = ["quorum_met", "schedule_followed", "guidelines", "difficulties"]
-        widgets = {"difficulties": forms.Textarea({"rows": 4})}

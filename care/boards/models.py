@@ -16,7 +16,6 @@ from care.boards.querysets import BoardQuerySet, SessionQuerySet
 from care.boards.rules import quorum
 from care.boards.rules.schedule import clean_schedule
 from care.entries.models.entries import Entry, optional_date_field
-from cms.core.account_field import account_field
 from cms.core.dated import today
 from cms.core.fields import CleanedField
 from cms.core.french import french_date
@@ -243,35 +242,41 @@ class BoardSession(models.Model):
 
 
 class YearlyReview(models.Model):
-    """A coordinator's report on how a board worked during one year (circular DHOS/CNAMTS/INCA/2007/357)."""
+    """A report on how a board worked during one year (circular DHOS/CNAMTS/INCA/2007/357).
+
+    It is created empty when the network requests it, and answered in the yearly form of the board's 3C.
+    """
 
     class Frequency(models.TextChoices):
         ALWAYS = "always", "Toujours"
         MOSTLY = "mostly", "Le plus souvent"
         SELDOM = "seldom", "Moins d’une fois sur deux"
 
+    HEADINGS = ("Quorum atteint", "Séances tenues", "Référentiels suivis", "Difficultés")
+
     board = models.ForeignKey(TumorBoard, models.CASCADE, related_name="reviews", verbose_name="RCP")
     year = models.PositiveSmallIntegerField("année")
     quorum_met = models.CharField("le quorum a été atteint", max_length=10, choices=Frequency)
     schedule_followed = models.CharField("les séances prévues ont eu lieu", max_length=10, choices=Frequency)
     guidelines = models.CharField("référentiels suivis", max_length=300)
-    difficulties = models.TextField(
-        "difficultés, attentes envers le réseau",
-        max_length=2000,
-        blank=True,
-        help_text="N’indiquez aucune information sur un patient.",
-    )
-    answered_on = models.DateField("répondu le", default=today)
-    answered_by = account_field("répondu par")
+    difficulties = models.TextField("difficultés", max_length=2000, blank=True)
+    requested_on = models.DateField("demandé le", default=today)
+    answered_on = models.DateField("répondu le", null=True)
 
     class Meta:
         verbose_name = "bilan annuel de RCP"
         verbose_name_plural = "bilans annuels des RCP"
         ordering = ["-year", "pk"]
-        default_permissions = ("add", "view")
+        default_permissions = ()
         constraints = [
             models.UniqueConstraint(fields=["board", "year"], name="review_one_per_board_and_year")
         ]
 
     def __str__(self):
         return f"{self.board}, {self.year}"
+
+    @property
+    def answers(self) -> list[str]:
+        """The answers to display under HEADINGS."""
+        quorum_met = self.get_quorum_met_display() or "Sans réponse"
+        return [quorum_met, self.get_schedule_followed_display(), self.guidelines, self.difficulties]

@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Self
 
+from dateutil.relativedelta import relativedelta
 from django.db import models
 from django.db.models import Q, QuerySet
 
 from association.organisations.models import Organisation
 from care.entries.querysets import EntryQuerySet
-from cms.core.dated import active_on_q
+from cms.core.dated import active_on_q, today
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -41,6 +42,17 @@ class BoardQuerySet(EntryQuerySet):
         return self.held_by(get_managed_organisation_ids(user)) | self.filter(
             coordinator__user=user, coordinator__departed_on=None
         )
+
+    def outside_yearly_form(self) -> Self:
+        """Select the boards that need their own reminder, because no yearly form is going to confirm them.
+
+        A form has three months to be answered. Once it is, the next is expected within thirteen months.
+        """
+        reviews = self.model._meta.get_field("reviews").related_model.objects.filter(
+            Q(requested_on__gt=today() - relativedelta(months=3))
+            | Q(requested_on__gt=today() - relativedelta(months=13), answered_on__isnull=False)
+        )
+        return self.exclude(pk__in=reviews.values("board"))
 
     def involving(self, organisation: Organisation) -> Self:
         """Select the boards that an organisation is responsible for or co-organises."""

@@ -300,7 +300,6 @@ CARE = Section(
             "RCP", "tumorboard:index", "care.view_tumorboard", "réunion de concertation pluridisciplinaire"
         ),
         Screen("Secrétaires de RCP", "directorycontact:index", "care.view_directorycontact"),
-        Screen("Bilans annuels", "yearlyreview:index", "care.view_yearlyreview"),
         Screen("Codes et quorums", "boardcode:index", "care.view_boardcode"),
         make_import_screen("boards"),
     ),

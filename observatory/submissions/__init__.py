@@ -1,6 +1,6 @@
 """Yearly data submissions from cancer coordination centres (3Cs) and healthcare facilities.
 
 Staff open a Collection, which creates one Submission per expected organisation. Each organisation
-fills in its form through a personal link. What it enters stays in the Submission: indicator values are only
-written when staff validate it. The entry points are in services.py.
+fills in one form through a personal link: its figures, and the confirmation and review of its tumour boards.
+Indicator values are only written when staff validate the figures. The entry points are in services.py.
 """

@@ -17,6 +17,7 @@ from wagtail.admin.widgets.button import HeaderButton
 from wagtail.permissions import policy_registry
 
 from association.organisations.backoffice import sections
+from care.models import YearlyReview
 from cms.backoffice.display import AbsoluteDateColumn, link
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
@@ -26,11 +27,13 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
+from cms.documents import exports
 from observatory.indicators.backoffice.actions import year_field
 from observatory.indicators.rules import ExpectedResponse, describe_response_rate
 from observatory.models import Collection, Indicator, Submission
 from observatory.submissions import services
 from observatory.submissions.lines import get_submission_lines
+from observatory.submissions.reviews import get_reviews
 from observatory.submissions.views import BaseSubmissionFormView
 from observatory.texts import make_patient_free_text_field
 
@@ -96,8 +99,8 @@ class OpenCollectionView(ActionView):
             )
         return [
             f"{expected} Cette liste ne pourra plus être modifiée.",
-            "Chaque structure reçoit son lien immédiatement, puis un rappel 15 jours avant la date limite, "
-            "le jour même et une semaine après.",
+            "Le même formulaire demande de confirmer les RCP et d’en faire le bilan, une fois par an.",
+            "Chaque structure reçoit son lien aussitôt, puis un rappel une semaine avant la date limite.",
         ]
 
     def perform(self, data):
@@ -140,7 +143,20 @@ def describe_completeness(submissions: Iterable[Submission]) -> str:
     )
 
 
+def get_reviews_section(submissions: list[Submission], year: int, **options) -> TableSection:
+    rows = [[str(review.board), *review.answers] for review in get_reviews(submissions, year)]
+    return TableSection("Bilans des RCP", ["RCP", *YearlyReview.HEADINGS], rows, **options)
+
+
 class CollectionDetailView(RecordInspectView):
+    def get(self, request, *args, **kwargs):
+        if "bilans" not in request.GET:
+            return super().get(request, *args, **kwargs)
+        section = get_reviews_section(self.rows, self.object.year)
+        return exports.spreadsheet_response(
+            "xlsx", f"bilans-rcp-{self.object.year}", section.headings, section.rows
+        )
+
     @cached_property
     def rows(self):
         return list(
@@ -198,7 +214,10 @@ class CollectionDetailView(RecordInspectView):
                 if rows
                 else []
             )
-        return listings
+        reviews = get_reviews_section(
+            self.rows, self.object.year, add_link=("Exporter les bilans", "?bilans")
+        )
+        return [*listings, reviews] if reviews.rows else listings
 
 
 class SubmissionReviewForm(forms.Form):
@@ -277,7 +296,11 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
             rows,
             "Aucune donnée transmise pour l’instant.",
         )
-        return super().get_context_data(**kwargs) | {"submission": submission, "section": section}
+        return super().get_context_data(**kwargs) | {
+            "submission": submission,
+            "section": section,
+            "reviews": get_reviews_section([submission], year),
+        }
 
     def perform(self, data):
         action, arguments = (

@@ -51,7 +51,9 @@ class SubmissionLine:
         """The two numbers of the form: the saved ones, else those of the known value."""
         if self.cell is None:
             return value_fields.get_initial_numbers(self.indicator, self.known)
-        return tuple(Decimal(self.cell[name]) if self.cell[name] else None for name in ("first", "second"))
+        return tuple(
+            Decimal(self.cell[name]) if self.cell.get(name) else None for name in ("first", "second")
+        )
 
     @property
     def reason(self) -> str:

@@ -55,10 +55,13 @@ class Submission(models.Model):
     organisation = models.ForeignKey(Organisation, models.PROTECT, related_name="+", verbose_name="structure")
     #: The primary keys of the requested indicators.
     indicator_ids = models.JSONField("demandé", default=list)
+    #: The primary keys of the tumour boards to confirm and review in the same form.
+    board_ids = models.JSONField("RCP à confirmer", default=list)
     #: The number of cases that its tumour boards reviewed the year before, or None if unknown.
     weight = models.PositiveIntegerField("poids", null=True)
     state = models.CharField("statut", max_length=10, choices=State, default=State.TO_FILL)
     #: The entered values as strings, by indicator code: {code: {"first", "second", "reason", "why"}}.
+    #: The answers about tumour boards are under the keys that reviews.py describes.
     cells = models.JSONField("réponses", default=dict)
     comment = models.TextField("commentaire sur l’année", max_length=6000, blank=True)
     #: Incremented on each save, so that two people editing at once do not silently overwrite each other.

@@ -29,6 +29,7 @@ from observatory.indicators.sources import INDICATOR_SOURCES, boards
 from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Collection, Indicator, IndicatorValue, ObservatorySettings, Submission
 from observatory.submissions.lines import get_submission_lines
+from observatory.submissions.reviews import record_reviews, request_reviews
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
@@ -115,8 +116,7 @@ def send_submission_emails(submissions: Sequence[Submission], occasion: str, onc
 
 # Collections: opening, reminders and closing.
 
-#: Each reminder is named by its number of days after the due date.
-REMINDER_OFFSETS = {days: timedelta(days=days) for days in (-15, 0, 7)}
+REMINDER_NOTICE = timedelta(weeks=1)
 
 
 def get_expected_organisations(kind: str) -> QuerySet[Organisation]:
@@ -136,7 +136,7 @@ def open_collection(
 ) -> Collection:
     """Open a collection, create a submission for each expected organisation and e-mail the links.
 
-    The list of organisations does not change afterwards.
+    The list of organisations, and of the tumour boards that each must review, does not change afterwards.
 
     Raises:
         BusinessRuleError: The title is already used for that year, or no organisation is concerned.
@@ -167,28 +167,24 @@ def open_collection(
             ]
     if not submissions:
         raise BusinessRuleError("Aucun 3C ni établissement autorisé n’est concerné.")
+    request_reviews(submissions, year)
     send_submission_emails(Submission.objects.bulk_create(submissions), "opening")
     audit.record(collection, "observatory.open_collection", user=user)
     return collection
 
 
 def send_reminders(on: date | None = None) -> None:
-    """Remind organisations that have not submitted: 15 days before the due date, on it, and a week after.
-
-    Each reminder is sent once.
-    """
-    on = on or today()
+    """Remind organisations that have not submitted, once, a week before the due date."""
     for collection in Collection.objects.filter(closed_on=None):
-        reminder = get_due_reminder(
-            REMINDER_OFFSETS,
+        if get_due_reminder(
+            {"reminder": -REMINDER_NOTICE},
             collection.due_on,
-            on,
+            on or today(),
             last_sent=collection.opened_on,
-            max_delay=timedelta(weeks=1),
-        )
-        if reminder is not None:
+            max_delay=REMINDER_NOTICE,
+        ):
             awaited = collection.submissions.pending().select_related("organisation", "collection")
-            send_submission_emails(list(awaited), "reminder", once=reminder)
+            send_submission_emails(list(awaited), "reminder")
 
 
 @transaction.atomic
@@ -231,6 +227,8 @@ def save_submission(
 ) -> None:
     """Save a submission as a draft or, if `is_submitting` is true, submit it for validation.
 
+    Submitting also confirms its tumour boards and records their reviews.
+
     Args:
         revision: The revision that the user started from.
 
@@ -248,6 +246,7 @@ def save_submission(
     submission.cells, submission.comment, submission.revision = cells, comment, submission.revision + 1
     if is_submitting:
         submission.state, submission.submitted_on = State.SUBMITTED, submission.submitted_on or today()
+        record_reviews(submission)
     audit.record(submission, "observatory.submit" if is_submitting else "observatory.save_return")
     submission.save()
 

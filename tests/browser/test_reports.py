@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from association.membership.representatives.services import representatives
+from care.models import TumorBoard
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from observatory.indicators.services import install_default_indicators
@@ -25,34 +26,52 @@ def year(site):
     return factories.today().year - 1
 
 
-def test_submission_is_prefilled_from_last_year_and_sent_back(year, signed_in, enter, sound):
-    centre = care.centre(display_name="3C Sud")
+def test_3c_year_with_ten_boards_takes_two_clicks_and_can_be_sent_back(year, signed_in, enter, sound):
+    centre, hospital = care.centre(display_name="3C Sud"), care.facility("Hôpital des Essais")
+    for number in range(10):
+        making.board(f"RCP {number}", centre, hospital)
+    TumorBoard.objects.update(opened_on=care.LONG_AGO, schedule="tous les jeudis, 17 h 30", phone="05 36 49 00 01")
     making.value("pps.remis", year - 1, 200, organisation=centre)
-    making.value("annonce.acces", year - 1, 300, 500, organisation=centre)
     page = signed_in(care.secretary(centre))
-    making.collection("pps.remis", "annonce.acces", "essais.inclusions", year=year)
+    making.collection("pps.remis", "annonce.acces", "support.acces", year=year)
     page.goto("/espace/")
+    expect(page.get_by_role("link", name="Voir et confirmer")).to_have_count(0)
+    expect(page.get_by_role("link", name="Mon organisation")).to_have_count(0)
+    page.evaluate("sessionStorage.clicks = 0")
+    count_clicks = "addEventListener('click', () => sessionStorage.clicks++, true)"
+    page.evaluate(count_clicks)
+    page.add_init_script(count_clicks)
+
     page.get_by_role("link", name="Ouvrir le formulaire").click()
-    page.get_by_role("button", name="Reprendre les chiffres de l’année précédente").click()
-    expect(page.get_by_label("Nouveaux patients")).to_have_value("500")
-    programmes = page.get_by_role("group", name="Programmes personnalisés")
-    programmes.get_by_role("textbox").first.fill("410")
-    page.get_by_role("group", name="essai clinique").get_by_role("combobox").select_option("Non disponible")
-    page.get_by_role("button", name="Envoyer au réseau").click()
-    expect(programmes).to_contain_text("De 200 à 410")
-    sound(page, fits=True)
-    programmes.get_by_label("Explication").fill("Deux infirmières de plus.")
+    review = page.get_by_role("group", name="pour toutes vos RCP")
+    review.get_by_label("Le quorum a été atteint").select_option("Toujours")
+    review.get_by_label("Les séances prévues ont eu lieu").select_option("Le plus souvent")
+    review.get_by_label("Référentiels suivis").fill("Référentiels régionaux")
+    page.get_by_label("Nouveaux patients").fill("800")
+    for indicator, number in (("Programmes personnalisés", "210"), ("annonce", "500"), ("support", "400")):
+        page.get_by_role("group", name=indicator).get_by_role("textbox").first.fill(number)
     page.get_by_role("button", name="Envoyer au réseau").click()
     expect(page.get_by_text("vos données sont envoyées")).to_be_visible()
+    assert page.evaluate("sessionStorage.clicks") == "2"
+    assert TumorBoard.objects.filter(confirmations__isnull=False, reviews__quorum_met="always").count() == 10
 
     staff = enter(Role.OBSERVATORY_MANAGER)
     staff.goto(Submission.objects.get().get_backoffice_url())
-    staff.get_by_label("Corrections demandées").fill("Les inclusions sont à la direction de la recherche.")
+    staff.get_by_label("Corrections demandées").fill("Les programmes sont comptés par la direction des soins.")
     sound(staff, fits=True)
     staff.get_by_role("button", name="Renvoyer pour correction").click()
     expect(staff.get_by_role("heading", name="Renvoyé pour correction (1)")).to_be_visible()
     page.reload()
-    expect(page.get_by_text("direction de la recherche")).to_be_visible()
+    expect(page.get_by_text("direction des soins")).to_be_visible()
+    programmes = page.get_by_role("group", name="Programmes personnalisés")
+    programmes.get_by_role("textbox").first.fill("410")
+    page.get_by_role("button", name="Envoyer au réseau").click()
+    expect(programmes).to_contain_text("De 200 à 410")
+    page.get_by_text("Corriger la fiche ou le bilan").first.click()
+    sound(page, fits=True)
+    for w in (1280, 390):  # SHOT
+        page.set_viewport_size({"width": w, "height": 900}); page.screenshot(path=f"/tmp/year{w}.png", full_page=True)  # SHOT
+    staff.set_viewport_size({"width": 1280, "height": 900}); staff.screenshot(path="/tmp/yearstaff.png", full_page=True)  # SHOT
 
 
 def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in, page, sound):

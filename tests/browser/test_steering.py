@@ -85,7 +85,7 @@ def test_a_member_asks_for_support_and_reads_the_answer(site, signed_in, enter, 
     make_territory()
     member = signed_in(caring.secretary(caring.facility("Hôpital des Essais")))
     member.goto("/espace/")
-    follow(member, "Mon organisation")
+    follow(member, "Mes RCP")
     follow(member, "Demandes au réseau")
     member.get_by_label("Sujet").select_option("Créer une RCP")
     member.get_by_role("textbox", name="Besoin").fill("Une RCP de thorax")

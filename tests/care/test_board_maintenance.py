@@ -108,7 +108,7 @@ def test_phone_of_old_board_without_quorum_can_be_edited(maryse, board):
 
 def test_secretary_edits_own_3c_data_only_and_not_after_leaving(maryse, board):
     other = making.board(notes="Délicat")
-    for name in ("espace_board", "espace_board_change", "espace_board_review"):
+    for name in ("espace_board", "espace_board_change"):
         assert maryse.get(reverse(name, args=[other.pk])).status_code == 404
     cancel = reverse("espace_board_session", args=[board.pk, "annuler"])
     maryse.post(cancel, {"session": other.sessions.first().pk})
@@ -184,21 +184,6 @@ def test_contact_is_reminded_at_11_and_12_months_then_listed_to_call(board, cloc
     assert counts == [(0, 0), (1, 0), (1, 0), (2, 0), (2, 1)]
     confirmations.confirm_entries(entries=[board], method="told")
     assert DirectoryGaps().get_boards_to_call().rows == []
-
-
-def test_annual_review_is_requested_and_submitted(board, clock, client, staff):
-    clock.move_to(at(2028, 1, 10, 9).timestamp())
-    maryse, officer = making.secretary(board.centre), staff(Role.DIRECTORY_MANAGER)
-    client.force_login(officer)
-    for _ in range(2):
-        client.post(reverse("yearlyreview:add"))
-    assert Message.objects.get(kind="care.review").subject == "Bilan 2027 de vos RCP"
-    client.force_login(maryse)
-    assert "1 RCP sans réponse" in shown(client.get(reverse("espace_home")))
-    answers = {"quorum_met": "mostly", "schedule_followed": "always", "guidelines": "TNCD"}
-    client.post(reverse("espace_board_review", args=[board.pk]), answers)
-    assert "sans réponse" not in shown(client.get(reverse("espace_home")))
-    assert board.reviews.get().year == 2027
 
 
 def test_facility_has_one_3c_at_a_time_even_after_merge(board):

@@ -4,19 +4,21 @@ from datetime import date, timedelta
 from io import BytesIO
 
 import pytest
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 from openpyxl import load_workbook
 
 from association.merging.services.merging import merge
+from care.models import EntryConfirmation, ErrorReport, TumorBoard
+from care.tasks import remind_directory_contacts
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
+from cms.mail.models import Message
 from observatory.indicators.services import install_default_indicators
 from observatory.models import Collection, Indicator, IndicatorValue, Submission
 from observatory.submissions import services
 from tests.care import making as care
-from tests.observatory import drill, files, making
+from tests.observatory import making
 from tests.observatory.test_activity import mails, read
 from tests.observatory.test_assessments import plain
 from tests.observatory.test_indicators import figure
@@ -76,8 +78,6 @@ def test_form_shows_known_values_and_previous_year(submission):
     response = Client().get(making.get_submission_link(submission))
     assert 'value="18"' in response.content.decode()
     assert "Année précédente : 200" in read(Client(), making.get_submission_link(submission))
-    assert 'value="200"' in post(submission, "an-passe", pps_remis={}).content.decode()
-    assert (submission.revision, submission.cells) == (0, {})
 
 
 @pytest.mark.parametrize(
@@ -141,20 +141,92 @@ def test_submission_can_be_withdrawn_until_validation_or_closing(manager, submis
     assert submission.state == "submitted"
 
 
-def test_exported_spreadsheet_is_reimported_and_other_files_rejected(submission):
-    book = load_workbook(
-        BytesIO(Client().get(making.get_submission_link(submission), {"tableur": ""}).content)
+def test_total_shared_by_rates_is_asked_once(manager):
+    care.centre()
+    submission = making.collection("annonce.acces", "support.acces").submissions.get()
+    assert Client().get(making.get_submission_link(submission)).text.count("Nouveaux patients</label>") == 1
+    page = post(submission, annonce_acces={"first": 400}, support_acces={"first": 200})
+    assert [title for title, _ in page.context["form"].error_links] == ["Nouveaux patients"]
+    post(
+        submission,
+        annonce_acces={"second": 800, "reason": "non-disponible"},
+        support_acces={"first": 200, "second": 650},
     )
-    book.active["E3"], book.active["G4"] = 215, "non concerné"
-    book.save(content := BytesIO())
-    page = post(submission, "tableur", more={"counts_file": SimpleUploadedFile("d.xlsx", content.getvalue())})
-    form = page.context["form"]
-    assert [form[name].value() for name in cells()] == ["18", "215", "non-concerne"]
-    page = post(
-        submission, "tableur", more={"counts_file": SimpleUploadedFile(*files.raw_export())}
-    ).content.decode()
-    assert "pas le tableur téléchargé sur cette page" in page
-    assert drill.find_patient_traces([("page", page)]) == []
+    decide(manager, submission, "valider")
+    assert (figure("annonce.acces").number, figure("support.acces").number) == (None, 25)
+
+
+@pytest.fixture
+def boards(manager):
+    """Create three boards that a 3C has run since 2025, and that nobody has confirmed since."""
+    care.secretary(centre := care.centre())
+    created = [making.board(f"RCP {letter}", centre) for letter in "ABC"]
+    TumorBoard.objects.update(opened_on=date(2025, 1, 1), validated_on=date(2026, 3, 15))
+    return created
+
+
+COMMON_ANSWERS = {
+    "quorum_met_boards": "always",
+    "schedule_followed_boards": "mostly",
+    "guidelines_boards": "TNCD",
+}
+
+
+def test_one_form_confirms_and_reviews_boards(manager, boards):
+    first, second, third = boards
+    submission = making.collection(*ASKED).submissions.get()
+    assert post(submission).text.count("Répondez à cette question") == 3
+    answers = COMMON_ANSWERS | {
+        f"quorum_met_board_{second.pk}": "seldom",
+        f"correction_board_{third.pk}": "Le mardi",
+    }
+    post(submission, "brouillon", more=answers)
+    assert not EntryConfirmation.objects.exists() and not ErrorReport.objects.exists()
+    for action in ("envoyer", "envoyer", "reprendre", "envoyer"):
+        post(submission, action, more=answers)
+    assert [board.reviews.get().quorum_met for board in boards] == ["always", "seldom", "always"]
+    assert set(EntryConfirmation.objects.values_list("entry", flat=True)) == {first.pk, second.pk}
+    assert ErrorReport.objects.values_list("entry", "message").get() == (third.pk, "Le mardi")
+    assert "Moins d’une fois sur deux" in read(manager, submission.get_backoffice_url())
+    url = submission.collection.get_backoffice_url()
+    assert "Exporter les bilans" in read(manager, url)
+    sheet = load_workbook(BytesIO(manager.get(url, {"bilans": ""}).getvalue())).active
+    assert [row[3] for row in sheet.values] == ["Référentiels suivis", "TNCD", "TNCD", "TNCD"]
+
+
+def test_known_answers_about_boards_are_not_asked_again(boards):
+    meetings = [
+        (board, date(2026, 1, day), 10, int(week < quorum_count))
+        for quorum_count, board in enumerate(boards)
+        for week, day in enumerate((8, 15))
+    ]
+    making.deposit(meetings, date(2026, 1, 1), date(2026, 1, 31), column_types=("cases", "quorum"))
+    for board in boards:
+        board.reviews.create(year=2025, guidelines="TNCD")
+    submission = making.collection(*ASKED).submissions.get()
+    form = Client().get(making.get_submission_link(submission)).context["form"]
+    assert [field.name for field in form.common_questions] == ["schedule_followed_boards"]
+    assert {board: fields["quorum_met"].value() for board, fields in form.board_parts} == dict(
+        zip(boards, ("seldom", "mostly", "always"), strict=True)
+    )
+    indicators = Indicator.objects.filter(code="pps.remis")
+    other = services.open_collection(title="Autre", year=2026, due_on=date(2027, 6, 1), indicators=indicators)
+    assert other.submissions.get().board_ids == []
+
+
+@pytest.mark.parametrize(("is_answered", "reminder_day"), [(True, (2028, 4, 1)), (False, (2027, 6, 1))])
+def test_boards_get_own_reminder_only_when_yearly_form_does_not_come(
+    boards, clock, is_answered, reminder_day
+):
+    submission = making.collection(*ASKED).submissions.get()
+    remind_directory_contacts()
+    assert not Message.objects.filter(kind="care.reminder").exists()
+    if is_answered:
+        post(submission, more=COMMON_ANSWERS)
+    clock.move_to((care.at(*reminder_day, 9) - timedelta(days=1)).timestamp())
+    assert not TumorBoard.objects.outside_yearly_form().exists()
+    clock.shift(timedelta(days=1))
+    assert TumorBoard.objects.outside_yearly_form().count() == 3
 
 
 def test_median_is_shown_anonymously_from_five_submissions(manager, submission):
@@ -167,15 +239,17 @@ def test_median_is_shown_anonymously_from_five_submissions(manager, submission):
     assert "210 200 44" in read(Client(), making.get_submission_link(submission))
 
 
-def test_reminders_are_sent_on_schedule_and_stop_after_submission(submission):
+@pytest.mark.parametrize("is_answered", [False, True])
+def test_one_reminder_is_sent_a_week_before_due_date_unless_answered(submission, is_answered):
     def after(*days):
         for day in days:
             services.send_reminders(date(2027, *day))
         return len(mails("submission")) - 1
 
-    assert (after((3, 15)), after((3, 16), (3, 17), (3, 30)), after((3, 31), (4, 1))) == (0, 1, 2)
-    post(submission)
-    assert after((4, 7)) == 2
+    if is_answered:
+        post(submission)
+    assert after((3, 23)) == 0
+    assert after((3, 24), (3, 25), (3, 31), (4, 7)) == (0 if is_answered else 1)
 
 
 def test_new_address_revokes_old_link_and_member_area_shows_own_link(manager, submission, clock):

@@ -3,7 +3,6 @@
 from django.core.files.base import ContentFile
 
 from association.organisations.models import CancerActivity
-from care.boards.services.reviews import save_review
 from care.care_services.services import links
 from care.care_services.services.links import DirectoryContactLink
 from care.entries.services import batches, changes
@@ -33,7 +32,7 @@ def build(canary):
     secrets = {"notes": canary, "professional_email": f"{canary}@exemple.invalid"}
     tumor_board = making.board(organisation=hospital, centre=centre.pk, schedule="1er jeudi, 8 h", **secrets)
     changes.propose(entry=tumor_board, values={"place": f"{canary} salle"}, checked=False)
-    save_review(board=tumor_board, quorum_met="always", schedule_followed="always", guidelines=canary)
+    tumor_board.reviews.create(year=2025, quorum_met="always", schedule_followed="always", guidelines=canary)
     values = {"title": "Chimio", "organisation": small.pk, "partner": hospital.pk, "agreed_on": "2025-01-06"}
     changes.create_entry(model=AssociatedSite, values=values | secrets, checked=True)
     services(hospital, secrets | {"referral": canary, "contact_email": f"{canary}@exemple.invalid"}, canary)
