@@ -165,6 +165,8 @@ def _value(indicator, organisation, rank, counted):
         Decimal(round(rng.uniform(minimum, maximum) + step * rank)),
         Decimal(rng.randint(150, 900) + 9 * rank),
     )
+    if indicator.code in ("annonce.acces", "support.acces"):  # Both are rates of the same new patients.
+        patients = Decimal(seeded_random(f"patients {organisation.name}").randint(150, 900) + 9 * rank)
     if indicator.unit == Unit.COUNT:
         return Value(number)
     return Value(

@@ -19,46 +19,42 @@ def merge_sentinels(sides):
     return move_all_rows(sides)
 
 
-def merge_answers(sides):
-    """Move the survey answers, keeping the more informative one when both are in the same cycle.
+def keep_one_per(sides, field, get_weight, describe_conflict):
+    """Move the rows. Of two that have the same `field`, keep the heavier one, or else the survivor's.
 
-    The merge is blocked if both report difficulties.
+    Args:
+        get_weight: Returns what a row holds, as a tuple. If its first item is true for both rows, the merge
+            is blocked.
     """
-    survivor_by_cycle, steps, moved = {row.cycle_id: row for row in sides.survivor_rows}, [], []
+    survivors, steps, moved = {getattr(row, field): row for row in sides.survivor_rows}, [], []
     for row in sides.absorbed_rows:
-        duplicate = survivor_by_cycle.get(row.cycle_id)
-        if duplicate is None:
-            moved.append(row)
-        elif not row.difficulties.exists() and (duplicate.answered_at or not row.answered_at):
-            steps.append(DropStep(row, into=duplicate))
-        elif not duplicate.difficulties.exists():
-            steps.append(DropStep(duplicate, into=row))
-            moved.append(row)
-        else:
-            return [
-                MergeObstacle(
-                    f"Les deux fiches ont signalé des difficultés lors de l’{str(row.cycle).lower()}."
-                )
-            ]
-    return steps + ([MoveStep(moved)] if moved else [])
-
-
-def merge_submissions(sides):
-    """Move the submissions, dropping the unsubmitted one when both are in the same collection.
-
-    The merge is blocked if both were submitted.
-    """
-    survivor_by_collection, steps, moved = {row.collection_id: row for row in sides.survivor_rows}, [], []
-    for row in sides.absorbed_rows:
-        duplicate = survivor_by_collection.get(row.collection_id)
-        if duplicate and duplicate.submitted_on and row.submitted_on:
-            return [MergeObstacle(f"Les deux fiches ont transmis leurs données (« {row.collection} »).")]
-        if duplicate and not row.submitted_on:
+        duplicate = survivors.get(getattr(row, field))
+        if duplicate and get_weight(duplicate)[0] and get_weight(row)[0]:
+            return [MergeObstacle(describe_conflict(row))]
+        if duplicate and get_weight(duplicate) >= get_weight(row):
             steps.append(DropStep(row, into=duplicate))
         else:
             steps += [DropStep(duplicate, into=row)] if duplicate else []
             moved.append(row)
     return steps + ([MoveStep(moved)] if moved else [])
+
+
+def merge_answers(sides):
+    return keep_one_per(
+        sides,
+        "cycle_id",
+        lambda row: (row.difficulties.exists(), bool(row.answered_at)),
+        lambda row: f"Les deux fiches ont signalé des difficultés lors de l’{str(row.cycle).lower()}.",
+    )
+
+
+def merge_submissions(sides):
+    return keep_one_per(
+        sides,
+        "collection_id",
+        lambda row: (bool(row.submitted_on),),
+        lambda row: f"Les deux fiches ont transmis leurs données (« {row.collection} »).",
+    )
 
 
 def merge_indicator_values(sides):

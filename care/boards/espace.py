@@ -9,9 +9,9 @@ from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.text import capfirst
-from django.views.generic import FormView, TemplateView, View
+from django.views.generic import TemplateView, View
 
-from association.people.espace.pages import PersonalAreaMixin
+from association.people.espace.pages import PersonalAreaMixin, ServiceFormView
 from care.boards.details import get_board_details
 from care.boards.forms import BoardForm, get_allowed_organisers
 from care.boards.models import TumorBoard
@@ -139,24 +139,6 @@ def _get_action_label(label: str, session: BoardSession) -> str:
     return "Rediriger" if label == "Annuler" and not session.is_held else label
 
 
-class ServiceFormView(FormView):
-    """A form view that calls a service and shows its BusinessRuleError as a form error.
-
-    A subclass defines `perform(form)`, which calls the service and returns the French success message.
-    """
-
-    template_name = "espace/form.html"
-
-    def form_valid(self, form):
-        try:
-            message = self.perform(form)
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
-        messages.success(self.request, capfirst(message))
-        return super().form_valid(form)
-
-
 class ChangeBoardView(ManagedBoardPage, ServiceFormView):
     title = "Modifier une RCP"
     form_class = BoardForm
@@ -177,8 +159,8 @@ class ChangeBoardView(ManagedBoardPage, ServiceFormView):
             "requires_authority_approval": DirectorySettings.is_strict(),
         }
 
-    def perform(self, form: BoardForm) -> str:
-        self.board = form.save()
+    def perform(self, data) -> str:
+        self.board = self.form.save()
         if self.board.changes.filter(state=Change.State.PROPOSED).exists():
             return "votre demande est transmise au réseau."
         return "aucune modification n’est en attente de vérification."
@@ -221,8 +203,8 @@ class BoardSessionFormView(ManagedBoardPage, ServiceFormView):
         texts = {"page_title": form_class.label, "lead": f"{self.board}. {' '.join(form_class.outcome)}"}
         return super().get_context_data(**kwargs) | texts
 
-    def perform(self, form):
-        return form.perform(self.request.user)
+    def perform(self, data):
+        return self.form.perform(self.request.user)
 
 
 urlpatterns = [

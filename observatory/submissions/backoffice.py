@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
@@ -134,15 +133,6 @@ class ReopenCollectionView(CloseCollectionView):
         return collection.closed_on is not None
 
 
-def describe_completeness(submissions: Iterable[Submission]) -> str:
-    return describe_response_rate(
-        [
-            ExpectedResponse(submission.state == State.VALIDATED, submission.is_on_time, submission.weight)
-            for submission in submissions
-        ]
-    )
-
-
 def get_reviews_section(submissions: list[Submission], year: int, **options) -> TableSection:
     rows = [[str(review.board), *review.answers] for review in get_reviews(submissions, year)]
     return TableSection("Bilans des RCP", ["RCP", *YearlyReview.HEADINGS], rows, **options)
@@ -164,10 +154,14 @@ class CollectionDetailView(RecordInspectView):
         )
 
     def get_summary(self):
+        responses = [
+            ExpectedResponse(submission.state == State.VALIDATED, submission.is_on_time, submission.weight)
+            for submission in self.rows
+        ]
         submitted_count = sum(submission.submitted_on is not None for submission in self.rows)
         return (
             f"Réponses reçues au moins une fois : {submitted_count} sur {len(self.rows)}. Validées : "
-            f"{describe_completeness(self.rows)}."
+            f"{describe_response_rate(responses)}."
         )
 
     def get_notices(self):
@@ -282,7 +276,7 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
             rows = [
                 [
                     line.indicator,
-                    line.value_display_with_ratio_terms,
+                    line.text + line.format_terms(line.value),
                     line.before,
                     line.median_text,
                     line.reason_text,

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from typing import TYPE_CHECKING
 
 from django import forms
@@ -48,6 +47,8 @@ class SubmissionForm(forms.Form):
 
     Attributes:
         groups: The bound fields, with the same two levels of keys as Submission.cells.
+        board_parts: Each tumour board with its group.
+        line_parts: Each indicator's line with its group.
         shared_totals: The denominators that several rates have in common, which are asked once.
     """
 
@@ -66,65 +67,59 @@ class SubmissionForm(forms.Form):
         is_submitting: bool = False,
     ) -> None:
         super().__init__(data, initial={"revision": submission.revision, "comment": submission.comment})
-        self.lines, self.is_submitting = lines, is_submitting
-        self.boards = [review.board for review in get_reviews([submission], submission.collection.year)]
+        self.is_submitting = is_submitting
         self.groups: dict[str, dict[str, forms.BoundField]] = {}
-        self.shared_totals: list[forms.BoundField] = []
-        for board in self.boards:
-            key = get_board_key(board.pk)
-            fields = make_review_fields("Comme les autres RCP") | {
-                "difficulties": make_text_field("Difficulté propre à cette RCP", 2000),
-                "correction": make_text_field("Correction à apporter à sa fiche", 1000),
-            }
-            self._add_group(key, key, fields, submission.cells[key])
-        if self.boards:
+        self.board_parts = [
+            (review.board, self._add_board(get_board_key(review.board_id), submission.cells))
+            for review in get_reviews([submission], submission.collection.year)
+        ]
+        if self.board_parts:
             self._add_group(
                 ALL_BOARDS, ALL_BOARDS, make_review_fields("—"), submission.cells.get(ALL_BOARDS, {})
             )
-        self._add_lines()
+        self.line_parts = [(line, self._add_line(line)) for line in lines]
+        self.shared_totals = self._share_totals()
 
     def _add_group(
         self, key: str, suffix: str | int, fields: dict[str, forms.Field | None], initial: dict
-    ) -> None:
-        fields = {name: field for name, field in fields.items() if field}
-        self.fields |= {f"{name}_{suffix}": field for name, field in fields.items()}
+    ) -> dict[str, forms.BoundField]:
+        self.fields |= {f"{name}_{suffix}": field for name, field in fields.items() if field}
         self.initial |= {f"{name}_{suffix}": value for name, value in initial.items()}
-        self.groups[key] = {name: self[f"{name}_{suffix}"] for name in fields}
+        self.groups[key] = {name: self[f"{name}_{suffix}"] for name, field in fields.items() if field}
+        return self.groups[key]
 
-    def _add_lines(self) -> None:
-        rates_by_total = defaultdict(list)
-        for line in self.lines:
-            first, second = value_fields.make_value_fields(line.indicator, line.year)
-            reason = forms.ChoiceField(
+    def _add_board(self, key: str, cells: dict) -> dict[str, forms.BoundField]:
+        fields = {
+            "correction": make_text_field("Correction à apporter à sa fiche", 1000),
+            **make_review_fields("Comme les autres"),
+            "difficulties": make_text_field("Difficulté propre à cette RCP", 2000),
+        }
+        return self._add_group(key, key, fields, cells[key])
+
+    def _add_line(self, line: SubmissionLine) -> dict[str, forms.BoundField]:
+        first, second = value_fields.make_value_fields(line.indicator, line.year)
+        fields = {
+            "first": first,
+            "second": second,
+            "reason": forms.ChoiceField(
                 label="Motif si le chiffre manque", choices=[("", "—"), *NO_VALUE_REASONS], required=False
-            )
-            fields = {
-                "first": first,
-                "second": second,
-                "reason": reason,
-                "why": make_text_field("Explication", 500),
-            }
-            initial = dict(zip(fields, (*line.typed, line.reason, line.reason_text), strict=True))
-            self._add_group(line.indicator.code, line.indicator.pk, fields, initial)
+            ),
+            "why": make_text_field("Explication", 500),
+        }
+        initial = dict(zip(fields, (*line.typed, line.reason, line.reason_text), strict=True))
+        return self._add_group(line.indicator.code, line.indicator.pk, fields, initial)
+
+    def _share_totals(self) -> list[forms.BoundField]:
+        """Give one field to the rates whose denominators have the same definition, and return these."""
+        totals, shared = {}, {}
+        for line, fields in self.line_parts:
             definition = line.indicator.get_definition(line.year)
             if line.indicator.unit == Unit.PERCENT and definition and definition.denominator:
-                rates_by_total[definition.denominator].append(line)
-        for rates in (rates for rates in rates_by_total.values() if len(rates) > 1):
-            total = self.groups[rates[0].indicator.code]["second"]
-            self.initial[total.name] = next(filter(None, (line.typed[1] for line in rates)), None)
-            self.shared_totals.append(total)
-            for line in rates:
-                self.groups[line.indicator.code]["second"] = total
-
-    @property
-    def board_parts(self) -> list[tuple]:
-        """Each board with its fields by name, for the template."""
-        return [(board, self.groups[get_board_key(board.pk)]) for board in self.boards]
-
-    @property
-    def line_parts(self) -> list[tuple]:
-        """Each line with its fields by name, for the template."""
-        return [(line, self.groups[line.indicator.code]) for line in self.lines]
+                total = totals.setdefault(definition.denominator, fields["second"])
+                if total is not fields["second"]:
+                    self.initial[total.name] = self.initial[total.name] or line.typed[1]
+                    fields["second"] = shared[total.name] = total
+        return list(shared.values())
 
     @property
     def common_questions(self) -> list[forms.BoundField]:

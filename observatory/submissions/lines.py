@@ -78,22 +78,17 @@ class SubmissionLine:
         """The previous year's value, formatted."""
         return self.describe_choice(self.earlier)
 
-    def format_counts(self, value: Value | None) -> str:
-        """Format the terms of a ratio ("412 sur 640") or a mean ("sur 640"). Return "" for other values."""
-        first, second = value_fields.get_initial_numbers(self.indicator, value)
-        if second is None:
-            return ""
-        numerator = "" if value_fields.is_mean(self.indicator) else value_fields.format_plain_number(first)
-        return f"{numerator} sur {value_fields.format_plain_number(second)}".strip()
+    def format_terms(self, value: Value | None) -> str:
+        """Format the terms that follow a ratio, " (412 sur 640)", or a mean, " (sur 640)", else ""."""
+        first, second = map(
+            value_fields.format_plain_number, value_fields.get_initial_numbers(self.indicator, value)
+        )
+        numerator = "" if value_fields.is_mean(self.indicator) else f"{first} "
+        return f" ({numerator}sur {second})" if second else ""
 
     @property
-    def earlier_typed(self) -> str:
-        """The terms of the previous year's value, formatted."""
-        return self.format_counts(self.earlier)
-
-    @property
-    def value_display_with_ratio_terms(self) -> str:
-        return f"{self.text} ({counts})" if (counts := self.format_counts(self.value)) else self.text
+    def before_with_terms(self) -> str:
+        return self.before + self.format_terms(self.earlier)
 
     @property
     def details(self) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, cast
@@ -17,7 +16,7 @@ from association.membership.representatives.services import (
 from association.organisations.models import Organisation
 from association.people.recipients import Recipient
 from care.entries.models.contacts import CENTRE_TYPE_CODE
-from care.models import DirectoryContact
+from care.entries.services.contacts import get_contact_recipients, get_current_contacts
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -56,16 +55,9 @@ class SubmissionLink(RevocableLink):
         if submission.address:
             yield submission.address
         organisations = [submission.organisation, *filter(None, [submission.organisation.parent])]
-        yield from (contact.person for contact in _get_directory_contacts(organisations))
+        yield from (contact.person for contact in get_current_contacts(organisations))
         for organisation in organisations:
             yield from get_link_recipients(organisation)
-
-
-def _get_directory_contacts(organisations: Iterable[Organisation | int]) -> QuerySet[DirectoryContact]:
-    contacts = DirectoryContact.objects.active().filter(
-        organisation__in=organisations, person__departed_on=None
-    )
-    return contacts.select_related("person")
 
 
 def get_submission_recipients(organisation_ids: list[int]) -> dict[int, list[Recipient]]:
@@ -73,16 +65,10 @@ def get_submission_recipients(organisation_ids: list[int]) -> dict[int, list[Rec
 
     They are its directory contacts (the secretaries of its tumour boards), else its usual recipient.
     """
-    contact_recipients = defaultdict(list)
-    for contact in _get_directory_contacts(organisation_ids).prefetch_related("person__emails"):
-        if address := contact.person.preferred_email:
-            contact_recipients[contact.organisation_id].append(
-                Recipient(address, contact.person.formal_name, contact.person)
-            )
     return {
         organisation_id: [recipient]
         for organisation_id, recipient in get_organisation_recipients(organisation_ids).items()
-    } | contact_recipients
+    } | get_contact_recipients(organisation_ids)
 
 
 def send_submission_emails(submissions: Sequence[Submission], occasion: str, once: str | int = "") -> None:

@@ -30,7 +30,9 @@ def test_3c_year_with_ten_boards_takes_two_clicks_and_can_be_sent_back(year, sig
     centre, hospital = care.centre(display_name="3C Sud"), care.facility("Hôpital des Essais")
     for number in range(10):
         making.board(f"RCP {number}", centre, hospital)
-    TumorBoard.objects.update(opened_on=care.LONG_AGO, schedule="tous les jeudis, 17 h 30", phone="05 36 49 00 01")
+    TumorBoard.objects.update(
+        opened_on=care.LONG_AGO, schedule="tous les jeudis, 17 h 30", phone="05 36 49 00 01"
+    )
     making.value("pps.remis", year - 1, 200, organisation=centre)
     page = signed_in(care.secretary(centre))
     making.collection("pps.remis", "annonce.acces", "support.acces", year=year)
@@ -57,7 +59,9 @@ def test_3c_year_with_ten_boards_takes_two_clicks_and_can_be_sent_back(year, sig
 
     staff = enter(Role.OBSERVATORY_MANAGER)
     staff.goto(Submission.objects.get().get_backoffice_url())
-    staff.get_by_label("Corrections demandées").fill("Les programmes sont comptés par la direction des soins.")
+    staff.get_by_label("Corrections demandées").fill(
+        "Les programmes sont comptés par la direction des soins."
+    )
     sound(staff, fits=True)
     staff.get_by_role("button", name="Renvoyer pour correction").click()
     expect(staff.get_by_role("heading", name="Renvoyé pour correction (1)")).to_be_visible()
@@ -69,9 +73,6 @@ def test_3c_year_with_ten_boards_takes_two_clicks_and_can_be_sent_back(year, sig
     expect(programmes).to_contain_text("De 200 à 410")
     page.get_by_text("Corriger la fiche ou le bilan").first.click()
     sound(page, fits=True)
-    for w in (1280, 390):  # SHOT
-        page.set_viewport_size({"width": w, "height": 900}); page.screenshot(path=f"/tmp/year{w}.png", full_page=True)  # SHOT
-    staff.set_viewport_size({"width": 1280, "height": 900}); staff.screenshot(path="/tmp/yearstaff.png", full_page=True)  # SHOT
 
 
 def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in, page, sound):

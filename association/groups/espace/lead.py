@@ -11,7 +11,7 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
-from django.views.generic import FormView, TemplateView
+from django.views.generic import TemplateView
 
 from association.groups.espace import forms
 from association.groups.espace.group_home import get_group_context
@@ -20,7 +20,7 @@ from association.groups.espace.pages import GroupPage, get_accessible_groups
 from association.groups.figures.health import GroupHealth, get_group_health
 from association.groups.models import WorkingGroup
 from association.groups.rules.health import HealthWarningKind
-from cms.core.errors import BusinessRuleError
+from association.people.espace.pages import ServiceFormView
 
 MAX_CLOSED_ACTIONS_SHOWN = 10
 #: The tabs of the page: {anchor of the section: label}.
@@ -96,28 +96,17 @@ class GroupManagementView(LeadPageMixin, TemplateView):
         }
 
 
-class BaseLeadFormView(FormView):
+class BaseLeadFormView(ServiceFormView):
     """The base view for a form submitted by a lead.
 
-    A subclass sets the `anchor` of its section on the page and `success_message`, and defines
-    `perform(data)`, which calls the service and may return another success message.
+    A subclass sets the `anchor` of its section on the page.
     """
 
     form_class = Form
     anchor = ""
-    success_message = "Les modifications sont enregistrées."
 
     def get_success_url(self):
         return get_lead_page_url(self.group, self.anchor, self.kwargs.get("meeting"))
-
-    def form_valid(self, form):
-        try:
-            message = self.perform(form.cleaned_data)
-        except BusinessRuleError as error:
-            form.add_error(None, str(error))
-            return self.form_invalid(form)
-        messages.success(self.request, message or self.success_message)
-        return redirect(self.get_success_url())
 
     def redirect_with_error(self, message: str) -> HttpResponse:
         """Redirect to the management page with an error message."""
@@ -158,8 +147,6 @@ class LeadActionView(GroupManagementView, BaseLeadFormView):
 
 class LeadFormView(LeadPageMixin, BaseLeadFormView):
     """An action of a lead that has its own form page."""
-
-    template_name = "espace/form.html"
 
     def dispatch(self, request, *args, **kwargs):
         if request.user.is_authenticated and self.person is not None and self.suspended:

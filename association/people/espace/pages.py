@@ -1,4 +1,4 @@
-"""The base mixin of Mon espace views, and a decorator for those that change the user's own record."""
+"""The base classes of Mon espace views, and a decorator for those that change the user's own record."""
 
 from collections.abc import Callable
 from functools import wraps
@@ -9,9 +9,12 @@ from django.db import transaction
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.utils.cache import add_never_cache_headers
+from django.utils.text import capfirst
+from django.views.generic import FormView
 
 from association.people.espace import registry
 from association.people.models import Person, User
+from cms.core.errors import BusinessRuleError
 
 
 def get_linked_person(user: User) -> Person | None:
@@ -53,6 +56,27 @@ class PersonalAreaMixin(LoginRequiredMixin):
             "space_menu": menu,
             "space_tabs": tabs,
         }
+
+
+class ServiceFormView(FormView):
+    """A form view that calls a service and shows its BusinessRuleError as a form error.
+
+    A subclass defines `perform(data)`, which receives the cleaned data (the form itself is `self.form`),
+    calls the service and may return another success message.
+    """
+
+    template_name = "espace/form.html"
+    success_message = "Les modifications sont enregistrées."
+
+    def form_valid(self, form):
+        self.form = form
+        try:
+            message = self.perform(form.cleaned_data)
+        except BusinessRuleError as error:
+            form.add_error(None, str(error))
+            return self.form_invalid(form)
+        messages.success(self.request, capfirst(message or self.success_message))
+        return super().form_valid(form)
 
 
 def locks_own_person(method: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:

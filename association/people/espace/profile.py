@@ -86,7 +86,7 @@ class ProfileView(ProfileViewMixin, TemplateView):
         }
 
 
-class ServiceFormView(ProfileViewMixin, FormView):
+class ProfileFormView(ProfileViewMixin, FormView):
     """A form view whose perform() calls a service. A BusinessRuleError is shown as a form error."""
 
     success_message = "Vos modifications sont enregistrées."
@@ -108,7 +108,7 @@ class ServiceFormView(ProfileViewMixin, FormView):
         return redirect(self.get_success_url())
 
 
-class EditProfileView(ServiceFormView):
+class EditProfileView(ProfileFormView):
     title = "Modifier mon profil"
     template_name = "espace/form.html"
     form_class = ProfileForm
@@ -129,7 +129,7 @@ class ConfirmProfileView(ProfileViewMixin, View):
 
 
 @method_decorator(reauthentication_required, name="dispatch")
-class AddEmailView(ServiceFormView):
+class AddEmailView(ProfileFormView):
     title = "Ajouter une adresse"
     template_name = "espace/form.html"
     form_class = EmailForm
@@ -197,7 +197,7 @@ class FindOrganisationView(ProfileViewMixin, TemplateView):
         }
 
 
-class BeginAffiliationView(ServiceFormView):
+class BeginAffiliationView(ProfileFormView):
     title = "Ajouter un lieu d’exercice"
     template_name = "espace/form.html"
     form_class = AffiliationForm
@@ -224,7 +224,7 @@ class BeginAffiliationView(ServiceFormView):
         )
 
 
-class EndAffiliationView(ServiceFormView):
+class EndAffiliationView(ProfileFormView):
     title = "Je n’y travaille plus"
     template_name = "espace/form.html"
     form_class = EndOwnAffiliationForm

@@ -5,10 +5,11 @@ from collections.abc import Callable, Collection, Iterable
 from datetime import date
 from typing import cast
 
-from django.db.models import Model
+from django.db.models import Model, QuerySet
 from django.urls import reverse
 
 from association.membership.representatives.services import get_organisation_recipients
+from association.organisations.models import Organisation
 from association.people.recipients import Recipient
 from care.care_services.services import links
 from care.care_services.services.links import DirectoryContactLink
@@ -16,6 +17,25 @@ from care.entries.models.entries import EntryT
 from care.models import CareService, Change, DirectoryContact, Entry
 from cms.core.dated import today
 from cms.mail.services import queue_email
+
+
+def get_current_contacts(organisations: Iterable[Organisation | int]) -> QuerySet[DirectoryContact]:
+    return (
+        DirectoryContact.objects.active()
+        .filter(organisation__in=organisations, person__departed_on=None)
+        .select_related("person")
+    )
+
+
+def get_contact_recipients(organisation_ids: Iterable[int]) -> defaultdict[int, list[Recipient]]:
+    """Return the directory contacts who have an e-mail address, by organisation."""
+    recipients = defaultdict(list)
+    for contact in get_current_contacts(organisation_ids).prefetch_related("person__emails"):
+        if email := contact.person.preferred_email:
+            recipients[contact.organisation_id].append(
+                Recipient(email, contact.person.formal_name, contact.person)
+            )
+    return recipients
 
 
 def group_entries_by_contact(entries: Iterable[EntryT]) -> dict[str, tuple[Recipient, list[EntryT]]]:
@@ -26,14 +46,11 @@ def group_entries_by_contact(entries: Iterable[EntryT]) -> dict[str, tuple[Recip
     """
     entries = [cast(EntryT, entry.specific) for entry in entries]
     organisation_ids = set().union(*(entry.managing_organisation_ids for entry in entries))
-    secretaries, default_recipients = defaultdict(list), get_organisation_recipients(organisation_ids)
-    by_email: dict[str, tuple[Recipient, list[EntryT]]] = {}
-    rows = DirectoryContact.objects.active().filter(
-        organisation__in=organisation_ids, person__departed_on=None
+    secretaries, default_recipients = (
+        get_contact_recipients(organisation_ids),
+        get_organisation_recipients(organisation_ids),
     )
-    for row in rows.select_related("person").prefetch_related("person__emails"):
-        if email := row.person.preferred_email:
-            secretaries[row.organisation_id].append(Recipient(email, row.person.formal_name, row.person))
+    by_email: dict[str, tuple[Recipient, list[EntryT]]] = {}
     for entry in entries:
         if isinstance(entry, CareService):
             named = [Recipient(entry.contact_email.lower(), "", None)] if entry.contact_email else []
