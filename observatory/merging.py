@@ -19,19 +19,17 @@ def merge_sentinels(sides):
     return move_all_rows(sides)
 
 
-def keep_one_per(sides, field, get_weight, describe_conflict):
-    """Move the rows. Of two that have the same `field`, keep the heavier one, or else the survivor's.
+def _keep_fuller_rows(sides, key, is_final, describe_conflict, is_started=lambda row: False):
+    """Move the rows. Of two with the same key, keep the final one, else the started one, else the survivor's.
 
-    Args:
-        get_weight: Returns what a row holds, as a tuple. If its first item is true for both rows, the merge
-            is blocked.
+    Two final rows block the merge, with the message that `describe_conflict(row)` returns.
     """
-    survivors, steps, moved = {getattr(row, field): row for row in sides.survivor_rows}, [], []
+    survivor_by_key, steps, moved = {key(row): row for row in sides.survivor_rows}, [], []
     for row in sides.absorbed_rows:
-        duplicate = survivors.get(getattr(row, field))
-        if duplicate and get_weight(duplicate)[0] and get_weight(row)[0]:
+        duplicate = survivor_by_key.get(key(row))
+        if duplicate and is_final(row) and is_final(duplicate):
             return [MergeObstacle(describe_conflict(row))]
-        if duplicate and get_weight(duplicate) >= get_weight(row):
+        if duplicate and (is_final(row), is_started(row)) <= (is_final(duplicate), is_started(duplicate)):
             steps.append(DropStep(row, into=duplicate))
         else:
             steps += [DropStep(duplicate, into=row)] if duplicate else []
@@ -40,20 +38,23 @@ def keep_one_per(sides, field, get_weight, describe_conflict):
 
 
 def merge_answers(sides):
-    return keep_one_per(
+    return _keep_fuller_rows(
         sides,
-        "cycle_id",
-        lambda row: (row.difficulties.exists(), bool(row.answered_at)),
-        lambda row: f"Les deux fiches ont signalé des difficultés lors de l’{str(row.cycle).lower()}.",
+        key=lambda row: row.cycle_id,
+        is_final=lambda row: row.difficulties.exists(),
+        is_started=lambda row: bool(row.answered_at),
+        describe_conflict=lambda row: (
+            f"Les deux fiches ont signalé des difficultés lors de l’{str(row.cycle).lower()}."
+        ),
     )
 
 
 def merge_submissions(sides):
-    return keep_one_per(
+    return _keep_fuller_rows(
         sides,
-        "collection_id",
-        lambda row: (bool(row.submitted_on),),
-        lambda row: f"Les deux fiches ont transmis leurs données (« {row.collection} »).",
+        key=lambda row: row.collection_id,
+        is_final=lambda row: bool(row.submitted_on),
+        describe_conflict=lambda row: f"Les deux fiches ont transmis leurs données (« {row.collection} »).",
     )
 
 
