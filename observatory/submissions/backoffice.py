@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
@@ -17,6 +16,7 @@ from wagtail.admin.widgets.button import HeaderButton
 from wagtail.permissions import policy_registry
 
 from association.organisations.backoffice import sections
+from care.models import YearlyReview
 from cms.backoffice.display import AbsoluteDateColumn, link
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import ActionView, TransitionView
@@ -26,11 +26,13 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
+from cms.documents import exports
 from observatory.indicators.backoffice.actions import year_field
 from observatory.indicators.rules import ExpectedResponse, describe_response_rate
 from observatory.models import Collection, Indicator, Submission
 from observatory.submissions import services
 from observatory.submissions.lines import get_submission_lines
+from observatory.submissions.reviews import get_reviews
 from observatory.submissions.views import BaseSubmissionFormView
 from observatory.texts import make_patient_free_text_field
 
@@ -96,8 +98,8 @@ class OpenCollectionView(ActionView):
             )
         return [
             f"{expected} Cette liste ne pourra plus être modifiée.",
-            "Chaque structure reçoit son lien immédiatement, puis un rappel 15 jours avant la date limite, "
-            "le jour même et une semaine après.",
+            "Le même formulaire demande de confirmer les RCP et d’en faire le bilan, une fois par an.",
+            "Chaque structure reçoit son lien aussitôt, puis un rappel une semaine avant la date limite.",
         ]
 
     def perform(self, data):
@@ -131,16 +133,20 @@ class ReopenCollectionView(CloseCollectionView):
         return collection.closed_on is not None
 
 
-def describe_completeness(submissions: Iterable[Submission]) -> str:
-    return describe_response_rate(
-        [
-            ExpectedResponse(submission.state == State.VALIDATED, submission.is_on_time, submission.weight)
-            for submission in submissions
-        ]
-    )
+def get_reviews_section(submissions: list[Submission], year: int, **options) -> TableSection:
+    rows = [[str(review.board), *review.answers] for review in get_reviews(submissions, year)]
+    return TableSection("Bilans des RCP", ["RCP", *YearlyReview.HEADINGS], rows, **options)
 
 
 class CollectionDetailView(RecordInspectView):
+    def get(self, request, *args, **kwargs):
+        if "bilans" not in request.GET:
+            return super().get(request, *args, **kwargs)
+        section = get_reviews_section(self.rows, self.object.year)
+        return exports.spreadsheet_response(
+            "xlsx", f"bilans-rcp-{self.object.year}", section.headings, section.rows
+        )
+
     @cached_property
     def rows(self):
         return list(
@@ -148,10 +154,14 @@ class CollectionDetailView(RecordInspectView):
         )
 
     def get_summary(self):
+        responses = [
+            ExpectedResponse(submission.state == State.VALIDATED, submission.is_on_time, submission.weight)
+            for submission in self.rows
+        ]
         submitted_count = sum(submission.submitted_on is not None for submission in self.rows)
         return (
             f"Réponses reçues au moins une fois : {submitted_count} sur {len(self.rows)}. Validées : "
-            f"{describe_completeness(self.rows)}."
+            f"{describe_response_rate(responses)}."
         )
 
     def get_notices(self):
@@ -198,7 +208,10 @@ class CollectionDetailView(RecordInspectView):
                 if rows
                 else []
             )
-        return listings
+        reviews = get_reviews_section(
+            self.rows, self.object.year, add_link=("Exporter les bilans", "?bilans")
+        )
+        return [*listings, reviews] if reviews.rows else listings
 
 
 class SubmissionReviewForm(forms.Form):
@@ -263,7 +276,7 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
             rows = [
                 [
                     line.indicator,
-                    line.value_display_with_ratio_terms,
+                    line.text + line.format_terms(line.value),
                     line.before,
                     line.median_text,
                     line.reason_text,
@@ -277,7 +290,11 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
             rows,
             "Aucune donnée transmise pour l’instant.",
         )
-        return super().get_context_data(**kwargs) | {"submission": submission, "section": section}
+        return super().get_context_data(**kwargs) | {
+            "submission": submission,
+            "section": section,
+            "reviews": get_reviews_section([submission], year),
+        }
 
     def perform(self, data):
         action, arguments = (
