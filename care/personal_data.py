@@ -51,7 +51,14 @@ declare_table(
     "RCP que la personne coordonne, ou qui la citent",
     **ENTRY_POLICY,
     person=("coordinator",),
-    texts=("required_documents", "secretariat", "charter_version"),
+    texts=(
+        "required_documents",
+        "secretariat",
+        "charter_version",
+        "schedule",
+        "video_url",
+        "participant_emails",
+    ),
     anonymous_values={"coordinator": None},
     active_filter=active_until("closed_on"),
     export_columns={"RCP": "title", "Établissement": "organisation"},
@@ -158,9 +165,8 @@ declare_table(
 )
 declare_table(
     "care.YearlyReview",
-    "Bilans de RCP transmis par la personne, ou qui la citent",
+    "Bilans de RCP qui citent la personne",
     **ENTRY_POLICY,
-    account=("answered_by",),
     texts=("guidelines", "difficulties"),
     export_columns={"RCP": "board__title", "Année": "year", "Difficultés": "difficulties"},
 )

@@ -14,9 +14,8 @@ from association.people.models import Person
 from association.reference.models import ReferenceEntry
 from care.boards.querysets import BoardQuerySet, SessionQuerySet
 from care.boards.rules import quorum
-from care.boards.rules.schedule import clean_schedule
+from care.boards.rules.schedule import TEXT_SCHEDULE_SUFFIX, clean_schedule
 from care.entries.models.entries import Entry, optional_date_field
-from cms.core.account_field import account_field
 from cms.core.dated import today
 from cms.core.fields import CleanedField
 from cms.core.french import french_date
@@ -66,9 +65,9 @@ class TumorBoard(Entry):
     SUPPLY_FIELDS = ("code", "sites", "kind", "recourse_until", "co_organisers", *Entry.SUPPLY_FIELDS)
     PRACTICAL_FIELDS = (
         *Entry.PRACTICAL_FIELDS, "centre", "schedule", "cutoff_hours", "required_documents", "quorum",
-        "coordinator", "secretariat", "charter_version", "charter_signed_on", "uses_dcc",
+        "coordinator", "secretariat", "charter_version", "charter_signed_on", "uses_dcc", "video_url",
     )  # fmt: skip
-    PROFESSIONAL_FIELDS = (*Entry.PROFESSIONAL_FIELDS, "coordinator")
+    PROFESSIONAL_FIELDS = (*Entry.PROFESSIONAL_FIELDS, "coordinator", "video_url")
 
     code = models.ForeignKey(
         BoardCode, models.PROTECT, null=True, blank=True, related_name="boards", verbose_name="code officiel"
@@ -89,6 +88,14 @@ class TumorBoard(Entry):
         help_text="« Tous les jeudis, 17 h 30 », « 1er et 3e mardi, de 8 h à 9 h 30, sauf en "
         "août », « un lundi sur deux, 18 h, à partir du 04/01/2027 ».",
     )
+    video_url = models.URLField(
+        "lien de la visioconférence",
+        max_length=1000,
+        blank=True,
+        help_text="Affiché uniquement aux professionnels connus du réseau.",
+    )
+    #: One address per line. The list is never published, so it is saved without review.
+    participant_emails = models.TextField("adresses e-mail des participants", blank=True, editable=False)
     cutoff_hours = models.PositiveSmallIntegerField(
         "clôture des inscriptions, en heures avant la séance", default=48, validators=[MaxValueValidator(720)]
     )
@@ -128,6 +135,10 @@ class TumorBoard(Entry):
     @property
     def managing_organisation_ids(self) -> set[int]:
         return (super().managing_organisation_ids | {self.centre_id}) - {None}
+
+    @property
+    def has_text_schedule(self) -> bool:
+        return self.schedule.endswith(TEXT_SCHEDULE_SUFFIX)
 
     @property
     def quorum_display(self) -> str:
@@ -243,35 +254,41 @@ class BoardSession(models.Model):
 
 
 class YearlyReview(models.Model):
-    """A coordinator's report on how a board worked during one year (circular DHOS/CNAMTS/INCA/2007/357)."""
+    """A report on how a board worked during one year (circular DHOS/CNAMTS/INCA/2007/357).
+
+    It is created empty when the network requests it, and answered in the yearly form of the board's 3C.
+    """
 
     class Frequency(models.TextChoices):
         ALWAYS = "always", "Toujours"
         MOSTLY = "mostly", "Le plus souvent"
         SELDOM = "seldom", "Moins d’une fois sur deux"
 
+    HEADINGS = ("Quorum atteint", "Séances tenues", "Référentiels suivis", "Difficultés")
+
     board = models.ForeignKey(TumorBoard, models.CASCADE, related_name="reviews", verbose_name="RCP")
     year = models.PositiveSmallIntegerField("année")
     quorum_met = models.CharField("le quorum a été atteint", max_length=10, choices=Frequency)
     schedule_followed = models.CharField("les séances prévues ont eu lieu", max_length=10, choices=Frequency)
     guidelines = models.CharField("référentiels suivis", max_length=300)
-    difficulties = models.TextField(
-        "difficultés, attentes envers le réseau",
-        max_length=2000,
-        blank=True,
-        help_text="N’indiquez aucune information sur un patient.",
-    )
-    answered_on = models.DateField("répondu le", default=today)
-    answered_by = account_field("répondu par")
+    difficulties = models.TextField("difficultés", max_length=2000, blank=True)
+    requested_on = models.DateField("demandé le", default=today)
+    answered_on = models.DateField("répondu le", null=True)
 
     class Meta:
         verbose_name = "bilan annuel de RCP"
         verbose_name_plural = "bilans annuels des RCP"
         ordering = ["-year", "pk"]
-        default_permissions = ("add", "view")
+        default_permissions = ()
         constraints = [
             models.UniqueConstraint(fields=["board", "year"], name="review_one_per_board_and_year")
         ]
 
     def __str__(self):
         return f"{self.board}, {self.year}"
+
+    @property
+    def answers(self) -> list[str]:
+        """The answers to display under HEADINGS."""
+        quorum_met = self.get_quorum_met_display() or "Sans réponse"
+        return [quorum_met, self.get_schedule_followed_display(), self.guidelines, self.difficulties]

@@ -1,32 +1,55 @@
-"""The form in which an organisation submits its yearly figures."""
+"""The form in which an organisation confirms and reviews its tumour boards, and submits its figures."""
 
 from __future__ import annotations
 
-from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from django import forms
 from django.http import QueryDict
 
 from observatory.indicators import value_fields
+from observatory.indicators.rules import Unit
 from observatory.submissions.lines import NO_VALUE_REASONS, SubmissionLine
+from observatory.submissions.reviews import (
+    ALL_BOARDS,
+    COMMON_QUESTIONS,
+    Frequency,
+    get_board_key,
+    get_reviews,
+)
 from observatory.texts import make_patient_free_text_field, validate_no_patient_data
 
 if TYPE_CHECKING:
     from observatory.submissions.models import Submission
 
 
-LINE_FIELDS = ("first", "second", "reason", "why")
+def make_text_field(label: str, max_length: int) -> forms.CharField:
+    return forms.CharField(
+        label=label, max_length=max_length, required=False, validators=[validate_no_patient_data]
+    )
 
 
-def get_line_field_name(line: SubmissionLine, prefix: str) -> str:
-    return f"{prefix}_{line.indicator.pk}"
+def make_review_fields(blank_label: str) -> dict[str, forms.Field]:
+    choices = [("", blank_label), *Frequency.choices]
+    return {
+        "quorum_met": forms.ChoiceField(label="Le quorum a été atteint", choices=choices, required=False),
+        "schedule_followed": forms.ChoiceField(
+            label="Les séances prévues ont eu lieu", choices=choices, required=False
+        ),
+        "guidelines": make_text_field("Référentiels suivis", 300),
+    }
 
 
 class SubmissionForm(forms.Form):
-    """A form with up to four fields per indicator: two numbers, a reason for no figure, and an explanation.
+    """The yearly form: questions for all the boards, exceptions for each board, then the indicators.
 
-    A draft accepts any values that can be parsed. With `is_submitting=True`, every line must be complete.
+    A draft accepts any values that can be parsed. With `is_submitting=True`, everything must be answered.
+
+    Attributes:
+        groups: The bound fields, with the same two levels of keys as Submission.cells.
+        board_parts: Each tumour board with its group.
+        line_parts: Each indicator's line with its group.
+        shared_totals: The denominators that several rates have in common, which are asked once.
     """
 
     revision = forms.IntegerField(widget=forms.HiddenInput)
@@ -44,111 +67,127 @@ class SubmissionForm(forms.Form):
         is_submitting: bool = False,
     ) -> None:
         super().__init__(data, initial={"revision": submission.revision, "comment": submission.comment})
-        self.lines, self.is_submitting = lines, is_submitting
-        for line in lines:
-            fields = (
-                *value_fields.make_value_fields(line.indicator, line.year),
-                forms.ChoiceField(
-                    label="Motif si le chiffre manque", choices=[("", "—"), *NO_VALUE_REASONS], required=False
-                ),
-                forms.CharField(
-                    label="Explication", max_length=500, required=False, validators=[validate_no_patient_data]
-                ),
+        self.is_submitting = is_submitting
+        self.groups: dict[str, dict[str, forms.BoundField]] = {}
+        self.board_parts = [
+            (review.board, self._add_board(get_board_key(review.board_id), submission.cells))
+            for review in get_reviews([submission], submission.collection.year)
+        ]
+        if self.board_parts:
+            self._add_group(
+                ALL_BOARDS, ALL_BOARDS, make_review_fields("—"), submission.cells.get(ALL_BOARDS, {})
             )
-            for prefix, field, initial in zip(
-                LINE_FIELDS, fields, (*line.typed, line.reason, line.reason_text), strict=True
-            ):
-                if field:
-                    field.initial = initial
-                    self.fields[get_line_field_name(line, prefix)] = field
+        self.line_parts = [(line, self._add_line(line)) for line in lines]
+        self.shared_totals = self._share_totals()
+
+    def _add_group(
+        self, key: str, suffix: str | int, fields: dict[str, forms.Field | None], initial: dict
+    ) -> dict[str, forms.BoundField]:
+        self.fields |= {f"{name}_{suffix}": field for name, field in fields.items() if field}
+        self.initial |= {f"{name}_{suffix}": value for name, value in initial.items()}
+        self.groups[key] = {name: self[f"{name}_{suffix}"] for name, field in fields.items() if field}
+        return self.groups[key]
+
+    def _add_board(self, key: str, cells: dict) -> dict[str, forms.BoundField]:
+        fields = {
+            "correction": make_text_field("Correction à apporter à sa fiche", 1000),
+            **make_review_fields("Comme les autres"),
+            "difficulties": make_text_field("Difficulté propre à cette RCP", 2000),
+        }
+        return self._add_group(key, key, fields, cells[key])
+
+    def _add_line(self, line: SubmissionLine) -> dict[str, forms.BoundField]:
+        first, second = value_fields.make_value_fields(line.indicator, line.year)
+        fields = {
+            "first": first,
+            "second": second,
+            "reason": forms.ChoiceField(
+                label="Motif si le chiffre manque", choices=[("", "—"), *NO_VALUE_REASONS], required=False
+            ),
+            "why": make_text_field("Explication", 500),
+        }
+        initial = dict(zip(fields, (*line.typed, line.reason, line.reason_text), strict=True))
+        return self._add_group(line.indicator.code, line.indicator.pk, fields, initial)
+
+    def _share_totals(self) -> list[forms.BoundField]:
+        """Give one field to the rates whose denominators have the same definition, and return these."""
+        totals, shared = {}, {}
+        for line, fields in self.line_parts:
+            definition = line.indicator.get_definition(line.year)
+            if line.indicator.unit == Unit.PERCENT and definition and definition.denominator:
+                total = totals.setdefault(definition.denominator, fields["second"])
+                if total is not fields["second"]:
+                    self.initial[total.name] = self.initial[total.name] or line.typed[1]
+                    fields["second"] = shared[total.name] = total
+        return list(shared.values())
 
     @property
-    def parts(
-        self,
-    ) -> list[tuple[SubmissionLine, list[forms.BoundField], forms.BoundField, forms.BoundField]]:
-        """Each line with its number fields, its reason field and its explanation field, for the template."""
+    def common_questions(self) -> list[forms.BoundField]:
+        """The questions for all the boards, except those that each board has already answered."""
         return [
-            (
-                line,
-                [
-                    self[name]
-                    for prefix in LINE_FIELDS[:2]
-                    if (name := get_line_field_name(line, prefix)) in self.fields
-                ],
-                self[get_line_field_name(line, "reason")],
-                self[get_line_field_name(line, "why")],
-            )
-            for line in self.lines
+            self.groups[ALL_BOARDS][name]
+            for name in COMMON_QUESTIONS
+            if not all(fields[name].value() for _, fields in self.board_parts)
         ]
 
     @property
     def error_links(self) -> list[tuple[str, forms.BoundField]]:
-        """The label and first invalid field of each line that has errors, then of the comment."""
-        invalid_fields = [
-            (
-                str(line.indicator),
-                [
-                    self[name]
-                    for prefix in LINE_FIELDS
-                    if (name := get_line_field_name(line, prefix)) in self.errors
-                ],
-            )
-            for line in self.lines
+        """The title and first invalid field of each part of the form that has errors."""
+        parts = [
+            *((field.label, [field]) for field in (*self.common_questions, *self.shared_totals)),
+            *((str(board), fields.values()) for board, fields in self.board_parts),
+            *(
+                (str(line.indicator), [field for field in fields.values() if field not in self.shared_totals])
+                for line, fields in self.line_parts
+            ),
+            (self["comment"].label, [self["comment"]]),
         ]
-        invalid_fields.append((self["comment"].label, [self["comment"]] if "comment" in self.errors else []))
-        return [(name, fields[0]) for name, fields in invalid_fields if fields]
-
-    def _get_line_values(self, line: SubmissionLine) -> list[Decimal | int | str | None]:
-        return [self.cleaned_data.get(get_line_field_name(line, prefix)) for prefix in LINE_FIELDS]
+        return [
+            (title, invalid[0])
+            for title, fields in parts
+            if (invalid := [field for field in fields if field.errors])
+        ]
 
     def clean(self):
-        for line in self.lines if self.is_submitting else ():
-            if not any(get_line_field_name(line, prefix) in self.errors for prefix in LINE_FIELDS):
-                self._validate_line(line)
+        if not self.is_submitting:
+            return
+        for field in self.common_questions:
+            if not (self.cleaned_data.get(field.name) or field.errors):
+                self.add_error(field.name, "Répondez à cette question.")
+        for line, fields in self.line_parts:
+            if not any(field.errors for field in fields.values()):
+                self._validate_line(line, fields)
 
-    def _validate_line(self, line: SubmissionLine) -> None:
-        first, second, reason, explanation = self._get_line_values(line)
-        if reason:
-            if (first, second) != (None, None):
-                self.add_error(
-                    get_line_field_name(line, "reason"), "Indiquez soit un chiffre, soit un motif."
+    def _validate_line(self, line: SubmissionLine, fields: dict[str, forms.BoundField]) -> None:
+        values = {name: self.cleaned_data[field.name] for name, field in fields.items()}
+        if values["reason"]:
+            if values["first"] is not None:
+                self.add_error(fields["reason"].name, "Indiquez soit un chiffre, soit un motif.")
+        elif values["first"] is None:
+            self.add_error(fields["first"].name, "Indiquez un chiffre, même zéro, ou choisissez un motif.")
+        elif fields.get("second") in self.shared_totals and not values["second"]:
+            self.add_error(fields["second"].name, "Indiquez ce nombre : il sert à calculer plusieurs taux.")
+        else:
+            try:
+                value = value_fields.clean_indicator_value(
+                    line.indicator, values["first"], values.get("second")
                 )
-            return
-        try:
-            value = value_fields.clean_indicator_value(line.indicator, first, second)
-        except forms.ValidationError as error:
-            self.add_error(get_line_field_name(line, "first"), error)
-            return
-        if value is None:
-            self.add_error(
-                get_line_field_name(line, "first"),
-                "Indiquez un chiffre, même zéro, ou choisissez un motif.",
-            )
-        elif line.is_large_change(value) and not explanation:
-            message = (
-                f"De {line.before} à {line.describe_choice(value)} : plus de 30 % d’écart. Expliquez cet "
-                "écart en une phrase."
-            )
-            self.add_error(get_line_field_name(line, "why"), message)
+            except forms.ValidationError as error:
+                self.add_error(fields["first"].name, error)
+                return
+            if line.is_large_change(value) and not values["why"]:
+                message = (
+                    f"De {line.before} à {line.describe_choice(value)} : plus de 30 % d’écart. Expliquez cet "
+                    "écart en une phrase."
+                )
+                self.add_error(fields["why"].name, message)
 
     def cells(self) -> dict[str, dict[str, str]]:
         """Return the cleaned values in the format of Submission.cells."""
         return {
-            line.indicator.code: {
-                prefix: "" if value is None else str(value)
-                for prefix, value in zip(LINE_FIELDS, self._get_line_values(line), strict=True)
+            key: {
+                name: "" if (value := self.cleaned_data[field.name]) is None else str(value)
+                for name, field in fields.items()
             }
-            for line in self.lines
+            for key, fields in self.groups.items()
         }
-
-
-def fill_from_previous_year(data: QueryDict, lines: list[SubmissionLine]) -> QueryDict:
-    """Return a copy of the POST data in which empty lines are filled with the previous year's values."""
-    data = data.copy()
-    for line in lines:
-        if not any(data.get(get_line_field_name(line, prefix)) for prefix in LINE_FIELDS[:3]):
-            for prefix, number in zip(
-                LINE_FIELDS, value_fields.get_initial_numbers(line.indicator, line.earlier), strict=False
-            ):
-                data[get_line_field_name(line, prefix)] = value_fields.format_plain_number(number)
-    return data

@@ -15,7 +15,15 @@ from observatory.activity import rules
 from observatory.activity import services as activity_services
 from observatory.activity.series import REGION_SCOPE_KEY, FortnightlySeries
 from observatory.forwarding.services import forward
-from observatory.models import Alert, Bulletin, ExcludedPeriod, FortnightTotal, Forwarding, MeetingCount
+from observatory.models import (
+    Alert,
+    Bulletin,
+    ExcludedPeriod,
+    FortnightTotal,
+    Forwarding,
+    MeetingCount,
+    ObservatorySettings,
+)
 from observatory.tasks import monitor_activity
 from observatory.uploads import services
 from observatory.uploads.forms import ImportOptionsForm
@@ -41,8 +49,8 @@ def test_missing_centre_is_reported_without_alert(manager):
     making.deliver({NOW: {a: 980, b: 690}})
     monitor_activity()
     staff_page = read(manager, reverse("observatory_activity"))
-    assert SENTENCE in staff_page
-    assert "Chiffres non transmis pour 1 RCP : 3C C." in staff_page
+    assert "Données manquantes 1 670 dossiers dans 2 RCP sur 3. −1,8 % (1 670 contre 1 700" in staff_page
+    assert "2027 : 3C A, 3C B, 3C C." in staff_page
     assert SENTENCE in read(Client(), "/observatoire/")
     assert not Alert.objects.exists()
     making.deliver({NOW: {c: 420}})
@@ -60,6 +68,7 @@ def test_alert_is_explained_before_external_notification(manager):
     alert = Alert.objects.get()
     assert (alert.label, alert.observed, alert.expected) == ("3C C", 290, 420)
     assert [email.address for email in mails("alerts")] == ["rachid@reseau.invalid"]
+    assert "en 2026) 2 120 3C C" in read(manager, reverse("observatory_activity"))
     assert "Alertes à expliquer" in read(manager, "/admin/")
     assert "3C C" not in read(Client(), "/observatoire/")
     forward_data = {
@@ -96,29 +105,13 @@ def test_regional_drop_raises_one_alert_cleared_by_corrected_file(site):
 def test_excluded_period_is_replaced_by_previous_year(manager):
     board = making.board()
     making.deliver({NOW - 52: {board: 100}, NOW - 26: {board: 10}, NOW: {board: 110}})
-    ExcludedPeriod.objects.create(reason="Panne", first_on=date(2026, 1, 13), last_on=date(2026, 1, 14))
+    ExcludedPeriod.objects.create(
+        settings=ObservatorySettings.load(),
+        reason="Panne",
+        first_on=date(2026, 1, 13),
+        last_on=date(2026, 1, 14),
+    )
     assert "+10,0 % (110 contre 100 en 2025)" in read(manager, reverse("observatory_activity"))
-
-
-def test_provisional_fortnight_is_estimated_from_usual_reporting_delay(manager):
-    board = making.board()
-    making.deliver({NOW - 24: {board: 2120}})
-    for number in range(NOW - 3, NOW + 1):
-        making.deliver({number: {board: 880}}, on=rules.last_day(number) + timedelta(7))
-        making.deliver({number: {board: 1000}}, on=rules.last_day(number) + timedelta(30))
-    making.deliver({NOW + 2: {board: 1866}})
-    page = read(manager, reverse("observatory_activity"))
-    assert "stable (2 120 estimés contre 2 120 en 2026)" in page
-    assert "environ 2 120 à terme" in page
-
-
-def test_estimate_uses_last_upload_of_each_day(site):
-    board = making.board()
-    for count in (5, 9, 7):
-        making.deliver({NOW: {board: count}}, on=rules.last_day(NOW) + timedelta(2))
-    assert FortnightlySeries(NOW, on=rules.last_day(NOW) + timedelta(3))._snapshots == {
-        (board.pk, NOW): [(2, 7)]
-    }
 
 
 def test_bulletin_is_published_once_a_fortnight_and_is_immutable(manager):
@@ -163,13 +156,13 @@ def test_late_contributor_is_reminded_once(manager):
 
 
 @pytest.mark.parametrize(
-    "query", [{}, {"jour": "1901-01-01"}, {"jour": "2200-01-01", "mesure": "x", "perimetre": "3c-0"}]
+    "query", [{}, {"du": "1901-01-01", "au": "1901-01-31"}, {"du": "2200-01-01", "au": "2200-01-31"}]
 )
 def test_views_tolerate_missing_counts_and_invalid_parameters(manager, query):
     assert "Aucun chiffre" in read(manager, reverse("observatory_activity"), query)
     assert "premier bulletin" in read(Client(), "/observatoire/")
     making.three_centres()
-    for more in ({}, {"export": "xlsx"}, {"mesure": "new_patients"}):
+    for more in ({}, {"export": "xlsx"}):
         assert manager.get(reverse("observatory_activity"), query | more).status_code == 200
 
 
@@ -209,18 +202,11 @@ def test_results_of_2020_study_are_reproduced_at_scale(site):
     sums = MeetingCount.objects.aggregate(Sum("meetings"), Sum("cases"), Sum("first_presentations"))
     assert list(sums.values()) == [3943, 72_070, 30_127]
 
-    def verdicts(measure):
-        series = FortnightlySeries(33, measure)
-        return [
-            (
-                item.level,
-                round(item.comparison.common_total / item.comparison.common_total_before * 100) - 100,
-            )
-            for item in series.get_assessments(series.scopes[REGION_SCOPE_KEY])
-        ]
-
-    assert verdicts("cases") == [("alert", -33), ("alert", -23), ("alert", -23), *[("normal", 0)] * 3]
-    assert verdicts("meetings")[1] == ("normal", -8)
+    series = FortnightlySeries(33)
+    assert [
+        (item.level, round(item.comparison.common_total / item.comparison.common_total_before * 100) - 100)
+        for item in series.get_assessments(series.scopes[REGION_SCOPE_KEY])
+    ] == [("alert", -33), ("alert", -23), ("alert", -23), *[("normal", 0)] * 3]
 
 
 @pytest.mark.parametrize(
