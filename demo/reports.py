@@ -12,22 +12,24 @@ from cms.site.pages.models import NewsPage
 from demo import submissions
 from demo.writing import apply_typography
 from observatory.models import Edition, EditionDelivery, FinanceLine, Highlight
-from observatory.reports import services
+from observatory.reports import drafts, services
 from observatory.reports.member_summaries import MemberSummaries
 
 #: The years for which the demo has association data.
 YEARS = (2024, 2025, 2026)
 TEXTS = {
-    "mot": "Le réseau compte [[membres.nombre]] membres. Les RCP suivies ont examiné [[rcp.dossiers]] "
-    "dossiers.\nMerci à celles et ceux qui donnent de leur temps aux groupes de travail.",
-    "groupes": "Les [[groupes.nombre]] groupes réunissent [[groupes.participants]] personnes, de tous les "
-    "métiers.",
-    "organisation": "Les RCP suivies ont tenu [[rcp.seances]] séances, de [[rcp.par_seance]] dossiers en "
-    "moyenne. Le nombre de dossiers est en hausse de [[rcp.dossiers.evolution]].",
-    "qualite": "Il se passe [[delai.traitement]] en moyenne entre la RCP et le premier traitement, pour une "
-    "cible de [[delai.traitement.cible]].",
-    "evaluation": "Le quorum est atteint dans [[rcp.quorum]] des séances. Le dispositif d’annonce touche "
-    "[[annonce.acces]] des nouveaux patients : c’est là que le réseau porte son effort.",
+    "mot": "<p>Où qu’elle vive dans notre région, une personne atteinte d’un cancer doit pouvoir compter sur "
+    "les mêmes soins. C’est ce qui réunit nos <b>[[membres.nombre]]</b> membres.</p><p>Cette année encore, "
+    "l’essentiel s’est fait dans les équipes : [[groupes.participants]] professionnels ont donné de leur "
+    "temps aux groupes de travail, et les RCP ont examiné [[rcp.dossiers]] dossiers.</p><p>Il nous reste à réduire "
+    "les délais et à mieux accompagner l’annonce. Merci à toutes et à tous.</p>",
+    "evaluation": "<h3>Nos points forts</h3><p>Le quorum est atteint dans <b>[[rcp.quorum]]</b> des séances."
+    "</p><h3>Nos points à améliorer</h3><ul><li>Il se passe [[delai.traitement]] en moyenne entre la RCP et "
+    "le premier traitement, pour une cible de [[delai.traitement.cible]].</li><li>Le dispositif d’annonce "
+    "touche [[annonce.acces]] des nouveaux patients.</li></ul>",
+    "perspectives": "<p>Le réseau se donne trois priorités pour l’année qui vient.</p><ol><li><b>Mesurer "
+    "l’activité de toutes les RCP</b>, avec chaque 3C.</li><li><b>Réduire les délais</b> avant le premier "
+    "traitement.</li><li><b>Associer les médecins de ville</b> au suivi des patients.</li></ol>",
 }
 #: (kind, label, amount in euros for the first year).
 ACCOUNTS = [
@@ -75,6 +77,7 @@ def make(staff, coordinator):
             )
             for page in NewsPage.objects.live().filter(published_on__year=year).order_by("published_on")[::4]
         )
+        drafts.draft_report(year=year, user=staff)
         if is_closed:
             _publish(year, staff)
 

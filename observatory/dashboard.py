@@ -114,7 +114,7 @@ def editions_with_changed_figures(user: User) -> DashboardPanel:
     changed = Edition.objects.filter(
         changed_figure_count__gt=0, frozen_on__gte=today() - timedelta(days=90)
     ).defer("content")
-    return build_panel("Rapports validés dont les chiffres ont changé", changed, reverse("edition:index"))
+    return build_panel("Rapports validés dont les chiffres ont changé", changed, reverse("report:index"))
 
 
 @overview.register_figure(permission="observatory.view_extract", order=50)

@@ -18,6 +18,7 @@ from observatory.activity.models import Alert, Bulletin, ExcludedPeriod
 from observatory.configuration import ObservatorySettings
 from observatory.reports.downloads import download_edition_file
 from observatory.reports.models import Edition
+from observatory.reports.rendering import get_figure_table
 from observatory.sentinels.models import Cycle
 
 COLUMN_HEADINGS = {
@@ -161,6 +162,9 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
         context = {
             "edition": edition,
             "content": edition.content,
+            "chapters": [
+                (chapter, get_figure_table(chapter, edition.year)) for chapter in edition.content["chapters"]
+            ],
             "later": edition.get_later_editions().published().defer("content").first(),
             "annexes": [
                 (annex["title"], f"annexe-{number}")

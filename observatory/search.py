@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
+from cms.core.rich_text import html_to_text
 from cms.site.pages.search_kinds import SearchKind
 from cms.site.search import registry
 from observatory.models import Edition, ObservatoryPage
@@ -17,7 +18,7 @@ def get_edition_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
             f"{item['label']} : {item['value']}" + (f" ({item['limit']})" if item.get("limit") else "")
             for item in edition.content["headlines"]
         ]
-        texts = [item["text"] for item in edition.content["chapters"] if item["text"]]
+        texts = [html_to_text(item["text"]) for item in edition.content["chapters"] if item["text"]]
         yield registry.Entry(
             edition.pk,
             REPORT_SEARCH_KIND,

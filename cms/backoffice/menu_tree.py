@@ -373,10 +373,7 @@ OBSERVATORY = Section(
     Screen("Collectes", "collection:index", "observatory.view_collection", "données des 3C"),
     Screen("Audits de pratiques", "practiceaudit:index", "observatory.view_practiceaudit"),
     Screen("Retours d’expérience", "lesson:index", "observatory.view_lesson", "RETEX"),
-    Subject(
-        Screen("Rapports d’activité", "report:index", "observatory.view_report", "rapport annuel ARS INCa"),
-        Screen("Versions", "edition:index", "observatory.view_edition"),
-    ),
+    Screen("Rapports d’activité", "report:index", "observatory.view_report", "rapport annuel ARS INCa"),
 )
 
 PROJECTS = Section(

@@ -48,7 +48,7 @@ def compile(
         data: Strings, numbers, booleans, dates, lists and dictionaries. The template reads them as values
             (`data` in letterhead.typ), never as Typst code, so user input cannot be executed. Dates arrive as
             "2026-03-12": the caller formats French sentences that contain one. Two keys are added: "network"
-            (name, postal, phone, email, legal) and "demo", which marks the document « Démonstration ».
+            (name, postal, phone, email, legal, colour) and "demo", which marks it « Démonstration ».
         folder: The template folder. A document that embeds files uses `temporary_template_folder()`.
         standards: The PDF standards that Typst enforces.
 
@@ -72,6 +72,13 @@ def compile(
                 break
             json_data = json_data.translate(dict.fromkeys(map(ord, missing), PLACEHOLDER_CHARACTER))
     return compile_source(path, NON_LATIN_CHARACTER_PATTERN.sub("?", json_data), standards)
+
+
+def compile_png(template_name: str, data: dict) -> bytes:
+    """Render a template of one page as a PNG image, sharp enough to be printed."""
+    json_data = json.dumps(to_template_value(data | _get_common_data()))
+    path = TEMPLATE_FOLDER / f"{template_name}.typ"
+    return TYPESETTER.typeset(input=path, sys_inputs={"data": json_data}, format="png", ppi=200)
 
 
 @contextmanager
@@ -100,6 +107,7 @@ def _get_common_data() -> dict:
             "phone": network.phone,
             "email": network.email,
             "legal": network.legal_details,
+            "colour": network.colour,
         },
     }
 
@@ -108,7 +116,7 @@ def to_template_value(value: object) -> Any:
     """Convert a value to JSON types: ISO 8601 dates in local time, and text without control characters."""
     if isinstance(value, dict):
         return {str(name): to_template_value(item) for name, item in value.items()}
-    if isinstance(value, (list, tuple)):
+    if isinstance(value, (list, tuple, bytes)):
         return [to_template_value(item) for item in value]
     if value is None or isinstance(value, (bool, int, float)):
         return value

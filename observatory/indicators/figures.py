@@ -23,7 +23,7 @@ from observatory.indicators.rules import (
     compare_parts,
     describe_response_rate,
 )
-from observatory.indicators.sources import INDICATOR_SOURCES, boards
+from observatory.indicators.sources import INDICATOR_SOURCES, boards, is_before_register
 from observatory.indicators.sources.year import ReportingYear
 from observatory.submissions.models import Submission
 
@@ -149,7 +149,7 @@ class YearMeasurements:
             return build_reading(lines[None])
         source = INDICATOR_SOURCES.get(indicator.code)
         value = as_value(source.read(self.year)) if source else None
-        if value is None:
+        if value is None or (not any(value) and is_before_register(indicator.code, self.year.number)):
             return self._pool_submissions(indicator, lines, "Données transmises" if source else source_name)
         coverage = source.coverage(self.year) if source.coverage else Coverage()
         if source.by_centre and (

@@ -48,6 +48,7 @@ class Topic(models.TextChoices):
     INDEPENDENCE = "independance", "Indépendance"
     EVALUATION = "evaluation", "Auto-évaluation"
     FINANCES = "finances", "Bilan financier et comptes"
+    OUTLOOK = "perspectives", "Perspectives"
 
 
 class Indicator(models.Model):

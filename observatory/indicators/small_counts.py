@@ -2,9 +2,11 @@
 
 from collections.abc import Mapping
 from decimal import Decimal
+from typing import Any
 
 #: Counts of patients or cases below this are not published.
 MIN_PUBLISHED_PATIENTS = 5
+MASKED_LABEL = "masqué"
 
 
 def is_too_small_to_publish(count: Decimal | int) -> bool:
@@ -12,7 +14,7 @@ def is_too_small_to_publish(count: Decimal | int) -> bool:
     return 0 < count < MIN_PUBLISHED_PATIENTS
 
 
-def get_suppressed_cells(counts: Mapping[int | None, int]) -> set[int | None]:
+def get_suppressed_cells(counts: Mapping[Any, int]) -> set:
     """Return the keys of the counts that must be masked when they are published with their total.
 
     Counts from 1 to 4 are masked. So that they cannot be deduced from the total, the next smallest are masked

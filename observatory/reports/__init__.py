@@ -2,5 +2,5 @@
 
 A `Report` is the working draft: chapter texts, highlights and accounts. `content.py` combines it with the
 indicator figures. An `Edition` freezes that content and its PDF permanently, with a checksum. The web page,
-the PDF and the CSV are all generated from the edition's content.
+the PDF, the Word file and the CSV are all generated from the edition's content.
 """

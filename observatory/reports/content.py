@@ -6,7 +6,10 @@ from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING
 
 from django.utils.functional import cached_property
+from wagtail.rich_text import expand_db_html
 
+from association.governance.bodies.signatories import get_signatories
+from association.governance.models import Seat
 from association.organisations.models import Organisation
 from cms.core.dated import today
 from cms.core.french import french_date
@@ -14,18 +17,17 @@ from observatory.indicators import rules
 from observatory.indicators.figures import IndicatorFigure, YearlyFigures
 from observatory.indicators.models import Indicator, Topic
 from observatory.indicators.rules import Unit, Value
-from observatory.indicators.small_counts import get_suppressed_cells, is_too_small_to_publish
+from observatory.indicators.small_counts import MASKED_LABEL, get_suppressed_cells, is_too_small_to_publish
 from observatory.indicators.sources import CHAPTER_TABLES
 from observatory.indicators.value_fields import format_plain_number, is_mean
 from observatory.models import Edition, Highlight, Lesson, Report
 from observatory.reports import rules as reports_rules
-from observatory.reports.rendering import get_figures_by_code
+from observatory.reports.rendering import UNKNOWN, get_figures_by_code
 
 if TYPE_CHECKING:
     from observatory.reports.models import Chapter
 
 
-MASKED_LABEL = "masqué"
 MAX_HEADLINES = 10
 #: The fields of a published figure that are checked for changes, each with the suffix added to its label.
 COMPARED_FIELDS = {"value": "", "before": ", année précédente", "change": ", évolution", "target": ", cible"}
@@ -83,6 +85,15 @@ def serialize_figure(figure: IndicatorFigure) -> dict:
         "move": None if move is None else str(move),
         "change": "" if hides_evolution else figure.change,
         "compared": "" if hides_evolution else figure.compared,
+        "like_for_like": [
+            *(
+                rules.format_indicator_value(value.number(indicator.unit), indicator.unit)
+                for value in figure.comparison[:2]
+            ),
+            figure.comparison.basis,
+        ]
+        if move is not None and figure.comparison.basis
+        else [],
         "totals_comparable": bool(figure.comparison and not figure.comparison.basis),
         "terms": "" if _are_terms_hidden(figure) else figure.terms,
         "limit": reading.coverage.limit,
@@ -96,11 +107,16 @@ def serialize_figure(figure: IndicatorFigure) -> dict:
     }
 
 
-def serialize_table(title: str, headings: list[str], rows: Iterable[Sequence]) -> dict:
+def serialize_table(
+    title: str, headings: list[str], rows: Iterable[Sequence], display: str = "table", note: str = ""
+) -> dict:
+    """Return a table with its cells as text, and a dash for None. `display`: see CHAPTER_TABLES."""
+
     def text(cell):
         return rules.format_indicator_value(cell, Unit.COUNT) if isinstance(cell, int) else str(cell)
 
-    return {"title": title, "headings": headings, "rows": [[text(cell) for cell in row] for row in rows]}
+    cells = [[UNKNOWN if cell is None else text(cell) for cell in row] for row in rows]
+    return {"title": title, "headings": headings, "rows": cells, "display": display, "note": note}
 
 
 class EditionContent:
@@ -118,11 +134,10 @@ class EditionContent:
         return {figure.indicator.code: serialize_figure(figure) for figure in self.public}
 
     def get_topic_figures(self, topic: str) -> list[dict]:
-        return self._known(figure for figure in self.public if figure.indicator.topic == topic)
+        return self._get_serialized(figure for figure in self.public if figure.indicator.topic == topic)
 
-    def _known(self, figures: Iterable[IndicatorFigure]) -> list[dict]:
-        """Return the serialised form of the figures that have a value."""
-        return [self.by_code[figure.indicator.code] for figure in figures if figure.number is not None]
+    def _get_serialized(self, figures: Iterable[IndicatorFigure]) -> list[dict]:
+        return [self.by_code[figure.indicator.code] for figure in figures]
 
     @cached_property
     def report(self) -> Report | None:
@@ -149,9 +164,18 @@ class EditionContent:
             "year": self.year,
             "read_on": french_date(today()),
             "basis": self.report.legal_basis if self.report else "",
-            "headlines": self._known(item for item in self.public if item.indicator.headline and item.number)[
-                :MAX_HEADLINES
-            ],
+            "president": next(
+                (
+                    item.person.formal_name
+                    for item in get_signatories().values()
+                    if item.office == Seat.Office.PRESIDENT
+                ),
+                "",
+            ),
+            "is_report": bool(self.report),
+            "headlines": self._get_serialized(
+                item for item in self.public if item.indicator.headline and item.number
+            )[:MAX_HEADLINES],
             "chapters": [
                 item
                 for item in parts
@@ -160,19 +184,20 @@ class EditionContent:
             "annexes": [{"key": item.pk, "title": item.title, "sha256": item.sha256} for item in annexes],
         }
 
+    def render_text(self, text: str) -> str:
+        """Return the HTML of a chapter's text, with its figures."""
+        return expand_db_html(reports_rules.fill_placeholders(text, self.by_code))
+
     def _serialize_chapter(self, chapter: Chapter) -> dict:
         topic = chapter.topic
-        tables = CHAPTER_TABLES[topic](self.figures.now.year) if topic in CHAPTER_TABLES else []
-        tables = [
-            serialize_table(*item)
-            for item in (self._build_evaluation_tables() if topic == Topic.EVALUATION else tables)
-        ]
+        tables = [table for read in CHAPTER_TABLES.get(topic, ()) for table in read(self.figures.now.year)]
+        tables = self._build_evaluation_tables() if topic == Topic.EVALUATION else tables
         return {
             "key": topic,
             "title": str(chapter),
-            "text": reports_rules.fill_placeholders(chapter.text, self.by_code),
+            "text": self.render_text(chapter.text),
             "figures": self.get_topic_figures(topic),
-            "tables": [item for item in tables if item["rows"]],
+            "tables": [serialize_table(*table) for table in tables if table[2]],
             "highlights": [
                 {"title": item.title, "on": french_date(item.on, "j F"), "url": item.url}
                 for item in self.highlights
@@ -186,7 +211,7 @@ class EditionContent:
             (
                 serialized["label"],
                 serialized["target"],
-                (serialized["value"] or "inconnu")
+                (serialized["value"] or UNKNOWN)
                 + (f" ({serialized['limit']})" if serialized["value"] and serialized["limit"] else ""),
                 serialized["outcome"],
                 item.target.validations,
@@ -225,7 +250,7 @@ class EditionContent:
                     "key": domain.value,
                     "title": domain.label,
                     "text": "",
-                    "figures": self._known(figures),
+                    "figures": self._get_serialized(figures),
                     "tables": tables,
                     "highlights": [],
                 }
@@ -261,19 +286,26 @@ class EditionContent:
         """Return the problems to fix or accept before freezing, each with its chapter or None."""
         problems = [(item, problem) for item in self.chapters for problem in self.get_chapter_problems(item)]
         problems += [
-            (item, reports_rules.TextProblem("Le texte manque."))
+            (
+                item,
+                reports_rules.TextProblem(
+                    "Le texte proposé n’a pas été relu." if item.text else "Le texte manque."
+                ),
+            )
             for item in self.chapters
-            if item.topic in TOPICS_REQUIRING_TEXT and not item.text
+            if item.topic in TOPICS_REQUIRING_TEXT and not (item.text and item.written_at)
         ]
         lacking = {
-            "Aucun chiffre n’est connu pour cette année.": not self._known(self.public),
+            "Aucun chiffre n’est connu pour cette année.": not any(
+                item["value"] for item in self.by_code.values()
+            ),
             "Le bilan financier manque : il est obligatoire.": self.report
             and not self.report.finances.exists(),
             "Les documents comptables ne sont pas joints : ils sont obligatoires.": self.report
             and not self.report.annexes.filter(withdrawn=False).exists(),
         }
         problems += [(None, reports_rules.TextProblem(text)) for text, lacks in lacking.items() if lacks]
-        if provisional := sum(item["provisional"] for item in self._known(self.public)):
+        if provisional := sum(item["provisional"] for item in self.by_code.values() if item["value"]):
             problems.append(
                 (
                     None,
@@ -303,7 +335,7 @@ def get_changes_since(edition: Edition) -> list[tuple[str, str, str]]:
             (name for name in COMPARED_FIELDS if not (before and after) or before[name] != after[name]), None
         )
         if name:
-            texts = [version[name] or "rien" if version else "inconnu" for version in (before, after)]
+            texts = [(version and version[name]) or UNKNOWN for version in (before, after)]
             changes.append(((before or after)["label"] + COMPARED_FIELDS[name], *texts))
     return changes
 
@@ -311,10 +343,14 @@ def get_changes_since(edition: Edition) -> list[tuple[str, str, str]]:
 def _index_figures_and_tables(content: dict) -> dict[tuple[str, str], dict | list]:
     """Index the figures and tables of an edition's content for comparison.
 
-    The self-evaluation tables are left out, because they repeat figures and track ongoing actions.
+    The self-evaluation tables are left out, because they repeat figures and track ongoing actions. So are
+    the lists of names, which hold plans.
     """
     chapters = [item for item in content["chapters"] if item["key"] != Topic.EVALUATION]
     tables = {
-        ("table", item["title"]): sorted(item["rows"]) for chapter in chapters for item in chapter["tables"]
+        ("table", item["title"]): sorted(item["rows"])
+        for chapter in chapters
+        for item in chapter["tables"]
+        if item["display"] != "named_items"
     }
     return {("figure", code): item for code, item in get_figures_by_code(content).items()} | tables

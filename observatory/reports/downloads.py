@@ -3,10 +3,18 @@
 from django.http import Http404, HttpResponseBase
 from django.shortcuts import get_object_or_404
 
-from cms.backoffice.private_files import stored_file_response
+from cms.backoffice.private_files import generated_file_response, stored_file_response
 from cms.documents import exports
+from cms.documents.blocks import BlockDocument, render_pdf
+from cms.documents.word import DOCX_CONTENT_TYPE, render_docx
 from observatory.reports import rendering
 from observatory.reports.models import Annex, Edition
+
+
+def download_document(document: BlockDocument, name: str, as_word: bool) -> HttpResponseBase:
+    if as_word:
+        return generated_file_response(render_docx(document), f"{name}.docx", DOCX_CONTENT_TYPE)
+    return generated_file_response(render_pdf(document), f"{name}.pdf")
 
 
 def download_edition_file(edition: Edition, file_key: str) -> HttpResponseBase:

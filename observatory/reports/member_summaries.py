@@ -9,10 +9,10 @@ from association.groups.models import Invitee
 from association.organisations.models import Organisation
 from care.models import CentreAttachment
 from observatory.indicators.rules import Unit, format_indicator_value
-from observatory.indicators.small_counts import get_suppressed_cells
+from observatory.indicators.small_counts import MASKED_LABEL, get_suppressed_cells
 from observatory.indicators.sources import association_life, boards
 from observatory.indicators.sources.year import ReportingYear
-from observatory.reports.content import MASKED_LABEL, serialize_table
+from observatory.reports.content import serialize_table
 from training.quality.yearly_figures import get_trainee_rows
 
 EMPTY_TEXT_BY_TABLE_TITLE = {

@@ -9,8 +9,10 @@ from typing import Self
 from django.conf import settings
 from django.db import models
 from django.urls import reverse
+from django.utils import timezone
 from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
+from wagtail.fields import RichTextField
 from wagtail.models import Orderable
 
 from association.governance.models import Resolution
@@ -50,7 +52,10 @@ class Report(ClusterableModel):
 class Chapter(models.Model):
     report = models.ForeignKey(Report, models.CASCADE, related_name="chapters", verbose_name="rapport")
     topic = models.CharField("chapitre", max_length=15, choices=Topic)
-    text = models.TextField("texte", max_length=20000, blank=True)
+    #: Figures are placeholders (rules.py). A text without `written_at` is the proposed draft.
+    text = RichTextField(
+        "texte", blank=True, features=["h3", "bold", "italic", "ol", "ul", "link", "report-figure"]
+    )
     owner = models.ForeignKey(
         settings.AUTH_USER_MODEL,
         models.SET_NULL,
@@ -174,7 +179,8 @@ class EditionQuerySet(models.QuerySet):
 class Edition(models.Model):
     """A frozen version of a year's activity report or dashboard.
 
-    Its content, file and checksum never change. A correction is a new edition.
+    Its content never changes: a correction is a new edition. Its PDF gains the date of approval if the vote
+    is linked before publication.
     """
 
     class Kind(models.TextChoices):
@@ -224,7 +230,11 @@ class Edition(models.Model):
     def approval(self) -> str:
         """The approving body and date, as in "Assemblée générale, le 19/06/2026", or "" if none."""
         meeting = self.resolution and self.resolution.item.meeting
-        return f"{meeting.body}, le {meeting.starts_at:%d/%m/%Y}" if meeting else ""
+        return f"{meeting.body}, le {timezone.localtime(meeting.starts_at):%d/%m/%Y}" if meeting else ""
+
+    @property
+    def reference(self) -> str:
+        return f"Version {self.number}" + (f" : {self.reason}" if self.reason else "")
 
     def get_backoffice_url(self):
         return reverse("edition:inspect", args=[self.pk])

@@ -1,16 +1,34 @@
-"""Rendering of an edition as a PDF or as spreadsheet rows, and of a member's summary as a PDF."""
+"""Rendering of an edition as a document or as spreadsheet rows, and of a member's summary as a PDF."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from pathlib import Path
+from django.conf import settings
+from django.utils.html import escape
+from django.utils.text import capfirst
+
+from association.membership.directory.maps import get_department_rings
+from association.organisations.territory import network_departments
 from cms.documents import pdf
+from cms.documents.blocks import Block, BlockDocument, Cover
+from cms.documents.html_parts import html_to_parts
 from cms.mail.services import AttachmentFile
+from cms.site.pages.models import NetworkSettings
+from cms.site.pages.share_card import get_logo_png
+from observatory.indicators.models import Topic
 
 if TYPE_CHECKING:
     from observatory.reports.models import EditionDelivery
 
 
+UNKNOWN = "–"
+LEGEND = (
+    "Un tiret signale une valeur inconnue. « Masqué » : moins de cinq patients, ou un nombre qui permettrait "
+    "de les retrouver."
+)
 COLUMN_HEADINGS = [
     "Code",
     "Indicateur",
@@ -34,16 +52,146 @@ def get_figures_by_code(content: dict) -> dict[str, dict]:
     return {figure["code"]: figure for chapter in content["chapters"] for figure in chapter["figures"]}
 
 
-def render_edition_pdf(content: dict, reference: str) -> bytes:
-    """Render an edition's content as a PDF.
+def get_figure_table(chapter: dict, year: int) -> dict:
+    """Return the figures of a chapter as a table in which each change follows from the two values beside it.
+
+    Where the totals cover different periods or structures, the change is on a row of its own. The lines of a
+    cell after the first are notes.
+    """
+    rows = []
+    for figure in chapter["figures"]:
+        notes = (
+            figure["terms"],
+            figure["provisional"] and "provisoire",
+            figure["target"] and f"cible : {figure['target']}",
+        )
+        rows.append(
+            [
+                _join(figure["label"], figure["source"] if figure["value"] else "Non disponible"),
+                _join(figure["value"], *notes) if figure["value"] else UNKNOWN,
+                _join(figure["before"], figure["limit_before"]) if figure["before"] else UNKNOWN,
+                "" if figure["like_for_like"] else figure["change"] or UNKNOWN,
+            ]
+        )
+        if figure["like_for_like"]:
+            now, before, basis = figure["like_for_like"]
+            rows.append(
+                [
+                    _join(f"{figure['label']}, sur une base comparable", capfirst(basis)),
+                    now,
+                    before,
+                    figure["change"],
+                ]
+            )
+    headings = ["Indicateur", str(year), str(year - 1), "Évolution"]
+    return {"title": chapter["title"], "headings": headings, "rows": rows, "display": "table", "note": ""}
+
+
+def _join(*parts: str, separator: str = "\n") -> str:
+    return separator.join(filter(None, parts))
+
+
+def _make_key_figures(figures: list[dict]) -> Block:
+    rows = [
+        (
+            figure["value"],
+            figure["label"],
+            _join(
+                _join(figure["limit"], figure["provisional"] and "provisoire", separator=", "),
+                figure["compared"] and f"{figure['change']} : {figure['compared']}",
+            ),
+        )
+        for figure in figures
+    ]
+    return Block("key_figures", rows=rows)
+
+
+def _make_table_blocks(table: dict, outlines: dict[str, list]) -> Iterator[Block]:
+    kind, rows = table["display"], table["rows"]
+    if kind in ("bars", "map"):
+        yield Block(kind, table["title"], rows=rows, outlines=outlines if kind == "map" else {})
+    else:
+        yield Block("subheading", table["title"])
+        yield Block(kind, rows=[table["headings"], *rows] if kind == "table" else rows)
+    if table["note"]:
+        yield Block("note", table["note"])
+
+
+def _make_chapter_blocks(chapter: dict, outlines: dict[str, list]) -> Iterator[Block]:
+    """Yield a chapter without its tables, which go to the annex. An empty chapter yields nothing."""
+    tables = [table for table in chapter["tables"] if table["display"] != "table"]
+    if highlights := [(item["title"], item["on"]) for item in chapter["highlights"]]:
+        tables.append({"title": "Faits marquants", "rows": highlights, "display": "named_items", "note": ""})
+    if chapter["text"] or tables:
+        yield Block("rich_text", parts=html_to_parts(f"<h2>{escape(chapter['title'])}</h2>{chapter['text']}"))
+    for table in tables:
+        yield from _make_table_blocks(table, outlines)
+
+
+def build_document(content: dict, reference: str, approval: str = "") -> BlockDocument:
+    """Lay out an edition's content, for cms.documents to write as PDF or Word.
 
     Args:
-        reference: The version label to print, such as "Édition 2" or "Brouillon".
+        reference: The version label to print, such as "Version 2" or "Brouillon".
+        approval: The approving body and date. Without it, a line is left to fill in by hand.
     """
-    return pdf.compile(
-        "activity_report",
-        content | {"reference": reference, "definitions": list(get_figures_by_code(content).values())},
-    )
+    outlines = {department.name: get_department_rings(department) for department in network_departments()}
+    chapters, year = content["chapters"], content["year"]
+    blocks = [
+        block
+        for chapter in chapters
+        if chapter["key"] == Topic.FOREWORD
+        for block in _make_chapter_blocks(chapter, outlines)
+    ]
+    if content["headlines"]:
+        blocks += [
+            Block("page_break"),
+            Block("heading", f"{year} en chiffres"),
+            _make_key_figures(content["headlines"]),
+        ]
+    blocks += [
+        block
+        for chapter in chapters
+        if chapter["key"] != Topic.FOREWORD
+        for block in _make_chapter_blocks(chapter, outlines)
+    ]
+    if content["is_report"]:
+        signatures = [
+            ("La présidence", content["president"], "Date et signature"),
+            ("La direction", "", "Date et signature"),
+        ]
+        blocks += [
+            Block("heading", "Approbation et signatures"),
+            Block(
+                "text", f"{approval}." if approval else f"{'…' * 16}, le {'…' * 8}", "Rapport approuvé par :"
+            ),
+            Block("signatures", rows=signatures),
+            Block("page_break"),
+        ]
+    blocks += [Block("heading", "Annexe 1 : tableaux"), Block("note", LEGEND)]
+    tables = [
+        table for chapter in chapters for table in (get_figure_table(chapter, year), *chapter["tables"])
+    ]
+    blocks += [
+        block
+        for table in tables
+        if table["rows"] and table["display"] == "table"
+        for block in _make_table_blocks(table, outlines)
+    ]
+    if definitions := [
+        (figure["label"], figure["definition"]) for figure in get_figures_by_code(content).values()
+    ]:
+        blocks += [
+            Block("heading", "Annexe 2 : définitions"),
+            Block("table", rows=[("Indicateur", "Définition"), *definitions]),
+        ]
+    if attached := [
+        (annex["title"], "à télécharger sur le site, avec ce rapport") for annex in content["annexes"]
+    ]:
+        blocks += [Block("heading", "Documents joints"), Block("named_items", rows=attached)]
+    note = f"{reference}. Chiffres au {content['read_on']}. {content['basis']}"
+    logo = get_logo_png(NetworkSettings.current()) or Path(settings.BASE_DIR, "static/img/logo.svg").read_bytes()
+    return BlockDocument(content["title"], reference, blocks, Cover(note, logo, outlines))
 
 
 def get_figure_rows(content: dict) -> list[list]:
@@ -59,10 +207,7 @@ def get_figure_rows(content: dict) -> list[list]:
             figure["change"],
         ]
         + [figure["target"], figure["provisional"], figure["source"], figure["definition"], figure["version"]]
-        + [
-            figure.get("terms", ""),
-            figure.get("compared", ""),
-        ]  # Older editions were frozen without these two keys.
+        + [figure["terms"], figure["compared"]]
         for figure in get_figures_by_code(content).values()
     ]
 

@@ -10,11 +10,15 @@ from collections.abc import Iterator
 from decimal import Decimal
 from typing import NamedTuple, cast
 
+from cms.core.rich_text import html_to_text
+
 PLACEHOLDER_PATTERN = re.compile(r"\[\[\s{0,9}([^\[\]]{0,80}?)\s{0,9}\]\]")
 #: Maps the suffix that may follow an indicator code in a placeholder to a key of the figure.
 FIGURE_KEY_BY_SUFFIX = {"evolution": "change", "avant": "before", "cible": "target"}
 #: For each quoted value, the key of the figure that describes its partial coverage.
 COVERAGE_KEYS = {"value": "limit", "before": "limit_before"}
+#: A sentence never continues across one of these tags.
+BLOCK_TAG_PATTERN = re.compile(r"</?(?:p|h3|li|br)\b[^<>]{0,80}>")
 SENTENCE_PATTERN = re.compile(r"[^\n]+?(?:[.!?](?=\s)|$)", re.MULTILINE)
 CLAUSE_SEPARATOR_PATTERN = re.compile(r";|\b(?:mais|tandis qu|alors qu|contre|après|malgré)", re.IGNORECASE)
 TYPED_CHANGE_PATTERN = re.compile(r"(?<![\w,])([+−–-])\s?(\d+(?:,\d+)?)\s?(?:%|points?)")
@@ -62,9 +66,11 @@ def fill_placeholders(text: str, figures: dict[str, dict]) -> str:
     with what that figure covers.
 
     Args:
-        figures: By code, as content.printed() returns them.
+        figures: By code, as content.serialize_figure() returns them.
     """
-    text = SENTENCE_PATTERN.sub(lambda sentence: _add_coverage(sentence[0], figures), text)
+    text = SENTENCE_PATTERN.sub(
+        lambda sentence: _add_coverage(sentence[0], figures), BLOCK_TAG_PATTERN.sub("\n\\g<0>\n", text)
+    )
 
     def fill(match: re.Match[str]) -> str:
         figure, name = _resolve_placeholder(match[1], figures)
@@ -99,6 +105,12 @@ def _add_coverage(sentence: str, figures: dict[str, dict]) -> str:
     return f"{body} ({note}){sentence[len(body) :]}"
 
 
+def quote_figure(placeholder: str, figures: dict[str, dict]) -> str:
+    """Return the bare value that a placeholder stands for, or "" if it has none."""
+    figure, name = _resolve_placeholder(placeholder, figures)
+    return figure[name] if figure else ""
+
+
 def find_text_problems(text: str, figures: dict[str, dict]) -> list[TextProblem]:
     """Check a text for invalid placeholders and for trend words that contradict the figures."""
     problems = []
@@ -119,7 +131,7 @@ def find_text_problems(text: str, figures: dict[str, dict]) -> list[TextProblem]
             )
     if re.search(r"\[\[|\]\]", PLACEHOLDER_PATTERN.sub("", text)):
         problems.append(TextProblem("Des crochets [[ ]] ne sont pas refermés.", True))
-    for sentence in SENTENCE_PATTERN.findall(text):
+    for sentence in map(html_to_text, SENTENCE_PATTERN.findall(BLOCK_TAG_PATTERN.sub("\n", text))):
         for clause in CLAUSE_SEPARATOR_PATTERN.split(sentence):
             problems += _find_contradictions(clause, figures)
     return problems
@@ -127,7 +139,7 @@ def find_text_problems(text: str, figures: dict[str, dict]) -> list[TextProblem]
 
 def find_hardcoded_numbers(text: str) -> list[str]:
     """Return the large numbers typed outside placeholders, which will not be updated with the figures."""
-    return LARGE_NUMBER_PATTERN.findall(PLACEHOLDER_PATTERN.sub("", text))
+    return LARGE_NUMBER_PATTERN.findall(PLACEHOLDER_PATTERN.sub("", html_to_text(text)))
 
 
 def _get_group_index(match: re.Match[str]) -> int:

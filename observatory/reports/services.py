@@ -7,6 +7,7 @@ import json
 import uuid
 from collections.abc import Iterable
 from datetime import date, timedelta
+from functools import partial
 from typing import TYPE_CHECKING, cast
 
 from django.core.files.base import ContentFile
@@ -26,6 +27,7 @@ from association.people.recipients import Recipient
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.documents.blocks import render_pdf
 from cms.links.tokens import PersonalLink
 from cms.mail.models import State
 from cms.mail.services import AttachmentFile, queue_email
@@ -38,7 +40,6 @@ from observatory.models import (
     Edition,
     EditionDelivery,
     FinanceLine,
-    Highlight,
     ObservatoryPage,
     ObservatorySettings,
     Report,
@@ -61,6 +62,12 @@ if TYPE_CHECKING:
 def get_content_digest(content: dict) -> str:
     """Return the SHA-256 of a report's content, ignoring the date on which it was computed."""
     return hashlib.sha256(json.dumps(content | {"read_on": ""}, sort_keys=True).encode()).hexdigest()
+
+
+def _save_with_pdf(edition: Edition) -> None:
+    pdf = render_pdf(rendering.build_document(edition.content, edition.reference, edition.approval))
+    edition.sha256 = compute_edition_checksum(edition.content, pdf)
+    edition.file.save(f"{uuid.uuid4().hex}.pdf", ContentFile(pdf))
 
 
 @transaction.atomic
@@ -105,11 +112,8 @@ def freeze_edition(
     if error := next((text for text, has_failed in checks.items() if has_failed), None):
         raise BusinessRuleError(error)
     number = last.number + 1 if last else 1
-    pdf = rendering.render_edition_pdf(content, f"Version {number}" + (f" : {reason}" if reason else ""))
-    edition = Edition.objects.create(
-        kind=kind, year=year, number=number, reason=reason, content=content, frozen_by=user,
-        file=ContentFile(pdf, f"{uuid.uuid4().hex}.pdf"), sha256=compute_edition_checksum(content, pdf),
-    )  # fmt: skip
+    edition = Edition(kind=kind, year=year, number=number, reason=reason, content=content, frozen_by=user)
+    _save_with_pdf(edition)
     audit.record(
         edition, "observatory.freeze", user=user, changes={"reason": ["", reason]} if reason else None
     )
@@ -135,11 +139,17 @@ def get_eligible_resolutions(edition: Edition) -> QuerySet[Resolution]:
 
 @transaction.atomic
 def approve_edition(*, edition: Edition, resolution: Resolution | None, user: User | None = None) -> None:
-    """Link an edition to the resolution that approved it. None removes the link."""
-    Edition.objects.filter(pk=edition.pk).update(resolution=resolution)
-    audit.record(
-        edition, "observatory.approve", changes={"resolution": [edition.resolution, resolution]}, user=user
-    )
+    """Link an edition to the resolution that approved it. None removes the link.
+
+    The PDF gains the date of approval, unless it is published or was sent.
+    """
+    edition = Edition.objects.select_for_update(of=("self",), no_key=True).get(pk=edition.pk)
+    previous, edition.resolution = edition.resolution, resolution
+    edition.save(update_fields=["resolution"])
+    if previous != resolution and not (edition.published_on or edition.deliveries.exists()):
+        transaction.on_commit(partial(edition.file.storage.delete, edition.file.name))
+        _save_with_pdf(edition)
+    audit.record(edition, "observatory.approve", changes={"resolution": [previous, resolution]}, user=user)
 
 
 @transaction.atomic
@@ -371,7 +381,7 @@ def update_edition_deliveries() -> None:
         queue_pending_edition_emails(edition_id)
 
 
-# The draft report: creation, chapters, annexes and highlights.
+# The draft report: creation, chapters and annexes.
 
 
 @transaction.atomic
@@ -460,8 +470,10 @@ def _notify_owner(chapter: Chapter, late: bool) -> None:
 
 
 def remind_chapter_owners() -> None:
-    """Send one reminder to the owner of each empty chapter that fell due in the last 14 days."""
-    due = Chapter.objects.filter(text="", due_on__range=(today() - timedelta(days=14), today()))
+    """Send one reminder to the owner of each unwritten chapter that fell due in the last 14 days."""
+    due = Chapter.objects.filter(
+        Q(text="") | Q(written_at=None), due_on__range=(today() - timedelta(days=14), today())
+    )
     for chapter in due.select_related("owner", "report"):
         _notify_owner(chapter, late=True)
 
@@ -480,17 +492,3 @@ def attach_annex(*, report: Report, title: str, file: UploadedFile, user: User |
 def detach_annex(*, annex: Annex, user: User | None = None) -> None:
     Annex.objects.filter(pk=annex.pk).update(withdrawn=True)
     audit.record(annex.report, "observatory.detach", user=user)
-
-
-@transaction.atomic
-def save_highlight(*, highlight: Highlight) -> None:
-    """Save a highlight under the year of its date, unless it is new and duplicates an existing one."""
-    ObservatorySettings.locked()
-    duplicate_lookup: dict[str, str | date] = (
-        {"source_key": highlight.source_key}
-        if highlight.source_key
-        else {"title": highlight.title, "on": highlight.on}
-    )
-    if highlight.pk or not Highlight.objects.filter(**duplicate_lookup).exists():
-        highlight.year = highlight.on.year
-        highlight.save()

@@ -9,7 +9,8 @@
 #let data = json(bytes(sys.inputs.data))
 
 #let ink = rgb("#12303B")
-#let teal = rgb("#0B6E6E")
+// The colour of the network.
+#let teal = rgb(data.at("network", default: (:)).at("colour", default: "#0B6E6E"))
 #let madder = rgb("#8F2F1E")
 #let line-colour = rgb("#D9D3C7")
 #let soft = rgb("#45606A")
@@ -54,7 +55,8 @@ context [Page #counter(page).display() sur #counter(page).final().first()],
 }
 
 // The frame: the network's name, the title as the one heading of level one, numbered pages.
-#let letter(title: "", reference: "", body) = {
+// `cover` replaces the name and the title, and must hold that heading.
+#let letter(title: "", reference: "", cover: none, body) = {
 // A document read aloud has a title (PDF/UA-1 wants one too).
 let title = if title.trim() == "" { data.network.name } else { title }
 set document(title: title, author: data.network.name)
@@ -76,6 +78,7 @@ set table(stroke: (_, row) => (bottom: 0.5pt + line-colour), inset: (x: 4pt, y: 
 show regex("[¹²³]*[⁰-₎][¹²³⁰-₎]*"): set text(font: "DejaVu Sans Mono", tracking: -0.2em)
 show link: it => text(fill: teal, underline(it))
 
+if cover != none { cover } else {
 grid(
 columns: (1fr, auto),
 text(fill: teal, weight: "bold", size: 12pt, data.network.name),
@@ -85,5 +88,6 @@ v(4pt)
 mark
 v(10pt)
 heading(level: 1, title)
+}
 body
 }

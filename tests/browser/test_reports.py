@@ -1,5 +1,7 @@
 """Browser tests of the yearly 3C submission and of the annual report."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -68,19 +70,30 @@ def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in
     staff = enter(Role.NETWORK_ADMINISTRATOR)
     staff.goto(report.get_backoffice_url())
     staff.get_by_role("link", name="Mot de la présidence").click()
-    staff.get_by_label("Texte").fill("Merci à tous.")
+    editor = staff.locator("[contenteditable=true]")
+    editor.press_sequentially("Merci à tous.")
+    expect(staff.locator("#id_text")).to_have_value(re.compile("tous"))
     staff.get_by_role("button", name="Enregistrer et vérifier").click()
     staff.get_by_role("link", name="Revenir au rapport").click()
     staff.get_by_role("link", name="organisation des soins").click()
-    staff.get_by_label("Texte").fill("Les dossiers sont en hausse de ")
+    editor.press_sequentially("Les dossiers sont en hausse de ")
     staff.get_by_role("button", name="−4,0 %").click()
+    expect(staff.locator("#id_text")).to_have_value(re.compile("rcp.dossiers.evolution"))
     staff.get_by_role("button", name="Enregistrer et vérifier").click()
     expect(staff.get_by_text("« hausse » est écrit à côté de −4,0 %.")).to_be_visible()
     sound(staff, fits=True)
-    staff.get_by_label("Texte").fill("Les dossiers baissent ([[rcp.dossiers.evolution]]).")
+    staff.screenshot(path="/tmp/rep-editor.png")
+    expect(editor.locator(".quoted-figure")).to_have_text("−4,0 %")
+    editor.get_by_text("Les dossiers").click()
+    staff.keyboard.press("Home")
+    for _ in "Les dossiers sont en hausse":
+        staff.keyboard.press("Delete")
+    staff.keyboard.type("Une baisse")
+    expect(staff.locator("#id_text")).to_have_value(re.compile("baisse"))
     staff.get_by_role("button", name="Enregistrer et vérifier").click()
     staff.get_by_role("link", name="Revenir au rapport").click()
     sound(staff, fits=True)
+    staff.screenshot(path="/tmp/rep-report.png")
     for action in ("Valider la version définitive", "Publier", "Envoyer"):
         staff.get_by_role("link", name=action, exact=True).click()
         staff.get_by_role("button", name=action, exact=True).click()
@@ -89,7 +102,7 @@ def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in
 
     page.goto("/observatoire/")
     page.get_by_role("link", name=f"Rapport d’activité {year}").click()
-    expect(page.get_by_text("Les dossiers baissent (−4,0 %, soit 48 000 contre 50 000")).to_be_visible()
+    expect(page.get_by_text("Une baisse de 4,0 % (48 000 contre 50 000")).to_be_visible()
     page.get_by_role("link", name="Le recevoir par e-mail").click()
     page.get_by_label("Votre adresse e-mail").fill("presse@exemple.invalid")
     sound(page, fits=True)

@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 from django.core.files.base import ContentFile
+from django.utils.html import escape
 
 from association.membership.representatives.services import get_organisation_recipients
 from care.models import TumorBoard
@@ -118,7 +119,7 @@ def report(year, text="Une bonne année."):
     """Create a complete report."""
     annual_report = reports_services.open_report(year=year)
     annual_report.chapters.filter(topic__in=("mot", "evaluation")).update(
-        text=text, written_at=factories.now()
+        text=escape(text), written_at=factories.now()
     )
     FinanceLine.objects.create(report=annual_report, kind="subvention", label="ARS", actual=1000)
     reports_services.attach_annex(

@@ -7,6 +7,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from cms.documents.blocks import render_pdf
 from cms.site.traffic.models import HistoricalFigure
 from observatory.activity import rules
 from observatory.activity import services as activity_services
@@ -70,9 +71,10 @@ def test_report_prints_coverage_and_compared_values_in_text_pdf_and_csv():
     assert plain(data["chapters"][0]["text"]).startswith(
         "24 843 dossiers (1 RCP sur 3). Une hausse de 1,4 % (23 322 contre 23 000, pour la même RCP"
     )
-    first_page = plain(read_pdf(rendering.render_edition_pdf(data, "Essai")).words).partition("Sommaire")[0]
-    assert "1 RCP sur 3" in first_page
-    assert "23 322 contre 23 000" in first_page
+    words = plain(read_pdf(render_pdf(rendering.build_document(data, "Essai"))).words)
+    assert "Dossiers présentés en RCP 1 RCP sur 3, provisoire +1,4 % : 23 322 contre 23 000" in words
+    assert "26 000 1 RCP sur 3 Dossiers présentés en RCP, sur une base comparable" in words
+    assert "23 322 23 000 +1,4 %" in words
     (row,) = [row for row in rendering.get_figure_rows(data) if row[0] == "rcp.dossiers"]
     assert "23 322 contre 23 000" in plain(row[-1])
 
@@ -237,3 +239,26 @@ def test_public_page_names_no_late_centre_in_an_older_bulletin_or_a_note():
     assert "3C Sud" not in page
     assert "40 dossiers dans 1 RCP." in page
     assert "Un export était incomplet." in page
+
+
+def test_year_before_a_register_began_is_a_dash_and_a_later_empty_year_is_zero():
+    PracticeAudit.objects.create(title="Audit", ended_on=date(2025, 6, 1))
+    assert [printed("audits.nombre", year)["value"] for year in (2024, 2025, 2026)] == ["", "1", "0"]
+    chapter = {"title": "Qualité", "figures": [printed("audits.nombre", 2025)]}
+    assert rendering.get_figure_table(chapter, 2025)["rows"][0][1:] == ["1", "–", "–"]
+
+
+def test_activity_by_centre_states_its_coverage_and_masks_small_counts():
+    centres = [care.centre(display_name=f"3C {name}") for name in "ABCD"]
+    counted = [making.board(centre=centre) for centre in centres[:3]]
+    making.board(centre=centres[0]), making.board(centre=centres[3])
+    making.deliver_2026(dict(zip(counted, (520, 22, 3), strict=True)))
+    making.report(2026)
+    chapters = EditionContent("rapport", 2026).serialize()["chapters"]
+    table = next(table for chapter in chapters for table in chapter["tables"] if "par 3C" in table["title"])
+    assert {row[0]: (plain(row[1]), row[3]) for row in table["rows"]} == {
+        "3C A": ("1 sur 2", "520"),
+        "3C B": ("1 sur 1", "masqué"),
+        "3C C": ("1 sur 1", "masqué"),
+        "3C D": ("0 sur 1", "–"),
+    }

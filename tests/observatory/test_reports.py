@@ -1,5 +1,9 @@
 """Tests of report texts tied to their figures, and of freezing, publishing and correcting editions."""
 
+import json
+from io import BytesIO
+
+import docx
 import pytest
 from django.core.management import CommandError, call_command
 from django.test import Client
@@ -9,12 +13,15 @@ from hypothesis import strategies as st
 
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
+from cms.core.rich_text import html_to_text
 from cms.mail.models import Message
 from cms.site.pages.models import NewsPage
 from observatory.models import Edition, EditionDelivery, Highlight, Indicator, Report
 from observatory.reports import rules, services
 from observatory.reports.content import EditionContent
+from steering.models import Project
 from tests import factories
+from tests.association.governance import voting
 from tests.cms.documents.reading import read as read_pdf
 from tests.cms.mail.reading import link_in
 from tests.observatory import making
@@ -36,6 +43,11 @@ FIGURES = {
     "membres": WHOLE
     | {"value": "180", "before": "150", "move": "20.0", "change": "+20,0 %", "compared": "180 contre 150"},
 }
+
+
+def typed(text):
+    """Return what the rich text editor posts for a paragraph."""
+    return json.dumps({"blocks": [{"key": "a", "type": "unstyled", "text": text}], "entityMap": {}})
 
 
 @pytest.mark.parametrize(
@@ -210,7 +222,7 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     chapter, other, *_ = making.report(2026).chapters.all()
     owner, client = staff(Role.TRAINING_MANAGER, email="louis@x.invalid"), Client()
     data = {
-        "text": "",
+        "text": typed(""),
         "displayed_version": services.get_chapter_digest(chapter),
         "owner": owner.pk,
         "due_on": "01/03/2027",
@@ -223,15 +235,17 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     assert client.get(other.get_backoffice_url()).status_code == 302
     chapter.refresh_from_db()
     digest = services.get_chapter_digest(chapter)
-    client.post(chapter.get_backoffice_url(), {"text": "Le sien.", "displayed_version": digest, "owner": ""})
+    client.post(
+        chapter.get_backoffice_url(), {"text": typed("Le sien."), "displayed_version": digest, "owner": ""}
+    )
     assert (
         "a modifié ce texte"
         in manager.post(
-            chapter.get_backoffice_url(), data | {"text": "Le mien.", "displayed_version": digest}
+            chapter.get_backoffice_url(), data | {"text": typed("Le mien."), "displayed_version": digest}
         ).content.decode()
     )
     chapter.refresh_from_db()
-    assert (chapter.text, chapter.owner) == ("Le sien.", owner)
+    assert (html_to_text(chapter.text), chapter.owner) == ("Le sien.", owner)
     next_report = services.open_report(year=2027)
     assert "Texte de l’année précédente Le sien." in read(
         manager, next_report.chapters.first().get_backoffice_url()
@@ -269,7 +283,7 @@ def test_edition_query_count_is_independent_of_member_count(manager):
         services.send_edition(edition=edition, members=True)
         return [
             count_page_queries(manager, url)
-            for url in (edition.get_backoffice_url(), reverse("edition:index"), reverse("report:index"))
+            for url in (edition.get_backoffice_url(), reverse("report:index"))
         ]
 
     assert asked(2) == asked(6)
@@ -318,3 +332,49 @@ def test_search_finds_current_edition(site, django_capture_on_commit_callbacks):
         f"/observatoire/rapports/{edition.pk}/"
         in Client().get("/recherche/", {"q": "rapport d’activité"}).text
     )
+
+
+def test_coverage_note_stays_inside_its_paragraph():
+    figures = {"membres": FIGURES["membres"] | {"limit": "3 sur 4"}}
+    filled = rules.fill_placeholders("<p><b>[[membres]]</b> membres.</p><p>Merci.</p>", figures)
+    assert filled.replace("\n", "") == "<p><b>180</b> membres (3 sur 4).</p><p>Merci.</p>"
+
+
+def test_first_draft_has_texts_names_and_charts_in_pdf_and_word(manager):
+    factories.member()
+    factories.group_role(factories.working_group(name="Thorax"))
+    for title, is_public in (("Télé-RCP", True), ("Confidentiel", False)):
+        project = Project.objects.create(kind="projet", title=title, summary="Équiper.", public=is_public)
+        project.phases.create(name="lancement", on=factories.today())
+    for _ in range(2):
+        manager.post(reverse("report:add"), {"year": factories.today().year})
+    report = Report.objects.get()
+    assert "Le texte proposé n’a pas été relu" in read(manager, report.get_backoffice_url())
+    report.chapters.filter(topic="evaluation").update(
+        text="<h3>Forces</h3><ul><li>Le <b>quorum</b></li></ul>"
+    )
+    url = reverse("report:draft", args=[report.pk])
+    words = read_pdf(manager.get(url).content).words
+    assert all(text in words for text in ("Le réseau compte", "Thorax", "Télé-RCP", "Date et signature"))
+    assert not any(text in words for text in ("[[", "Confidentiel"))
+    word = docx.Document(BytesIO(manager.get(url, {"word": 1}).content))
+    styles = {paragraph.text: paragraph.style.name for paragraph in word.paragraphs}
+    assert [styles[text] for text in ("Auto-évaluation", "Forces", "Le quorum")] == [
+        "Heading 1",
+        "Heading 2",
+        "List Bullet",
+    ]
+    assert len(word.inline_shapes) >= 2
+
+
+def test_approval_is_printed_in_the_pdf_only_before_publication(site):
+    making.report(2026)
+    edition = services.freeze_edition(kind="rapport", year=2026, accepted=True)
+    services.approve_edition(edition=edition, resolution=voting.resolution(voting.sitting()))
+    edition.refresh_from_db()
+    services.set_published(edition=edition, published=True)
+    services.approve_edition(edition=edition, resolution=None)
+    stored = Edition.objects.get()
+    with stored.file.open("rb") as file:
+        assert plain(edition.approval) in read_pdf(file.read()).words
+    assert (stored.sha256, services.get_integrity_error(stored)) == (edition.sha256, "")

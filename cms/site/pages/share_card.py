@@ -38,6 +38,19 @@ def serve_share_card(request: HttpRequest) -> HttpResponse:
     return HttpResponse(content, content_type="image/png")
 
 
+def get_logo_png(network: NetworkSettings) -> bytes:
+    """Return the network's own logo as a small PNG file, or nothing if it has no public logo."""
+    from PIL import Image
+
+    output = BytesIO()
+    if network.logo and is_public_image(network.logo):
+        with suppress(OSError), network.logo.open_file() as file:  # The file may be missing.
+            logo = Image.open(file).convert("RGBA")
+            logo.thumbnail((640, 280))
+            logo.save(output, "PNG")
+    return output.getvalue()
+
+
 def draw_share_card(network: NetworkSettings) -> bytes:
     """Draw the image as a PNG file."""
     from PIL import Image, ImageDraw, ImageFont
@@ -47,12 +60,11 @@ def draw_share_card(network: NetworkSettings) -> bytes:
     draw = ImageDraw.Draw(card)
     draw.rectangle((0, HEIGHT - BAND_HEIGHT, WIDTH, HEIGHT), "white")
     left, band_middle = MARGIN, HEIGHT - BAND_HEIGHT // 2
-    if network.logo and is_public_image(network.logo):
-        with suppress(OSError), network.logo.open_file() as file:  # The file may be missing.
-            logo = Image.open(file).convert("RGBA")
-            logo.thumbnail((320, BAND_HEIGHT - 50))
-            card.paste(logo, (left, band_middle - logo.height // 2), logo)
-            left += logo.width + MARGIN // 2
+    if content := get_logo_png(network):
+        logo = Image.open(BytesIO(content))
+        logo.thumbnail((320, BAND_HEIGHT - 50))
+        card.paste(logo, (left, band_middle - logo.height // 2), logo)
+        left += logo.width + MARGIN // 2
     for text, position, size, fill in (
         (network.name, (MARGIN, (HEIGHT - BAND_HEIGHT) // 2), 60 if network.name[50:] else 88, "white"),
         (network.structure_label, (left, band_middle), 34, colour),

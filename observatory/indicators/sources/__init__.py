@@ -9,8 +9,18 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 
+from association.governance.models import Meeting
+from association.groups.models import GroupMeeting, GroupRole
+from association.membership.models import Membership, Signature
+from association.organisations.models import Partnership
+from cms.site.pages.models import NewsPage
+from knowledge.models import GuidelineFeedback, GuidelineVersion
+from newsletter.sending.models import Campaign
+from observatory.audits.models import PracticeAudit
 from observatory.indicators.models import Topic
 from observatory.indicators.sources import association_life, boards, network_output
+from observatory.sentinels.models import Cycle
+from training.catalogue.models import CourseSession
 
 
 @dataclass(frozen=True)
@@ -118,14 +128,43 @@ INDICATOR_SOURCES = {
 #: These indicators reflect the state on the day they are read, so they are recorded at the end of each year.
 SNAPSHOT_CODES = ("rcp.informatisees", "referentiels.publies", "referentiels.en_retard", "site.medicaments")
 
-#: For each report chapter, a function that takes a Year and returns a list of (title, headings, rows).
-CHAPTER_TABLES = {
-    Topic.NETWORK: association_life.get_member_tables,
-    Topic.BODIES: association_life.get_governing_body_tables,
-    Topic.TEAM: association_life.get_partner_tables,
-    Topic.GROUPS: association_life.get_group_tables,
-    Topic.QUALITY: network_output.get_audit_tables,
-    Topic.EXPERTISE: network_output.get_sentinel_tables,
-    Topic.INDEPENDENCE: network_output.get_funder_tables,
-    Topic.FINANCES: network_output.get_finance_tables,
+#: The register behind the indicators that have a code or a prefix, as (model, date field).
+REGISTERS = {
+    "membres": (Membership, "active_from"),
+    "membres.signatures": (Signature, "signed_on"),
+    "instances": (Meeting, "starts_at"),
+    "equipe": (Partnership, "start_on"),
+    "groupes": (GroupRole, "start_on"),
+    "groupes.reunions": (GroupMeeting, "starts_at"),
+    "referentiels": (GuidelineVersion, "validated_on"),
+    "referentiels.avis": (GuidelineFeedback, "received_at"),
+    "audits": (PracticeAudit, "ended_on"),
+    "sentinelles": (Cycle, "opened_on"),
+    "site.actualites": (NewsPage, "published_on"),
+    "lettres": (Campaign, "approved_at"),
+    "formations": (CourseSession, "starts_at"),
+}
+
+
+def is_before_register(code: str, year: int) -> bool:
+    """Tell whether an indicator's register was still empty in a year: its count is then unknown, not 0."""
+    model, field = REGISTERS.get(code) or REGISTERS.get(code.partition(".")[0], (None, ""))
+    return model is not None and not model.objects.filter(**{f"{field}__year__lte": year}).exists()
+
+
+#: For each report chapter, the functions that take a ReportingYear and return a list of (title, headings,
+#: rows). A fourth item shows the rows in the chapter, as "bars", a "map" or "named_items", instead of as a
+#: table of the annex; a fifth is a note. The steering app adds its projects.
+CHAPTER_TABLES: dict[str, list[Callable]] = {
+    Topic.NETWORK: [association_life.get_member_tables],
+    Topic.BODIES: [association_life.get_governing_body_tables],
+    Topic.TEAM: [association_life.get_partner_tables],
+    Topic.GROUPS: [association_life.get_group_tables],
+    Topic.ORGANISATION: [boards.get_board_tables],
+    Topic.QUALITY: [network_output.get_quality_tables],
+    Topic.EXPERTISE: [network_output.get_sentinel_tables],
+    Topic.INFORMATION: [network_output.get_course_tables],
+    Topic.INDEPENDENCE: [network_output.get_funder_tables],
+    Topic.FINANCES: [network_output.get_finance_tables],
+    Topic.OUTLOOK: [network_output.get_planned_review_tables],
 }

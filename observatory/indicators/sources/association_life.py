@@ -18,6 +18,7 @@ from association.membership.backoffice.reports import get_member_snapshots
 from association.membership.dues.rules import DueState
 from association.membership.models import Due, Membership, Signature
 from association.organisations.models import Department, Partnership
+from cms.core.french import format_count
 from observatory.indicators.sources.year import ReportingYear
 
 
@@ -61,13 +62,11 @@ def get_member_tables(year: ReportingYear) -> list[tuple]:
     names = dict(
         Department.objects.filter(pk__in={member.department for member in now}).values_list("pk", "name")
     )
-    counts = {
-        "Collège": Counter(member.college or "Sans collège" for member in now),
-        "Département": Counter(names.get(member.department, "Non précisé") for member in now),
-    }
+    by_college = Counter(member.college or "Sans collège" for member in now)
+    by_department = Counter(names.get(member.department, "Non précisé") for member in now)
     return [
-        (f"Membres par {name.lower()}", [name, "Membres"], counter.most_common())
-        for name, counter in counts.items()
+        ("Membres par département", ["Département", "Membres"], by_department.most_common(), "map"),
+        ("Membres par collège", ["Collège", "Membres"], by_college.most_common(), "bars"),
     ]
 
 
@@ -108,7 +107,7 @@ def count_resolutions(year: ReportingYear) -> int:
 
 def get_governing_body_tables(year: ReportingYear) -> list[tuple]:
     rows = get_held_meetings(year).values_list("body__name").annotate(Count("pk")).order_by("body__order")
-    return [("Séances par instance", ["Instance", "Séances"], rows)]
+    return [("Séances par instance", ["Instance", "Séances"], rows, "bars")]
 
 
 def _get_partner_names(year: ReportingYear) -> list[str]:
@@ -125,7 +124,9 @@ def count_partners(year: ReportingYear) -> int:
 
 
 def get_partner_tables(year: ReportingYear) -> list[tuple]:
-    return [("Partenaires", ["Organisation"], [[name] for name in year.cached(_get_partner_names)])]
+    return [
+        ("Partenaires", ["Organisation"], [[name] for name in year.cached(_get_partner_names)], "named_items")
+    ]
 
 
 def count_groups(year: ReportingYear) -> int:
@@ -156,11 +157,20 @@ def get_group_attendance_ratio(year: ReportingYear) -> tuple[int, int]:
 
 def get_group_tables(year: ReportingYear) -> list[tuple]:
     breakdowns = composition.get_composition(on=year.day)
-    return [
+    held = Q(meetings__state=GroupMeeting.State.HELD, meetings__starts_at__date__range=year.period)
+    groups = WorkingGroup.objects.annotate(held=Count("meetings", filter=held)).filter(
+        Q(held__gt=0) | Q(pk__in=WorkingGroup.objects.running(year.day))
+    )
+    rows = [
+        (group.name, format_count(group.held, "réunion") if group.held else "")
+        for group in groups.order_by("name")
+    ]
+    return [("Les groupes de l’année", ["Groupe", "Réunions"], rows, "named_items")] + [
         (
             f"Participants : {breakdown.title.lower()}",
             [breakdown.title, "Personnes"],
             [(part.label, part.count) for part in breakdown.parts if part.count],
+            "bars",
         )
         for breakdown in map(breakdowns.get_breakdown, ("family", "facility"))
     ]

@@ -1,19 +1,23 @@
 """Tumour board figures. Yearly totals come from meeting dates, never from sums of fortnights."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Collection
 from decimal import Decimal
+from typing import cast
 
-from django.db.models import Count, OuterRef, Q, Subquery, Sum
+from django.db import models
+from django.db.models import Case, Count, Min, OuterRef, Q, Subquery, Sum, When
 from django.db.models.functions import Coalesce
+from django.utils.text import capfirst
 
 from care.models import CentreAttachment, TumorBoard
 from cms.core.dated import ends_after_q, today
 from observatory.activity import rules
 from observatory.activity.rules import MIN_COVERAGE, describe_same_boards
 from observatory.configuration import ObservatorySettings
-from observatory.indicators.models import IndicatorValue
+from observatory.indicators.models import Indicator, IndicatorValue
 from observatory.indicators.rules import Coverage, Unit, Value, YearOnYearComparison, format_terms
+from observatory.indicators.small_counts import MASKED_LABEL, get_suppressed_cells
 from observatory.indicators.sources.year import ReportingYear
 from observatory.uploads.models import FortnightTotal, MeetingCount
 from observatory.uploads.rules.counts import Counts
@@ -206,14 +210,77 @@ def compare_fortnights(
     return YearOnYearComparison(*totals, f"{same_boards} et les mêmes quinzaines, {period}")
 
 
-def _get_dcc_flags(year: ReportingYear) -> list[bool]:
-    """Return `uses_dcc` for each board that is running on the last day counted."""
+def _break_down_activity(year: ReportingYear, name_by_board: dict[int, str]) -> list[tuple]:
+    """Return (name, boards counted, meetings, cases) for each group of boards, the most cases first."""
+    groups = defaultdict(list)
+    for row in year.cached(_get_board_sums):
+        groups[name_by_board[row["board"]]].append(row)
+    cases = {name: cast(int | None, _compute_total(rows, "cases")) for name, rows in groups.items()}
+    hidden = get_suppressed_cells({name: count for name, count in cases.items() if count})
+    listed = Counter(name_by_board.values())
+    return [
+        (
+            name,
+            f"{len({row['board'] for row in groups[name]})} sur {listed[name]}",
+            _compute_total(groups[name], "meetings"),
+            MASKED_LABEL if name in hidden else cases.get(name),
+        )
+        for name in sorted(listed, key=lambda name: (name in hidden, -(cases.get(name) or 0), name))
+    ]
+
+
+def get_board_tables(year: ReportingYear) -> list[tuple]:
+    """Return the map of the boards, and their activity by cancer site, department and 3C."""
+    boards = TumorBoard.objects.filter(pk__in=[board.pk for board in year.cached(count_fortnights)])
+    names = boards.annotate(site_count=Count("sites"), site=Min("sites__label")).values_list(
+        "pk",
+        Case(When(site_count=1, then="site"), default=models.Value("Plusieurs localisations")),
+        Coalesce("organisation__department__name", models.Value("Non précisé")),
+        Coalesce("centre__display_name", models.Value("Sans 3C")),
+    )
+    by_department = Counter(department for _, department in year.cached(_get_running_boards))
+    tables: list[tuple] = [
+        ("RCP de l’annuaire, par département", ["Département", "RCP"], by_department.most_common(), "map")
+    ]
+    if (
+        not year.cached(_get_board_sums)
+        or Indicator.objects.filter(code="rcp.dossiers", public=False).exists()
+    ):
+        return tables
+    note = f"D’après l’activité transmise par séance, hors totaux annuels des 3C : {get_coverage(year).text}."
+    activity = {
+        heading: _break_down_activity(year, {row[0]: row[column] for row in names})
+        for column, heading in enumerate(("localisation", "département", "3C"), start=1)
+    }
+    cases = [(row[0], row[-1]) for row in activity["localisation"] if isinstance(row[-1], int)]
+    return [
+        *tables,
+        ("Dossiers présentés, par localisation", ["Localisation", "Dossiers"], cases, "bars", note),
+        *(
+            (
+                f"Activité des RCP par {heading}",
+                [capfirst(heading), "RCP comptées", "Séances", "Dossiers"],
+                rows,
+                "table",
+                note,
+            )
+            for heading, rows in activity.items()
+        ),
+    ]
+
+
+def _get_running_boards(year: ReportingYear) -> list[tuple[bool, str]]:
+    """Return `uses_dcc` and the department of each board that is running on the last day counted."""
     listed = TumorBoard.objects.validated().running(year.day).filter(opened_on__lte=year.day)
-    return list(listed.values_list("uses_dcc", flat=True))
+    return list(
+        listed.values_list(
+            "uses_dcc", Coalesce("organisation__department__name", models.Value("Non précisé"))
+        )
+    )
 
 
 def count_boards(year: ReportingYear) -> int | None:
-    return len(year.cached(_get_dcc_flags)) or None
+    return len(year.cached(_get_running_boards)) or None
 
 
 def get_computerised_ratio(year: ReportingYear) -> tuple[int, int] | None:
@@ -221,7 +288,8 @@ def get_computerised_ratio(year: ReportingYear) -> tuple[int, int] | None:
 
     The directory keeps no history of this, so a past year has only its year-end snapshot.
     """
-    return None if year.is_over else (sum(year.cached(_get_dcc_flags)), len(year.cached(_get_dcc_flags)))
+    boards = year.cached(_get_running_boards)
+    return None if year.is_over else (sum(uses_dcc for uses_dcc, _ in boards), len(boards))
 
 
 def get_exhaustiveness_ratio(year: ReportingYear) -> tuple[int, Decimal] | None:

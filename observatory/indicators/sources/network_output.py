@@ -14,12 +14,13 @@ from django.db.models import Count, QuerySet, Sum
 from django.utils import timezone
 from django.utils.text import capfirst
 
-from cms.core.french import format_count
+from cms.core.french import format_count, french_date
 from cms.site.pages.models import NewsPage
+from cms.site.pages.navigation import filter_public_pages
 from cms.site.traffic.yearly_figures import get_yearly_series
 from knowledge.drugs.backoffice.drug_sheets_by_year import count_drug_sheets_by_year as drug_sheets_by_year
 from knowledge.guidelines.rules import State, is_overdue
-from knowledge.models import GuidelineFeedback, GuidelineVersion
+from knowledge.models import GuidelineFeedback, GuidelinePage, GuidelineVersion
 from newsletter.sending.models import Campaign
 from observatory.audits.models import PracticeAudit, PracticeMeasure
 from observatory.indicators.rules import Coverage, Unit, format_indicator_value
@@ -34,15 +35,18 @@ from training.registration.models import FeedbackAnswer
 from training.registration.models.feedback import QuestionnaireStage
 
 
-def _get_review_dates(year: ReportingYear) -> dict[int, date | None]:
-    """Map each guideline that was online to the review date of its version of that time."""
+def _get_review_dates(year: ReportingYear) -> dict[tuple[int, str], date]:
+    """Map the id and title of each guideline that was online to its review date at that time."""
     versions = GuidelineVersion.objects.filter(
         validated_on__lte=year.day, published_at__isnull=False, page__live=True, page__family="referentiel"
     )
     versions = versions.exclude(
         page__lifecycle__state=State.WITHDRAWN, page__lifecycle__state_since__lte=year.day
     )
-    return dict(versions.order_by("number").values_list("page", "review_due"))
+    return {
+        row[:2]: row[2]
+        for row in versions.order_by("number").values_list("page", "page__title", "review_due")
+    }
 
 
 def count_guidelines(year: ReportingYear) -> int:
@@ -81,12 +85,34 @@ def get_adherence_ratio(year: ReportingYear) -> tuple[int, int] | None:
     return (totals["compliant_count"], totals["sample"]) if totals["sample"] else None
 
 
-def get_audit_tables(year: ReportingYear) -> list[tuple]:
+def get_planned_review_tables(year: ReportingYear) -> list[tuple]:
+    rows = sorted(
+        (title, f"échéance : {french_date(due, 'F Y')}")
+        for (_, title), due in year.cached(_get_review_dates).items()
+        if due.year <= year.number + 1
+    )
+    return [
+        (f"Référentiels à réviser en {year.number + 1}", ["Référentiel", "Échéance"], rows, "named_items")
+    ]
+
+
+def get_quality_tables(year: ReportingYear) -> list[tuple]:
+    versions = GuidelineVersion.objects.filter(
+        validated_on__range=year.period,
+        page__in=filter_public_pages(GuidelinePage.objects.filter(family="referentiel")),
+    )
+    guidelines = [
+        (title, f"version {number}, validée le {french_date(day, 'j F')}")
+        for day, title, number in sorted(versions.values_list("validated_on", "page__title", "number"))
+    ]
     rows = [
         (measure.audit.title, measure.criterion, measure.public_result, measure.target)
         for measure in _get_audit_measures(year).select_related("audit").order_by("audit_id", "sort_order")
     ]
-    return [("Audits de pratiques", ["Audit", "Critère", "Résultat", "Cible"], rows)]
+    return [
+        ("Référentiels validés ou révisés", ["Référentiel", "Version"], guidelines, "named_items"),
+        ("Audits de pratiques", ["Audit", "Critère", "Résultat", "Cible"], rows),
+    ]
 
 
 def get_sentinel_response_ratio(year: ReportingYear) -> tuple[int, int]:
@@ -111,6 +137,7 @@ def get_sentinel_tables(year: ReportingYear) -> list[tuple]:
             "Difficultés nouvelles, par thème",
             ["Thème", "Signalements"],
             year.cached(_count_difficulties_by_theme).most_common(),
+            "bars",
         )
     ]
 
@@ -153,9 +180,22 @@ def count_newsletter_issues(year: ReportingYear) -> int:
     )
 
 
-def count_course_sessions(year: ReportingYear) -> int:
+def _count_sessions_by_course(year: ReportingYear) -> Counter[str]:
     network_sessions = CourseSession.objects.not_cancelled().network_training()
-    return network_sessions.filter(starts_at__date__range=year.period, ends_at__lt=timezone.now()).count()
+    held = network_sessions.filter(starts_at__date__range=year.period, ends_at__lt=timezone.now())
+    return Counter(held.order_by("course__title").values_list("course__title", flat=True))
+
+
+def count_course_sessions(year: ReportingYear) -> int:
+    return year.cached(_count_sessions_by_course).total()
+
+
+def get_course_tables(year: ReportingYear) -> list[tuple]:
+    rows = [
+        (title, format_count(count, "session"))
+        for title, count in year.cached(_count_sessions_by_course).items()
+    ]
+    return [("Les formations de l’année", ["Formation", "Sessions"], rows, "named_items")]
 
 
 def _get_learners(year):
@@ -265,4 +305,9 @@ def get_finance_tables(year: ReportingYear) -> list[tuple]:
                 [(str(year.number), shown(get_income(year) - get_spending(year)))],
             )
         )
-    return tables
+    spent = [
+        (line.label, shown(line.actual))
+        for line in year.cached(_get_finance_lines)
+        if line.is_spent and line.actual
+    ]
+    return [("Charges de l’exercice, par poste", ["Poste", "Réalisé"], spent, "bars"), *tables]

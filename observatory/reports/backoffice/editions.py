@@ -11,7 +11,7 @@ from django.utils.html import format_html_join
 from django.views.generic import View
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
-from cms.backoffice.display import AbsoluteDateColumn, link
+from cms.backoffice.display import link
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
@@ -19,9 +19,9 @@ from cms.core.french import format_count, french_date
 from cms.documents import exports
 from observatory.indicators.services import FIRST_YEAR
 from observatory.models import Edition, EditionDelivery, ObservatoryPage, Report
-from observatory.reports import services
+from observatory.reports import rendering, services
 from observatory.reports.content import EditionContent, get_changes_since
-from observatory.reports.downloads import download_edition_file
+from observatory.reports.downloads import download_document, download_edition_file
 
 SENDING_COLUMNS = ["À", "Destinataire", "Adresse", "Date", "Statut"]
 HEADING_BY_RECIPIENT_TYPE = {
@@ -109,7 +109,10 @@ class ResolutionChoiceField(forms.ModelChoiceField):
 class ApproveEditionView(TransitionView):
     slug, label, icon = "approuver", "Associer la délibération", "check"
     service, service_argument = staticmethod(services.approve_edition), "edition"
-    consequences = ["Le site indiquera l’instance qui a approuvé cette version et la date du vote."]
+    consequences = [
+        "L’instance et la date du vote seront indiquées sur le site, et dans le PDF si cette version n’est "
+        "ni publiée ni envoyée."
+    ]
 
     @classmethod
     def is_possible(cls, edition):
@@ -241,6 +244,9 @@ class EditionFileView(PermissionCheckedMixin, View):
                 get_delivery_rows(edition),
                 in_memory=True,
             )
+        if what == "docx":
+            document = rendering.build_document(edition.content, edition.reference, edition.approval)
+            return download_document(document, f"{edition.kind}-{edition.year}", as_word=True)
         return download_edition_file(edition, what)
 
 
@@ -307,7 +313,11 @@ class EditionDetailView(RecordInspectView):
 
     def get_sections(self):
         edition, sent = self.object, get_delivery_rows(self.object)
-        files = [("PDF", self.address("pdf")), ("Chiffres (CSV)", self.address("csv"))]
+        files = [
+            ("PDF", self.address("pdf")),
+            ("Word", self.address("docx")),
+            ("Chiffres (CSV)", self.address("csv")),
+        ]
         files += [
             (item["title"], self.address(f"annexe-{rank}"))
             for rank, item in enumerate(edition.content["annexes"], start=1)
@@ -322,7 +332,6 @@ class EditionDetailView(RecordInspectView):
             "frozen_by",
             "reason",
             ("Approuvée par", lambda item: item.approval),
-            "sha256",
         ]
         sections = [self.build_fields_section("Version", facts)]
         if self.moves:
@@ -357,15 +366,17 @@ class EditionViewSet(RecordViewSet):
     inspect_view_class = EditionDetailView
     form_fields = ()
     transitions = (PublishEditionView, SendEditionView, ApproveEditionView, WithdrawEditionView)
-    list_display = [
-        "__str__",
-        AbsoluteDateColumn("frozen_on", label="Validée le"),
-        AbsoluteDateColumn("published_on", label="Publiée le"),
-    ]
     extra_views = (
         ("arreter/<slug:kind>/<int:year>/", FreezeEditionView, "freeze"),
         ("fichier/<int:pk>/<slug:what>/", EditionFileView, "file"),
     )
+
+    def get_url_name(self, view_name):
+        """Send the links to the list to that of the reports, on whose pages the editions are listed."""
+        return "report:index" if view_name == "index" else super().get_url_name(view_name)
+
+    def get_urlpatterns(self):
+        return [url for url in super().get_urlpatterns() if url.name not in ("index", "index_results")]
 
     def get_queryset(self, request):
         return Edition.objects.with_superseded()

@@ -35,7 +35,7 @@ from knowledge.models import GuidelinePage
 from observatory.indicators.backoffice.actions import get_requested_year
 from observatory.indicators.models import Topic
 from observatory.models import Highlight, Report
-from observatory.reports import services
+from observatory.reports import drafts
 from training.catalogue.event_access import filter_allowed
 from training.catalogue.models import Course
 
@@ -154,7 +154,7 @@ class EditHighlightView(ActionView):
         return super().post(request, *args, **kwargs)
 
     def perform(self, data):
-        services.save_highlight(highlight=self.form.instance)
+        drafts.save_highlight(highlight=self.form.instance)
         self.success_message = f"l’élément est ajouté au rapport de {data['on'].year}."
 
 

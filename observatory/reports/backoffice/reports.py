@@ -2,6 +2,7 @@
 
 from django import forms
 from django.core.exceptions import PermissionDenied
+from django.db.models import OuterRef, Subquery
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -10,19 +11,20 @@ from wagtail.admin.panels import FieldRowPanel, InlinePanel
 from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.people.models import User
-from cms.backoffice.display import link
+from cms.backoffice.display import AbsoluteDateColumn, link
 from cms.backoffice.fields import DatePickerField
-from cms.backoffice.private_files import generated_file_response
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.uploaded_documents import DocumentField
 from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
+from cms.core.rich_text import html_to_text
 from observatory.indicators.backoffice.actions import year_field
 from observatory.models import Chapter, Edition, Report
-from observatory.reports import rendering, rules, services
-from observatory.reports.backoffice import highlights
+from observatory.reports import drafts, rendering, rules, services
+from observatory.reports.backoffice import figure_editor, highlights
 from observatory.reports.content import EditionContent
+from observatory.reports.downloads import download_document
 
 REPORT_EDITION_KIND = Edition.Kind.REPORT
 
@@ -36,20 +38,18 @@ class CreateReportView(ActionView):
     permission_required = "add"
     form_class = ReportYearForm
     consequences = [
-        "Les chapitres sont créés avec leurs chiffres et les éléments marqués « Pour le rapport » dans "
-        "l’année. Rien n’est publié à cette étape."
+        "Un premier brouillon complet est rédigé : textes, chiffres clés, graphiques, cartes, projets, "
+        "référentiels, groupes et formations de l’année. Rien n’est publié à cette étape."
     ]
 
     def perform(self, data):
-        return services.open_report(user=self.request.user, **data)
+        return drafts.draft_report(user=self.request.user, **data)
 
 
 class ChapterForm(forms.Form):
-    text = forms.CharField(
-        label="Texte", max_length=20000, required=False, widget=forms.Textarea({"rows": 12}),
-        help_text="Pour insérer un chiffre, cliquez dessus dans la liste : il sera mis à jour "
-        "automatiquement.",
-    )  # fmt: skip
+    text = Chapter._meta.get_field("text").formfield(
+        help_text="Pour insérer un chiffre, cliquez dessus dans « Chiffres à citer » : il restera à jour."
+    )
     displayed_version = forms.CharField(widget=forms.HiddenInput)
     owner = forms.ModelChoiceField(
         User.objects.filter(is_active=True, groups__isnull=False).distinct().order_by("last_name"),
@@ -57,18 +57,6 @@ class ChapterForm(forms.Form):
         help_text="Cette personne est prévenue, et peut écrire ce chapitre.",
     )  # fmt: skip
     due_on = DatePickerField("Échéance", required=False)
-
-
-def get_frozen_chapter_text(year: int, topic: str) -> str:
-    """Return a chapter's text, with figures filled in, from the latest edition of a year, or ""."""
-    content = (
-        Edition.objects.filter(kind=REPORT_EDITION_KIND, year=year).values_list("content", flat=True).first()
-    )
-    return (
-        next((chapter["text"] for chapter in content["chapters"] if chapter["key"] == topic), "")
-        if content
-        else ""
-    )
 
 
 class EditChapterView(ActionView):
@@ -84,6 +72,9 @@ class EditChapterView(ActionView):
         if not (self.keeps or chapters.filter(pk=kwargs["pk"], owner=request.user).exists()):
             raise PermissionDenied
         self.chapter = get_object_or_404(chapters, pk=kwargs["pk"])
+        self.content = EditionContent(REPORT_EDITION_KIND, self.chapter.report.year)
+        previous = chapters.filter(report__year=self.content.year - 1, topic=self.chapter.topic).first()
+        self.previous_text = previous.text if previous else ""
         return super().dispatch(request, *args, **kwargs)
 
     def get_page_title(self):
@@ -105,7 +96,9 @@ class EditChapterView(ActionView):
     def get_initial(self):
         chapter = self.chapter
         return {
-            "text": chapter.text,
+            "text": figure_editor.show_figures(
+                self.previous_text if "reprendre" in self.request.GET else chapter.text, self.content.by_code
+            ),
             "displayed_version": services.get_chapter_digest(chapter),
             "owner": chapter.owner,
             "due_on": chapter.due_on,
@@ -123,31 +116,25 @@ class EditChapterView(ActionView):
         return super().form_invalid(form)
 
     def perform(self, data):
+        data["text"] = figure_editor.restore_placeholders(data["text"])
         services.save_chapter(chapter=self.chapter, user=self.request.user, **data)
         return self.chapter
 
     def get_context_data(self, **kwargs):
-        chapter, year = self.chapter, self.chapter.report.year
-        content = EditionContent(REPORT_EDITION_KIND, year)
-        chapter_figures = content.get_topic_figures(chapter.topic)
-        previous_text = (
-            Chapter.objects.filter(report__year=year - 1, topic=chapter.topic)
-            .values_list("text", flat=True)
-            .first()
-        )
+        chapter, content = self.chapter, self.content
+        known = [figure for figure in content.by_code.values() if figure["value"]]
+        chapter_figures = [figure for figure in content.get_topic_figures(chapter.topic) if figure in known]
         return super().get_context_data(**kwargs) | {
             "label": str(chapter),
             "chapter": chapter,
             "objections": content.get_chapter_problems(chapter),
-            "preview": rules.fill_placeholders(chapter.text, content.by_code),
-            "earlier": previous_text,
-            "earlier_read": get_frozen_chapter_text(year - 1, chapter.topic) or previous_text,
+            "preview": content.render_text(chapter.text),
+            "earlier": self.previous_text
+            and EditionContent(REPORT_EDITION_KIND, content.year - 1).render_text(self.previous_text),
             "typed": rules.find_hardcoded_numbers(chapter.text),
-            "is_stale": bool(previous_text) and previous_text == chapter.text,
+            "is_stale": bool(chapter.text) and html_to_text(self.previous_text) == html_to_text(chapter.text),
             "figures": chapter_figures,
-            "others": [
-                item for item in content.by_code.values() if item["value"] and item not in chapter_figures
-            ],
+            "others": [figure for figure in known if figure not in chapter_figures],
             "highlights": [item for item in content.highlights if item.topic == chapter.topic],
         }
 
@@ -192,16 +179,16 @@ class DetachAnnexView(TransitionView):
         return self.object
 
 
-class DraftPdfView(PermissionCheckedMixin, View):
+class DraftFileView(PermissionCheckedMixin, View):
     model = None
     permission_required = "view"
 
     def get(self, request, pk):
         year = get_object_or_404(Report, pk=pk).year
-        return generated_file_response(
-            rendering.render_edition_pdf(EditionContent(REPORT_EDITION_KIND, year).serialize(), "Brouillon"),
-            f"brouillon-{year}.pdf",
+        document = rendering.build_document(
+            EditionContent(REPORT_EDITION_KIND, year).serialize(), "Brouillon"
         )
+        return download_document(document, f"brouillon-{year}", as_word="word" in request.GET)
 
 
 class ReportDetailView(RecordInspectView):
@@ -216,8 +203,8 @@ class ReportDetailView(RecordInspectView):
     def get_summary(self):
         chapters = self.content.chapters
         return (
-            f"{sum(bool(chapter.text) for chapter in chapters)} chapitres écrits sur {len(chapters)}. "
-            "Les chiffres sont mis à jour automatiquement."
+            f"{sum(bool(chapter.text and chapter.written_at) for chapter in chapters)} chapitres écrits "
+            f"sur {len(chapters)}. Les chiffres sont mis à jour automatiquement."
         )
 
     def get_notices(self):
@@ -230,6 +217,7 @@ class ReportDetailView(RecordInspectView):
         report = self.object
         links = [
             ("Lire le brouillon (PDF)", "view", reverse("report:draft", args=[report.pk])),
+            ("Télécharger (Word)", "download", reverse("report:draft", args=[report.pk], query={"word": 1})),
             ("Saisir les comptes annuels", "edit", reverse("report:edit", args=[report.pk])),
             (
                 "Valider la version définitive",
@@ -241,13 +229,13 @@ class ReportDetailView(RecordInspectView):
             {"label": label, "icon": icon, "url": url, "is_destructive": False, "is_primary": icon == "lock"}
             for label, icon, url in links
         ]
-        return [*actions[:2], *super().get_action_buttons(), actions[2]]
+        return [*actions[:3], *super().get_action_buttons(), actions[3]]
 
     def get_chapter_status(self, chapter: Chapter) -> str:
         if self.content.get_chapter_problems(chapter):
             return "À corriger"
-        if not chapter.text:
-            return "Texte à écrire"
+        if not (chapter.text and chapter.written_at):
+            return "Texte proposé, à relire" if chapter.text else "Texte à écrire"
         provisional = any(figure["provisional"] for figure in self.content.get_topic_figures(chapter.topic))
         return f"Écrit le {french_date(chapter.written_at, 'j F')}" + (
             ", chiffres provisoires" if provisional else ""
@@ -286,7 +274,7 @@ class ReportDetailView(RecordInspectView):
                 french_date(record.frozen_on),
                 french_date(record.published_on),
             ]
-            for record in Edition.objects.filter(kind=REPORT_EDITION_KIND, year=year).defer("content")
+            for record in Edition.objects.filter(year=year).defer("content")
         ]
         annexes = [[record.title] for record in self.object.annexes.all() if not record.withdrawn]
         return [
@@ -315,18 +303,26 @@ class ReportViewSet(RecordViewSet):
         ),
         "legal_basis",
     ]
-    list_display = ["__str__"]
+    list_display = [
+        "__str__",
+        AbsoluteDateColumn("frozen_on", label="Validé le"),
+        AbsoluteDateColumn("published_on", label="Publié le"),
+    ]
     transitions = (AttachAnnexView, DetachAnnexView)
     extra_views = (
         ("chapitre/<int:pk>/", EditChapterView, "chapter"),
-        ("brouillon/<int:pk>/", DraftPdfView, "draft"),
+        ("brouillon/<int:pk>/", DraftFileView, "draft"),
         ("etoile/<slug:kind>/<int:pk>/", highlights.HighlightFromRecordView, "star"),
         ("fait/", highlights.EditHighlightView, "new_highlight"),
         ("fait/<int:pk>/", highlights.EditHighlightView, "highlight"),
     )
 
     def get_queryset(self, request):
-        return Report.objects.prefetch_related("annexes")
+        editions = Edition.objects.filter(kind=REPORT_EDITION_KIND, year=OuterRef("year"))
+        return Report.objects.prefetch_related("annexes").annotate(
+            frozen_on=Subquery(editions.values("frozen_on")[:1]),
+            published_on=Subquery(editions.published().values("published_on")[:1]),
+        )
 
 
 report_viewset = ReportViewSet()

@@ -1,0 +1,61 @@
+"""Figures in the rich text editor: it shows their values, whereas the stored text holds placeholders."""
+
+import re
+
+from django.utils.html import format_html
+from draftjs_exporter.dom import DOM
+from wagtail import hooks
+from wagtail.admin.rich_text.converters.html_to_contentstate import InlineEntityElementHandler
+from wagtail.admin.rich_text.editors.draftail.features import EntityFeature
+
+from cms.core.rich_text import html_to_text
+from observatory.reports import rules
+
+FIGURE_PATTERN = re.compile(r'<span data-figure="([^"]*)">(.*?)</span>', re.DOTALL)
+
+
+class FigureHandler(InlineEntityElementHandler):
+    mutability = "IMMUTABLE"
+
+    def get_attribute_data(self, attrs):
+        return {"code": attrs["data-figure"]}
+
+
+@hooks.register("register_rich_text_features")
+def register_figure_feature(features):
+    feature = EntityFeature({"type": "FIGURE", "attributes": ["code"]}, js=["js/report-figures.js"])
+    features.register_editor_plugin("draftail", "report-figure", feature)
+    features.register_converter_rule(
+        "contentstate",
+        "report-figure",
+        {
+            "from_database_format": {"span[data-figure]": FigureHandler("FIGURE")},
+            "to_database_format": {
+                "entity_decorators": {
+                    "FIGURE": lambda props: DOM.create_element(
+                        "span", {"data-figure": props["code"]}, props["children"]
+                    )
+                }
+            },
+        },
+    )
+
+
+def show_figures(text: str, figures: dict[str, dict]) -> str:
+    """Convert a stored text for the editor. A placeholder that has no value is shown as it is."""
+    return rules.PLACEHOLDER_PATTERN.sub(
+        lambda match: (
+            format_html('<span data-figure="{}">{}</span>', match[1], value)
+            if (value := rules.quote_figure(match[1], figures))
+            else match[0]
+        ),
+        text,
+    )
+
+
+def restore_placeholders(html: str) -> str:
+    """Convert the editor's text for storage. One without any word becomes ""."""
+    text = FIGURE_PATTERN.sub(
+        lambda match: f"<b>[[{match[1]}]]</b>" if "<b>" in match[2] else f"[[{match[1]}]]", html
+    )
+    return text if html_to_text(text) else ""

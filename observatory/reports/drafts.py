@@ -1,0 +1,50 @@
+"""Services that fill a draft report: its proposed texts and its highlights."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+from django.template.loader import render_to_string
+
+from observatory.models import Edition, Highlight, ObservatorySettings, Report
+from observatory.reports import rules
+from observatory.reports.content import EditionContent
+from observatory.reports.services import open_report
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+
+@transaction.atomic
+def draft_report(*, year: int, user: User | None = None) -> Report:
+    """Open the report of a year, and propose a text for each chapter that nobody has written.
+
+    The proposed sentences are the lines of a template. One whose figures are unknown or zero is left out.
+    """
+    report = open_report(year=year, user=user)
+    figures = EditionContent(Edition.Kind.REPORT, year).by_code
+    known = {code: figure for code, figure in figures.items() if figure["number"] not in ("", "0")}
+    for chapter in report.chapters.filter(text="", written_at=None):
+        lines = render_to_string("observatory/proposed_chapter.html", {"topic": chapter.topic, "year": year})
+        kept = " ".join(
+            line.strip() for line in lines.splitlines() if not rules.find_text_problems(line, known)
+        )
+        chapter.text = "".join(f"<p>{part.strip()}</p>" for part in kept.split("<hr>") if part.strip())
+        chapter.save(update_fields=["text"])
+    return report
+
+
+@transaction.atomic
+def save_highlight(*, highlight: Highlight) -> None:
+    """Save a highlight under the year of its date, unless it is new and duplicates an existing one."""
+    ObservatorySettings.locked()
+    duplicate_lookup: dict[str, str | date] = (
+        {"source_key": highlight.source_key}
+        if highlight.source_key
+        else {"title": highlight.title, "on": highlight.on}
+    )
+    if highlight.pk or not Highlight.objects.filter(**duplicate_lookup).exists():
+        highlight.year = highlight.on.year
+        highlight.save()

@@ -1,0 +1,37 @@
+"""The projects named in the activity report. It is public, so only those shown on the site are."""
+
+from observatory.indicators.models import Topic
+from observatory.indicators.sources import CHAPTER_TABLES
+from observatory.indicators.sources.year import ReportingYear
+from steering.projects.models import Phase, Project
+
+
+def _get_projects_under_way(year: int) -> list[tuple[Project, Phase]]:
+    """Return the projects under way at some point of a year, each with its last phase by the end of it."""
+    phases = Phase.objects.filter(project__public=True, on__year__lte=year).select_related("project")
+    last_phases = {phase.project: phase for phase in phases}
+    return [
+        (project, phase)
+        for project, phase in last_phases.items()
+        if phase.name not in Phase.FINAL_PHASES or phase.on.year == year
+    ]
+
+
+def get_project_tables(year: ReportingYear) -> list[tuple]:
+    rows = [
+        (project.title, f"{project.summary} Phase : {str(phase).lower()}.")
+        for project, phase in _get_projects_under_way(year.number)
+    ]
+    return [("Les projets de l’année", ["Projet", "Objet"], rows, "named_items")]
+
+
+def get_planned_project_tables(year: ReportingYear) -> list[tuple]:
+    rows = [
+        (project.title, f"phase prévue : {str(phase).lower()}" if phase.on.year > year.number else "")
+        for project, phase in _get_projects_under_way(year.number + 1)
+    ]
+    return [(f"Projets de {year.number + 1}", ["Projet", "Phase"], rows, "named_items")]
+
+
+CHAPTER_TABLES[Topic.EXPERTISE].insert(0, get_project_tables)
+CHAPTER_TABLES[Topic.OUTLOOK].insert(0, get_planned_project_tables)
