@@ -249,6 +249,10 @@ class IndicatorFigure:
         if now.parts.keys() & before.parts.keys():
             ended = range(WHOLE_YEAR, 5) if year.is_over else range(1, (year.day.month + 2) // 3)
             return compare_parts(now.parts, before.parts, ended)
+        if now.value.numerator > 2 * before.value.numerator and is_before_register(
+            self.indicator.code, self.year - 2
+        ):
+            return None  # The register was opened during the previous year, of which it only holds a part.
         has_gaps = not year.is_over or now.coverage.has_gaps or before.coverage.has_gaps
         if not has_gaps and now.coverage.perimeter == before.coverage.perimeter:
             return YearOnYearComparison(now.value, before.value)

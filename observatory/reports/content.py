@@ -156,7 +156,7 @@ class EditionContent:
         parts = (
             [self._serialize_chapter(item) for item in self.chapters]
             if self.report
-            else self._serialize_domains()
+            else [self._serialize_domain(domain) for domain in Indicator.Domain]
         )
         annexes = self.report.annexes.filter(withdrawn=False) if self.report else ()
         return {
@@ -237,25 +237,17 @@ class EditionContent:
             ("Plan d’actions", ["À propos de", "Action", "Échéance", "Statut"], actions),
         ]
 
-    def _serialize_domains(self) -> list[dict]:
-        """Return the dashboard's chapters, one per evaluation domain."""
-        parts = []
-        for domain in Indicator.Domain:
-            figures = [figure for figure in self.public if figure.indicator.domain == domain]
-            tables = [
-                centre_table for figure in figures if (centre_table := self._build_centre_table(figure))
-            ]
-            parts.append(
-                {
-                    "key": domain.value,
-                    "title": domain.label,
-                    "text": "",
-                    "figures": self._get_serialized(figures),
-                    "tables": tables,
-                    "highlights": [],
-                }
-            )
-        return parts
+    def _serialize_domain(self, domain: Indicator.Domain) -> dict:
+        """Return the dashboard's chapter on an evaluation domain."""
+        figures = [figure for figure in self.public if figure.indicator.domain == domain]
+        return {
+            "key": domain.value,
+            "title": domain.label,
+            "text": "",
+            "figures": self._get_serialized(figures),
+            "tables": list(filter(None, map(self._build_centre_table, figures))),
+            "highlights": [],
+        }
 
     def _build_centre_table(self, figure: IndicatorFigure) -> dict | None:
         """List the 3Cs whose count is complete, then the remainder of the total."""

@@ -234,7 +234,7 @@ class Edition(models.Model):
 
     @property
     def reference(self) -> str:
-        return f"Version {self.number}" + (f" : {self.reason}" if self.reason else "")
+        return f"Version {self.number}" + (f" : {self.reason}" if self.reason else "")
 
     def get_backoffice_url(self):
         return reverse("edition:inspect", args=[self.pk])

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from pathlib import Path
 from typing import TYPE_CHECKING
 
-from pathlib import Path
 from django.conf import settings
 from django.utils.html import escape
 from django.utils.text import capfirst
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 UNKNOWN = "–"
 LEGEND = (
-    "Un tiret signale une valeur inconnue. « Masqué » : moins de cinq patients, ou un nombre qui permettrait "
+    "Un tiret signale une valeur inconnue. « Masqué » : moins de cinq patients, ou un nombre qui permettrait "
     "de les retrouver."
 )
 COLUMN_HEADINGS = [
@@ -63,7 +63,7 @@ def get_figure_table(chapter: dict, year: int) -> dict:
         notes = (
             figure["terms"],
             figure["provisional"] and "provisoire",
-            figure["target"] and f"cible : {figure['target']}",
+            figure["target"] and f"cible : {figure['target']}",
         )
         rows.append(
             [
@@ -98,7 +98,7 @@ def _make_key_figures(figures: list[dict]) -> Block:
             figure["label"],
             _join(
                 _join(figure["limit"], figure["provisional"] and "provisoire", separator=", "),
-                figure["compared"] and f"{figure['change']} : {figure['compared']}",
+                figure["compared"] and f"{figure['change']} : {figure['compared']}",
             ),
         )
         for figure in figures
@@ -143,6 +143,8 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
         if chapter["key"] == Topic.FOREWORD
         for block in _make_chapter_blocks(chapter, outlines)
     ]
+    if blocks and content["president"]:
+        blocks.append(Block("text", lead=f"{content['president']}, présidence du réseau"))
     if content["headlines"]:
         blocks += [
             Block("page_break"),
@@ -163,12 +165,12 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
         blocks += [
             Block("heading", "Approbation et signatures"),
             Block(
-                "text", f"{approval}." if approval else f"{'…' * 16}, le {'…' * 8}", "Rapport approuvé par :"
+                "text", f"{approval}." if approval else f"{'…' * 16}, le {'…' * 8}", "Rapport approuvé par :"
             ),
             Block("signatures", rows=signatures),
             Block("page_break"),
         ]
-    blocks += [Block("heading", "Annexe 1 : tableaux"), Block("note", LEGEND)]
+    blocks += [Block("heading", "Annexe 1 : tableaux"), Block("note", LEGEND)]
     tables = [
         table for chapter in chapters for table in (get_figure_table(chapter, year), *chapter["tables"])
     ]
@@ -182,7 +184,7 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
         (figure["label"], figure["definition"]) for figure in get_figures_by_code(content).values()
     ]:
         blocks += [
-            Block("heading", "Annexe 2 : définitions"),
+            Block("heading", "Annexe 2 : définitions"),
             Block("table", rows=[("Indicateur", "Définition"), *definitions]),
         ]
     if attached := [
@@ -190,7 +192,9 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
     ]:
         blocks += [Block("heading", "Documents joints"), Block("named_items", rows=attached)]
     note = f"{reference}. Chiffres au {content['read_on']}. {content['basis']}"
-    logo = get_logo_png(NetworkSettings.current()) or Path(settings.BASE_DIR, "static/img/logo.svg").read_bytes()
+    logo = (
+        get_logo_png(NetworkSettings.current()) or Path(settings.BASE_DIR, "static/img/logo.svg").read_bytes()
+    )
     return BlockDocument(content["title"], reference, blocks, Cover(note, logo, outlines))
 
 

@@ -18,7 +18,7 @@ FIGURE_KEY_BY_SUFFIX = {"evolution": "change", "avant": "before", "cible": "targ
 #: For each quoted value, the key of the figure that describes its partial coverage.
 COVERAGE_KEYS = {"value": "limit", "before": "limit_before"}
 #: A sentence never continues across one of these tags.
-BLOCK_TAG_PATTERN = re.compile(r"</?(?:p|h3|li|br)\b[^<>]{0,80}>")
+BLOCK_TAG_PATTERN = re.compile(r"\n?(</?(?:p|h3|li|br)\b[^<>]{0,80}>)\n?")
 SENTENCE_PATTERN = re.compile(r"[^\n]+?(?:[.!?](?=\s)|$)", re.MULTILINE)
 CLAUSE_SEPARATOR_PATTERN = re.compile(r";|\b(?:mais|tandis qu|alors qu|contre|après|malgré)", re.IGNORECASE)
 TYPED_CHANGE_PATTERN = re.compile(r"(?<![\w,])([+−–-])\s?(\d+(?:,\d+)?)\s?(?:%|points?)")
@@ -69,7 +69,7 @@ def fill_placeholders(text: str, figures: dict[str, dict]) -> str:
         figures: By code, as content.serialize_figure() returns them.
     """
     text = SENTENCE_PATTERN.sub(
-        lambda sentence: _add_coverage(sentence[0], figures), BLOCK_TAG_PATTERN.sub("\n\\g<0>\n", text)
+        lambda sentence: _add_coverage(sentence[0], figures), BLOCK_TAG_PATTERN.sub(r"\n\1\n", text)
     )
 
     def fill(match: re.Match[str]) -> str:
@@ -89,7 +89,7 @@ def fill_placeholders(text: str, figures: dict[str, dict]) -> str:
             else f"{replacement} ({figure['compared']})"
         )
 
-    return PLACEHOLDER_PATTERN.sub(fill, text)
+    return BLOCK_TAG_PATTERN.sub(r"\1", PLACEHOLDER_PATTERN.sub(fill, text))
 
 
 def _add_coverage(sentence: str, figures: dict[str, dict]) -> str:

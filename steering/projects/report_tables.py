@@ -19,7 +19,7 @@ def _get_projects_under_way(year: int) -> list[tuple[Project, Phase]]:
 
 def get_project_tables(year: ReportingYear) -> list[tuple]:
     rows = [
-        (project.title, f"{project.summary} Phase : {str(phase).lower()}.")
+        (project.title, f"{project.summary} Phase : {str(phase).lower()}.")
         for project, phase in _get_projects_under_way(year.number)
     ]
     return [("Les projets de l’année", ["Projet", "Objet"], rows, "named_items")]
@@ -27,7 +27,7 @@ def get_project_tables(year: ReportingYear) -> list[tuple]:
 
 def get_planned_project_tables(year: ReportingYear) -> list[tuple]:
     rows = [
-        (project.title, f"phase prévue : {str(phase).lower()}" if phase.on.year > year.number else "")
+        (project.title, f"phase « {phase} » prévue" if phase.on.year > year.number else "")
         for project, phase in _get_projects_under_way(year.number + 1)
     ]
     return [(f"Projets de {year.number + 1}", ["Projet", "Phase"], rows, "named_items")]

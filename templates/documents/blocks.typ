@@ -49,6 +49,7 @@
     // A sentence stays on the page of what it introduces, so that signatures are never alone on a page.
     block(sticky: next in ("table", "signatures"), if part.lead == "" { lines(part.text) } else { par[*#part.lead* #part.text] })
   } else if part.kind == "rich_text" {
+    set par(spacing: 1.3em, leading: 0.72em)
     set list(indent: 4pt, spacing: 0.75em)
     drawn(part.parts)
   } else if part.kind == "note" {
@@ -58,19 +59,22 @@
   } else if part.kind == "key_figures" {
     set text(size: 9.5pt)
     block(above: 14pt, below: 14pt, breakable: false, grid(
-      columns: (1fr,) * if part.rows.len() == 3 { 3 } else { 2 },
+      columns: (1fr,) * if calc.rem(part.rows.len(), 3) == 0 { 3 } else { 2 },
       gutter: 7pt,
-      fill: teal.lighten(93%),
       inset: 11pt,
-      ..part.rows.map(((value, label, note)) => {
+      ..part.rows.map(((value, label, note)) => grid.cell(fill: teal.lighten(93%), {
         block(below: 7pt, text(size: 21pt, weight: "bold", fill: teal, value))
         block(below: 6pt, strong(label))
         text(size: 8pt, fill: soft, note)
-      }),
+      })),
     ))
   } else if part.kind == "named_items" {
     set text(size: 9.5pt)
-    list(spacing: 0.75em, marker: text(fill: teal)[•], ..part.rows.map(((name, details)) => [*#name*#if details != "" { text(fill: soft)[ – #details] }]))
+    let items(rows) = list(spacing: 0.75em, marker: text(fill: teal)[•], ..rows.map(((name, details)) => [*#name*#if details != "" { text(fill: soft)[ – #details] }]))
+    // A long list of short names takes two columns.
+    if part.rows.len() > 6 and part.rows.all(row => row.join().len() < 70) {
+      grid(columns: (1fr, 1fr), gutter: 6mm, ..part.rows.chunks(calc.ceil(part.rows.len() / 2)).map(items))
+    } else { items(part.rows) }
   } else if part.kind in ("bars", "map") {
     block(above: 16pt, breakable: false, sticky: next == "note", {
       heading(level: 3, part.text)
@@ -90,7 +94,7 @@
     set text(size: 8.5pt) if is-long
     set table.cell(breakable: false) if is-long
     set table(fill: (_, row) => if row == 0 { teal.lighten(90%) }) if is-long
-    block(breakable: rows.len() > 8, table(
+    block(breakable: rows.len() > if is-long { 14 } else { 8 }, table(
       columns: numeric.map(is-number => if not is-number { 1fr } else if is-long { 28mm } else { auto }),
       align: numeric.map(is-number => if is-number { right } else { left }),
       inset: (x: 6pt, y: 5pt),

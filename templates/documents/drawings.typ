@@ -79,7 +79,7 @@
     columns: 2,
     column-gutter: 7mm,
     image(bytes(cover.logo), height: 20mm, alt: "Logo"),
-    text(size: 20pt, weight: "bold", fill: teal, data.network.name),
+    text(size: 17pt, weight: "bold", fill: teal, data.network.name),
   )),
   {
     show heading: it => block(width: 135mm, text(size: 44pt, weight: "bold", fill: white, it.body))

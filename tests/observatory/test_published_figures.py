@@ -262,3 +262,9 @@ def test_activity_by_centre_states_its_coverage_and_masks_small_counts():
         "3C C": ("1 sur 1", "masqué"),
         "3C D": ("0 sur 1", "–"),
     }
+
+
+def test_first_year_of_a_register_is_not_the_base_of_a_surge():
+    for day in (date(2025, 11, 1), date(2026, 2, 1), date(2026, 6, 1), date(2026, 9, 1)):
+        PracticeAudit.objects.create(title="Audit", ended_on=day)
+    assert printed("audits.nombre")["change"] == "non comparable"

@@ -337,7 +337,7 @@ def test_search_finds_current_edition(site, django_capture_on_commit_callbacks):
 def test_coverage_note_stays_inside_its_paragraph():
     figures = {"membres": FIGURES["membres"] | {"limit": "3 sur 4"}}
     filled = rules.fill_placeholders("<p><b>[[membres]]</b> membres.</p><p>Merci.</p>", figures)
-    assert filled.replace("\n", "") == "<p><b>180</b> membres (3 sur 4).</p><p>Merci.</p>"
+    assert filled == "<p><b>180</b> membres (3 sur 4).</p><p>Merci.</p>"
 
 
 def test_first_draft_has_texts_names_and_charts_in_pdf_and_word(manager):

@@ -125,7 +125,12 @@ def count_partners(year: ReportingYear) -> int:
 
 def get_partner_tables(year: ReportingYear) -> list[tuple]:
     return [
-        ("Partenaires", ["Organisation"], [[name] for name in year.cached(_get_partner_names)], "named_items")
+        (
+            "Partenaires",
+            ["Organisation", ""],
+            [[name, ""] for name in year.cached(_get_partner_names)],
+            "named_items",
+        )
     ]
 
 

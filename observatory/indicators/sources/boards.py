@@ -247,7 +247,7 @@ def get_board_tables(year: ReportingYear) -> list[tuple]:
         or Indicator.objects.filter(code="rcp.dossiers", public=False).exists()
     ):
         return tables
-    note = f"D’après l’activité transmise par séance, hors totaux annuels des 3C : {get_coverage(year).text}."
+    note = f"D’après l’activité transmise par séance, hors totaux annuels des 3C : {get_coverage(year).text}."
     activity = {
         heading: _break_down_activity(year, {row[0]: row[column] for row in names})
         for column, heading in enumerate(("localisation", "département", "3C"), start=1)

@@ -87,7 +87,7 @@ def get_adherence_ratio(year: ReportingYear) -> tuple[int, int] | None:
 
 def get_planned_review_tables(year: ReportingYear) -> list[tuple]:
     rows = sorted(
-        (title, f"échéance : {french_date(due, 'F Y')}")
+        (title, f"échéance : {french_date(due, 'F Y')}")
         for (_, title), due in year.cached(_get_review_dates).items()
         if due.year <= year.number + 1
     )
@@ -213,12 +213,13 @@ def get_training_coverage(year: ReportingYear) -> Coverage:
     return Coverage(text if session_count else "")
 
 
-def count_learners(year: ReportingYear) -> int:
-    return len(year.cached(_get_learners))
+def count_learners(year: ReportingYear) -> int | None:
+    """Count the certificates. The number is unknown if there is none because attendance was not recorded."""
+    return len(year.cached(_get_learners)) or (None if year.cached(_count_incomplete_sessions) else 0)
 
 
 def sum_training_hours(year):
-    return sum(learner.hours for learner in year.cached(_get_learners))
+    return count_learners(year) and sum(learner.hours for learner in year.cached(_get_learners))
 
 
 def get_usefulness_ratio(year: ReportingYear) -> tuple[int, int] | None:

@@ -38,7 +38,7 @@ class CreateReportView(ActionView):
     permission_required = "add"
     form_class = ReportYearForm
     consequences = [
-        "Un premier brouillon complet est rédigé : textes, chiffres clés, graphiques, cartes, projets, "
+        "Un premier brouillon complet est rédigé : textes, chiffres clés, graphiques, cartes, projets, "
         "référentiels, groupes et formations de l’année. Rien n’est publié à cette étape."
     ]
 
@@ -48,7 +48,7 @@ class CreateReportView(ActionView):
 
 class ChapterForm(forms.Form):
     text = Chapter._meta.get_field("text").formfield(
-        help_text="Pour insérer un chiffre, cliquez dessus dans « Chiffres à citer » : il restera à jour."
+        help_text="Pour insérer un chiffre, cliquez dessus dans « Chiffres à citer » : il restera à jour."
     )
     displayed_version = forms.CharField(widget=forms.HiddenInput)
     owner = forms.ModelChoiceField(
