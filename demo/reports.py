@@ -21,7 +21,7 @@ TEXTS = {
     "mot": "<p>Où qu’elle vive dans notre région, une personne atteinte d’un cancer doit pouvoir compter sur "
     "les mêmes soins. C’est ce qui réunit nos <b>[[membres.nombre]]</b> membres.</p><p>Cette année encore, "
     "l’essentiel s’est fait dans les équipes : [[groupes.participants]] professionnels ont donné de leur "
-    "temps aux groupes de travail, et les RCP ont examiné [[rcp.dossiers]] dossiers.</p><p>Il nous reste à réduire "
+    "temps aux groupes, et les RCP ont examiné [[rcp.dossiers]] dossiers.</p><p>Il nous reste à réduire "
     "les délais et à mieux accompagner l’annonce. Merci à toutes et à tous.</p>",
     "evaluation": "<h3>Nos points forts</h3><p>Le quorum est atteint dans <b>[[rcp.quorum]]</b> des séances."
     "</p><h3>Nos points à améliorer</h3><ul><li>Il se passe [[delai.traitement]] en moyenne entre la RCP et "

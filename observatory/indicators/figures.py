@@ -23,7 +23,7 @@ from observatory.indicators.rules import (
     compare_parts,
     describe_response_rate,
 )
-from observatory.indicators.sources import INDICATOR_SOURCES, boards, is_before_register
+from observatory.indicators.sources import INDICATOR_SOURCES, boards, get_first_recorded_year
 from observatory.indicators.sources.year import ReportingYear
 from observatory.submissions.models import Submission
 
@@ -149,7 +149,9 @@ class YearMeasurements:
             return build_reading(lines[None])
         source = INDICATOR_SOURCES.get(indicator.code)
         value = as_value(source.read(self.year)) if source else None
-        if value is None or (not any(value) and is_before_register(indicator.code, self.year.number)):
+        if value is None or (
+            not any(value) and self.year.number < get_first_recorded_year(indicator.code, self.year)
+        ):
             return self._pool_submissions(indicator, lines, "Données transmises" if source else source_name)
         coverage = source.coverage(self.year) if source.coverage else Coverage()
         if source.by_centre and (
@@ -249,8 +251,10 @@ class IndicatorFigure:
         if now.parts.keys() & before.parts.keys():
             ended = range(WHOLE_YEAR, 5) if year.is_over else range(1, (year.day.month + 2) // 3)
             return compare_parts(now.parts, before.parts, ended)
-        if now.value.numerator > 2 * before.value.numerator and is_before_register(
-            self.indicator.code, self.year - 2
+        if (
+            now.value.numerator > 2 * before.value.numerator
+            and now.is_counted
+            and get_first_recorded_year(self.indicator.code, year) == self.year - 1
         ):
             return None  # The register was opened during the previous year, of which it only holds a part.
         has_gaps = not year.is_over or now.coverage.has_gaps or before.coverage.has_gaps

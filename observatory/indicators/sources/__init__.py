@@ -7,7 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import MAXYEAR
 from functools import partial
+
+from django.db.models import Min, Value
+from django.db.models.functions import ExtractYear
 
 from association.governance.models import Meeting
 from association.groups.models import GroupMeeting, GroupRole
@@ -19,6 +23,7 @@ from newsletter.sending.models import Campaign
 from observatory.audits.models import PracticeAudit
 from observatory.indicators.models import Topic
 from observatory.indicators.sources import association_life, boards, network_output
+from observatory.indicators.sources.year import ReportingYear
 from observatory.sentinels.models import Cycle
 from training.catalogue.models import CourseSession
 
@@ -146,10 +151,19 @@ REGISTERS = {
 }
 
 
-def is_before_register(code: str, year: int) -> bool:
-    """Tell whether an indicator's register was still empty in a year: its count is then unknown, not 0."""
-    model, field = REGISTERS.get(code) or REGISTERS.get(code.partition(".")[0], (None, ""))
-    return model is not None and not model.objects.filter(**{f"{field}__year__lte": year}).exists()
+def _get_first_register_years(year: ReportingYear) -> dict[str, int]:
+    """Map each key of REGISTERS to the year of its oldest record, or to MAXYEAR if it has none."""
+    first, *others = (
+        model.objects.order_by().values_list(Value(key)).annotate(first_year=Min(ExtractYear(field)))
+        for key, (model, field) in REGISTERS.items()
+    )
+    return {key: first_year or MAXYEAR for key, first_year in first.union(*others, all=True)}
+
+
+def get_first_recorded_year(code: str, year: ReportingYear) -> int:
+    """Return the year in which an indicator's register began, or 0. An earlier count is unknown, not zero."""
+    first_years = year.cached(_get_first_register_years)
+    return first_years.get(code) or first_years.get(code.partition(".")[0], 0)
 
 
 #: For each report chapter, the functions that take a ReportingYear and return a list of (title, headings,
