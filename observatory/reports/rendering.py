@@ -65,15 +65,16 @@ def get_figure_table(chapter: dict, year: int) -> dict:
             figure["provisional"] and "provisoire",
             figure["target"] and f"cible : {figure['target']}",
         )
+        is_apart = figure["like_for_like"][:2] not in ([], [figure["value"], figure["before"]])
         rows.append(
             [
                 _join(figure["label"], figure["source"] if figure["value"] else "Non disponible"),
                 _join(figure["value"], *notes) if figure["value"] else UNKNOWN,
                 _join(figure["before"], figure["limit_before"]) if figure["before"] else UNKNOWN,
-                "" if figure["like_for_like"] else figure["change"] or UNKNOWN,
+                "" if is_apart else figure["change"] or UNKNOWN,
             ]
         )
-        if figure["like_for_like"]:
+        if is_apart:
             now, before, basis = figure["like_for_like"]
             rows.append(
                 [
