@@ -39,8 +39,9 @@ def render_docx(source: BlockDocument) -> bytes:
         _add_cover(document, data["title"], data["cover"]["note"], source.cover.logo)
     else:
         document.add_heading(data["title"], 0)
-    for block in (Block(**fields) for fields in data["blocks"]):
-        BLOCK_WRITERS.get(block.kind, _add_paragraphs)(document, block)
+    with identity.cache_identity():
+        for block in (Block(**fields) for fields in data["blocks"]):
+            BLOCK_WRITERS.get(block.kind, _add_paragraphs)(document, block)
     file = BytesIO()
     document.save(file)
     return file.getvalue()

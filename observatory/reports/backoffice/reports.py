@@ -47,9 +47,6 @@ class CreateReportView(ActionView):
 
 
 class ChapterForm(forms.Form):
-    text = Chapter._meta.get_field("text").formfield(
-        help_text="Pour insérer un chiffre, cliquez dessus dans « Chiffres à citer » : il restera à jour."
-    )
     displayed_version = forms.CharField(widget=forms.HiddenInput)
     owner = forms.ModelChoiceField(
         User.objects.filter(is_active=True, groups__isnull=False).distinct().order_by("last_name"),
@@ -57,6 +54,15 @@ class ChapterForm(forms.Form):
         help_text="Cette personne est prévenue, et peut écrire ce chapitre.",
     )  # fmt: skip
     due_on = DatePickerField("Échéance", required=False)
+
+    def __init__(self, *args, **kwargs):
+        """Add the text field, whose editor cannot be built before Wagtail has loaded its hooks."""
+        super().__init__(*args, **kwargs)
+        text = Chapter._meta.get_field("text").formfield(
+            help_text="Pour insérer un chiffre, cliquez dessus dans « Chiffres à citer » : il restera à jour."
+        )
+        text.widget.options["ariaLabel"] = text.label
+        self.fields = {"text": text} | self.fields
 
 
 class EditChapterView(ActionView):
