@@ -152,7 +152,9 @@ class YearMeasurements:
         if value is None or (
             not any(value) and self.year.number < get_first_recorded_year(indicator.code, self.year)
         ):
-            return self._pool_submissions(indicator, lines, "Données transmises" if source else source_name)
+            return self._pool_submissions(
+                indicator, lines, "Données transmises" if source and lines else source_name
+            )
         coverage = source.coverage(self.year) if source.coverage else Coverage()
         if source.by_centre and (
             submitted := {

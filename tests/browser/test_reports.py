@@ -82,7 +82,6 @@ def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in
     staff.get_by_role("button", name="Enregistrer et vérifier").click()
     expect(staff.get_by_text("« hausse » est écrit à côté de −4,0 %.")).to_be_visible()
     sound(staff, fits=True)
-    staff.screenshot(path="/tmp/rep-editor.png")
     expect(editor.locator(".quoted-figure")).to_have_text("−4,0 %")
     editor.get_by_text("Les dossiers").click()
     staff.keyboard.press("Home")
@@ -93,7 +92,6 @@ def test_report_is_written_frozen_sent_requested_and_read(year, enter, signed_in
     staff.get_by_role("button", name="Enregistrer et vérifier").click()
     staff.get_by_role("link", name="Revenir au rapport").click()
     sound(staff, fits=True)
-    staff.screenshot(path="/tmp/rep-report.png")
     for action in ("Valider la version définitive", "Publier", "Envoyer"):
         staff.get_by_role("link", name=action, exact=True).click()
         staff.get_by_role("button", name=action, exact=True).click()
