@@ -11,7 +11,7 @@ from association.organisations.models import TumourSite
 from association.people.models import Affiliation, Person, PersonEmail, User
 from association.records.names import slug_for
 from care.boards.rules.quorum import parse_quorum
-from care.boards.rules.schedule import WEEKDAY_NAMES, clean_schedule
+from care.boards.rules.schedule import WEEKDAY_NAMES, clean_schedule, keep_as_text
 from care.boards.services import sessions
 from care.entries.services import batches, changes
 from care.models import (
@@ -49,6 +49,11 @@ REGIONAL = [
     ("RCP sarcomes", "sarcome", "216", f"{TRIO}, anapath", "rares"),
     ("RCP pédiatrique", "pediatrie", "429", "pediatrie (2), radiotherapie, chirurgie", "pediatrique"),
 ]
+#: Boards for a situation rather than an organ, also in the two largest facilities.
+DEDICATED = [
+    ("RCP d’oncogériatrie", "polyvalente", "220", TRIO, "standard"),
+    ("RCP adolescents et jeunes adultes", "aja", "221", f"{TRIO}, pediatrie", "standard"),
+]
 SARCOMA_GUIDANCE = "Contactez la RCP sarcomes dès la suspicion, avant toute biopsie."
 HOURS = ("8 h", "12 h 30", "13 h", "17 h", "17 h 30", "18 h", "18 h 30")
 
@@ -76,7 +81,7 @@ def make(staff):
 
 def _plan_boards(facilities):
     """Return (facility, 3C, subject) for each board. All facilities but three have at least one."""
-    firsts, others = [], []
+    firsts, others, dedicated = [], [], []
     for facility, centre, codes in facilities[:10] + facilities[13:]:
         largest = codes is care_facilities.ALL
         subjects = [
@@ -89,11 +94,12 @@ def _plan_boards(facilities):
         always = subjects + REGIONAL if largest else subjects[:1]
         firsts += [(facility, centre, subject) for subject in always]
         others += [(facility, centre, subject) for subject in subjects if subject not in always]
+        dedicated += [(facility, centre, subject) for subject in DEDICATED if largest]
     spare = [
         (entry, centre, ("RCP polyvalente", "polyvalente", "221", TRIO, "standard"))
         for entry, centre, _ in facilities[13:]
     ]
-    return [*firsts, *others, *spare][:COUNT]
+    return [*firsts, *others, *spare][: COUNT - len(dedicated)] + dedicated
 
 
 def _board(facility, centre, title, code, quorum, kind):
@@ -113,10 +119,13 @@ def _board(facility, centre, title, code, quorum, kind):
         centre=centre,
         code=code,
         kind=kind,
-        schedule=clean_schedule(f"{days.format(day)}, {hour}"),
+        schedule=keep_as_text("à la demande")
+        if kind == "pediatrique"
+        else clean_schedule(f"{days.format(day)}, {hour}"),
         cutoff_hours=rng.choice((24, 48, 48, 72)),
         modality=(modality := rng.choice(("sur-place", "mixte", "mixte", "visio"))),
         place="" if modality == "visio" else f"Salle de réunion {rng.choice('ABC')}",
+        video_url="" if modality == "sur-place" else "https://visio.demo.invalid/rcp",
         access="Remplir la fiche RCP dans le dossier communicant. Sans accès : appeler le secrétariat.",
         required_documents="Compte rendu d’anatomopathologie, imagerie récente, compte rendu opératoire.",
         quorum=parse_quorum(quorum if rng.random() > 0.02 else "oncologie, chirurgie, radiologie"),

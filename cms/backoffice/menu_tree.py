@@ -304,7 +304,6 @@ CARE = Section(
             "RCP", "tumorboard:index", "care.view_tumorboard", "réunion de concertation pluridisciplinaire"
         ),
         Screen("Secrétaires de RCP", "directorycontact:index", "care.view_directorycontact"),
-        Screen("Bilans annuels", "yearlyreview:index", "care.view_yearlyreview"),
         Screen("Codes et quorums", "boardcode:index", "care.view_boardcode"),
         make_import_screen("boards"),
     ),
@@ -352,14 +351,13 @@ OBSERVATORY = Section(
             "Tableau de bord", "observatory_dashboard", "observatory.view_indicator", "chiffres évaluation"
         ),
         Screen("Indicateurs", "indicator:index", "observatory.view_indicator", "INCa"),
-        make_settings_screen("Réglages", "observatory.observatorysettings", "seuils"),
+        make_settings_screen("Réglages", "observatory.observatorysettings", "seuils périodes exclues"),
     ),
     Subject(
-        Screen("Activité des RCP", "observatory_activity", "observatory.view_extract"),
+        Screen("Activité des RCP", "observatory_activity", "observatory.view_extract", "comparer périodes"),
         Screen("Alertes", "alert:index", "observatory.view_alert"),
         Screen("Imports d’activité", "extract:index", "observatory.view_extract", "transmettre"),
         Screen("Qualité des données", "observatory_quality", "observatory.view_extract"),
-        Screen("Périodes exclues", "excludedperiod:index", "observatory.view_excludedperiod"),
     ),
     Subject(
         Screen("Enquêtes sentinelles", "cycle:index", "observatory.view_cycle"),

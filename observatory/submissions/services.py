@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, cast
@@ -17,7 +16,7 @@ from association.membership.representatives.services import (
 from association.organisations.models import Organisation
 from association.people.recipients import Recipient
 from care.entries.models.contacts import CENTRE_TYPE_CODE
-from care.models import DirectoryContact
+from care.entries.services.contacts import get_contact_recipients, get_current_contacts
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -29,6 +28,7 @@ from observatory.indicators.sources import INDICATOR_SOURCES, boards
 from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Collection, Indicator, IndicatorValue, ObservatorySettings, Submission
 from observatory.submissions.lines import get_submission_lines
+from observatory.submissions.reviews import record_reviews, request_reviews
 
 if TYPE_CHECKING:
     from association.people.models import Person, User
@@ -55,16 +55,9 @@ class SubmissionLink(RevocableLink):
         if submission.address:
             yield submission.address
         organisations = [submission.organisation, *filter(None, [submission.organisation.parent])]
-        yield from (contact.person for contact in _get_directory_contacts(organisations))
+        yield from (contact.person for contact in get_current_contacts(organisations))
         for organisation in organisations:
             yield from get_link_recipients(organisation)
-
-
-def _get_directory_contacts(organisations: Iterable[Organisation | int]) -> QuerySet[DirectoryContact]:
-    contacts = DirectoryContact.objects.active().filter(
-        organisation__in=organisations, person__departed_on=None
-    )
-    return contacts.select_related("person")
 
 
 def get_submission_recipients(organisation_ids: list[int]) -> dict[int, list[Recipient]]:
@@ -72,16 +65,10 @@ def get_submission_recipients(organisation_ids: list[int]) -> dict[int, list[Rec
 
     They are its directory contacts (the secretaries of its tumour boards), else its usual recipient.
     """
-    contact_recipients = defaultdict(list)
-    for contact in _get_directory_contacts(organisation_ids).prefetch_related("person__emails"):
-        if address := contact.person.preferred_email:
-            contact_recipients[contact.organisation_id].append(
-                Recipient(address, contact.person.formal_name, contact.person)
-            )
     return {
         organisation_id: [recipient]
         for organisation_id, recipient in get_organisation_recipients(organisation_ids).items()
-    } | contact_recipients
+    } | get_contact_recipients(organisation_ids)
 
 
 def send_submission_emails(submissions: Sequence[Submission], occasion: str, once: str | int = "") -> None:
@@ -115,8 +102,7 @@ def send_submission_emails(submissions: Sequence[Submission], occasion: str, onc
 
 # Collections: opening, reminders and closing.
 
-#: Each reminder is named by its number of days after the due date.
-REMINDER_OFFSETS = {days: timedelta(days=days) for days in (-15, 0, 7)}
+REMINDER_NOTICE = timedelta(weeks=1)
 
 
 def get_expected_organisations(kind: str) -> QuerySet[Organisation]:
@@ -136,7 +122,7 @@ def open_collection(
 ) -> Collection:
     """Open a collection, create a submission for each expected organisation and e-mail the links.
 
-    The list of organisations does not change afterwards.
+    The list of organisations, and of the tumour boards that each must review, does not change afterwards.
 
     Raises:
         BusinessRuleError: The title is already used for that year, or no organisation is concerned.
@@ -167,28 +153,24 @@ def open_collection(
             ]
     if not submissions:
         raise BusinessRuleError("Aucun 3C ni établissement autorisé n’est concerné.")
+    request_reviews(submissions, year)
     send_submission_emails(Submission.objects.bulk_create(submissions), "opening")
     audit.record(collection, "observatory.open_collection", user=user)
     return collection
 
 
 def send_reminders(on: date | None = None) -> None:
-    """Remind organisations that have not submitted: 15 days before the due date, on it, and a week after.
-
-    Each reminder is sent once.
-    """
-    on = on or today()
+    """Remind organisations that have not submitted, once, a week before the due date."""
     for collection in Collection.objects.filter(closed_on=None):
-        reminder = get_due_reminder(
-            REMINDER_OFFSETS,
+        if get_due_reminder(
+            {"reminder": -REMINDER_NOTICE},
             collection.due_on,
-            on,
+            on or today(),
             last_sent=collection.opened_on,
-            max_delay=timedelta(weeks=1),
-        )
-        if reminder is not None:
+            max_delay=REMINDER_NOTICE,
+        ):
             awaited = collection.submissions.pending().select_related("organisation", "collection")
-            send_submission_emails(list(awaited), "reminder", once=reminder)
+            send_submission_emails(list(awaited), "reminder")
 
 
 @transaction.atomic
@@ -231,6 +213,8 @@ def save_submission(
 ) -> None:
     """Save a submission as a draft or, if `is_submitting` is true, submit it for validation.
 
+    Submitting also confirms its tumour boards and records their reviews.
+
     Args:
         revision: The revision that the user started from.
 
@@ -248,6 +232,7 @@ def save_submission(
     submission.cells, submission.comment, submission.revision = cells, comment, submission.revision + 1
     if is_submitting:
         submission.state, submission.submitted_on = State.SUBMITTED, submission.submitted_on or today()
+        record_reviews(submission)
     audit.record(submission, "observatory.submit" if is_submitting else "observatory.save_return")
     submission.save()
 
