@@ -45,7 +45,7 @@ def measure():
     from tests.public_site import make_site
 
     make_site.__wrapped__()
-    user, files = User.objects.create(email="mesure@demo.invalid"), make_files()
+    user, files = User.objects.create(email="mesure@demo.invalid", is_superuser=True), make_files()
     preview = timed(lambda: services.create_import(**files, user=user))
     batch = WordPressImport.objects.get()
     services.start_import(batch=batch, user=user)

@@ -42,7 +42,7 @@ def make(author, pictures):
 def _add(parent, author, title, slug, blocks):
     now = timezone.now()
     page = LandingPage(
-        title=apply_typography(title), slug=slug, body=blocks, search_description=blocks[0][1]["text"][:160],
+        title=apply_typography(title), slug=slug, body=blocks, search_description=blocks[0][1]["text"],
         owner=author, first_published_at=now, last_published_at=now,
     )  # fmt: skip
     parent.add_child(instance=page)

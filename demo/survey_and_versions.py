@@ -5,7 +5,7 @@ from random import Random
 from wagtail.contrib.forms.models import FormSubmission
 
 from cms.site.pages.models import FormField, FormPage, StandardPage
-from demo.writing import add_page, apply_typography, paragraph
+from demo.writing import add_page, apply_typography, medical_warning, paragraph
 
 EASY_READ = (
     "<h2>Le médecin vous explique</h2><p>Le médecin vous dit le nom de votre maladie.</p>"
@@ -31,7 +31,7 @@ def make(author):
     add_page(
         diagnosis, author, StandardPage, "J’ai un cancer : que va-t-il se passer ?", "facile-a-lire",
         "Cette page explique le premier rendez-vous avec des mots simples.",
-        language="falc", original=diagnosis, body=[paragraph(EASY_READ)],
+        language="falc", original=diagnosis, body=[paragraph(EASY_READ), medical_warning()],
     )  # fmt: skip
     add_page(
         network, author, StandardPage, "About us", "about-us", "The regional cancer network of Occitanie.",

@@ -67,6 +67,7 @@ SITE = Section(
             "Menu et pied de page", "pages.menuandfootersettings", "navigation réseaux sociaux"
         ),
         make_settings_screen("Apparence", "pages.appearance", "thème logo couleur police"),
+        label="Menu et apparence",
     ),
     Subject(
         make_settings_screen("Bandeau d’alerte", "pages.alertbanner", "annonce urgence"),

@@ -6,10 +6,12 @@ from http import HTTPStatus
 
 from django.conf import settings
 from django.core.exceptions import BadRequest
+from django.http import HttpRequest, HttpResponse, HttpResponsePermanentRedirect, HttpResponseRedirect
 from django.shortcuts import render
 from django.urls import is_valid_path
 from django.utils.deprecation import MiddlewareMixin
-from wagtail.contrib.redirects import middleware as redirects
+from wagtail.contrib.redirects.middleware import get_redirect
+from wagtail.contrib.redirects.models import Redirect
 
 from cms.documents.typesetter import TypesettingLimitError
 from cms.ops.logs import request_reference
@@ -78,17 +80,30 @@ class HeavyDocumentMiddleware(MiddlewareMixin):
         )
 
 
-class RedirectMiddleware(redirects.RedirectMiddleware):
+def follow_redirect(request: HttpRequest, path: str) -> HttpResponse | None:
+    """Apply the redirect of a path, unless its page is unpublished: the new URL would reveal its title."""
+    redirect = get_redirect(request, path)
+    if not redirect or (redirect.redirect_page and not redirect.redirect_page.live) or not redirect.link:
+        return None
+    return (HttpResponsePermanentRedirect if redirect.is_permanent else HttpResponseRedirect)(redirect.link)
+
+
+class RedirectMiddleware(MiddlewareMixin):
     """Apply editors' redirects, except to account URLs and to application URLs missing their final slash."""
 
     def process_response(self, request, response):
-        if request.path.startswith(("/.well-known/", "/compte/", "/espace/")):
+        is_reserved = request.path.startswith(("/.well-known/", "/compte/", "/espace/"))
+        if is_reserved or response.status_code != HTTPStatus.NOT_FOUND:
             return response
-        if response.status_code == HTTPStatus.NOT_FOUND and not request.path.endswith("/"):
+        if not request.path.endswith("/"):
             match = is_valid_path(f"{request.path_info}/")
             if match and match.url_name != "wagtail_serve":
                 return response
-        return super().process_response(request, response)
+        path = Redirect.normalise_path(request.get_full_path(), decode_unicode=False)
+        for candidate in dict.fromkeys([path, path.partition("?")[0]]):
+            if redirect := follow_redirect(request, candidate):
+                return redirect
+        return response
 
 
 class MaintenanceMiddleware:

@@ -279,6 +279,8 @@ class IssuePage(BasePage):
         """Return the text to index, with its merge tags replaced by their defaults, as on the site."""
         return fill_merge_tags(super().search_text(), {})
 
+    default_preview_mode = "email"
+
     @property
     def preview_modes(self):
         return [("", "Sur le site"), ("email", "E-mail"), ("text", "E-mail en texte seul")]

@@ -9,3 +9,5 @@ grant(
     "sending.view_delivery",
     *(f"sending.{verb}_ratelimit" for verb in ("add", "change", "delete", "view")),
 )
+# This role tests, sends and stops an issue from its editor. The reports, which name recipients, stay closed.
+grant(Role.COMMUNICATION_OFFICER, "sending.approve_campaign")

@@ -34,6 +34,19 @@ customElements.define("image-crops", class extends HTMLElement {
       this.choose(x + step[0] / 20, y + step[1] / 20);
     });
 
+    // The server refuses a file name as a title, and the browser would then forget the chosen file.
+    const title = form.querySelector("[data-file-name-pattern]");
+    form.querySelector("[type=submit]")?.addEventListener("click", (event) => {
+      if (!title || !form.querySelector("input[type=file]")?.files.length) return;
+      if (!new RegExp(`^(?:${title.dataset.fileNamePattern}|)$`, "i").test(title.value.trim())) return;
+      event.preventDefault();
+      event.stopImmediatePropagation();
+      title.setCustomValidity("Décrivez l’image en quelques mots, plutôt que par le nom de son fichier.");
+      title.reportValidity();
+      title.select();
+    }, { capture: true });
+    title?.addEventListener("input", () => title.setCustomValidity(""));
+
     // An upload that waits for a title is not stored as an image yet: the uploader's thumbnail stands for it.
     const source = this.dataset.source || form.closest("li")?.querySelector(".thumb canvas")?.toDataURL();
     if (source) this.show(source);

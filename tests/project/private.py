@@ -113,7 +113,6 @@ NEWSLETTER_MODELS = [
     issues.Newsletter,
     audiences.Segment,
     audiences.Suppression,
-    sending.Campaign,
     sending.Delivery,
     sending.RateLimit,
 ]
@@ -154,6 +153,16 @@ FORBIDDEN_WRITERS = [
     (
         NEWSLETTER_MODELS,
         {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY, *UNRELATED_ROLES},
+    ),
+    (
+        [sending.Campaign],
+        {
+            *PUBLIC,
+            Role.EDITOR_IN_CHIEF,
+            Role.MEMBERSHIP_ADMINISTRATOR,
+            Role.GOVERNANCE_SECRETARY,
+            *UNRELATED_ROLES,
+        },
     ),
     (
         TRAINING_MODELS,

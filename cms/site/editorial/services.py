@@ -216,8 +216,9 @@ def collect_page_links() -> tuple[int, int]:
 
 
 def _iter_live_pages() -> Iterator[Page]:
+    labels = set(Page.objects.live().values_list("content_type__app_label", "content_type__model"))
     for model in apps.get_models():
-        if issubclass(model, Page) and model is not Page:
+        if model is not Page and (model._meta.app_label, model._meta.model_name) in labels:
             children = [relation.get_accessor_name() for relation in get_all_child_relations(model)]
             pages = model._default_manager.filter(live=True).order_by("pk").prefetch_related(*children)
             yield from pages.iterator(chunk_size=PAGE_CHUNK_SIZE)

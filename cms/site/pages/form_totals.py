@@ -32,6 +32,7 @@ class QuestionTotals:
         count: The number of people who answered it.
         is_multiple: Several answers are allowed, so that their shares do not add up to 100.
         numbers: The answers of a numeric question.
+        top_rating: The highest value of a scale.
     """
 
     question: str
@@ -39,6 +40,7 @@ class QuestionTotals:
     choices: Sequence[ChoiceTotal]
     is_multiple: bool
     numbers: Sequence[Decimal]
+    top_rating: str
 
     @property
     def statistics(self) -> dict[str, Decimal]:
@@ -75,7 +77,8 @@ def count_answers(question: str, field: forms.Field, submissions: Sequence[Mappi
         for label, count in counts.items()
     ]
     is_multiple = isinstance(field, forms.MultipleChoiceField)
-    return QuestionTotals(question, len(answers), choices, is_multiple, numbers)
+    top_rating = field.choices[-1][0] if isinstance(field, ScaleField) else ""
+    return QuestionTotals(question, len(answers), choices, is_multiple, numbers, top_rating)
 
 
 class SubmissionsView(SubmissionsListView):

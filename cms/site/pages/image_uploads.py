@@ -19,7 +19,7 @@ from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import MEGABYTE, ReaderBusyError, ResourceLimits, read_with_limits
 from cms.site.pages.image_crops import FocalPointField, set_default_focal_point, set_focal_point
 from cms.site.pages.models import ImageCredit
-from cms.site.pages.rules import is_file_name
+from cms.site.pages.rules import FILE_NAME_PATTERN, is_file_name
 
 # Each process decodes one image at a time, because decoding can take hundreds of MB and several users may
 # upload at once.
@@ -204,6 +204,8 @@ class ImageForm(BaseImageForm):
             self.fields["file"] = SafeImageField(
                 label=original_field.label, required=original_field.required, widget=original_field.widget
             )
+        if title := self.fields.get("title"):  # static/js/image-crops.js warns before the file is sent.
+            title.widget.attrs["data-file-name-pattern"] = FILE_NAME_PATTERN.pattern
         if description := self.fields.get("description"):
             description.help_text = "Lue aux personnes qui ne voient pas l’image. Par défaut : le titre."
         if self.instance.pk:

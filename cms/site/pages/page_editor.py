@@ -3,7 +3,8 @@
 import json
 
 from django.core.exceptions import PermissionDenied
-from django.http import Http404, HttpRequest
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect
 from django.templatetags.static import static
 from django.utils.html import format_html
 from wagtail import hooks
@@ -62,6 +63,15 @@ def add_visibility_message(request: HttpRequest, page: Page) -> None:
         messages.info(request, "Ce brouillon n’est pas visible sur le site avant sa publication.")
     elif page.has_unpublished_changes:
         messages.info(request, "Le site affiche encore la version publiée, sans ces changements.")
+
+
+@hooks.register("after_edit_page", order=100)
+def stay_on_home_page(request: HttpRequest, page: Page) -> HttpResponse | None:
+    """Open the site's pages once the home page is published or submitted, rather than Wagtail's root."""
+    is_leaving = "action-publish" in request.POST or "action-submit" in request.POST
+    if is_leaving and not request.POST.get("next") and page.is_site_root():
+        return redirect("wagtailadmin_explore", page.pk)
+    return None
 
 
 @hooks.register("before_serve_page")

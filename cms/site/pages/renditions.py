@@ -7,9 +7,12 @@ from typing import TYPE_CHECKING
 from wagtail.signals import page_published
 
 from cms.site.pages.fields import BodyField
-from cms.site.pages.models import TeamPage
+from cms.site.pages.models import BasePage, TeamPage
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from wagtail.images.models import Image
     from wagtail.models import Page
 
 
@@ -21,6 +24,16 @@ SHARE_IMAGE_SPEC = "fill-1200x630|format-jpeg"
 PICTURE_SPECS = [f"format-{kind}|width-{width}" for kind in ("avif", "webp", "jpeg") for width in (480, 960)]
 #: The poster filter specs of templates/blocks/video.html, for an external video and for a hosted one.
 POSTER_SPECS = {"url": "fill-960x540|format-webp", "film": "fill-960x540|format-jpeg"}
+#: The filter specs of templates/pages/includes/hero.html, by layout.
+HERO_SIZES = {"cover": ("800x400", "1600x800"), "side": ("560x420", "1120x840")}
+#: By section of templates/blocks/sections/: its list, the image of each item, and the filter specs.
+SECTION_SPECS = {
+    "columns": ("columns", "image", [NEWS_ITEM_SPEC]),
+    "gallery": ("photos", "image", ["max-1600x1600|format-webp", "fill-560x420|format-webp"]),
+    "logos": ("logos", "image", ["max-360x160|format-webp"]),
+    "speakers": ("people", "photo", ["fill-288x288|format-webp"]),
+    "featured": ("items", "image", [NEWS_ITEM_SPEC]),
+}
 
 
 def connect_signals() -> None:
@@ -29,7 +42,7 @@ def connect_signals() -> None:
 
 def create_renditions(instance: Page, **kwargs) -> None:
     """Create the missing renditions of a page's images."""
-    image = getattr(instance, "metadata_image", None)
+    image = isinstance(instance, BasePage) and (instance.metadata_image or instance.get_body_image())
     if image:
         image.get_renditions(NEWS_ITEM_SPEC, SHARE_IMAGE_SPEC)
     main_image = getattr(instance, "image", None)
@@ -42,6 +55,20 @@ def create_renditions(instance: Page, **kwargs) -> None:
     for value in _get_block_values(instance, "video"):
         if value["poster"]:
             value["poster"].get_rendition(POSTER_SPECS["film" if value["film"] else "url"])
+    for image, specs in _get_section_images(instance):
+        if image:
+            image.get_renditions(*specs)
+
+
+def _get_section_images(page: Page) -> Iterator[tuple[Image | None, list[str]]]:
+    """Yield the images of a page's sections, with their filter specs."""
+    for value in _get_block_values(page, "hero"):
+        yield value["image"], [f"fill-{size}|format-webp" for size in HERO_SIZES.get(value["layout"], ())]
+    for value in _get_block_values(page, "banner"):
+        yield value["image"], [NEWS_ITEM_SPEC]
+    for block_type, (list_name, image_name, specs) in SECTION_SPECS.items():
+        for value in _get_block_values(page, block_type):
+            yield from ((item[image_name], specs) for item in value[list_name])
 
 
 def _get_block_values(page: Page, block_type: str) -> list:

@@ -6,6 +6,7 @@ meanwhile, and an interrupted import goes on where it stopped.
 
 from __future__ import annotations
 
+import logging
 import zipfile
 from collections import Counter
 from collections.abc import Iterator
@@ -32,23 +33,32 @@ from wagtail.models import Collection, CollectionViewRestriction, Page
 from cms.backoffice.file_types import CORRUPT_ARCHIVE_ERRORS
 from cms.core.cleaners import fold_text
 from cms.site.pages.image_uploads import SafeImageField
-from cms.site.pages.models import NewsCategory, NewsIndexPage, NewsPage, StandardPage
+from cms.site.pages.models import ImageCredit, NewsCategory, NewsIndexPage, NewsPage, StandardPage
 from cms.site.pages.site_section_creation import create_missing_sections
 from cms.site.pages.site_sections import get_home_page
 from cms.site.wordpress.models import ImportedItem, WordPressImport
 from cms.site.wordpress.plan import File, Plan, format_counts
 from cms.site.wordpress.wxr import Post
 
+logger = logging.getLogger(__name__)
+
 PRIVATE_COLLECTION_NAME = "WordPress : documents non publiés"
 MAX_PATH_LENGTH = 255
+#: The default length of WordPress's lists.
+POSTS_PER_PAGE = 10
 
 
 class Importer:
     def __init__(self, batch: WordPressImport, plan: Plan, archive: zipfile.ZipFile) -> None:
         self.batch, self.plan, self.archive = batch, plan, archive
         self.home = get_home_page()
-        self.items = {item.key: item for item in ImportedItem.objects.filter(batch__site=batch.site)}
+        self.load_items()
         self.document_form = get_document_form(get_document_model(), fields=["file"])
+
+    def load_items(self) -> None:
+        """Read what has been imported, and forget what a step that was rolled back had created."""
+        self.items = {item.key: item for item in ImportedItem.objects.filter(batch__site=self.batch.site)}
+        vars(self).pop("news_index", None)
 
     def run(self) -> None:
         """Import the files, then create every page before any text, because texts link to pages."""
@@ -63,7 +73,12 @@ class Importer:
                 WordPressImport.objects.filter(pk=self.batch.pk).update(
                     steps_done=done, steps_total=len(steps)
                 )
-            step(source)
+            try:
+                step(source)
+            except Exception:
+                logger.exception("WordPress import %s could not import %s.", self.batch.pk, source.key)
+                self.plan.warn(source, "Une erreur technique a empêché sa reprise : ajoutez-le à la main.")
+                self.load_items()
         for old_path, link in dict(self.get_archive_redirects()).items():
             self.add_redirect(old_path, link)
 
@@ -100,6 +115,8 @@ class Importer:
         with transaction.atomic():
             record.save()
             record.get_file_hash()
+            if file.kind == "image" and file.credit:
+                ImageCredit.objects.create(image=record, author=file.credit)
             self.remember(file.key, record, file.attachment)
 
     def read_file(self, file: File) -> SimpleUploadedFile:
@@ -183,18 +200,18 @@ class Importer:
 
         This does not call publish(), which would date the page from today and resize all its images.
         """
-        item = self.items[post.key]
-        if post.key in self.plan.imported_keys:
+        item = self.items.get(post.key)
+        if item is None or post.key in self.plan.imported_keys:
             return
         body = self.plan.convert(post, lambda source: getattr(self.get_record(source.key), "pk", None))
         page = (NewsPage if post.type == "post" else StandardPage).objects.filter(pk=item.object_id).first()
         if page is None or page.latest_revision_id:
             return
-        thumbnail_id = post.get_meta("_thumbnail_id")[:18]
-        file = self.plan.get_file(int(thumbnail_id)) if thumbnail_id.isdecimal() else None
-        image = self.get_record(file.key) if file and file.kind == "image" else None
+        file = self.plan.get_thumbnail(post)
+        image = self.get_record(file.key) if file else None
         if post.type == "post":
             page.summary, page.image = shorten(post.excerpt, 300, placeholder="…"), image
+            page.image_caption = file.caption.partition("©")[0].strip()[:250] if file and image else ""
             page.published_on = post.date.date() if post.date and post.status != "draft" else None
         else:
             page.share_image, page.introduction = image, shorten(post.excerpt, 400, placeholder="…")
@@ -214,7 +231,11 @@ class Importer:
         link = urlsplit(post.link)
         if link.query or not (old_path := link.path.rstrip("/")):
             return
-        if post.type == "attachment" and (file := self.plan.get_file(post.id)) and file.key in self.items:
+        if (
+            post.type == "attachment"
+            and (file := self.plan.files_by_id.get(post.id))
+            and file.key in self.items
+        ):
             self.add_redirect(old_path, f"/?attachment_id={post.id}")
         elif page := self.get_record(post.key):
             if not self.add_redirect(old_path, page):
@@ -225,7 +246,7 @@ class Importer:
                 self.add_redirect(f"{old_path.rpartition('/')[0]}/{slug}", page)
 
     def get_archive_redirects(self) -> Iterator[tuple[str, str]]:
-        """Yield the old and new paths of the feed and of the lists by category, tag and date."""
+        """Yield the old and new paths of the feed and of the lists by page, category, tag, author and date."""
         export = self.plan.export
         posts = [post for post in self.plan.posts if post.type == "post" and post.is_public]
         if not posts:
@@ -234,6 +255,7 @@ class Importer:
         used = NewsCategory.objects.filter(pk__in=NewsPage.objects.live().values("category"))
         slugs = {name: slug for slug, name in used.values_list("slug", "name")}
         yield f"{root}/feed", f"{index}flux.rss"
+        yield from ((f"{root}/page/{n + 2}", index) for n in range((len(posts) - 1) // POSTS_PER_PAGE))
         for post in posts:
             for slug, name in post.categories.items():
                 link = f"{index}?{urlencode({'categorie': slugs[name]})}" if name in slugs else index
@@ -243,6 +265,8 @@ class Importer:
                 yield f"{root}/category/{slug}", link
                 yield f"{root}/category/{'/'.join(path)}", link
             yield from ((f"{root}/tag/{tag}", index) for tag in post.tags)
+            if post.author:
+                yield f"{root}/author/{slugify(post.author.replace('.', '-'))}", index
             if post.date:
                 yield f"{root}/{post.date:%Y}", f"{index}?annee={post.date:%Y}"
                 yield f"{root}/{post.date:%Y/%m}", f"{index}?annee={post.date:%Y}"

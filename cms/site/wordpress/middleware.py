@@ -1,19 +1,23 @@
 """Redirects of the WordPress URLs that Wagtail's redirects cannot handle."""
 
+import re
+from collections.abc import Iterable
 from http import HTTPStatus
 
-from django.http import HttpRequest, HttpResponse, HttpResponsePermanentRedirect, HttpResponseRedirect
+from django.http import HttpRequest, HttpResponse, HttpResponsePermanentRedirect
 from django.utils.deprecation import MiddlewareMixin
-from wagtail.contrib.redirects.middleware import get_redirect
 from wagtail.images.models import AbstractImage
 from wagtail.models import Page
 
+from cms.security.middleware import follow_redirect
 from cms.site.pages.image_serving import is_public_image
 from cms.site.pages.public_documents import get_document_if_public
 from cms.site.wordpress.models import ImportedItem
 from cms.site.wordpress.plan import ID_PARAMETERS, get_upload_paths
 
 IMAGE_SPEC = "max-1920x1920"
+#: What WordPress adds to a path for the next pages of a list, for a feed and for a mobile version.
+SUFFIX_PATTERN = re.compile(r"(/.+)/(?:page/\d+|feed|amp)/?")
 
 
 class WordPressRedirectMiddleware(MiddlewareMixin):
@@ -26,32 +30,37 @@ class WordPressRedirectMiddleware(MiddlewareMixin):
         is_missing = response.status_code == HTTPStatus.NOT_FOUND
         if request.method not in ("GET", "HEAD") or not (is_missing or request.path == "/"):
             return response
-        return _redirect_number(request) or _redirect_upload(request) or response
+        return _redirect_number(request) or _redirect_upload(request) or _redirect_suffix(request) or response
 
 
 def _redirect_number(request: HttpRequest) -> HttpResponse | None:
     for name in ID_PARAMETERS:
         number = request.GET.get(name, "")
         if number.isdecimal() and len(number) <= 18:
-            redirect = get_redirect(request, f"/?{name}={number}")
-            if redirect and redirect.link:
-                response_class = (
-                    HttpResponsePermanentRedirect if redirect.is_permanent else HttpResponseRedirect
-                )
-                return response_class(redirect.link)
-            return _redirect_to(ImportedItem.objects.filter(post_id=int(number)).first())
+            items = ImportedItem.objects.filter(post_id=int(number)).select_related("batch").order_by("pk")
+            return follow_redirect(request, f"/?{name}={number}") or _redirect_to(request, items)
     return None
+
+
+def _redirect_suffix(request: HttpRequest) -> HttpResponse | None:
+    match = SUFFIX_PATTERN.fullmatch(request.path)
+    return follow_redirect(request, match[1]) if match else None
 
 
 def _redirect_upload(request: HttpRequest) -> HttpResponse | None:
     keys = [f"file:{path}" for path in get_upload_paths(request.path) if "\0" not in path]
-    items = ImportedItem.objects.filter(key__in=keys) if keys else ()
-    return _redirect_to(min(items, key=lambda item: keys.index(item.key), default=None))
+    items = ImportedItem.objects.filter(key__in=keys).select_related("batch") if keys else ()
+    return _redirect_to(request, sorted(items, key=lambda item: keys.index(item.key)))
 
 
-def _redirect_to(item: ImportedItem | None) -> HttpResponse | None:
-    """Redirect to an imported record, unless it is unpublished: its URL would reveal its title."""
-    record = item and item.record
+def _redirect_to(request: HttpRequest, items: Iterable[ImportedItem]) -> HttpResponse | None:
+    """Redirect to an imported record, unless it is unpublished: its URL would reveal its title.
+
+    If several sites were imported, the one that had the requested host wins.
+    """
+    items, host = list(items), request.get_host().removeprefix("www.")
+    items = [item for item in items if item.batch.site.partition("/")[0] == host] or items
+    record = next((item.record for item in items if item.record), None)
     if isinstance(record, Page):
         url = record.live and record.url
     elif isinstance(record, AbstractImage):

@@ -34,11 +34,17 @@ VAGUE_LABEL_PATTERN = re.compile(
 TECHNICAL_TYPE_PATTERN = re.compile(
     r"attachment|revision|custom_css|customize_changeset|oembed_cache|(wp_|acf-).*"
 )
+#: The credit of a photograph, in the metadata that WordPress serializes with PHP.
+CREDIT_PATTERN = re.compile(r'"(?:credit|copyright)";s:[1-9]\d*:"(.{1,300}?)";')
 STATUS_NOTES = {
     "private": "Contenu privé dans WordPress : il reste en brouillon.",
     "future": "Publication programmée dans WordPress : elle reste en brouillon, à programmer de nouveau.",
 }
 CHANGED_NOTE = "Ce contenu a été modifié dans WordPress depuis son import : reportez la modification ici."
+LATE_FILE_NOTE = (
+    "Ce contenu, déjà importé, ne recevra pas les fichiers qui lui manquaient. Pour les y placer, annulez "
+    "l’import précédent et recommencez."
+)
 COUNT_LABELS = {
     "post": "actualité",
     "page": "page",
@@ -72,6 +78,17 @@ class File:
     @property
     def description(self) -> str:
         return self.attachment.get_meta("_wp_attachment_image_alt")[:255] if self.attachment else ""
+
+    @property
+    def caption(self) -> str:
+        return normalize_line(self.attachment.excerpt) if self.attachment else ""
+
+    @property
+    def credit(self) -> str:
+        """The author named after a © sign in the caption, or else in the metadata of the photograph."""
+        metadata = self.attachment.get_meta("_wp_attachment_metadata") if self.attachment else ""
+        credits = [self.caption.partition("©")[2], *CREDIT_PATTERN.findall(metadata)]
+        return normalize_line(next(filter(None, credits), ""))[:120]
 
     @property
     def title(self) -> str:
@@ -127,12 +144,13 @@ class Plan:
         self.export, self.imported_keys = export, imported_keys
         self.notes: dict[tuple[str, str, str], None] = {}
         self.posts = sorted(
-            self._select_posts(), key=lambda post: (self._get_depth(post), post.order, post.id)
+            self._select_posts(), key=lambda post: (len(self._get_ancestors(post)), post.order, post.id)
         )
         self.html = {post.id: expand_content(post, export, partial(self.warn, post)) for post in self.posts}
         links = ((urlsplit(post.link), post) for post in self.posts)
         self.posts_by_path = {unquote(link.path).rstrip("/"): post for link, post in links if not link.query}
         self.files: dict[str, File] = {}
+        self.files_by_id: dict[int, File] = {}
         self._select_files(members)
         self._check_files()
 
@@ -166,6 +184,8 @@ class Plan:
             self.warn(post, STATUS_NOTES[post.status])
         if post.has_password:
             self.warn(post, "Contenu protégé par un mot de passe dans WordPress : il reste en brouillon.")
+        if post.is_public and post.type == "page" and not all(p.is_public for p in self._get_ancestors(post)):
+            self.warn(post, "Son adresse contient le nom d’une page parente non publiée : déplacez-la.")
         if post.comment_count:
             self.warn(post, f"Les commentaires ne sont pas repris ({post.comment_count}).")
         if post.get_meta("_elementor_data"):
@@ -181,12 +201,12 @@ class Plan:
         if post.tags:
             self.warn("Étiquettes", "Elles ne sont pas reprises : leurs adresses mènent aux actualités.")
 
-    def _get_depth(self, post: Post) -> int:
-        ancestor_ids = set()
-        while post.parent_id in self.export.posts and post.parent_id not in ancestor_ids:
-            ancestor_ids.add(post.parent_id)
+    def _get_ancestors(self, post: Post) -> list[Post]:
+        ancestors: dict[int, Post] = {}
+        while post.parent_id in self.export.posts and post.parent_id not in ancestors:
             post = self.export.posts[post.parent_id]
-        return len(ancestor_ids)
+            ancestors[post.id] = post
+        return list(ancestors.values())
 
     def _select_files(self, members: Iterable[str]) -> None:
         """Select the files of the media library, and the other files that a post links to.
@@ -205,10 +225,14 @@ class Plan:
                 path = unquote(post.file_url).partition(UPLOADS_PATH)[2] or post.get_meta("_wp_attached_file")
                 path = normalize_unicode("NFC", path or post.title)
                 file = self.files[path] = File(path, members_by_path.get(path, ""), post)
+                self.files_by_id[post.id] = file
                 if parent := self.export.posts.get(post.parent_id):
                     file.public_uses.append(parent.is_public)
-        for post in self.posts:
-            self._record_file_uses(post, members_by_path)
+        for post in self.export.posts.values():
+            if post.id in self.html:
+                self._record_file_uses(post, self.html[post.id], members_by_path)
+            elif not TECHNICAL_TYPE_PATTERN.fullmatch(post.type):  # It is left out, but may be confidential.
+                self._record_file_uses(post, post.content, {})
         originals = {get_upload_paths(UPLOADS_PATH + path)[-1] for path in self.files}
         unused = (
             path for path in members_by_path if get_upload_paths(UPLOADS_PATH + path)[-1] not in originals
@@ -228,12 +252,13 @@ class Plan:
                 file.member = ""
             elif file.is_private:
                 self.warn(file, "Aucun contenu publié n’utilise ce document : il est réservé à l’équipe.")
+            elif file.kind == "document" and not file.public_uses:
+                self.warn(file, "Aucun contenu ne cite ce document : vérifiez qu’il peut rester public.")
 
-    def _record_file_uses(self, post: Post, members_by_path: dict[str, str]) -> None:
-        labels = {
-            url: html_to_text(label) for url, label in reversed(LINK_PATTERN.findall(self.html[post.id]))
-        }
-        for url in map("".join, URL_ATTRIBUTE_PATTERN.findall(f">{self.html[post.id]}")):
+    def _record_file_uses(self, post: Post, html: str, members_by_path: dict[str, str]) -> None:
+        labels = {url: html_to_text(label) for url, label in reversed(LINK_PATTERN.findall(html))}
+        used = [thumbnail] if (thumbnail := self.get_thumbnail(post)) else []
+        for url in map("".join, URL_ATTRIBUTE_PATTERN.findall(f">{html}")):
             local_url = self._localize(unescape(url), post)
             file = self._find(local_url)
             paths = get_upload_paths(unquote(urlsplit(local_url).path)) if local_url.startswith("/") else []
@@ -242,6 +267,9 @@ class Plan:
             if isinstance(file, File):
                 file.public_uses.append(post.is_public)
                 file.labels += [labels[url]] if url in labels and post.is_public else []
+                used.append(file)
+        if post.key in self.imported_keys and any(f.member and f.key not in self.imported_keys for f in used):
+            self.notes[post.key, post.title, LATE_FILE_NOTE] = None
 
     def _localize(self, url: str, post: Post) -> str:
         """Return a URL of the old site without its host, and any other URL in its absolute form."""
@@ -266,15 +294,15 @@ class Plan:
                 and value.isdecimal()
                 and (post := self.export.posts.get(int(value[:18])))
             ):
-                return self.get_file(post.id) or post
+                return self.files_by_id.get(post.id) or post
         files = (self.files[upload] for upload in get_upload_paths(path) if upload in self.files)
         return next(files, None) or (self.posts_by_path.get(path.rstrip("/")) if path != "/" else None)
 
-    def get_file(self, post_id: int) -> File | None:
-        """Return the file of the media library that has this number."""
-        return next(
-            (file for file in self.files.values() if file.attachment and file.attachment.id == post_id), None
-        )
+    def get_thumbnail(self, post: Post) -> File | None:
+        """Return the featured image of a post."""
+        number = post.get_meta("_thumbnail_id")[:18]
+        file = self.files_by_id.get(int(number)) if number.isdecimal() else None
+        return file if file and file.kind == "image" else None
 
     def convert(self, post: Post, get_pk: Callable[[Post | File], int | None]) -> list[dict]:
         """Return the body of a post. `get_pk` gives the primary key of what a post or a file became."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import zipfile
+from collections import defaultdict
 from collections.abc import Iterable
 from contextlib import suppress
 from datetime import datetime, timedelta
@@ -10,14 +11,15 @@ from functools import partial
 from io import BytesIO
 from typing import IO, TYPE_CHECKING
 
+from django.contrib.contenttypes.models import ContentType
 from django.core.files.base import ContentFile, File
 from django.core.files.storage import storages
 from django.db import transaction
-from django.db.models import Model, ProtectedError
+from django.db.models import Model, ProtectedError, Q
 from django.utils import timezone
 from django_tasks import task
 from wagtail.contrib.redirects.models import Redirect
-from wagtail.models import Page, ReferenceIndex
+from wagtail.models import ModelLogEntry, Page, ReferenceIndex, Revision
 
 from cms.backoffice.file_types import CORRUPT_ARCHIVE_ERRORS
 from cms.core import audit
@@ -103,10 +105,10 @@ def start_import(*, batch: WordPressImport, user: User) -> None:
     """Queue a previewed import.
 
     Raises:
-        BusinessRuleError: It has already been started, another one is in progress, or there is no home page.
+        BusinessRuleError: It has already been started, another one is in progress, there is no home page,
+            or the user may not publish.
     """
-    if get_home_page() is None:
-        raise BusinessRuleError(NO_HOME_PAGE_MESSAGE)
+    _require_publisher(user)
     _begin(batch, [Status.READY], Status.RUNNING)
     audit.record(batch, "wordpress.import", user=user)
     transaction.on_commit(partial(run_import.enqueue, batch.pk))
@@ -117,11 +119,20 @@ def start_undo(*, batch: WordPressImport, user: User) -> None:
     """Queue the undoing of an import.
 
     Raises:
-        BusinessRuleError: It has not run or is already undone, or another one is in progress.
+        BusinessRuleError: It has not run or is already undone, another one is in progress, or the user may not
+            publish.
     """
+    _require_publisher(user)
     _begin(batch, [Status.DONE, Status.FAILED], Status.UNDOING)
     audit.record(batch, "wordpress.undo", user=user)
     transaction.on_commit(partial(run_undo.enqueue, batch.pk))
+
+
+def _require_publisher(user: User) -> None:
+    if (home := get_home_page()) is None:
+        raise BusinessRuleError(NO_HOME_PAGE_MESSAGE)
+    if not home.permissions_for_user(user).can_publish_subpage():
+        raise BusinessRuleError("Il faut avoir le droit de publier des pages sur tout le site.")
 
 
 def _begin(batch: WordPressImport, allowed: list[WordPressImport.Status], status: str) -> None:
@@ -153,7 +164,7 @@ def _import(batch: WordPressImport) -> None:
         plan = Plan(read_export(export_file.read()), archive.namelist(), keys)
         importer = Importer(batch, plan, archive)
         importer.run()
-    page_ids = {post.key: importer.items[post.key].object_id for post in plan.posts}
+    page_ids = {post.key: item.object_id for post in plan.posts if (item := importer.items.get(post.key))}
     batch.status, batch.counts = Status.DONE, importer.get_counts()
     batch.notes = _group_notes(plan.notes, page_ids)
     batch.save()
@@ -186,12 +197,12 @@ def _undo(batch: WordPressImport) -> None:
     # In the reverse order of creation, a page comes before its parent, its category and its files.
     items = list(batch.items.order_by("-pk"))
     items.sort(key=lambda item: item.key.startswith("redirect:"))
-    notes, page_ids = [], {}
+    notes, page_ids, used = [], {}, _find_used_records(batch)
     for done, item in enumerate(items):
         with transaction.atomic():
             WordPressImport.objects.filter(pk=batch.pk).update(steps_done=done, steps_total=len(items))
             record = item.record
-            if not (reason := record and _delete_unless_needed(record, item)):
+            if not (reason := record and _delete_unless_needed(record, item, used)):
                 item.delete()
             elif not isinstance(record, Redirect):
                 notes.append((item.key, str(record), reason))
@@ -201,20 +212,55 @@ def _undo(batch: WordPressImport) -> None:
     batch.save()
 
 
-def _delete_unless_needed(record: Model, item: ImportedItem) -> str:
+def _find_used_records(batch: WordPressImport) -> set[tuple[int, str]]:
+    """Return the (content type, id) of what the content that outlives an undo refers to, directly or not.
+
+    Wagtail's index ignores pending drafts and scheduled versions, so they are read here.
+    """
+    page_type = ContentType.objects.get_for_model(Page).pk
+    targets = defaultdict(set)
+    columns = "base_content_type", "object_id", "to_content_type", "to_object_id"
+    for row in ReferenceIndex.objects.values_list(*columns):
+        targets[row[:2]].add(row[2:])
+    imported = batch.items.filter(revision_id__isnull=False).values("revision_id")
+    drafts = Page.objects.filter(has_unpublished_changes=True).values("latest_revision")
+    pending = Revision.page_revisions.filter(Q(pk__in=drafts) | Q(approved_go_live_at__isnull=False))
+    for revision in pending.exclude(pk__in=imported):
+        references = ReferenceIndex._extract_references_from_object(revision.as_object())
+        targets[page_type, revision.object_id].update(reference[:2] for reference in references)
+    pages = {path: (page_type, str(pk)) for path, pk in Page.objects.values_list("path", "pk")}
+    for path, page in pages.items():
+        targets[page].add(pages.get(path[: -Page.steplen], page))  # A page needs its parent.
+    unedited = Page.objects.filter(latest_revision__in=imported).values_list("path", flat=True)
+    sources = list(targets.keys() - {pages[path] for path in unedited})
+    used: set[tuple[int, str]] = set()
+    while sources:
+        found = targets[sources.pop()] - used
+        used |= found
+        sources += found
+    return used
+
+
+def _delete_unless_needed(record: Model, item: ImportedItem, used: set[tuple[int, str]]) -> str:
     """Delete an imported record, or return the French reason why it is kept."""
+    content_type = ContentType.objects.get_for_model(Page if isinstance(record, Page) else record)
+    is_used = (content_type.pk, str(record.pk)) in used
     if isinstance(record, Page):
         if record.latest_revision_id != item.revision_id:
             return "Cette page est conservée, car elle a été modifiée depuis l’import."
         if record.get_children().exists():
             return "Cette page est conservée, car elle contient d’autres pages."
+        if is_used:
+            return "Cette page est conservée, car un autre contenu du site y mène."
     elif isinstance(record, Redirect):
         if record.redirect_page_id:  # The redirects of deleted pages were deleted with them.
             return "Sa page est conservée."
     elif isinstance(record, NewsCategory):
-        if NewsPage.objects.filter(category=record).exists():
+        if is_used or NewsPage.objects.filter(category=record).exists():
             return "Cette catégorie est conservée, car une actualité l’utilise."
-    elif ReferenceIndex.get_references_to(record).exists():
+    elif ModelLogEntry.objects.for_instance(record).filter(action="wagtail.edit").exists():
+        return "Ce fichier est conservé, car il a été modifié depuis l’import."
+    elif is_used or ReferenceIndex.get_references_to(record).exists():
         return "Ce fichier est conservé, car le site l’utilise."
     try:
         with transaction.atomic():

@@ -92,7 +92,7 @@ class UndoView(BatchView):
     consequences = (
         "Les pages, les fichiers, les catégories et les redirections créés par cet import sont supprimés, "
         "sans passer par la corbeille.",
-        "Les pages modifiées depuis, et les fichiers que le site utilise encore, sont conservés.",
+        "Les pages et les fichiers modifiés depuis, ou que le site utilise encore, sont conservés.",
     )
 
     def perform(self, data):

@@ -44,6 +44,7 @@ class Post:
     categories: dict[str, str]
     tags: list[str]
     meta: dict[str, list[str]]
+    author: str = ""
 
     @property
     def key(self) -> str:
@@ -127,6 +128,7 @@ def _read_post(item: etree._Element) -> Post:
         categories=terms["category"],
         tags=list(terms["post_tag"]),
         meta=dict(meta),
+        author=fields["creator"],
     )
 
 

@@ -16,6 +16,7 @@ class CampaignActionView(TransitionView):
     """Base view that applies the action named by `campaign_action` to a campaign, then opens its issue."""
 
     campaign_action = None
+    permission_required = "approve"
 
     @classmethod
     def is_possible(cls, campaign):
@@ -28,6 +29,11 @@ class CampaignActionView(TransitionView):
 
     def get_detail_url(self, record):
         return get_issue_edit_url(record.issue)
+
+    def get_breadcrumbs_items(self):
+        """Lead back to the issue, because not every sender may open the list of campaigns."""
+        issue = {"url": self.get_back_url(), "label": self.object.issue.title}
+        return [*self.breadcrumbs_items, issue, {"url": "", "label": self.label}]
 
 
 class SendToRemainingView(CampaignActionView):

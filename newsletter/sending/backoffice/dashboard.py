@@ -21,7 +21,7 @@ State = Campaign.State
 POLICY_BOUNCE_PERIOD = timedelta(days=7)
 
 
-@dashboard.register(permission="sending.approve_campaign", priority=dashboard.Priority.HIGH)
+@dashboard.register(permission="sending.view_campaign", priority=dashboard.Priority.HIGH)
 def campaigns_needing_attention(user: User) -> dashboard.DashboardPanel:
     stopped = Q(state=State.PAUSED) & ~Q(pause_reason="")
     waiting = Campaign.objects.filter(Q(state=State.SETTLING) | stopped)
@@ -31,7 +31,7 @@ def campaigns_needing_attention(user: User) -> dashboard.DashboardPanel:
     return dashboard.DashboardPanel(title, len(rows), reverse("campaign:index"), lines, is_urgent=True)
 
 
-@dashboard.register(permission="sending.approve_campaign")
+@dashboard.register(permission="sending.view_campaign")
 def refusing_domains(user: User) -> dashboard.DashboardPanel:
     """List the domains whose servers recently refused the sender or the message, in a mailing's bounces."""
     bounces = Bounce.objects.filter(kind=Bounce.Kind.POLICY, at__gte=timezone.now() - POLICY_BOUNCE_PERIOD)
@@ -49,5 +49,5 @@ def refusing_domains(user: User) -> dashboard.DashboardPanel:
 
 
 dashboard.register_quick_link(
-    "Écrire une newsletter", get_new_issue_url, icon="mail", permission="sending.add_campaign"
+    "Écrire une newsletter", get_new_issue_url, icon="mail", permission="sending.approve_campaign"
 )

@@ -23,6 +23,7 @@ from cms.backoffice.fields import DateTimeField
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_large_count, format_thousands, french_date
+from cms.mail.transports import is_sending_disabled
 from newsletter.audiences.models import Segment
 from newsletter.audiences.services.recipients import describe_kinds, get_candidates
 from newsletter.issues.backoffice import IssueActionView, get_issue_edit_url
@@ -116,7 +117,8 @@ def handle_sending_buttons(request: HttpRequest, page: Page) -> HttpResponse | N
     elif button == "test":
         started_at, addresses = timezone.now(), form.cleaned_data["test_to"]
         send_test_issue(issue=page, user=request.user, to=addresses)
-        messages.success(request, f"Un test est en cours d’envoi à {', '.join(addresses)}.")
+        state = "a été préparé pour" if is_sending_disabled() else "est en cours d’envoi à"
+        messages.success(request, f"Un test {state} {', '.join(addresses)}.")
         warn_if_emails_not_sent(request, since=started_at)
     elif any(problem.is_blocking for problem in run_preflight_checks(page)):
         messages.error(request, "Ce numéro ne peut pas encore partir : voyez la partie « Test et envoi ».")
@@ -191,6 +193,10 @@ class SendIssueView(IssueActionView):
             sentences.append(
                 "La page de ce numéro est réservée, mais sa newsletter est ouverte à tous : "
                 "n’importe quel abonné pourra le lire."
+            )
+        if is_sending_disabled():
+            sentences.append(
+                "Aucun serveur d’e-mail n’est configuré : personne ne recevra réellement ce numéro."
             )
         if not self.issue.live:
             sentences.append("Le numéro sera publié sur le site au moment de l’envoi.")

@@ -113,13 +113,25 @@ def test_new_schedule_replaces_the_earlier_one_unless_it_fails(draft, scheduled,
 def test_editor_who_may_not_send_can_neither_send_nor_change_a_scheduled_issue(
     client, staff, issue, draft, scheduled, news
 ):
-    client.force_login(officer := staff(Role.COMMUNICATION_OFFICER))
+    client.force_login(officer := staff(Role.EDITOR_IN_CHIEF))
     assert "est programmé" in press_button(client, draft, "", title="Détourné").text
     assert not IssuePage.objects.filter(draft_title="Détourné").exists()
     with pytest.raises(BusinessRuleError, match="est programmé"):
         add_content(issue=draft, pages=[news], courses=[], user=officer)
     assert "Envoyer un test" not in press_button(client, issue, "test", test_to="a@exemple.invalid").text
     assert not Message.objects.filter(kind="sending.trial").exists()
+
+
+def test_communication_officer_tests_sends_and_cancels_without_seeing_addresses(staff_client, draft, press):
+    officer = staff_client(Role.COMMUNICATION_OFFICER)
+    assert "Un test a été préparé" in press_button(officer, draft, "test", test_to="a@exemple.invalid").text
+    officer.post(f"/admin/lettres/{draft.pk}/envoi/?segments={press.pk}")
+    campaign = Campaign.objects.get(state="sending")
+    for path in ("", f"inspect/{campaign.pk}/", f"destinataires/{campaign.pk}/"):
+        assert officer.get(f"/admin/campaign/{path}").status_code != 200
+    assert officer.get(cancel_url := f"/admin/campaign/annuler/{campaign.pk}/").status_code == 200
+    officer.post(cancel_url)
+    assert Campaign.objects.get().state == "cancelled"
 
 
 def test_test_email_shows_unsaved_changes_and_keeps_the_audience(manager, draft, press):

@@ -33,7 +33,13 @@ class ChartBar:
 
 @register.inclusion_tag("components/bar_chart.html")
 def bar_chart(
-    key: str, title: str, parts: Sequence, unit: str = "personnes", shares: bool = True, head: str = ""
+    key: str,
+    title: str,
+    parts: Sequence,
+    unit: str = "personnes",
+    shares: bool = True,
+    head: str = "",
+    scale: int = 0,
 ) -> dict:
     """Render a horizontal bar chart with its data table.
 
@@ -44,8 +50,9 @@ def bar_chart(
         parts: Objects with label, count and percent. percent is None for a part excluded from the shares.
         shares: Whether the parts add up to a whole.
         head: The header of the label column. It defaults to the title.
+        scale: The count that fills the track, in place of the longest bar.
     """
-    max_count = max((part.count for part in parts), default=0)
+    max_count = scale or max((part.count for part in parts), default=0)
     bars = [
         {
             "label": part.label,

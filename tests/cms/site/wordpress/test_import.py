@@ -1,5 +1,6 @@
 """Tests of running, repeating and undoing a WordPress import. tests/browser checks the old URLs."""
 
+import sys
 from datetime import date
 
 import pytest
@@ -29,7 +30,7 @@ def run(db, django_capture_on_commit_callbacks):
     make_site()
 
     def run():
-        user = factories.UserFactory()
+        user = factories.UserFactory(is_superuser=True)
         batch = services.create_import(**make_site_files(), user=user)
         services.start_import(batch=batch, user=user)
         with django_capture_on_commit_callbacks(execute=True):
@@ -81,8 +82,8 @@ def test_second_import_duplicates_nothing_and_restores_nothing(run):
 
 
 def test_interrupted_import_is_finished_by_the_next(run, monkeypatch):
-    with monkeypatch.context() as patch, pytest.raises(ZeroDivisionError):
-        patch.setattr(Importer, "fill_page", lambda *args: 1 / 0)
+    with monkeypatch.context() as patch, pytest.raises(SystemExit):
+        patch.setattr(Importer, "fill_page", lambda *args: sys.exit())
         run()
     run()
     assert NewsPage.objects.live().get(title="Journée régionale").body
@@ -99,6 +100,40 @@ def test_undo_keeps_only_what_was_edited_and_what_it_needs(run, edited, kept):
     services.start_undo(batch=batch, user=batch.created_by)
     services.run_undo.call(batch.pk)
     assert [after - count for after, count in zip(count_records(), before, strict=True)] == kept
+
+
+def test_undo_keeps_what_a_draft_uses_and_edited_files(run, client):
+    batch = run()
+    page = StandardPage.objects.get(slug="missions")
+    page.share_image = Image.objects.get()
+    page.body = [("paragraph", f'<a linktype="page" id="{Page.objects.get(slug="journee").pk}">Lire</a>')]
+    page.save_revision()
+    document = Document.objects.get(title="Référentiel sein")
+    client.force_login(batch.created_by)
+    client.post(
+        f"/admin/documents/edit/{document.pk}/", {"title": "Guide", "collection": document.collection_id}
+    )
+    with pytest.raises(BusinessRuleError, match="droit de publier"):
+        services.start_undo(batch=batch, user=factories.UserFactory())
+    services.start_undo(batch=batch, user=batch.created_by)
+    services.run_undo.call(batch.pk)
+    assert [page.slug for page in NewsPage.objects.filter(slug__in=["sein", "journee"])] == ["journee"]
+    assert Image.objects.exists()
+    assert Document.objects.filter(title="Guide").exists()
+
+
+def test_error_on_one_post_is_reported_and_the_import_goes_on(run, monkeypatch):
+    monkeypatch.setattr(Importer, "get_category", lambda *args: 1 / 0)
+    batch = run()
+    assert (batch.status, batch.counts[0]) == ("done", "3 pages")
+    assert "erreur technique" in str(batch.notes)
+
+
+def test_redirect_covers_wordpress_suffixes_but_never_reveals_a_draft(client, db):
+    Redirect.add_redirect("/ancien", page := make_site().missions)
+    assert client.get("/ancien/page/2/").url == client.get("/ancien/feed/").url == "/le-reseau/missions/"
+    page.unpublish()
+    assert client.get("/ancien/").status_code == 404
 
 
 def test_redirect_typed_for_a_post_number_wins_over_the_home_page_only(client, db):
