@@ -246,7 +246,7 @@ class Importer:
                 self.add_redirect(f"{old_path.rpartition('/')[0]}/{slug}", page)
 
     def get_archive_redirects(self) -> Iterator[tuple[str, str]]:
-        """Yield the old and new paths of the feed and of the lists by page, category, tag, author and date."""
+        """Yield the old and new paths of the feed and of the lists of articles."""
         export = self.plan.export
         posts = [post for post in self.plan.posts if post.type == "post" and post.is_public]
         if not posts:

@@ -175,6 +175,7 @@ class Plan:
                 self.warn(post, "Ce contenu était dans la corbeille : il n’est pas repris.")
             else:
                 self._warn_about_settings(post)
+                self._warn_about_ancestors(post)
                 yield post
 
     def _warn_about_settings(self, post: Post) -> None:
@@ -184,8 +185,6 @@ class Plan:
             self.warn(post, STATUS_NOTES[post.status])
         if post.has_password:
             self.warn(post, "Contenu protégé par un mot de passe dans WordPress : il reste en brouillon.")
-        if post.is_public and post.type == "page" and not all(p.is_public for p in self._get_ancestors(post)):
-            self.warn(post, "Son adresse contient le nom d’une page parente non publiée : déplacez-la.")
         if post.comment_count:
             self.warn(post, f"Les commentaires ne sont pas repris ({post.comment_count}).")
         if post.get_meta("_elementor_data"):
@@ -200,6 +199,10 @@ class Plan:
             )
         if post.tags:
             self.warn("Étiquettes", "Elles ne sont pas reprises : leurs adresses mènent aux actualités.")
+
+    def _warn_about_ancestors(self, post: Post) -> None:
+        if post.is_public and post.type == "page" and not all(p.is_public for p in self._get_ancestors(post)):
+            self.warn(post, "Son adresse contient le nom d’une page parente non publiée : déplacez-la.")
 
     def _get_ancestors(self, post: Post) -> list[Post]:
         ancestors: dict[int, Post] = {}

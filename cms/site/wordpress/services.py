@@ -119,8 +119,8 @@ def start_undo(*, batch: WordPressImport, user: User) -> None:
     """Queue the undoing of an import.
 
     Raises:
-        BusinessRuleError: It has not run or is already undone, another one is in progress, or the user may not
-            publish.
+        BusinessRuleError: It has not run or is already undone, another one is in progress, or the user may
+            not publish.
     """
     _require_publisher(user)
     _begin(batch, [Status.DONE, Status.FAILED], Status.UNDOING)
@@ -243,6 +243,17 @@ def _find_used_records(batch: WordPressImport) -> set[tuple[int, str]]:
 
 def _delete_unless_needed(record: Model, item: ImportedItem, used: set[tuple[int, str]]) -> str:
     """Delete an imported record, or return the French reason why it is kept."""
+    if reason := _get_reason_to_keep(record, item, used):
+        return reason
+    try:
+        with transaction.atomic():
+            record.delete()
+    except ProtectedError:
+        return "Cet élément est conservé, car une autre fiche en dépend."
+    return ""
+
+
+def _get_reason_to_keep(record: Model, item: ImportedItem, used: set[tuple[int, str]]) -> str:
     content_type = ContentType.objects.get_for_model(Page if isinstance(record, Page) else record)
     is_used = (content_type.pk, str(record.pk)) in used
     if isinstance(record, Page):
@@ -252,9 +263,8 @@ def _delete_unless_needed(record: Model, item: ImportedItem, used: set[tuple[int
             return "Cette page est conservée, car elle contient d’autres pages."
         if is_used:
             return "Cette page est conservée, car un autre contenu du site y mène."
-    elif isinstance(record, Redirect):
-        if record.redirect_page_id:  # The redirects of deleted pages were deleted with them.
-            return "Sa page est conservée."
+    elif isinstance(record, Redirect):  # The redirects of deleted pages were deleted with them.
+        return "Sa page est conservée." if record.redirect_page_id else ""
     elif isinstance(record, NewsCategory):
         if is_used or NewsPage.objects.filter(category=record).exists():
             return "Cette catégorie est conservée, car une actualité l’utilise."
@@ -262,11 +272,6 @@ def _delete_unless_needed(record: Model, item: ImportedItem, used: set[tuple[int
         return "Ce fichier est conservé, car il a été modifié depuis l’import."
     elif is_used or ReferenceIndex.get_references_to(record).exists():
         return "Ce fichier est conservé, car le site l’utilise."
-    try:
-        with transaction.atomic():
-            record.delete()
-    except ProtectedError:
-        return "Cet élément est conservé, car une autre fiche en dépend."
     return ""
 
 

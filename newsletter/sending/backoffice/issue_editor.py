@@ -39,6 +39,7 @@ from newsletter.sending.services.preview_emails import send_test_issue
 
 #: A test e-mail is meant for a few colleagues.
 MAX_TEST_RECIPIENTS = 10
+NO_MAIL_SERVER_MESSAGE = "Aucun serveur d’e-mail n’est configuré : personne ne recevra réellement ce numéro."
 
 
 class SendingForm(forms.Form):
@@ -194,10 +195,6 @@ class SendIssueView(IssueActionView):
                 "La page de ce numéro est réservée, mais sa newsletter est ouverte à tous : "
                 "n’importe quel abonné pourra le lire."
             )
-        if is_sending_disabled():
-            sentences.append(
-                "Aucun serveur d’e-mail n’est configuré : personne ne recevra réellement ce numéro."
-            )
         if not self.issue.live:
             sentences.append("Le numéro sera publié sur le site au moment de l’envoi.")
         if draft.go_live_at and draft.go_live_at > (scheduled_at or timezone.now()):
@@ -207,6 +204,7 @@ class SendIssueView(IssueActionView):
             sentences.append(f"L’envoi déjà programmé le {day} sera annulé.")
         return [
             *sentences,
+            *([NO_MAIL_SERVER_MESSAGE] if is_sending_disabled() else []),
             "Vous pouvez le corriger jusque-là : la dernière version enregistrée partira."
             if scheduled_at
             else "Les e-mails envoyés ne peuvent pas être rappelés.",
