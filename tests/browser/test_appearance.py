@@ -62,3 +62,19 @@ def test_upload_shows_crops_and_saves_chosen_point_and_credit(enter, site, name)
     image = Image.objects.get()
     assert (image.focal_point_y, image.credit.author) == (300, "Claire Exemple")
     assert 'value="Claire Exemple"' in page.request.get(f"/admin/images/{image.pk}/").text()
+
+
+def test_camera_file_name_is_refused_before_the_photo_is_sent(enter, site):
+    page = enter(Role.COMMUNICATION_OFFICER)
+    page.goto(f"/admin/pages/{site.missions.pk}/edit/#tab-promote")
+    page.locator("[data-chooser-action-choose]:visible").first.click()
+    page.get_by_role("tab", name="Transférer").click()
+    page.locator(".modal [type=file]").set_input_files(
+        {"name": "IMG_2041.png", "mimeType": "image/png", "buffer": png(400, 600)}
+    )
+    page.get_by_role("button", name="Transférer").click()
+    expect(title := page.locator("[data-file-name-pattern]:invalid")).to_be_focused()
+    title.fill("La présidente")
+    page.get_by_role("button", name="Transférer").click()
+    expect(page.locator(".modal [type=file]")).to_have_count(0)
+    assert Image.objects.get().title == "La présidente"

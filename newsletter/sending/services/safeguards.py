@@ -5,6 +5,7 @@ from datetime import timedelta
 
 from django.db import transaction
 from django.db.models import F, Q
+from django.urls import reverse
 from django.utils import timezone
 
 from association.people.models import Person, PersonEmail
@@ -60,12 +61,15 @@ def pause_automatically(campaign: Campaign, reason: str) -> None:
     campaign.state, campaign.pause_reason = Campaign.State.PAUSED, reason
     campaign.save(update_fields=["state", "pause_reason"])
     audit.record(campaign, "sending.hold", changes={"pause_reason": ["", reason]})
-    for address in get_staff_emails(pk=campaign.approved_by_id, reading=campaign):
+    path = reverse("wagtailadmin_pages:edit", args=[campaign.issue_id])
+    for address in get_staff_emails(
+        pk=campaign.approved_by_id, groups__permissions__codename="approve_campaign"
+    ):
         queue_email(
             kind="sending.held",
             to=address,
             template="sending/paused",
-            context={"campaign": campaign, "path": campaign.get_backoffice_url()},
+            context={"campaign": campaign, "path": path},
         )
 
 

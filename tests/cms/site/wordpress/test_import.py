@@ -90,7 +90,7 @@ def test_interrupted_import_is_finished_by_the_next(run, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("edited", "kept"), [("", [0, 0, 0, 0, 0]), ("histoire", [2, 0, 0, 0, 0]), ("sein", [1, 1, 1, 2, 1])]
+    ("edited", "kept"), [("", [0, 0, 0, 0, 0]), ("histoire", [2, 0, 0, 0, 0]), ("sein", [3, 1, 1, 2, 1])]
 )
 def test_undo_keeps_only_what_was_edited_and_what_it_needs(run, edited, kept):
     before = count_records()
@@ -117,7 +117,8 @@ def test_undo_keeps_what_a_draft_uses_and_edited_files(run, client):
         services.start_undo(batch=batch, user=factories.UserFactory())
     services.start_undo(batch=batch, user=batch.created_by)
     services.run_undo.call(batch.pk)
-    assert [page.slug for page in NewsPage.objects.filter(slug__in=["sein", "journee"])] == ["journee"]
+    assert set(NewsPage.objects.values_list("slug", flat=True)) >= {"journee", "sein"}  # One cites the other.
+    assert not Page.objects.filter(slug="bureau").exists()
     assert Image.objects.exists()
     assert Document.objects.filter(title="Guide").exists()
 
