@@ -66,8 +66,9 @@ def test_upload_shows_crops_and_saves_chosen_point_and_credit(enter, site, name)
 
 def test_camera_file_name_is_refused_before_the_photo_is_sent(enter, site):
     page = enter(Role.COMMUNICATION_OFFICER)
-    page.goto(f"/admin/pages/{site.missions.pk}/edit/#tab-promote")
-    page.locator("#id_share_image-chooser [data-chooser-action-choose]:visible").click()
+    page.goto(f"/admin/pages/{site.missions.pk}/edit/")
+    page.get_by_role("tab", name="Référencement").click()
+    page.get_by_role("button", name="Choisir une image").click()
     page.get_by_role("tab", name="Transférer").click()
     page.locator(".modal [type=file]").set_input_files(
         {"name": "IMG_2041.png", "mimeType": "image/png", "buffer": png(400, 600)}

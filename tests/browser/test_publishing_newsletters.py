@@ -68,7 +68,7 @@ def test_next_issue_is_written_tested_and_scheduled_in_ten_clicks(march, enter, 
     click("Ajouter des contenus")
     fill("Texte d’aperçu", "Ce qui change en avril")
     click("Envoyer un test")
-    expect(page.get_by_text("Un test a été préparé")).to_be_in_viewport()
+    expect(page.get_by_text("Un test est en cours d’envoi")).to_be_in_viewport()
     fill("Date d’envoi", f"{timezone.localdate() + timedelta(days=5)}T09:00")
     click("Envoyer ou programmer")
     expect(page.get_by_text("6 personnes recevront")).to_be_visible()
