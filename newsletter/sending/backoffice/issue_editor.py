@@ -23,6 +23,7 @@ from cms.backoffice.fields import DateTimeField
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
 from cms.core.errors import BusinessRuleError
 from cms.core.french import format_large_count, format_thousands, french_date
+from cms.mail.transports import is_sending_disabled
 from newsletter.audiences.models import Segment
 from newsletter.audiences.services.recipients import describe_kinds, get_candidates
 from newsletter.issues.backoffice import IssueActionView, get_issue_edit_url
@@ -38,6 +39,7 @@ from newsletter.sending.services.preview_emails import send_test_issue
 
 #: A test e-mail is meant for a few colleagues.
 MAX_TEST_RECIPIENTS = 10
+NO_MAIL_SERVER_MESSAGE = "Aucun serveur d’e-mail n’est configuré : personne ne recevra réellement ce numéro."
 
 
 class SendingForm(forms.Form):
@@ -116,7 +118,8 @@ def handle_sending_buttons(request: HttpRequest, page: Page) -> HttpResponse | N
     elif button == "test":
         started_at, addresses = timezone.now(), form.cleaned_data["test_to"]
         send_test_issue(issue=page, user=request.user, to=addresses)
-        messages.success(request, f"Un test est en cours d’envoi à {', '.join(addresses)}.")
+        state = "a été préparé pour" if is_sending_disabled() else "est en cours d’envoi à"
+        messages.success(request, f"Un test {state} {', '.join(addresses)}.")
         warn_if_emails_not_sent(request, since=started_at)
     elif any(problem.is_blocking for problem in run_preflight_checks(page)):
         messages.error(request, "Ce numéro ne peut pas encore partir : voyez la partie « Test et envoi ».")
@@ -201,6 +204,7 @@ class SendIssueView(IssueActionView):
             sentences.append(f"L’envoi déjà programmé le {day} sera annulé.")
         return [
             *sentences,
+            *([NO_MAIL_SERVER_MESSAGE] if is_sending_disabled() else []),
             "Vous pouvez le corriger jusque-là : la dernière version enregistrée partira."
             if scheduled_at
             else "Les e-mails envoyés ne peuvent pas être rappelés.",
