@@ -2,6 +2,7 @@ import association.membership.directory.map_routes
 import care.care_services.kinds
 import cms.backoffice.fields
 import cms.core.dated
+import cms.core.detail_pages
 import cms.site.pages.scheduled_publishing
 import cms.storage.private_storage
 import django.core.validators
@@ -192,6 +193,7 @@ class Migration(migrations.Migration):
                 'permissions': [('answer_errorreport', 'Traiter les erreurs signalées')],
                 'default_permissions': ('view',),
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='FacilitiesPage',
@@ -238,6 +240,7 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': 'dépliants imprimés',
                 'ordering': ['title', 'pk'],
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='RegionalNeed',
@@ -257,6 +260,7 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': 'besoins de la région',
                 'ordering': ['-noted_on', '-pk'],
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='ValidationBatch',
@@ -276,6 +280,7 @@ class Migration(migrations.Migration):
                 'permissions': [('manage_validationbatch', 'Gérer les lots de validation')],
                 'default_permissions': ('add', 'view'),
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='YearlyReview',
@@ -285,14 +290,15 @@ class Migration(migrations.Migration):
                 ('quorum_met', models.CharField(choices=[('always', 'Toujours'), ('mostly', 'Le plus souvent'), ('seldom', 'Moins d’une fois sur deux')], max_length=10, verbose_name='le quorum a été atteint')),
                 ('schedule_followed', models.CharField(choices=[('always', 'Toujours'), ('mostly', 'Le plus souvent'), ('seldom', 'Moins d’une fois sur deux')], max_length=10, verbose_name='les séances prévues ont eu lieu')),
                 ('guidelines', models.CharField(max_length=300, verbose_name='référentiels suivis')),
-                ('difficulties', models.TextField(blank=True, help_text='N’indiquez aucune information sur un patient.', max_length=2000, verbose_name='difficultés, attentes envers le réseau')),
-                ('answered_on', models.DateField(default=cms.core.dated.today, verbose_name='répondu le')),
+                ('difficulties', models.TextField(blank=True, max_length=2000, verbose_name='difficultés')),
+                ('requested_on', models.DateField(default=cms.core.dated.today, verbose_name='demandé le')),
+                ('answered_on', models.DateField(null=True, verbose_name='répondu le')),
             ],
             options={
                 'verbose_name': 'bilan annuel de RCP',
                 'verbose_name_plural': 'bilans annuels des RCP',
                 'ordering': ['-year', 'pk'],
-                'default_permissions': ('add', 'view'),
+                'default_permissions': (),
             },
         ),
         migrations.CreateModel(
@@ -362,6 +368,8 @@ class Migration(migrations.Migration):
                 ('kind', models.CharField(choices=[('standard', 'Standard'), ('recours', 'Recours'), ('rares', 'Cancers rares'), ('pediatrique', 'Pédiatrique')], default='standard', max_length=12, verbose_name='type')),
                 ('recourse_until', models.DateField(blank=True, null=True, validators=[cms.backoffice.fields.validate_plausible_date], verbose_name='statut de recours à revoir le')),
                 ('schedule', models.CharField(help_text='«\xa0Tous les jeudis, 17 h 30\xa0», «\xa01er et 3e mardi, de 8 h à 9 h 30, sauf en août\xa0», «\xa0un lundi sur deux, 18 h, à partir du 04/01/2027\xa0».', max_length=300, verbose_name='rythme')),
+                ('video_url', models.URLField(blank=True, help_text='Affiché uniquement aux professionnels connus du réseau.', max_length=1000, verbose_name='lien de la visioconférence')),
+                ('participant_emails', models.TextField(blank=True, editable=False, verbose_name='adresses e-mail des participants')),
                 ('cutoff_hours', models.PositiveSmallIntegerField(default=48, validators=[django.core.validators.MaxValueValidator(720)], verbose_name='clôture des inscriptions, en heures avant la séance')),
                 ('required_documents', models.TextField(blank=True, max_length=1000, verbose_name='pièces à joindre')),
                 ('quorum', models.JSONField(blank=True, default=list, verbose_name='quorum')),

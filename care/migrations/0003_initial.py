@@ -82,11 +82,6 @@ class Migration(migrations.Migration):
             field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='lines', to='care.validationbatch', verbose_name='lot'),
         ),
         migrations.AddField(
-            model_name='yearlyreview',
-            name='answered_by',
-            field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='répondu par'),
-        ),
-        migrations.AddField(
             model_name='associatedsite',
             name='partner',
             field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='associated_sites', to='organisations.organisation', verbose_name='établissement autorisé'),

@@ -1,11 +1,13 @@
 import cms.backoffice.fields
 import cms.core.dated
+import cms.core.detail_pages
 import cms.site.pages.scheduled_publishing
 import cms.storage.private_storage
 import django.core.validators
 import django.db.models.deletion
 import observatory.texts
 import wagtail.contrib.routable_page.models
+import wagtail.fields
 from django.conf import settings
 from django.db import migrations, models
 
@@ -15,7 +17,6 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
-        ('care', '0002_initial'),
         ('governance', '0001_initial'),
         ('groups', '0001_initial'),
         ('organisations', '0001_initial'),
@@ -52,6 +53,7 @@ class Migration(migrations.Migration):
                 'verbose_name': 'période exclue des comparaisons',
                 'verbose_name_plural': 'périodes exclues',
                 'ordering': ['-first_on'],
+                'default_permissions': (),
             },
         ),
         migrations.CreateModel(
@@ -62,9 +64,6 @@ class Migration(migrations.Migration):
                 ('by_directory_contact', models.BooleanField(default=False, verbose_name='importé depuis Mon espace')),
                 ('first_on', models.DateField(verbose_name='du')),
                 ('last_on', models.DateField(verbose_name='au')),
-                ('sha256', models.CharField(max_length=64, verbose_name='empreinte du fichier (SHA-256)')),
-                ('layout', models.CharField(max_length=64)),
-                ('column_types', models.JSONField(default=list)),
                 ('meetings', models.PositiveIntegerField(verbose_name='séances')),
                 ('cases', models.PositiveIntegerField(verbose_name='dossiers')),
                 ('withdrawn_on', models.DateField(null=True, verbose_name='annulé le')),
@@ -137,7 +136,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('year', models.PositiveSmallIntegerField(editable=False, verbose_name='année')),
-                ('topic', models.CharField(choices=[('mot', 'Mot de la présidence'), ('reseau', 'Le réseau et ses membres'), ('instances', 'Les instances'), ('equipe', 'L’équipe et les partenaires'), ('groupes', 'Les groupes de travail'), ('organisation', 'Axe 1\xa0: organisation des soins'), ('qualite', 'Axe 2\xa0: qualité et référentiels'), ('expertise', 'Axe 3\xa0: expertise et projets'), ('information', 'Axe 4\xa0: information et formation'), ('independance', 'Indépendance'), ('evaluation', 'Auto-évaluation'), ('finances', 'Bilan financier et comptes')], max_length=15, verbose_name='chapitre')),
+                ('topic', models.CharField(choices=[('mot', 'Mot de la présidence'), ('reseau', 'Le réseau et ses membres'), ('instances', 'Les instances'), ('equipe', 'L’équipe et les partenaires'), ('groupes', 'Les groupes de travail'), ('organisation', 'Axe 1\xa0: organisation des soins'), ('qualite', 'Axe 2\xa0: qualité et référentiels'), ('expertise', 'Axe 3\xa0: expertise et projets'), ('information', 'Axe 4\xa0: information et formation'), ('independance', 'Indépendance'), ('evaluation', 'Auto-évaluation'), ('finances', 'Bilan financier et comptes'), ('perspectives', 'Perspectives')], max_length=15, verbose_name='chapitre')),
                 ('title', models.CharField(max_length=300, verbose_name='titre')),
                 ('on', models.DateField(validators=[cms.backoffice.fields.validate_plausible_date], verbose_name='date')),
                 ('url', models.URLField(blank=True, max_length=300, verbose_name='lien')),
@@ -157,7 +156,7 @@ class Migration(migrations.Migration):
                 ('code', models.CharField(help_text='Exemple\xa0: «\xa0rcp.dossiers\xa0». Ce code est utilisé dans les textes du rapport et ne pourra plus être modifié.', max_length=40, unique=True, validators=[django.core.validators.RegexValidator('\\A[a-z0-9_]+(\\.[a-z0-9_]+)?\\Z', 'Minuscules, chiffres et un point au plus.')], verbose_name='code')),
                 ('label', models.CharField(max_length=160, verbose_name='nom')),
                 ('unit', models.CharField(choices=[('nombre', 'Nombre'), ('pourcentage', 'Pourcentage'), ('moyenne', 'Moyenne'), ('jours', 'Délai moyen, en jours'), ('euros', 'Euros')], default='nombre', max_length=12, verbose_name='unité')),
-                ('topic', models.CharField(choices=[('mot', 'Mot de la présidence'), ('reseau', 'Le réseau et ses membres'), ('instances', 'Les instances'), ('equipe', 'L’équipe et les partenaires'), ('groupes', 'Les groupes de travail'), ('organisation', 'Axe 1\xa0: organisation des soins'), ('qualite', 'Axe 2\xa0: qualité et référentiels'), ('expertise', 'Axe 3\xa0: expertise et projets'), ('information', 'Axe 4\xa0: information et formation'), ('independance', 'Indépendance'), ('evaluation', 'Auto-évaluation'), ('finances', 'Bilan financier et comptes')], default='evaluation', max_length=15, verbose_name='chapitre du rapport')),
+                ('topic', models.CharField(choices=[('mot', 'Mot de la présidence'), ('reseau', 'Le réseau et ses membres'), ('instances', 'Les instances'), ('equipe', 'L’équipe et les partenaires'), ('groupes', 'Les groupes de travail'), ('organisation', 'Axe 1\xa0: organisation des soins'), ('qualite', 'Axe 2\xa0: qualité et référentiels'), ('expertise', 'Axe 3\xa0: expertise et projets'), ('information', 'Axe 4\xa0: information et formation'), ('independance', 'Indépendance'), ('evaluation', 'Auto-évaluation'), ('finances', 'Bilan financier et comptes'), ('perspectives', 'Perspectives')], default='evaluation', max_length=15, verbose_name='chapitre du rapport')),
                 ('domain', models.CharField(choices=[('fonctionnement', 'Organisation et fonctionnement'), ('participation', 'Participation des acteurs'), ('pratiques', 'Impact sur les pratiques')], default='pratiques', max_length=15, verbose_name='domaine d’évaluation')),
                 ('requested_from', models.CharField(blank=True, choices=[('3c', 'Aux 3C'), ('etablissements', 'Aux établissements autorisés')], max_length=15, verbose_name='demandé chaque année')),
                 ('lower_is_better', models.BooleanField(default=False, verbose_name='une valeur basse est préférable')),
@@ -212,6 +211,7 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': 'retours d’expérience',
                 'ordering': ['-pk'],
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='MeetingCount',
@@ -277,6 +277,7 @@ class Migration(migrations.Migration):
                 'ordering': ['-pk'],
                 'default_permissions': ('add', 'change', 'view'),
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='PracticeMeasure',
@@ -293,20 +294,6 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': 'mesures',
                 'ordering': ['sort_order'],
                 'abstract': False,
-                'default_permissions': (),
-            },
-        ),
-        migrations.CreateModel(
-            name='RejectedUpload',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('at', models.DateTimeField(auto_now_add=True, verbose_name='le')),
-                ('rule', models.CharField(choices=[('unreadable', 'Fichier illisible ou trop lourd'), ('pivot_cache', 'Tableau croisé dynamique, qui contient ses données d’origine'), ('hidden_sheet', 'Feuille masquée'), ('extra_part', 'Commentaire, image, graphique ou lien vers un autre fichier'), ('forbidden_word', 'Information sur des patients'), ('identifier', 'Valeur qui peut désigner une personne'), ('unknown_heading', 'Colonne inconnue'), ('unknown_board', 'Nom de RCP ou de lieu qui contient un mot inconnu'), ('free_text', 'Texte libre'), ('wrong_value', 'Valeur qui n’est ni un nombre de 0 à 500, ni une date, ni oui ou non'), ('line_per_file', 'Une ligne par dossier'), ('too_many_names', 'Trop de noms différents par rapport au nombre de RCP'), ('no_table', 'Aucun tableau de chiffres par RCP et par date'), ('long_periods', 'Totaux à cheval sur plusieurs quinzaines')], max_length=20, verbose_name='motif')),
-            ],
-            options={
-                'verbose_name': 'fichier refusé',
-                'verbose_name_plural': 'fichiers refusés',
-                'ordering': ['-pk'],
                 'default_permissions': (),
             },
         ),
@@ -339,12 +326,14 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': 'sentinelles',
                 'ordering': ['-role', 'pk'],
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='Submission',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('indicator_ids', models.JSONField(default=list, verbose_name='demandé')),
+                ('board_ids', models.JSONField(default=list, verbose_name='RCP à confirmer')),
                 ('weight', models.PositiveIntegerField(null=True, verbose_name='poids')),
                 ('state', models.CharField(choices=[('to_fill', 'À remplir'), ('sent_back', 'Renvoyé pour correction'), ('submitted', 'À valider'), ('validated', 'Validé')], default='to_fill', max_length=10, verbose_name='statut')),
                 ('cells', models.JSONField(default=dict, verbose_name='réponses')),
@@ -400,21 +389,6 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
-            name='BoardAlias',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('name', models.CharField(max_length=250, verbose_name='nom dans le fichier')),
-                ('board', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to='care.tumorboard', verbose_name='RCP')),
-                ('noted_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='enregistré par')),
-            ],
-            options={
-                'verbose_name': 'autre nom de RCP',
-                'verbose_name_plural': 'autres noms des RCP',
-                'ordering': ['name', 'pk'],
-                'default_permissions': (),
-            },
-        ),
-        migrations.CreateModel(
             name='Bulletin',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
@@ -434,8 +408,8 @@ class Migration(migrations.Migration):
             name='Chapter',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('topic', models.CharField(choices=[('mot', 'Mot de la présidence'), ('reseau', 'Le réseau et ses membres'), ('instances', 'Les instances'), ('equipe', 'L’équipe et les partenaires'), ('groupes', 'Les groupes de travail'), ('organisation', 'Axe 1\xa0: organisation des soins'), ('qualite', 'Axe 2\xa0: qualité et référentiels'), ('expertise', 'Axe 3\xa0: expertise et projets'), ('information', 'Axe 4\xa0: information et formation'), ('independance', 'Indépendance'), ('evaluation', 'Auto-évaluation'), ('finances', 'Bilan financier et comptes')], max_length=15, verbose_name='chapitre')),
-                ('text', models.TextField(blank=True, max_length=20000, verbose_name='texte')),
+                ('topic', models.CharField(choices=[('mot', 'Mot de la présidence'), ('reseau', 'Le réseau et ses membres'), ('instances', 'Les instances'), ('equipe', 'L’équipe et les partenaires'), ('groupes', 'Les groupes de travail'), ('organisation', 'Axe 1\xa0: organisation des soins'), ('qualite', 'Axe 2\xa0: qualité et référentiels'), ('expertise', 'Axe 3\xa0: expertise et projets'), ('information', 'Axe 4\xa0: information et formation'), ('independance', 'Indépendance'), ('evaluation', 'Auto-évaluation'), ('finances', 'Bilan financier et comptes'), ('perspectives', 'Perspectives')], max_length=15, verbose_name='chapitre')),
+                ('text', wagtail.fields.RichTextField(blank=True, verbose_name='texte')),
                 ('due_on', models.DateField(blank=True, null=True, validators=[cms.backoffice.fields.validate_plausible_date], verbose_name='échéance')),
                 ('written_at', models.DateTimeField(editable=False, null=True, verbose_name='écrit le')),
                 ('owner', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='confié à')),
@@ -482,6 +456,7 @@ class Migration(migrations.Migration):
                 'ordering': ['-opened_on'],
                 'default_permissions': ('add', 'change', 'view'),
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='Answer',
@@ -538,6 +513,7 @@ class Migration(migrations.Migration):
                 'ordering': ['-severity', 'pk'],
                 'default_permissions': ('change', 'view'),
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='Edition',

@@ -27,10 +27,6 @@ class Migration(migrations.Migration):
             name='organisation',
             field=models.ForeignKey(null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='organisations.organisation', verbose_name='membre'),
         ),
-        migrations.AddConstraint(
-            model_name='excludedperiod',
-            constraint=models.CheckConstraint(condition=models.Q(('last_on__gte', models.F('first_on'))), name='excluded_period_in_order', violation_error_message='La date de fin doit être postérieure à la date de début.'),
-        ),
         migrations.AddField(
             model_name='extract',
             name='boards',
@@ -40,11 +36,6 @@ class Migration(migrations.Migration):
             model_name='extract',
             name='received_by',
             field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='importé par'),
-        ),
-        migrations.AddField(
-            model_name='boardalias',
-            name='extract',
-            field=models.ForeignKey(null=True, on_delete=django.db.models.deletion.CASCADE, related_name='aliases', to='observatory.extract'),
         ),
         migrations.AddField(
             model_name='fortnighttotal',

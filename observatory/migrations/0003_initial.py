@@ -46,6 +46,11 @@ class Migration(migrations.Migration):
             field=models.ForeignKey(blank=True, help_text='Affichée quand la page est partagée. Par défaut\xa0: l’image de la page, sinon le nom et le logo du réseau.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
         ),
         migrations.AddField(
+            model_name='excludedperiod',
+            name='settings',
+            field=modelcluster.fields.ParentalKey(on_delete=django.db.models.deletion.CASCADE, related_name='excluded_periods', to='observatory.observatorysettings'),
+        ),
+        migrations.AddField(
             model_name='practiceaudit',
             name='guideline',
             field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='knowledge.guidelinepage', verbose_name='référentiel'),
@@ -59,11 +64,6 @@ class Migration(migrations.Migration):
             model_name='practicemeasure',
             name='audit',
             field=modelcluster.fields.ParentalKey(on_delete=django.db.models.deletion.CASCADE, related_name='measures', to='observatory.practiceaudit', verbose_name='audit'),
-        ),
-        migrations.AddField(
-            model_name='rejectedupload',
-            name='sent_by',
-            field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='envoyé par'),
         ),
         migrations.AddField(
             model_name='financeline',
@@ -155,6 +155,10 @@ class Migration(migrations.Migration):
         migrations.AddConstraint(
             model_name='meetingcount',
             constraint=models.UniqueConstraint(condition=models.Q(('replaced_by', None)), fields=('on', 'board', 'rank'), name='meeting_counted_once'),
+        ),
+        migrations.AddConstraint(
+            model_name='excludedperiod',
+            constraint=models.CheckConstraint(condition=models.Q(('last_on__gte', models.F('first_on'))), name='excluded_period_in_order', violation_error_message='La date de fin doit être postérieure à la date de début.'),
         ),
         migrations.AddConstraint(
             model_name='practicemeasure',

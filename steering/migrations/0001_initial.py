@@ -1,5 +1,6 @@
 import cms.backoffice.fields
 import cms.core.dated
+import cms.core.detail_pages
 import cms.site.pages.fields
 import cms.site.pages.scheduled_publishing
 import cms.storage.private_storage
@@ -52,6 +53,7 @@ class Migration(migrations.Migration):
                 'ordering': ['-pk'],
                 'default_permissions': ('add', 'change', 'view'),
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='Acknowledgement',
@@ -97,6 +99,7 @@ class Migration(migrations.Migration):
                 'verbose_name': 'convention',
                 'ordering': ['-start_on', '-pk'],
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='FundersPage',
@@ -134,6 +137,7 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': 'projets, plans et études',
                 'ordering': ['-pk'],
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='Phase',
@@ -220,6 +224,7 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': 'appels à projets',
                 'ordering': ['-closes_on', '-pk'],
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='Attachment',
@@ -275,6 +280,7 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': 'calendrier éditorial',
                 'ordering': ['pk'],
             },
+            bases=(cms.core.detail_pages.DetailPageMixin, models.Model),
         ),
         migrations.CreateModel(
             name='Step',
