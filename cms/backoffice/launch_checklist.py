@@ -37,7 +37,7 @@ def get_requirements() -> list[HostingRequirement]:
         HostingRequirement(
             "Adresse publique",
             "Installer le site sur un serveur, à l’adresse choisie par le réseau, en https (SITE_URL), et "
-            "y transférer les données déjà saisies (« Bringing what was typed on a computer »).",
+            "y transférer les données déjà saisies (« Move a trial to production »).",
             is_public(),
         ),
         HostingRequirement(

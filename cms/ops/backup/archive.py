@@ -25,6 +25,7 @@ from typing import BinaryIO, Self
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.signature import CHUNK_BYTES, DAMAGED_MESSAGE, SigningWriter
 
+ARCHIVE_PREFIX = "maillage-"
 ARCHIVE_SUFFIX = ".tar"
 PARTIAL_SUFFIX = ".partial"
 MANIFEST_NAME = "manifest.json"
@@ -48,6 +49,8 @@ class Manifest:
         migrations: {app label: name of its last applied migration}.
         tables: {table: [row count, checksum]}.
         members: {member name: MemberDigest}.
+        commit: The Git commit of the code, or an empty string if it is unknown.
+        hash_key_fingerprint: The identifier of the oldest data key, which the restored site needs.
     """
 
     version: str
@@ -59,6 +62,8 @@ class Manifest:
     #: store}
     storages: dict = field(default_factory=dict)
     members: dict = field(default_factory=dict)
+    commit: str = ""
+    hash_key_fingerprint: str = ""
 
     def to_json(self) -> bytes:
         members = {name: [content.size, content.sha256] for name, content in self.members.items()}
@@ -67,7 +72,7 @@ class Manifest:
     @classmethod
     def from_json(cls, data: bytes) -> Self:
         parsed = json.loads(data)
-        values = {attribute.name: parsed[attribute.name] for attribute in fields(cls)}
+        values = {attribute.name: parsed[attribute.name] for attribute in fields(cls) if attribute.name in parsed}
         values["members"] = {name: MemberDigest(*content) for name, content in values["members"].items()}
         return cls(**values)
 

@@ -6,12 +6,16 @@ rule that expires them.
 
 from collections.abc import Iterator
 from http import HTTPStatus
+from pathlib import Path
 from urllib.error import HTTPError
 from urllib.request import urlopen
 
 from django.core.checks import Error, Tags, register
 from django.core.files.storage import storages
 from django.db import connection
+
+from cms.ops.backup.errors import BackupError
+from cms.ops.backup.storages import list_files
 
 #: The maximum number of days for which a deleted file may remain as a noncurrent version.
 MAX_VERSION_RETENTION_DAYS = 31
@@ -50,6 +54,23 @@ def is_bucket_owner(*, claim: bool = False) -> bool:
         return True
     with storage.open(OWNER_MARKER_NAME) as marker:
         return marker.read() == database_id
+
+
+def upload_files(folder: Path) -> None:
+    """Upload each file <storage alias>/<name> of a folder to that storage, under the same name.
+
+    Raises:
+        BackupError: The bucket is unreachable or refuses a file.
+    """
+    for path in list_files(folder):
+        alias, _, name = path.as_posix().partition("/")
+        storage = storages[alias]
+        try:
+            storage.bucket.upload_file(str(folder / path), f"{storage.location}/{name}")
+        except Exception as error:  # noqa: BLE001  (boto3's exceptions; it is not always installed)
+            raise BackupError(
+                f"Le stockage objet a refusé un fichier, la base est restée telle quelle : {error}"
+            ) from None
 
 
 def delete_noncurrent_versions(folder: str) -> None:

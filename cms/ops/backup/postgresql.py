@@ -94,7 +94,7 @@ def find_program(name: str) -> str:
         return on_path
     installed = sorted(POSTGRESQL_INSTALL_DIR.glob(f"*/bin/{name}"), key=lambda path: float(path.parts[-3]))
     if not installed:
-        raise BackupError(f"Il manque {name} sur cette machine : installez postgresql-client.")
+        raise BackupError(f"Il manque {name} sur cette machine : installez postgresql-client.")
     return str(installed[-1])
 
 
@@ -105,7 +105,7 @@ def _connect():
             **get_connection_parameters(), **({"password": password} if password else {})
         )
     except psycopg2.OperationalError as error:
-        raise BackupError(f"La base ne répond pas : {str(error).strip()}") from None
+        raise BackupError(f"La base ne répond pas : {str(error).strip()}") from None
     return closing(session)
 
 
@@ -143,7 +143,7 @@ def dump(folder: Path) -> dict[str, list]:
             command, env=get_client_environment(), stderr=subprocess.PIPE, text=True, check=False
         )
         if process.returncode:
-            raise BackupError(f"pg_dump a échoué : {process.stderr.strip()}")
+            raise BackupError(f"pg_dump a échoué : {process.stderr.strip()}")
         cursor.execute(STABLE_OUTPUT_SQL)
         row_queries = _write_redacted_rows(cursor, folder / ROWS)
         return _compute_checksums(cursor, row_queries)
@@ -206,7 +206,7 @@ def check_not_in_use() -> None:
         )
         if connection_count := cursor.fetchone()[0]:
             raise BackupError(
-                f"La base est en service ({connection_count} connexion(s)) : arrêtez le site, le worker et "
+                f"La base est en service ({connection_count} connexion(s)) : arrêtez le site, le worker et "
                 "l’expéditeur, puis recommencez."
             )
 
@@ -216,7 +216,7 @@ def verify(folder: Path, tables: Mapping[str, list]) -> None:
     command = [find_program("pg_restore"), "--list", str(folder / DUMP)]
     process = subprocess.run(command, capture_output=True, check=False)
     if process.returncode or not all(TABLE_NAME_PATTERN.fullmatch(table) for table in tables):
-        raise BackupError("La base que contient l’archive est incohérente : aucune donnée n’a été modifiée.")
+        raise BackupError("La base que contient l’archive est incohérente : aucune donnée n’a été modifiée.")
 
 
 def restore(folder: Path, tables: Mapping[str, list]) -> None:
@@ -250,10 +250,15 @@ def restore(folder: Path, tables: Mapping[str, list]) -> None:
             is_complete = _write_restore_script(writer.stdin, folder, tables, error_file)
         if writer.returncode or not is_complete:
             error_file.seek(0)
-            message = error_file.read().decode(errors="replace").strip()
-            if "max_locks_per_transaction" in message:
-                message = f"{message}\n{MAX_LOCKS_HINT}"
-            raise BackupError(f"PostgreSQL a refusé, la base est restée telle quelle : {message[-2000:]}")
+            raise build_restore_error(error_file.read().decode(errors="replace"))
+
+
+def build_restore_error(message: str) -> BackupError:
+    """Return the error that reports PostgreSQL's message for a restore that was rolled back."""
+    message = message.strip()
+    if "max_locks_per_transaction" in message:
+        message = f"{message}\n{MAX_LOCKS_HINT}"
+    return BackupError(f"PostgreSQL a refusé, la base est restée telle quelle : {message[-2000:]}")
 
 
 def _write_restore_script(

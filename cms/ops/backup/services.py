@@ -6,6 +6,7 @@ import fcntl
 import logging
 import os
 import shutil
+import subprocess
 import tempfile
 import tomllib
 from collections.abc import Collection, Iterator, Mapping
@@ -20,8 +21,9 @@ from django.db.migrations.loader import MigrationLoader
 from django.template.defaultfilters import filesizeformat
 from django.utils import timezone
 
-from cms.ops.backup import encryption, postgresql, sqlite, storages
+from cms.ops.backup import bucket, conversion, encryption, postgresql, sqlite, storages
 from cms.ops.backup.archive import (
+    ARCHIVE_PREFIX,
     ARCHIVE_SUFFIX,
     FILES_FOLDER,
     ArchiveReader,
@@ -34,10 +36,10 @@ from cms.ops.backup.archive import (
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.excluded_data import excluded_folders
 from cms.ops.backup.signature import verify_archive_signature
+from cms.security.keys import get_hash_key, get_key_fingerprint
 
 logger = logging.getLogger(__name__)
 
-ARCHIVE_PREFIX = "maillage-"
 STAGING_PREFIX = ".restoring-"
 VENDOR_LABELS = {"sqlite": "SQLite", "postgresql": "PostgreSQL"}
 
@@ -49,6 +51,7 @@ class BackupSummary:
     Attributes:
         size: The size of the archive, in bytes.
         remote_storages: The aliases of the storages that are not on this machine, and so not in the archive.
+        has_data_key: Whether this installation has the data key of the one that made the archive.
     """
 
     path: Path
@@ -58,6 +61,7 @@ class BackupSummary:
     files: int
     remote_storages: tuple
     made_at: str
+    has_data_key: bool
 
     def __str__(self) -> str:
         """Return the counts in one or two lines of French, for the terminal."""
@@ -100,16 +104,17 @@ def back_up(*, to: Path | str) -> BackupSummary:
     database = get_engine()
     now = timezone.localtime()
     encrypted = bool(settings.BACKUP_PUBLIC_KEY)
-    target = (
-        to / f"{ARCHIVE_PREFIX}{now:%Y-%m-%d-%H%M%S}{ARCHIVE_SUFFIX}"
-        f"{encryption.ENCRYPTED_FILE_SUFFIX if encrypted else ''}"
-    )
     manifest = Manifest(
         version=get_product_version(),
         made_at=now.isoformat(timespec="seconds"),
         vendor=connection.vendor,
         migrations=get_applied_migrations(),
+        commit=get_commit(),
+        hash_key_fingerprint=get_key_fingerprint(get_hash_key()),
     )
+    # The name gives the version to install before a restore, since the manifest may be encrypted.
+    stem = f"{ARCHIVE_PREFIX}{now:%Y-%m-%d-%H%M%S}-v{manifest.version}-{manifest.commit[:10]}".rstrip("-")
+    target = to / f"{stem}{ARCHIVE_SUFFIX}{encryption.ENCRYPTED_FILE_SUFFIX if encrypted else ''}"
     # Plaintext stays in DATA_DIR, because the backup folder may be copied elsewhere at any time.
     plaintext_folder = working_folder(Path(settings.DATA_DIR) / "backup-in-clear", target)
     with staged_archive(target) as staging, plaintext_folder if encrypted else nullcontext(staging) as folder:
@@ -140,6 +145,9 @@ def restore(*, archive: Path | str, force: bool, key: Path | None = None) -> Bac
     Everything is first verified and extracted to staging folders. The files are then swapped, and the
     database is replaced in one transaction. After a failure, the previous state is unchanged or is put back.
 
+    A SQLite archive can be restored on PostgreSQL. If the site uses a bucket, the files are added to it; those
+    that no row refers to are deleted later, as orphans.
+
     Args:
         force: Replace the database and the files even if they are not empty.
         key: The file that contains the private key, for an encrypted archive.
@@ -149,11 +157,11 @@ def restore(*, archive: Path | str, force: bool, key: Path | None = None) -> Bac
             empty, or the database rejected the restore.
     """
     archive = Path(archive)
-    database = get_engine()
     with encryption.open_decrypted(archive, key) as file:
         verify_archive_signature(file)
         reader = ArchiveReader(file)
         _check_compatibility(reader.manifest)
+        database = get_engine() if reader.manifest.vendor == connection.vendor else conversion
         reader.check_members(database.MEMBERS)
         connection.close()
         with _restore_lock():
@@ -164,6 +172,7 @@ def restore(*, archive: Path | str, force: bool, key: Path | None = None) -> Bac
                 _extract_to_staging(reader, database, folders) as staging,
                 storages.swap_files(folders.values()),
             ):
+                bucket.upload_files(staging / FILES_FOLDER)
                 database.restore(staging, reader.manifest.tables)
     logger.info("Restored from a backup of %s", reader.manifest.made_at)
     return _build_summary(archive, reader.manifest)
@@ -185,8 +194,8 @@ def _restore_lock() -> Iterator[None]:
 
 
 def _check_compatibility(manifest: Manifest) -> None:
-    """Raise BackupError unless the archive has this database engine, version and migrations."""
-    if manifest.vendor != connection.vendor:
+    """Raise BackupError unless the archive suits this database, version and migrations."""
+    if manifest.vendor not in (connection.vendor, "sqlite"):
         theirs, ours = (VENDOR_LABELS.get(vendor, vendor) for vendor in (manifest.vendor, connection.vendor))
         raise BackupError(f"Cette archive contient une base {theirs}, l’installation est sur {ours}.")
     ours = get_product_version()
@@ -199,19 +208,20 @@ def _check_compatibility(manifest: Manifest) -> None:
             "Cette archive vient d’une autre version du logiciel ("
             + " ; ".join([*version_difference, *migration_differences])
             + "). "
-            "Restaurez-la avec le code de sa version, puis mettez à jour."
+            f"Installez la version v{manifest.version} (commit {manifest.commit or 'inconnu'}), "
+            "restaurez l’archive, puis mettez à jour."
         )
 
 
 def _get_target_folders(manifest: Manifest) -> dict[str, Path]:
-    """Return {storage alias: local folder} for the storages whose files are in the archive."""
+    """Return {storage alias: local folder} for the local storages whose files are in the archive."""
     local_folders = {alias: folder for alias, folder in storages.get_storage_folders().items() if folder}
     archived = [storage for storage, where in manifest.storages.items() if where == "archive"]
-    if missing := [storage for storage in archived if storage not in local_folders]:
+    if missing := [storage for storage in archived if storage not in settings.STORAGES]:
         raise BackupError(
             f"Les fichiers « {', '.join(missing)} » de l’archive n’ont pas de dossier sur cette machine."
         )
-    return {storage: local_folders[storage] for storage in archived}
+    return {storage: local_folders[storage] for storage in archived if storage in local_folders}
 
 
 def _check_empty_or_forced(database: ModuleType, folders: Mapping[str, Path], force: bool) -> None:
@@ -228,7 +238,10 @@ def _check_empty_or_forced(database: ModuleType, folders: Mapping[str, Path], fo
 def _extract_to_staging(
     reader: ArchiveReader, database: ModuleType, folders: Mapping[str, Path]
 ) -> Iterator[Path]:
-    """Extract and verify the archive in staging folders, and yield the one that contains the database."""
+    """Extract and verify the archive in staging folders, and yield the one that contains the database.
+
+    It also contains the files of the storages that have no local folder.
+    """
     for leftover in settings.DATA_DIR.glob(f"{STAGING_PREFIX}*"):  # Left by a restore that was killed.
         shutil.rmtree(leftover)
     with tempfile.TemporaryDirectory(dir=settings.DATA_DIR, prefix=STAGING_PREFIX) as staging_name:
@@ -238,7 +251,7 @@ def _extract_to_staging(
             if name in database.MEMBERS:
                 return staging / name
             storage, path = split_member_name(name)
-            return folders[storage] / storages.STAGING_FOLDER / path
+            return folders[storage] / storages.STAGING_FOLDER / path if storage in folders else staging / name
 
         try:
             for folder in folders.values():
@@ -262,6 +275,7 @@ def _build_summary(path: Path, manifest: Manifest) -> BackupSummary:
         files=sum(name.startswith(f"{FILES_FOLDER}/") for name in manifest.members),
         remote_storages=tuple(name for name, where in manifest.storages.items() if where == "elsewhere"),
         made_at=manifest.made_at,
+        has_data_key=manifest.hash_key_fingerprint == get_key_fingerprint(get_hash_key()),
     )
 
 
@@ -284,6 +298,16 @@ def prune_archives(*, folder: Path | str, number: int) -> None:
 def get_product_version() -> str:
     with (settings.BASE_DIR / "pyproject.toml").open("rb") as file:
         return tomllib.load(file)["project"]["version"]
+
+
+def get_commit() -> str:
+    """Return the commit of the code, from the COMMIT file of a release or from Git, or an empty string."""
+    with suppress(FileNotFoundError):
+        return (settings.BASE_DIR / "COMMIT").read_text().strip()
+    with suppress(FileNotFoundError, subprocess.CalledProcessError):
+        command = ["git", f"--git-dir={settings.BASE_DIR / '.git'}", "rev-parse", "HEAD"]
+        return subprocess.run(command, capture_output=True, text=True, check=True).stdout.strip()  # noqa: S603 no shell
+    return ""
 
 
 def _get_latest_by_app(names: Collection[tuple[str, str]]) -> dict[str, str]:

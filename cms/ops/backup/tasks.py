@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.utils import timezone
 
-from cms.ops.backup import orphan_files
+from cms.ops.backup import offsite, orphan_files
 from cms.ops.backup.services import back_up, prune_archives
 from cms.ops.jobs.models import PeriodicJob
 from cms.ops.jobs.registry import periodic
@@ -12,8 +12,10 @@ BACKUP_JOB_NAME = "backup"
 
 
 def daily_backup() -> None:
-    back_up(to=settings.BACKUP_DIR)
+    archive = back_up(to=settings.BACKUP_DIR).path
     prune_archives(folder=settings.BACKUP_DIR, number=settings.BACKUP_KEEP)
+    if settings.BACKUP_OFFSITE_URL:
+        offsite.upload_archive(archive)
 
 
 @periodic("remove_orphan_files", label="Effacement des fichiers orphelins", cron="0 4 * * *")
@@ -21,10 +23,10 @@ def remove_orphan_files() -> None:
     orphan_files.delete_orphan_files()
 
 
-def record_backup_run() -> None:
+def record_backup_run(error: str = "") -> None:
     """Record a backup made by the command as a run of the job, so that a daily cron backup counts too."""
     now = timezone.now()
-    values = {"last_finished_at": now, "last_error": ""}
+    values = {"last_finished_at": now, "last_error": error[:250]}
     PeriodicJob.objects.update_or_create(
         name=BACKUP_JOB_NAME, defaults=values, create_defaults=values | {"due_at": now}
     )

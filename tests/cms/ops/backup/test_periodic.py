@@ -23,7 +23,7 @@ from tests.cms.backoffice.forms import shown
 def backed_up_to(monkeypatch):
     """Replace the backup with a stub, and return the list of destinations that it is called with."""
     destinations = []
-    monkeypatch.setattr(tasks, "back_up", lambda to: destinations.append(to))
+    monkeypatch.setattr(tasks, "back_up", lambda to: destinations.append(to) or SimpleNamespace(path=to))
     return destinations
 
 

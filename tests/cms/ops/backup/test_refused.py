@@ -100,7 +100,7 @@ def test_restore_detects_change_in_any_trailing_byte(archive, tmp_path, refused)
 @pytest.mark.parametrize(
     ("change", "why"),
     [
-        (lambda manifest: setattr(manifest, "version", "0.0.9"), "version 0.0.9 dans l’archive"),
+        (lambda manifest: vars(manifest).update(version="0.0.9", commit="abc123"), "v0.0.9 (commit abc123)"),
         (
             lambda manifest: manifest.migrations.update(people="0001_initial"),
             "people : 0001_initial dans l’archive",

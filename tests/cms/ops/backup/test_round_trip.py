@@ -41,6 +41,13 @@ def test_restore_recovers_all_rows_and_files(house):
     assert "Nouveau" in house.names()
 
 
+def test_commit_is_read_from_release_file_or_is_unknown(settings, tmp_path):
+    settings.BASE_DIR = tmp_path
+    assert services.get_commit() == ""
+    (tmp_path / "COMMIT").write_text("abc123\n")
+    assert services.get_commit() == "abc123"
+
+
 def test_messages_possibly_sent_since_backup_are_held_for_review(house):
     """The worker, which sends e-mail when no sender runs, must not send them either."""
     messages = Message.objects.using(scratch.ALIAS)
@@ -81,6 +88,7 @@ def assert_archive_is_stored_safely(house, archive):
     """Assert that the archive is owner-only, alone in its folder, free of the key and readable by tar."""
     assert stat.S_IMODE(archive.stat().st_mode) == 0o600
     assert list(house.backups.iterdir()) == [archive]
+    assert f"-v{services.get_product_version()}-{services.get_commit()[:10]}".rstrip("-") in archive.name
     assert settings.SECRET_KEY.encode() not in archive.read_bytes()
     names = member_names(archive)
     assert names[0].startswith("database.")

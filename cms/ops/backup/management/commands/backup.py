@@ -6,18 +6,20 @@ from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError
 
+from cms.ops.backup import offsite
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.services import back_up, prune_archives
 from cms.ops.backup.tasks import record_backup_run
 
 
 class Command(BaseCommand):
-    help = "Sauvegarde la base et les fichiers dans une archive ; le site peut rester en service."
+    help = "Sauvegarde la base et les fichiers dans une archive ; le site peut rester en service."
     requires_system_checks = ()
 
     def add_arguments(self, parser):
         parser.add_argument(
-            "--to", type=Path, metavar="DOSSIER", help="à défaut, BACKUP_DIR, sinon backups dans DATA_DIR"
+            "--to", type=Path, metavar="DOSSIER", help="écrit seulement dans ce dossier, sans copie hors site ; à défaut, "
+"BACKUP_DIR, sinon backups dans DATA_DIR"
         )
 
     def handle(self, *, to, **options):
@@ -26,12 +28,25 @@ class Command(BaseCommand):
             outcome = back_up(to=folder)
             if not to:
                 prune_archives(folder=folder, number=settings.BACKUP_KEEP)
-            record_backup_run()
+            if not settings.BACKUP_OFFSITE_URL:
+                record_backup_run()
         except BackupError as backup_error:
             raise CommandError(str(backup_error)) from None
         except DatabaseError as error:
-            raise CommandError(f"La base ne répond pas : {error}") from None
+            raise CommandError(f"La base ne répond pas : {error}") from None
         except OSError as error:
-            raise CommandError(f"La sauvegarde n’a pas pu être écrite : {error.strerror or error}.") from None
-        self.stdout.write(f"Sauvegarde écrite : {outcome.path}")
+            raise CommandError(f"La sauvegarde n’a pas pu être écrite : {error.strerror or error}.") from None
+        self.stdout.write(f"Sauvegarde écrite : {outcome.path}")
         self.stdout.write(str(outcome))
+        if settings.BACKUP_OFFSITE_URL and not to:
+            self.copy_offsite(outcome.path)
+
+    def copy_offsite(self, archive: Path) -> None:
+        """Copy the archive off site, and record the result for the health check."""
+        try:
+            offsite.upload_archive(archive)
+        except BackupError as error:
+            record_backup_run(error=str(error))
+            raise CommandError(str(error)) from None
+        record_backup_run()
+        self.stdout.write("Archive copiée hors site.")

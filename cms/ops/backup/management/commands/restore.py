@@ -9,7 +9,7 @@ from cms.ops.backup.services import restore
 
 
 class Command(BaseCommand):
-    help = "Restaure une archive de « backup ». Les services doivent être arrêtés."
+    help = "Restaure une archive de « backup ». Les services doivent être arrêtés."
     requires_system_checks = ()
 
     def add_arguments(self, parser):
@@ -29,9 +29,9 @@ class Command(BaseCommand):
             raise CommandError(str(backup_error)) from None
         except OSError as error:
             raise CommandError(
-                f"La restauration a échoué, aucune donnée n’a été modifiée : {error.strerror or error}."
+                f"La restauration a échoué, aucune donnée n’a été modifiée : {error.strerror or error}."
             ) from None
-        self.stdout.write(f"Restauré : l’état du {outcome.made_at}")
+        self.stdout.write(f"Restauré : l’état du {outcome.made_at}")
         self.stdout.write(str(outcome))
         self.stdout.write(
             "Chacun devra se reconnecter. Les e-mails et les newsletters en attente ont peut-être été "
@@ -50,3 +50,9 @@ class Command(BaseCommand):
             "Les factures, avoirs, devis et reçus émis depuis sont perdus, et leurs numéros seront "
             "réattribués : refaites-les, dans l’ordre, avant d’en émettre d’autres."
         )
+        if not outcome.has_data_key:
+            self.stderr.write(
+                "Attention : il manque la clé DATA_KEY du site d’origine (pour un essai, son fichier "
+                "secret_key). Ajoutez-la à la fin de DATA_KEY_FALLBACKS avant de relancer le site : sans "
+                "elle, les seconds facteurs et les adresses bloquées ne sont pas reconnus."
+            )
