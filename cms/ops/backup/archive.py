@@ -72,7 +72,9 @@ class Manifest:
     @classmethod
     def from_json(cls, data: bytes) -> Self:
         parsed = json.loads(data)
-        values = {attribute.name: parsed[attribute.name] for attribute in fields(cls) if attribute.name in parsed}
+        values = {
+            attribute.name: parsed[attribute.name] for attribute in fields(cls) if attribute.name in parsed
+        }
         values["members"] = {name: MemberDigest(*content) for name, content in values["members"].items()}
         return cls(**values)
 

@@ -1,10 +1,13 @@
 """Periodic jobs: the nightly backup, if BACKUP_DIR is set, and the deletion of orphan files."""
 
+from pathlib import Path
+
 from django.conf import settings
 from django.utils import timezone
 
 from cms.ops.backup import offsite, orphan_files
-from cms.ops.backup.services import back_up, prune_archives
+from cms.ops.backup.archive import ARCHIVE_PREFIX
+from cms.ops.backup.services import back_up, list_archives, prune_archives
 from cms.ops.jobs.models import PeriodicJob
 from cms.ops.jobs.registry import periodic
 
@@ -12,10 +15,24 @@ BACKUP_JOB_NAME = "backup"
 
 
 def daily_backup() -> None:
-    archive = back_up(to=settings.BACKUP_DIR).path
+    archive = _find_archive_to_retry() or back_up(to=settings.BACKUP_DIR).path
     prune_archives(folder=settings.BACKUP_DIR, number=settings.BACKUP_KEEP)
     if settings.BACKUP_OFFSITE_URL:
         offsite.upload_archive(archive)
+
+
+def _find_archive_to_retry() -> Path | None:
+    """Return today's archive if the last off-site copy failed.
+
+    A failed job runs again several times a day. New archives would push out those of the previous days.
+    """
+    if settings.BACKUP_OFFSITE_URL and PeriodicJob.objects.filter(pk=BACKUP_JOB_NAME).exclude(last_error=""):
+        prefix = f"{ARCHIVE_PREFIX}{timezone.localdate()}"
+        return max(
+            (path for path in list_archives(settings.BACKUP_DIR) if path.name.startswith(prefix)),
+            default=None,
+        )
+    return None
 
 
 @periodic("remove_orphan_files", label="Effacement des fichiers orphelins", cron="0 4 * * *")

@@ -1,71 +1,21 @@
 """The S3 storage, against a real S3-compatible server: SeaweedFS."""
 
-import json
-import shutil
-import subprocess
-import time
 from datetime import timedelta
+from unittest.mock import Mock
 
-import boto3
 import pytest
-from botocore.exceptions import BotoCoreError, ClientError
 from django.core.files.base import ContentFile
 from django.core.files.storage import storages
 from django.utils.crypto import get_random_string
 
-from benchmarks.serving import free_port
-from cms.ops.backup import bucket, orphan_files
+from cms.ops.backup import bucket, orphan_files, services
 from cms.storage.object_store import ObjectStore
+from tests import scratch
+from tests.cms.ops.backup.house import FILES, House
+from tests.s3_server import ACCESS_KEY, SECRET_KEY
+from tests.s3_server import s3 as s3
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.xdist_group("object_store"),
-    pytest.mark.skipif(not shutil.which("weed"), reason="SeaweedFS is not installed: see CONTRIBUTING.md"),
-]
-ACCESS_KEY, SECRET_KEY = "maillage", "only-for-the-tests"
-STARTUP_SECONDS = 120
-
-
-@pytest.fixture(scope="module")
-def s3(tmp_path_factory):
-    """Start a server on free ports, and return a boto3 resource once it accepts files."""
-    folder = tmp_path_factory.mktemp("seaweedfs")
-    keys = [{"accessKey": ACCESS_KEY, "secretKey": SECRET_KEY}]
-    identities = [{"name": "site", "credentials": keys, "actions": ["Admin"]}]
-    (folder / "s3.json").write_text(json.dumps({"identities": identities}))
-    ports = {
-        f"{service}.{port}": free_port()
-        for service in ("master", "volume", "filer", "s3")
-        for port in ("port", "port.grpc")
-    }
-    command = ["weed", "server", "-s3", "-dir=.", "-s3.config=s3.json", "-ip=127.0.0.1", "-s3.port.iceberg=0"]
-    command += ["-master.telemetry=false", "-master.volumeSizeLimitMB=16", "-volume.max=100"]
-    command += [f"-{name}={port}" for name, port in ports.items()]
-    resource = boto3.resource(
-        "s3",
-        endpoint_url=f"http://127.0.0.1:{ports['s3.port']}",
-        region_name="us-east-1",
-        aws_access_key_id=ACCESS_KEY,
-        aws_secret_access_key=SECRET_KEY,
-        config=ObjectStore.client_config,
-    )
-    with subprocess.Popen(command, cwd=folder, stderr=subprocess.DEVNULL) as server:
-        try:
-            wait_until_writable(resource)
-            yield resource
-        finally:
-            server.kill()
-
-
-def wait_until_writable(s3):
-    deadline = time.monotonic() + STARTUP_SECONDS
-    while True:
-        try:
-            return s3.create_bucket(Bucket=get_random_string(12).lower()).put_object(Key="ready")
-        except (BotoCoreError, ClientError):
-            if time.monotonic() > deadline:
-                raise
-            time.sleep(0.3)
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("object_store")]
 
 
 @pytest.fixture
@@ -140,3 +90,15 @@ def test_orphan_file_is_found_after_a_day(storage, db, monkeypatch):
     assert orphan_files.find_orphan_files()[0] == []
     monkeypatch.setattr(orphan_files, "MIN_ORPHAN_AGE", timedelta(minutes=-1))
     assert orphan_files.find_orphan_files()[0] == [("default", name)]
+
+
+def test_restore_uploads_files_of_archive_to_bucket(storage, db, tmp_path, monkeypatch):
+    with scratch.copied_database(tmp_path) as url:
+        house = House(tmp_path, url)
+        house.furnish()
+        archive = house.back_up()
+    for function in ("check_not_in_use", "restore"):  # The database of the tests must not be replaced.
+        monkeypatch.setattr(services.get_engine(), function, lambda *arguments: None)
+    monkeypatch.setattr(services, "connection", Mock(vendor=services.connection.vendor))
+    services.restore(archive=archive, force=True)
+    assert {file.key: file.get()["Body"].read() for file in storage.bucket.objects.all()} == FILES

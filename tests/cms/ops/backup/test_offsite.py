@@ -11,6 +11,7 @@ from types import SimpleNamespace
 
 import pytest
 from django.core.management import CommandError, call_command
+from django.utils import timezone
 from django.utils.crypto import get_random_string
 
 from benchmarks.serving import free_port
@@ -18,6 +19,7 @@ from cms.ops.backup import health_checks, offsite, tasks
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.management.commands import backup
 from tests.s3_server import ACCESS_KEY, SECRET_KEY
+from tests.s3_server import s3 as s3
 
 pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("object_store")]
 SSHD = Path("/usr/sbin/sshd")
@@ -113,8 +115,17 @@ def test_failed_copy_needs_attention_until_a_copy_succeeds(db, s3_folder, archiv
     assert health_checks.check_backup()["ok"]
 
 
+def test_retry_copies_todays_archive_instead_of_making_another(db, s3_folder, settings, tmp_path):
+    settings.BACKUP_DIR = str(tmp_path)
+    (archive := tmp_path / f"maillage-{timezone.localdate()}-033000-v1.0.0.tar.age").write_text("archive")
+    tasks.record_backup_run(error="BackupError")
+    tasks.daily_backup()
+    assert offsite.list_archives() == [archive.name]
+
+
 @pytest.mark.parametrize(
-    "url", ["ftp://host/folder", "sftp://me:secret@host/x", "s3://key:secret/2@host/bucket", "s3://key:secret@host"]
+    "url",
+    ["ftp://host/folder", "sftp://me:secret@host/x", "s3://key:secret/2@host/bucket", "s3://key:secret@host"],
 )
 def test_invalid_url_is_refused_without_being_quoted(url, archives, settings):
     settings.BACKUP_OFFSITE_URL = url

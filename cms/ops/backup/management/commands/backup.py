@@ -18,8 +18,11 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser):
         parser.add_argument(
-            "--to", type=Path, metavar="DOSSIER", help="écrit seulement dans ce dossier, sans copie hors site ; à défaut, "
-"BACKUP_DIR, sinon backups dans DATA_DIR"
+            "--to",
+            type=Path,
+            metavar="DOSSIER",
+            help="écrit seulement dans ce dossier, sans copie hors site ; à défaut, "
+            "BACKUP_DIR, sinon backups dans DATA_DIR",
         )
 
     def handle(self, *, to, **options):
