@@ -145,8 +145,8 @@ def restore(*, archive: Path | str, force: bool, key: Path | None = None) -> Bac
     Everything is first verified and extracted to staging folders. The files are then swapped, and the
     database is replaced in one transaction. After a failure, the previous state is unchanged or is put back.
 
-    A SQLite archive can be restored on PostgreSQL. If the site uses a bucket, the files are added to it; those
-    that no row refers to are deleted later, as orphans.
+    A SQLite archive can be restored on PostgreSQL. If the site uses a bucket, the files are added to it.
+    Those that no row refers to are deleted later, as orphans.
 
     Args:
         force: Replace the database and the files even if they are not empty.
