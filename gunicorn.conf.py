@@ -1,4 +1,4 @@
-"""How gunicorn serves the site. Everything a machine may want otherwise is read from the environment."""
+"""The gunicorn configuration. The values that depend on the server come from environment variables."""
 
 import os
 import time
@@ -9,21 +9,21 @@ worker_class = "gthread"
 workers = int(os.environ.get("WEB_CONCURRENCY", "2"))
 threads = int(os.environ.get("WEB_THREADS", "4"))
 
-# Pages kept by an earlier start are forgotten: the code or the data may have been replaced meanwhile.
+# Each start invalidates the page cache, because the code or the data may have been replaced.
 raw_env = [f"STARTED_AT={time.time_ns()}"]
-# A page that nobody waits for any more must not keep PostgreSQL at work.
+# PostgreSQL's statement timeout applies to web requests only, not to the worker or to commands.
 raw_env.append(f"QUERY_SECONDS={os.environ.get('QUERY_SECONDS', '30')}")
 
-# Resizing images leaves memory behind: a process is replaced after a while, not all at once.
-# A page from the cache counts too, and there may be a thousand of them a second.
+# Resizing images fragments memory, so workers are recycled, at different times thanks to the jitter.
+# The limit is high because cached pages count too, and there may be a thousand of them a second.
 max_requests = 50_000
 max_requests_jitter = 5_000
 timeout = 60
-# Longer than a proxy in front keeps an idle connection (nginx: 60 s): a form sent over a closed one is lost.
+# This must exceed the reverse proxy's idle timeout (nginx: 60 s), or a POST may hit a closed connection.
 keepalive = 75
 graceful_timeout = 30
 
-# Who visits is nobody's business, and the proxy in front has its own log: no access log.
+# There is no access log: URLs may contain tokens, and the reverse proxy has its own log.
 accesslog = None
 logconfig_dict = {
     "version": 1,
@@ -37,5 +37,5 @@ logconfig_dict = {
     },
 }
 
-# Nobody steers it while it runs, and two sites on one machine would share the socket.
+# The control socket is unused, and two sites on one server would share its path.
 control_socket_disable = True

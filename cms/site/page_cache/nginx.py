@@ -56,17 +56,17 @@ def render_nginx_config(
     values = {
         "UPSTREAM": upstream,
         "CSRF_COOKIE": re.escape(settings.CSRF_COOKIE_NAME),
-        "HEADERS_PRINT": files.hash_headers(headers),
+        "HEADERS_HASH": files.hash_headers(headers),
         "HOSTS": " ".join(hosts),
         "SITE_URL": settings.SITE_URL,
         "LISTEN": "\n    ".join(listen),
         "SCHEME": "https" if secure else "$scheme",
         "CERTIFICATES": certificates,
-        "BEFORE_TOKENS": TOKEN_PREFIX_PATTERN,
+        "TOKEN_PREFIX": TOKEN_PREFIX_PATTERN,
         "LOGS": logs,
         "STATIC_ROOT": str(settings.STATIC_ROOT).rstrip("/"),
         "PAGES_DIR": str(settings.PAGES_DIR),
-        "LENT_FILES": accel_redirect.INTERNAL_URL_PREFIX,
+        "ACCEL_REDIRECT_PREFIX": accel_redirect.INTERNAL_URL_PREFIX,
         "HEADERS": _format_add_header_lines(added_headers),
         "STATIC_HEADERS": _format_add_header_lines(
             (name, value) for name, value in added_headers if name in STATIC_FILE_HEADERS
