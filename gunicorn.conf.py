@@ -1,5 +1,6 @@
 """The gunicorn configuration. The values that depend on the server come from environment variables."""
 
+import gc
 import os
 import time
 
@@ -8,6 +9,9 @@ bind = os.environ.get("BIND", f"127.0.0.1:{os.environ.get('PORT', '8000')}")
 worker_class = "gthread"
 workers = int(os.environ.get("WEB_CONCURRENCY", "2"))
 threads = int(os.environ.get("WEB_THREADS", "4"))
+# The master process imports the site once, and the workers share that memory. As a result, SIGHUP does not
+# load new code or settings: restart gunicorn instead.
+preload_app = True
 
 # Each start invalidates the page cache, because the code or the data may have been replaced.
 raw_env = [f"STARTED_AT={time.time_ns()}"]
@@ -39,3 +43,9 @@ logconfig_dict = {
 
 # The control socket is unused, and two sites on one server would share its path.
 control_socket_disable = True
+
+
+def when_ready(server: object) -> None:
+    """Hide the preloaded objects from the garbage collector, whose writes would copy them into each worker."""
+    gc.collect()
+    gc.freeze()

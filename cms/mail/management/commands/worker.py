@@ -6,6 +6,7 @@ from cms.ops.jobs.worker import run_until_stopped
 
 class Command(BaseCommand):
     help = "Runs the periodic jobs and the background tasks, and sends the mail. Several may run at once."
+    requires_system_checks = ()  # System checks would import every view of the site.
 
     def handle(self, **options: object) -> None:
         with sending_in_background():
