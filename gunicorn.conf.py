@@ -12,6 +12,8 @@ threads = int(os.environ.get("WEB_THREADS", "4"))
 # The master process imports the site once, and the workers share that memory. As a result, SIGHUP does not
 # load new code or settings: restart gunicorn instead.
 preload_app = True
+# Collecting while the site loads would leave holes in the shared pages, which each worker would then fill.
+gc.disable()
 
 # Each start invalidates the page cache, because the code or the data may have been replaced.
 raw_env = [f"STARTED_AT={time.time_ns()}"]
@@ -45,7 +47,7 @@ logconfig_dict = {
 control_socket_disable = True
 
 
-def when_ready(server: object) -> None:
-    """Hide the preloaded objects from the garbage collector, whose writes would copy them into each worker."""
-    gc.collect()
+def pre_fork(server: object, worker: object) -> None:
+    """Hide the preloaded objects from the garbage collector, which would copy them by writing to them."""
     gc.freeze()
+    gc.enable()
