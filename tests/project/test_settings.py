@@ -76,6 +76,39 @@ def test_django_deployment_checks_pass(tmp_path):
     assert result.returncode == 0, result.stderr
 
 
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [({}, "False False"), ({"SECURE_HSTS_INCLUDE_SUBDOMAINS": "1", "SECURE_HSTS_PRELOAD": "1"}, "True True")],
+)
+def test_hsts_covers_subdomains_only_on_request(tmp_path, changes, expected):
+    script = (
+        "from cms.settings.production import *; print(SECURE_HSTS_INCLUDE_SUBDOMAINS, SECURE_HSTS_PRELOAD)"
+    )
+    assert run("-c", script, folder=tmp_path, **GOOD, **changes).stdout.strip() == expected
+
+
+@pytest.mark.parametrize(("gigabytes", "workers"), [(1, 1), (2, 2)])
+def test_gunicorn_worker_count_follows_server_memory(tmp_path, gigabytes, workers):
+    script = f"""
+import gc, os, runpy
+os.sysconf = {{"SC_PHYS_PAGES": {gigabytes} * 250_000, "SC_PAGE_SIZE": 4096}}.get
+config = runpy.run_path("gunicorn.conf.py")
+config["pre_fork"](None, None)
+print(config["workers"], gc.isenabled())
+"""
+    assert run("-c", script, folder=tmp_path).stdout.split() == [str(workers), "True"]
+
+
+def test_preloaded_site_has_no_connection_or_thread_for_forks_to_inherit(tmp_path):
+    script = """
+import threading, cms.wsgi
+from django.db import connection
+print(connection.connection, threading.active_count())
+"""
+    result = run("-c", script, folder=tmp_path, **GOOD)
+    assert result.stdout.split() == ["None", "1"], result.stderr
+
+
 def test_s3_storages_serve_files_from_site_domain(tmp_path):
     script = "import json; from cms.settings.production import STORAGES; print(json.dumps(STORAGES))"
     result = run(
