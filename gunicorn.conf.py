@@ -7,13 +7,13 @@ import time
 bind = os.environ.get("BIND", f"127.0.0.1:{os.environ.get('PORT', '8000')}")
 
 worker_class = "gthread"
-# A 1 GB server gets a single worker: a second one costs about 70 MB with its database connections.
+# A 1 GB server gets a single worker: a second one costs about 100 MB with its database connections.
 memory_bytes = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
 workers = int(os.environ.get("WEB_CONCURRENCY", "2" if memory_bytes > 1.5 * 1024**3 else "1"))
 threads = int(os.environ.get("WEB_THREADS", "4"))
-# The master process imports the site once, and the workers share that memory. As a result, SIGHUP does not
-# load new code or settings: restart gunicorn instead.
-preload_app = True
+# The master process imports the site once, and the workers share that memory. A single worker is smaller
+# without this. SIGHUP does not reload a preloaded site: restart gunicorn to load new code or settings.
+preload_app = workers > 1
 # Collecting while the site loads would leave holes in the shared pages, which each worker would then fill.
 gc.disable()
 
