@@ -39,14 +39,14 @@ class CandidatePool:
 
     def of(self, college, on):
         """Return the candidates whose organisation is in the college both on that day and today."""
-        member_ids = self._members_of(college, on) & self._members_of(college, today())
+        member_ids = self._get_member_ids(college, on) & self._get_member_ids(college, today())
         return [
             candidate
             for candidate in self.candidates
             if candidate.since <= on and candidate.organisation in member_ids
         ]
 
-    def _members_of(self, college, on):
+    def _get_member_ids(self, college, on):
         if on not in self._members:
             members = Membership.objects.active(on).with_college(on)
             self._members[on] = list(members.values_list("organisation", "college_id"))

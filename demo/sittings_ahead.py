@@ -164,7 +164,7 @@ def _create_consultation(body, secretary, silent):
     meeting = Meeting.objects.create(
         body=body,
         title="Renouvellement du bail des locaux",
-        is_written=True,
+        is_consultation=True,
         mode=Meeting.Mode.REMOTE,
         state=State.CONVENED,
         starts_at=starts_at,

@@ -37,7 +37,7 @@ def counts_to_deposit(request: HttpRequest) -> EspacePanel | None:
         delivered = list(get_submission_status(due, boards).values())
         text = f"Les chiffres manquent pour {delivered.count(False)} RCP sur {len(delivered)}."
         title = f"Activité des RCP {rules.format_fortnight(due)}"
-        return EspacePanel(title, text, reverse("espace_deposit"), "Transmettre")
+        return EspacePanel(title, text, reverse("espace_activity_upload"), "Transmettre")
     return None
 
 

@@ -13,12 +13,12 @@ urlpatterns = [
     path(
         "<int:participant>/documents/",
         convocation.MergedDocumentsView.as_view(),
-        name="espace_governance_papers",
+        name="espace_governance_documents",
     ),
     path(
         "<int:participant>/documents/<int:pk>/",
         convocation.ConvocationDocumentView.as_view(),
-        name="espace_governance_paper",
+        name="espace_governance_document",
     ),
     path(
         "<int:participant>/rendez-vous/",

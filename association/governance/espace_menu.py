@@ -74,7 +74,7 @@ def _build_meeting_panel(participant: Participant, person: Person) -> EspacePane
         return EspacePanel(meeting.title, text, url, action="Signaler ma présence", is_urgent=True)
     if is_answer_due(participant):
         day = meeting.day
-        if meeting.is_written:
+        if meeting.is_consultation:
             return EspacePanel(meeting.title, f"{when} Votre vote est attendu.", url, action="Voter", due=day)
         return EspacePanel(
             meeting.title, f"{when} Merci d’indiquer si vous participez.", url, action="Répondre", due=day

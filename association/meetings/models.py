@@ -19,7 +19,7 @@ class BaseMeeting(models.Model):
     #: The feminine noun that messages use for this kind of meeting.
     noun: str
     #: Whether it is a written consultation, which has a last day instead of times and a place.
-    is_written = False
+    is_consultation = False
 
     class Mode(models.TextChoices):
         ON_SITE = "on_site", "Sur place"

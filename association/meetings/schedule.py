@@ -53,7 +53,7 @@ def get_day_and_times(meeting: BaseMeeting) -> tuple[date, time, time]:
 def format_meeting_time(meeting: BaseMeeting | Slot) -> str:
     """Format the date and times of a meeting in French: « jeudi 12 mars 2026, de 18 h à 20 h »."""
     start, end = meeting.starts_at, meeting.ends_at
-    if getattr(meeting, "is_written", False):  # Training sessions and events are formatted here too.
+    if getattr(meeting, "is_consultation", False):  # Training sessions and events are formatted here too.
         return f"jusqu’au {format_long_date(end)} inclus"
     if timezone.localdate(start) == timezone.localdate(end):
         return f"{format_long_date(start)}, de {french_time(start)} à {french_time(end)}"
@@ -64,7 +64,7 @@ def format_meeting_time(meeting: BaseMeeting | Slot) -> str:
 
 def format_meeting_place(meeting: BaseMeeting) -> str:
     """Format a meeting's place: « Salle Garonne », « Salle Garonne, ou à distance » or « À distance »."""
-    if meeting.is_written:
+    if meeting.is_consultation:
         return "Consultation écrite"
     if meeting.mode == "remote":
         return "À distance"

@@ -34,7 +34,7 @@ def pending_proposal_panels(request: HttpRequest) -> list[EspacePanel]:
         EspacePanel(
             "Vos modifications sont en attente de validation",
             f"Elles concernent {proposal.organisation}. Vous recevrez la réponse par e-mail.",
-            reverse("espace_organisation_sheet", args=[proposal.organisation_id]),
+            reverse("espace_organisation_detail", args=[proposal.organisation_id]),
         )
         for proposal in proposals.select_related("organisation")
     ]

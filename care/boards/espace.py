@@ -213,6 +213,6 @@ urlpatterns = [
     path("nouvelle/", NewBoardView.as_view(), name="espace_board_new"),
     path("<int:pk>/", MyBoardView.as_view(), name="espace_board"),
     path("<int:pk>/modifier/", ChangeBoardView.as_view(), name="espace_board_change"),
-    path("<int:pk>/retirer/", CancelChangeRequestView.as_view(), name="espace_board_take_back"),
+    path("<int:pk>/retirer/", CancelChangeRequestView.as_view(), name="espace_board_cancel_change"),
     path("<int:pk>/dates/<slug:act>/", BoardSessionFormView.as_view(), name="espace_board_session"),
 ]

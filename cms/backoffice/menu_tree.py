@@ -82,7 +82,7 @@ SITE = Section(
     Subject(
         Screen("Fréquentation", "traffic_report", "traffic.view_pagevisits", "statistiques visites audience"),
         make_settings_screen("Recherche du site", "search.searchsettings", "synonymes abréviations sigles"),
-        Screen("Chiffres antérieurs", "chiffres-anterieurs:index", "traffic.view_historicalfigure"),
+        Screen("Chiffres antérieurs", "historical_figures:index", "traffic.view_historicalfigure"),
         make_import_screen("traffic"),
     ),
 )
@@ -445,7 +445,7 @@ SETTINGS = Section(
         Screen("Types de page", "wagtailadmin_reports:page_types_usage", is_superuser),
         label="Administration technique",
     ),
-    Screen("Corbeille", "corbeille:index", "backoffice.view_deletedrecord", "restaurer supprimé"),
+    Screen("Corbeille", "trash:index", "backoffice.view_deletedrecord", "restaurer supprimé"),
 )
 
 HELP = Section(

@@ -62,7 +62,7 @@ class DeletedFile(models.Model):
     key = models.CharField("ligne", max_length=40)
     field = models.CharField("colonne", max_length=60)
     name = models.CharField("nom du fichier", max_length=255)
-    file = models.FileField("copie", upload_to="corbeille/", storage=private_storage, max_length=255)
+    file = models.FileField("copie", upload_to="trash/", storage=private_storage, max_length=255)
 
     class Meta:
         verbose_name = "fichier conservé"

@@ -23,7 +23,7 @@ class BoardContactPage(PersonalAreaMixin):
 
     by_directory_contact = True
     url_names = {
-        "deposit": "espace_deposit",
+        "deposit": "espace_activity_upload",
         "counter": "espace_counter",
         "done": "espace_activity",
     }
@@ -87,6 +87,6 @@ class OfflineCounterView(BoardContactPage, views.BaseOfflineCounterView):
 
 urlpatterns = [
     path("", UploadActivityView.as_view(), name="espace_activity"),
-    path("deposer/", UploadCountsView.as_view(), name="espace_deposit"),
+    path("deposer/", UploadCountsView.as_view(), name="espace_activity_upload"),
     path("compteur/", OfflineCounterView.as_view(), name="espace_counter"),
 ]

@@ -34,7 +34,7 @@ def group(db):
     return group
 
 
-def user_of(group, role):
+def get_user(group, role):
     return group.roles.get(role=role).person.user
 
 
@@ -44,7 +44,7 @@ def expand_all_details(page):
 
 
 def test_lead_runs_meeting_from_preparation_to_minutes(open_page, group, sound, tmp_path):
-    lead_page = sign_in(open_page(), user_of(group, "lead"), "/espace/")
+    lead_page = sign_in(open_page(), get_user(group, "lead"), "/espace/")
     main = lead_page.locator("main")
     lead_page.goto("/espace/")
     lead_page.get_by_role("link", name="Mes groupes").click()
@@ -74,7 +74,7 @@ def test_lead_runs_meeting_from_preparation_to_minutes(open_page, group, sound, 
     lead_page.get_by_role("button", name="Convoquer").click()
     expect(lead_page.locator(".messages")).to_contain_text("La réunion est convoquée")
 
-    member_page = sign_in(open_page(), user_of(group, "member"), "/espace/")
+    member_page = sign_in(open_page(), get_user(group, "member"), "/espace/")
     member_page.goto("/espace/")
     expect(member_page.locator("main")).to_contain_text("Réunion de printemps")
     member_page.get_by_role("link", name="Répondre").click()
@@ -117,7 +117,7 @@ def test_lead_runs_meeting_from_preparation_to_minutes(open_page, group, sound, 
 
 
 def test_lead_manages_group_between_meetings_on_mobile(open_page, group, sound, tmp_path):
-    lead_page = sign_in(open_page(viewport=NARROW, javascript=True), user_of(group, "lead"), "/espace/")
+    lead_page = sign_in(open_page(viewport=NARROW, javascript=True), get_user(group, "lead"), "/espace/")
     lead_page.goto("/espace/groupes/sein/animer/")
     messages = lead_page.locator(".messages")
     lead_page.get_by_role("link", name="Actions", exact=True).click()
@@ -153,7 +153,7 @@ def test_lead_manages_group_between_meetings_on_mobile(open_page, group, sound, 
 
 
 def test_date_poll_runs_from_email_to_draft_meeting_on_mobile(open_page, group, sound):
-    lead_page = sign_in(open_page(viewport=NARROW), user_of(group, "lead"), "/espace/")
+    lead_page = sign_in(open_page(viewport=NARROW), get_user(group, "lead"), "/espace/")
     lead_page.goto("/espace/groupes/sein/animer/")
     lead_page.get_by_role("link", name="Proposer des dates").click()
     values = {"Objet": "Rentrée", "Date 1": in_days(9), "Début 1": "18:00", "Fin 1": "19:30"}
@@ -183,7 +183,7 @@ def test_lead_page_of_large_group_stays_short_on_mobile(open_page, group):
     for _ in range(25):
         factories.group_role(group)
     moved_back(planned(group))
-    page = sign_in(open_page(viewport=NARROW), user_of(group, "lead"), "/espace/")
+    page = sign_in(open_page(viewport=NARROW), get_user(group, "lead"), "/espace/")
     for tab, max_height in (("prochaine", 2000), ("membre", 5000), ("derniere", 6000)):
         page.goto(f"/espace/groupes/sein/animer/?onglet={tab}")
         assert page.locator("main").bounding_box()["height"] < max_height, tab

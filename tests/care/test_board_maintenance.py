@@ -275,7 +275,7 @@ def test_secretary_requests_previews_and_withdraws_schedule_change(maryse, board
     schedule = board.changes.get().value
     assert "mardi 7 septembre, mardi 14 septembre" in shown(page)
     data = {"demande": board.changes.get().pk}
-    url = reverse("espace_board_take_back", args=[board.pk])
+    url = reverse("espace_board_cancel_change", args=[board.pk])
     assert "La demande est retirée" in shown(maryse.post(url, data, follow=True))
     assert not board.changes.exists()
     assert "déjà été traitée" in shown(maryse.post(url, data, follow=True))

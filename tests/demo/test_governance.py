@@ -211,7 +211,7 @@ class TestUpcomingMeetings(DemoTestCase):
     def test_demo_representative_is_convened_and_has_not_answered(self):
         user = User.objects.get(email="representant@demo.invalid")
         participations = Participant.objects.visible_to(user).filter(
-            meeting__state="convened", meeting__is_written=False
+            meeting__state="convened", meeting__is_consultation=False
         )
         assert set(participations.values_list("meeting__title", "answers")) == {
             (BEGINNING, None),

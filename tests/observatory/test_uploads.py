@@ -184,10 +184,10 @@ def test_secretary_can_upload_only_for_own_boards(client, manager, board):
     making.deliver({making.NOW: {other_board: 30}}, by_directory_contact=True)
     client = Client()
     client.force_login(care.secretary(board.centre))
-    refused = send(client, [*TWO, ["13/01/2027", "RCP sein", 2, 4]], "espace_deposit")
+    refused = send(client, [*TWO, ["13/01/2027", "RCP sein", 2, 4]], "espace_activity_upload")
     assert "RCP de votre annuaire" in shown(refused)
     assert client.post(reverse("espace_activity"), {"annuler": Extract.objects.get().pk}).status_code == 404
-    confirm(client, send(client, TWO, "espace_deposit"))
+    confirm(client, send(client, TWO, "espace_activity_upload"))
     assert known() == [(12, 18), (14, 30), (21, 0)]
     assert other_board.reference not in client.get(reverse("espace_counter")).content.decode()
     page = shown(client.get(reverse("espace_activity")))

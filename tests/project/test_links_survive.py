@@ -121,7 +121,7 @@ def get_sent_links():
 
 #: Other URLs that take a token: actions and files of the pages above, and pages that require sign-in.
 ELSEWHERE = {
-    "governance_paper", "governance_papers", "governance_receipts", "confirm_application",
+    "governance_document", "governance_documents", "governance_receipts", "confirm_application",
     "withdraw_application", "espace_email_prove", "wagtailadmin_password_reset_confirm", "care_correct",
     "care_withdraw", "sentinel_hand_over", "governance_approval_document", "governance_approval_minutes",
 }  # fmt: skip

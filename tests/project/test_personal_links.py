@@ -104,7 +104,7 @@ def test_no_email_type_shows_personal_link_to_administrator(staff_client, link):
         )
         assert email.is_secret, code
     assert TOKEN not in client.get(email.get_backoffice_url()).text
-    assert client.get(reverse("message:letter", args=[email.pk])).status_code == 404
+    assert client.get(reverse("message:preview", args=[email.pk])).status_code == 404
 
 
 def test_personal_link_is_detected_before_final_punctuation(link):

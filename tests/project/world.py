@@ -286,7 +286,7 @@ def joining():
     )
     left = factories.member(factories.OrganisationFactory())
     resignation = members.Resignation.objects.create(
-        membership=left, letter_on=date(2026, 1, 5), received_on=date(2026, 1, 6),
+        membership=left, letter_date=date(2026, 1, 5), received_on=date(2026, 1, 6),
         effective_on=date(2035, 1, 1), signatory=f"{CANARY} signataire",
     )  # fmt: skip
     resignation.letter.save("lettre.pdf", ContentFile(b"%PDF-1.4 " + CANARY.encode()))

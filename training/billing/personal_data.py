@@ -80,7 +80,7 @@ declare_retention(
     purge=lambda rows: rows.update(**BLANK_PAYER_DETAILS),
 )
 declare_retention(
-    "billing.papers",
+    "billing.documents",
     "Devis et conventions de formation",
     months=120,
     minimum=120,

@@ -200,7 +200,7 @@ class WelcomeDocument(models.Model):
 
     kind = models.CharField("nature", max_length=8, choices=Kind)
     title = models.CharField("titre", max_length=120, help_text="Visible par les participants.")
-    file = models.FileField("fichier", upload_to="quality/papers/", storage=private_storage)
+    file = models.FileField("fichier", upload_to="quality/documents/", storage=private_storage)
     in_use = models.BooleanField(
         "joint aux convocations",
         default=True,

@@ -168,7 +168,7 @@ declare_retention(
     purge=erase_former_contacts,
 )
 declare_retention(
-    "registration.papers",
+    "registration.documents",
     "Documents signés des sessions de formation",
     months=60,
     minimum=60,

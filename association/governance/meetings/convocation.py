@@ -129,7 +129,7 @@ class Convocation:
     def is_check_in_open(self) -> bool:
         """Return whether self check-in is open. It opens three hours before the start."""
         is_near = self.meeting.check_in_opens_at <= timezone.now()
-        return self.is_upcoming and is_near and not self.meeting.is_written
+        return self.is_upcoming and is_near and not self.meeting.is_consultation
 
     @property
     def is_code_optional(self) -> bool:
@@ -143,7 +143,12 @@ class Convocation:
     @property
     def choices(self) -> list[AnswerChoice]:
         """Return the answers that the reader can give now. Once the meeting is open, that is only a proxy."""
-        if not self.is_upcoming or self.meeting.is_written or not self.can_answer or self.current_presence:
+        if (
+            not self.is_upcoming
+            or self.meeting.is_consultation
+            or not self.can_answer
+            or self.current_presence
+        ):
             return []
         others = [option for option in self.representatives.deputies if option != self.person]
         available = get_answer_choices(
@@ -192,7 +197,11 @@ class Convocation:
     @property
     def headline(self) -> tuple[str, str, str] | None:
         """Return the banner at the top of the page as (level, title, text), or None."""
-        return self._get_consultation_headline() if self.meeting.is_written else self._get_meeting_headline()
+        return (
+            self._get_consultation_headline()
+            if self.meeting.is_consultation
+            else self._get_meeting_headline()
+        )
 
     def _get_meeting_headline(self) -> tuple[str, str, str] | None:
         meeting = self.meeting

@@ -62,7 +62,7 @@ class ConvocationCalendarView(ConvocationLinkMixin, BaseCalendarView):
 urlpatterns = [
     path("<str:token>/", ConvocationView.as_view(), name="governance_convocation"),
     path("<str:token>/voter/", VotingLinkPage.as_view(), name="governance_link_vote"),
-    path("<str:token>/documents/", MergedDocumentsView.as_view(), name="governance_papers"),
-    path("<str:token>/documents/<int:pk>/", ConvocationDocumentView.as_view(), name="governance_paper"),
+    path("<str:token>/documents/", MergedDocumentsView.as_view(), name="governance_documents"),
+    path("<str:token>/documents/<int:pk>/", ConvocationDocumentView.as_view(), name="governance_document"),
     path("<str:token>/rendez-vous/", ConvocationCalendarView.as_view(), name="governance_calendar"),
 ]

@@ -67,9 +67,9 @@ class BaseConvocationView(TemplateView):
                 "can_leave": self.can_leave(convocation),
                 "tried": self.request.POST.get("kind", ""),
                 "agenda": get_agenda_materials(
-                    meeting, convocation.audiences, lambda pk: self.get_page_url("paper", pk)
+                    meeting, convocation.audiences, lambda pk: self.get_page_url("document", pk)
                 ),
-                "bundle_url": self.get_page_url("papers")
+                "bundle_url": self.get_page_url("documents")
                 if get_bundle_path(meeting, convocation.audiences)
                 else "",
                 "written_vote": self.get_written_vote_form(convocation),
@@ -117,7 +117,7 @@ class BaseConvocationView(TemplateView):
             by=self.person,
             user=self.user,
         )
-        return None if meeting.is_written else "Votre vote par correspondance est enregistré."
+        return None if meeting.is_consultation else "Votre vote par correspondance est enregistré."
 
     def withdraw(self, data: QueryDict) -> str:
         answers.withdraw_deputy(

@@ -61,7 +61,7 @@ def build_minutes(meeting: Meeting) -> BlockDocument:
     attendance, records = AttendanceSummary(meeting), list(meeting.quorum_records.all())
     kind = "Procès-verbal de carence" if meeting.without_quorum else "Procès-verbal"
     title = f"{kind} {format_minutes_subject(meeting)}"
-    if meeting.is_written:
+    if meeting.is_consultation:
         return BlockDocument(
             title, meeting.title, list(_get_consultation_blocks(meeting, attendance, records[0]))
         )
@@ -114,7 +114,7 @@ def _get_consultation_blocks(
 def _describe_short_notice(meeting: Meeting) -> str:
     if not (reason := meeting.short_notice_reason.rstrip(".")):
         return ""
-    subject = "La consultation a été menée" if meeting.is_written else "La séance a été convoquée"
+    subject = "La consultation a été menée" if meeting.is_consultation else "La séance a été convoquée"
     return f"{subject} en urgence, dans un délai réduit, pour le motif suivant : {reason}."
 
 
@@ -163,8 +163,8 @@ def _state_quorum(explanation: str, *, reached: bool) -> str:
 
 
 def _get_closing_blocks(meeting: Meeting) -> Iterator[Block]:
-    sentences = [NO_QUORUM_NOTE] if meeting.without_quorum and not meeting.is_written else []
-    if (closed_at := meeting.closed_at) and not (meeting.is_written or meeting.is_opened_afterwards):
+    sentences = [NO_QUORUM_NOTE] if meeting.without_quorum and not meeting.is_consultation else []
+    if (closed_at := meeting.closed_at) and not (meeting.is_consultation or meeting.is_opened_afterwards):
         day = f" le {french_date(closed_at)}" if timezone.localdate(closed_at) > meeting.day else ""
         sentences.append(f"La séance est levée à {french_time(closed_at)}{day}.")
     sentences.append("De tout ce qui précède, il a été dressé le présent procès-verbal.")

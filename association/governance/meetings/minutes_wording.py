@@ -31,13 +31,13 @@ def format_body_complement(body: Body) -> str:
 
 def format_minutes_subject(meeting: Meeting) -> str:
     """Return the end of the title: « du bureau du 12 mars 2026 »."""
-    kind = "de la consultation écrite " if meeting.is_written else ""
+    kind = "de la consultation écrite " if meeting.is_consultation else ""
     return f"{kind}{format_body_complement(meeting.body)} du {french_date(meeting.starts_at)}"
 
 
 def describe_opening(meeting: Meeting) -> str:
     """Say who met, when, where and on whose convocation."""
-    if meeting.is_written:
+    if meeting.is_consultation:
         return (
             f"Les membres {format_body_complement(meeting.body)} ont été consultés par écrit, par un e-mail "
             f"envoyé le {french_date(meeting.convened_at)}. "
@@ -71,6 +71,6 @@ def get_signature_blocks(meeting: Meeting, note: str, signature: Approval | None
     rows = [(role, name, note) for role, name in meeting.get_signatures()]
     if signature:
         rows = [("La présidence de séance", signature.name, signature.statement)]
-    if meeting.is_written:
+    if meeting.is_consultation:
         rows = [(role.removesuffix(" de séance"), *others) for role, *others in rows]
     return [Block("signatures", rows=rows)] if rows else []

@@ -58,45 +58,47 @@ def _redact_block(block: Block, names: Collection[str]) -> Block:
     return replace(block, text=redact_candidate_names(names, block.text), rows=rows)
 
 
-def render_result_sheet_pdf(sheet: dict) -> bytes:
+def render_result_sheet_pdf(result_sheet: dict) -> bytes:
     """Render the result sheet of a ballot: the electors, the outcome and each step of the count."""
-    election = sheet["kind"] == "election"
+    election = result_sheet["kind"] == "election"
     return pdf.compile(
         "governance_result",
-        sheet
+        result_sheet
         | {
-            "title": sheet["question"],
-            "about": f"{sheet['body']}, {sheet['meeting']}",
-            "on": sheet["day"],
-            "outcome": BallotOutcome(sheet["outcome"]).label,
-            "votes": "" if election or are_figures_withheld(sheet) else describe_vote_totals(sheet),
+            "title": result_sheet["question"],
+            "about": f"{result_sheet['body']}, {result_sheet['meeting']}",
+            "on": result_sheet["day"],
+            "outcome": BallotOutcome(result_sheet["outcome"]).label,
+            "votes": ""
+            if election or are_figures_withheld(result_sheet)
+            else describe_vote_totals(result_sheet),
             "ranking": [
-                [label, "" if are_figures_withheld(sheet) else str(number), chosen]
-                for label, number, chosen in rank_options(sheet)
+                [label, "" if are_figures_withheld(result_sheet) else str(number), chosen]
+                for label, number, chosen in rank_options(result_sheet)
             ],
-            "steps": describe_count_steps(sheet),
-            "by_code": ", ".join(sheet.get("by_code", [])),
-            "receipts": [format_code_in_groups(receipt) for receipt in sheet.get("receipts", [])],
-            "corrections": sheet.get("corrections", []),
-            "redone": sheet.get("redone", "").rstrip("."),
-            "electorate": format_count(len(sheet["electors"]), "votant"),
+            "steps": describe_count_steps(result_sheet),
+            "by_code": ", ".join(result_sheet.get("by_code", [])),
+            "receipts": [format_code_in_groups(receipt) for receipt in result_sheet.get("receipts", [])],
+            "corrections": result_sheet.get("corrections", []),
+            "redone": result_sheet.get("redone", "").rstrip("."),
+            "electorate": format_count(len(result_sheet["electors"]), "votant"),
             "voters": [
                 [
                     elector["member"],
                     elector["college"],
                     elector["voices"],
                     elector["cast_by"],
-                    _describe_choice(sheet, elector),
+                    _describe_choice(result_sheet, elector),
                 ]
-                for elector in sheet["electors"]
+                for elector in result_sheet["electors"]
             ],
         },
     )
 
 
-def _describe_choice(sheet: dict, elector: dict) -> str:
+def _describe_choice(result_sheet: dict, elector: dict) -> str:
     """Return how an elector voted, or "" for a secret vote, a show of hands or no vote."""
     choice = elector.get("choice")
     if choice is None:
         return ""
-    return ", ".join(sheet["options"][option] for option in choice) or "Abstention"
+    return ", ".join(result_sheet["options"][option] for option in choice) or "Abstention"

@@ -75,15 +75,15 @@ def _get_conclusion_blocks(resolution: Resolution) -> Iterator[Block]:
 
 def _get_result_block(ballot: Ballot) -> Block:
     """Return the result of a vote on a text as a sentence, in bold unless the vote was held again."""
-    sheet = ballot.result_sheet
+    result_sheet = ballot.result_sheet
     outcome = {BallotOutcome.ADOPTED: "est adoptée", BallotOutcome.REJECTED: "est rejetée"}.get(
         ballot.outcome, "n’est pas départagée"
     )
-    voted, electors = _count_voters(sheet)
-    if are_figures_withheld(sheet):
+    voted, electors = _count_voters(result_sheet)
+    if are_figures_withheld(result_sheet):
         outcome += f" ; {FIGURES_WITHHELD_MESSAGE}"
-    elif is_unanimous(sheet):
-        outcome += f" à l’unanimité des votants ({get_weighted_totals(sheet).ballots} voix pour)"
+    elif is_unanimous(result_sheet):
+        outcome += f" à l’unanimité des votants ({get_weighted_totals(result_sheet).ballots} voix pour)"
     else:
         outcome += f"{' par' if ballot.outcome == BallotOutcome.ADOPTED else ' :'} {describe_count(ballot)}"
     method = describe_voting_method(ballot)
@@ -96,24 +96,28 @@ def _get_result_block(ballot: Ballot) -> Block:
     return Block("text", turnout, lead=sentence)
 
 
-def _count_voters(sheet: dict) -> tuple[int, int]:
+def _count_voters(result_sheet: dict) -> tuple[int, int]:
     """Return how many members voted and how many could, or zeros if the figures are withheld."""
-    return sum(box["ballots"] for box in sheet["urns"]), sum(box["electors"] for box in sheet["urns"])
+    return sum(box["ballots"] for box in result_sheet["urns"]), sum(
+        box["electors"] for box in result_sheet["urns"]
+    )
 
 
 def _get_round_blocks(ballot: Ballot) -> Iterator[Block]:
     """Yield a round of an election: how it was held, then a table with every candidate's votes."""
-    sheet, withheld = ballot.result_sheet, are_figures_withheld(ballot.result_sheet)
-    voted, electors = _count_voters(sheet)
+    result_sheet, withheld = ballot.result_sheet, are_figures_withheld(ballot.result_sheet)
+    voted, electors = _count_voters(result_sheet)
     clauses = [] if withheld else [f"{format_count(voted, 'votant')} sur {electors}"]
-    details = " ; ".join([*clauses, *describe_election_details(sheet)])
+    details = " ; ".join([*clauses, *describe_election_details(result_sheet)])
     name = ROUND_NAMES.get(ballot.round, f"Tour {ballot.round}")
     yield Block("text", f"{name}, {describe_voting_method(ballot)} : {details}.")
-    names, is_list = sheet["options"], "method" in sheet
-    seated = {names[key]: format_list(people) for key, people in sheet.get("sitting", {}).items() if people}
-    reasons = {names[key]: f" ({reason})" for key, reason in sheet.get("chosen", [])}
+    names, is_list = result_sheet["options"], "method" in result_sheet
+    seated = {
+        names[key]: format_list(people) for key, people in result_sheet.get("sitting", {}).items() if people
+    }
+    reasons = {names[key]: f" ({reason})" for key, reason in result_sheet.get("chosen", [])}
     rows = []
-    for label, votes, is_elected in rank_options(sheet):
+    for label, votes, is_elected in rank_options(result_sheet):
         result = f"Élue : {seated[label]}" if label in seated else "Élue" if is_list else "Élu(e)"
         result = result + reasons.get(label, "") if is_elected else "Non élue" if is_list else "Non élu(e)"
         rows.append([capfirst(label) if is_list else label, "" if withheld else votes, result])
@@ -122,16 +126,16 @@ def _get_round_blocks(ballot: Ballot) -> Iterator[Block]:
 
 def describe_ballot_incidents(ballot: Ballot, *, public: bool = False) -> str:
     """Say who counted a ballot and who broke a tie, and whether it was corrected or held again."""
-    sheet, sentences = ballot.result_sheet, []
+    result_sheet, sentences = ballot.result_sheet, []
     if not public and (paper_count := describe_paper_ballots(ballot)):
         sentences.append(f"Dépouillement : {paper_count}")
-    if not public and (chair := sheet.get("chair")):
+    if not public and (chair := result_sheet.get("chair")):
         sentences.append(f"La voix prépondérante est celle de {chair}.")
-    if dissenters := sheet.get("dissenters"):
+    if dissenters := result_sheet.get("dissenters"):
         sentences.append(
             "Un autre comptage différait de celui qui a été retenu."
             if public
-            else f"Le comptage retenu est celui de {format_list(sheet['assessors'])} ; celui de "
+            else f"Le comptage retenu est celui de {format_list(result_sheet['assessors'])} ; celui de "
             f"{format_list(dissenters)} en différait."
         )
     sentences += [

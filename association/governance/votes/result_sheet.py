@@ -75,15 +75,15 @@ def get_total_votes(ballot: Ballot) -> int:
     return meeting.participants.filter(no_vote_reason="").aggregate(votes=Sum("vote_weight"))["votes"]
 
 
-def are_figures_withheld(sheet: dict) -> bool:
+def are_figures_withheld(result_sheet: dict) -> bool:
     """Return whether a secret ballot publishes only its outcome, because the figures would reveal a vote."""
-    return not sheet["urns"]
+    return not result_sheet["urns"]
 
 
-def get_weighted_totals(sheet: dict) -> Tally:
+def get_weighted_totals(result_sheet: dict) -> Tally:
     """Return the weighted total of all the ballot boxes of a result sheet."""
-    boxes = [BallotBox(box["name"], box["voices"], box["electors"]) for box in sheet["urns"]]
-    tallies = [Tally(box["ballots"], box["blank"], box["void"], box["votes"]) for box in sheet["urns"]]
+    boxes = [BallotBox(box["name"], box["voices"], box["electors"]) for box in result_sheet["urns"]]
+    tallies = [Tally(box["ballots"], box["blank"], box["void"], box["votes"]) for box in result_sheet["urns"]]
     return sum_tallies(boxes, tallies)[1]
 
 

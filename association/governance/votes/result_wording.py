@@ -107,70 +107,72 @@ def redact_candidate_names(names: Iterable[str], text: str) -> str:
     return text
 
 
-def is_unanimous(sheet: dict) -> bool:
+def is_unanimous(result_sheet: dict) -> bool:
     """Return whether a text was adopted with every vote cast in its favour."""
-    tally = get_weighted_totals(sheet)
-    return sheet["outcome"] == BallotOutcome.ADOPTED and tally.get_votes(FOR) == tally.ballots
+    tally = get_weighted_totals(result_sheet)
+    return result_sheet["outcome"] == BallotOutcome.ADOPTED and tally.get_votes(FOR) == tally.ballots
 
 
-def describe_vote_totals(sheet: dict) -> str:
+def describe_vote_totals(result_sheet: dict) -> str:
     """Describe the weighted votes: « 102 voix pour, 51 contre » or « 156 voix pour, à l’unanimité »."""
-    tally = get_weighted_totals(sheet)
-    if is_unanimous(sheet):
+    tally = get_weighted_totals(result_sheet)
+    if is_unanimous(result_sheet):
         return f"{tally.get_votes(FOR)} voix pour, à l’unanimité"
     return ", ".join(
         [
             f"{tally.get_votes(FOR)} voix pour",
             f"{tally.get_votes(AGAINST)} contre",
-            *_describe_blank_and_void(sheet),
+            *_describe_blank_and_void(result_sheet),
         ]
     )
 
 
-def _describe_blank_and_void(sheet: dict) -> list[str]:
+def _describe_blank_and_void(result_sheet: dict) -> list[str]:
     """Return the non-zero counts of blank and void votes, such as « 3 abstentions » and « 1 nul »."""
-    tally, blank = get_weighted_totals(sheet), "blanc" if sheet["secret"] else "abstention"
+    tally, blank = get_weighted_totals(result_sheet), "blanc" if result_sheet["secret"] else "abstention"
     return [
         format_count(number, word) for number, word in ((tally.blank, blank), (tally.void, "nul")) if number
     ]
 
 
-def describe_count_steps(sheet: dict) -> list[str]:
+def describe_count_steps(result_sheet: dict) -> list[str]:
     """Return one sentence for each step of the count."""
-    if are_figures_withheld(sheet):
+    if are_figures_withheld(result_sheet):
         return [capfirst(FIGURES_WITHHELD_MESSAGE)]
-    tally = get_weighted_totals(sheet)
-    if sheet["kind"] == "election":
-        minimum = f"Il faut {format_count(sheet['needed'], 'voix')} pour être élu"
-        reason = f", plus de la moitié des {tally.valid} suffrages exprimés" if sheet["absolute"] else ""
-        return [f"{format_count(sheet['seats'], 'siège')} à pourvoir", minimum + reason]
-    return explain_majority(_get_majority_rule(sheet), tally, present=sheet["present"])
+    tally = get_weighted_totals(result_sheet)
+    if result_sheet["kind"] == "election":
+        minimum = f"Il faut {format_count(result_sheet['needed'], 'voix')} pour être élu"
+        reason = (
+            f", plus de la moitié des {tally.valid} suffrages exprimés" if result_sheet["absolute"] else ""
+        )
+        return [f"{format_count(result_sheet['seats'], 'siège')} à pourvoir", minimum + reason]
+    return explain_majority(_get_majority_rule(result_sheet), tally, present=result_sheet["present"])
 
 
-def _get_majority_rule(sheet: dict) -> MajorityRule:
-    rule = sheet["rule"]
+def _get_majority_rule(result_sheet: dict) -> MajorityRule:
+    rule = result_sheet["rule"]
     return MajorityRule(
         RequiredFraction(rule["numerator"], rule["denominator"], rule["strict"]), rule["base"]
     )
 
 
-def rank_options(sheet: dict) -> list[tuple[str, int, bool]]:
+def rank_options(result_sheet: dict) -> list[tuple[str, int, bool]]:
     """Return (label, votes, is elected) for each option, sorted by most votes in an election."""
-    tally = get_weighted_totals(sheet)
-    chosen = {*sheet.get("elected", []), *(key for key, _ in sheet.get("chosen", []))}
-    rows = [(label, tally.get_votes(key), key in chosen) for key, label in sheet["options"].items()]
-    return sorted(rows, key=lambda row: -row[1]) if sheet["kind"] == "election" else rows
+    tally = get_weighted_totals(result_sheet)
+    chosen = {*result_sheet.get("elected", []), *(key for key, _ in result_sheet.get("chosen", []))}
+    rows = [(label, tally.get_votes(key), key in chosen) for key, label in result_sheet["options"].items()]
+    return sorted(rows, key=lambda row: -row[1]) if result_sheet["kind"] == "election" else rows
 
 
-def _describe_election_result(sheet: dict) -> str:
+def _describe_election_result(result_sheet: dict) -> str:
     """Describe who is elected, with every candidate's votes so that a loser can check the count."""
-    names, sitting = sheet["options"], sheet.get("sitting", {})
+    names, sitting = result_sheet["options"], result_sheet.get("sitting", {})
     seated = {names[key]: f" ({format_list(members)})" for key, members in sitting.items() if members}
-    reasons = {names[key]: f", {reason}" for key, reason in sheet.get("chosen", [])}
-    elected, others, feminine = [], [], "e" if "method" in sheet else ""
-    for name, votes, is_elected in rank_options(sheet):
+    reasons = {names[key]: f", {reason}" for key, reason in result_sheet.get("chosen", [])}
+    elected, others, feminine = [], [], "e" if "method" in result_sheet else ""
+    for name, votes, is_elected in rank_options(result_sheet):
         reason = reasons.get(name, "") if is_elected else ""
-        count = "" if are_figures_withheld(sheet) else f" avec {votes} voix"
+        count = "" if are_figures_withheld(result_sheet) else f" avec {votes} voix"
         (elected if is_elected else others).append(f"{name}{count}{seated.get(name, '')}{reason}")
     clauses = [
         f"Élu{feminine}{'s' if len(elected) > 1 else ''} : {format_list(elected)}"
@@ -180,22 +182,22 @@ def _describe_election_result(sheet: dict) -> str:
     if others:
         stood = f"{'non élu' if elected else 'candidat'}{feminine}{'s' if len(others) > 1 else ''}"
         clauses.append(f"{stood} : {format_list(others)}")
-    return " ; ".join([*clauses, *describe_election_details(sheet)])
+    return " ; ".join([*clauses, *describe_election_details(result_sheet)])
 
 
-def describe_election_details(sheet: dict) -> list[str]:
+def describe_election_details(result_sheet: dict) -> list[str]:
     """Return clauses on the blank votes, the ties, the majority required and the seats left in a round."""
-    names, sitting, clauses = sheet["options"], sheet.get("sitting", {}), []
-    elected = [name for name, _, is_elected in rank_options(sheet) if is_elected]
-    if without := _describe_blank_and_void(sheet):
+    names, sitting, clauses = result_sheet["options"], result_sheet.get("sitting", {}), []
+    elected = [name for name, _, is_elected in rank_options(result_sheet) if is_elected]
+    if without := _describe_blank_and_void(result_sheet):
         clauses.append(", ".join(without))
-    if tied := sheet["tied"]:
+    if tied := result_sheet["tied"]:
         clauses.append(f"à égalité : {format_list([names[key] for key in tied])}")
-    if sheet["absolute"] and not are_figures_withheld(sheet):
-        half = f"plus de la moitié de {get_weighted_totals(sheet).valid}"
-        clauses.append(f"il fallait {format_count(sheet['needed'], 'voix')} ({half})")
-    if left := sheet["seats"] - (sum(map(len, sitting.values())) if sitting else len(elected)):
+    if result_sheet["absolute"] and not are_figures_withheld(result_sheet):
+        half = f"plus de la moitié de {get_weighted_totals(result_sheet).valid}"
+        clauses.append(f"il fallait {format_count(result_sheet['needed'], 'voix')} ({half})")
+    if left := result_sheet["seats"] - (sum(map(len, sitting.values())) if sitting else len(elected)):
         clauses.append(f"{format_count(left, 'siège')} {'restent' if left > 1 else 'reste'} à pourvoir")
-    if are_figures_withheld(sheet):
+    if are_figures_withheld(result_sheet):
         clauses.append(FIGURES_WITHHELD_MESSAGE)
     return clauses

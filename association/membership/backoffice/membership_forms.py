@@ -88,14 +88,14 @@ class ResignationForm(EndMembershipForm):
         "on",
         "unpaid_dues",
         "received_on",
-        "letter_on",
+        "letter_date",
         "signatory",
         "capacity",
         "reason",
         "letter",
     ]
 
-    letter_on = DatePickerField("Lettre du", required=False)
+    letter_date = DatePickerField("Lettre du", required=False)
     received_on = DatePickerField("Reçue le", initial=timezone.localdate)
     signatory = forms.CharField(
         label="Signée par", max_length=120, required=False, help_text="Prénom et nom."

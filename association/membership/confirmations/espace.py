@@ -162,7 +162,7 @@ class ProposeChangesView(OrganisationPage, TemplateView):
         except BusinessRuleError as error:
             return self.render_form(form=form, contacts=contacts, error=str(error))
         messages.success(request, "Votre proposition est transmise : le réseau vous répondra par e-mail.")
-        return redirect("espace_organisation_sheet", pk=self.organisation.pk)
+        return redirect("espace_organisation_detail", pk=self.organisation.pk)
 
     def render_form(self, **context):
         return self.render_to_response(self.get_context_data(**context))
@@ -177,7 +177,7 @@ class WithdrawProposalView(OrganisationPage, View):
             messages.error(request, str(error))
         else:
             messages.success(request, "Votre proposition est retirée.")
-        return redirect("espace_organisation_sheet", pk=pk)
+        return redirect("espace_organisation_detail", pk=pk)
 
 
 def add_blank_contact_form(data: QueryDict) -> ContactFormSet:

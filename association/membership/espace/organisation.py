@@ -66,7 +66,7 @@ class OrganisationsView(PersonalAreaMixin, TemplateView):
         if not rows:
             raise Http404
         if len(rows) == 1:
-            return redirect("espace_organisation_sheet", pk=rows[0].organisation_id)
+            return redirect("espace_organisation_detail", pk=rows[0].organisation_id)
         return self.render_to_response(self.get_context_data(representations=rows))
 
 

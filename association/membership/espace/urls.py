@@ -7,7 +7,7 @@ from association.membership.espace import organisation
 
 urlpatterns = [
     path("", organisation.OrganisationsView.as_view(), name="espace_organisation"),
-    path("<int:pk>/", organisation.OrganisationView.as_view(), name="espace_organisation_sheet"),
+    path("<int:pk>/", organisation.OrganisationView.as_view(), name="espace_organisation_detail"),
     path(
         "<int:pk>/professionnels/",
         organisation.OrganisationPeopleView.as_view(),

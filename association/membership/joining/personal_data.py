@@ -92,7 +92,7 @@ declare_table(
     texts=("signatory",),
     export_columns={
         "Organisation": "membership__organisation",
-        "Lettre du": "letter_on",
+        "Lettre du": "letter_date",
         "Signataire": "signatory",
         "Qualité": "capacity",
         "Lettre": "letter",

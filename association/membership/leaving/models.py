@@ -16,7 +16,7 @@ class Resignation(models.Model):
     membership = models.OneToOneField(
         Membership, models.CASCADE, related_name="resignation", verbose_name="adhésion"
     )
-    letter_on = models.DateField("lettre du", null=True, blank=True)
+    letter_date = models.DateField("lettre du", null=True, blank=True)
     received_on = models.DateField("reçue le")
     effective_on = models.DateField("date d’effet")
     signatory = models.CharField("signataire", max_length=120, blank=True)
@@ -30,7 +30,7 @@ class Resignation(models.Model):
         default_permissions = ()
         constraints = [
             models.CheckConstraint(
-                condition=Q(letter_on__lte=models.F("received_on")),
+                condition=Q(letter_date__lte=models.F("received_on")),
                 name="resignation_written_before_received",
                 violation_error_message="La date de réception ne peut pas précéder la date de la lettre.",
             )

@@ -46,7 +46,7 @@ def record_resignation(
     membership: Membership,
     received_on: date,
     on: date,
-    letter_on: date | None = None,
+    letter_date: date | None = None,
     signatory: str = "",
     capacity: str = "",
     reason: str = "",
@@ -62,14 +62,14 @@ def record_resignation(
     today = timezone.localdate()
     if received_on > today:
         raise BusinessRuleError("La date de réception ne peut pas être dans le futur.")
-    if letter_on and letter_on > received_on:
+    if letter_date and letter_date > received_on:
         raise BusinessRuleError("La date de réception ne peut pas précéder la date de la lettre.")
-    if letter_on and on < letter_on:
+    if letter_date and on < letter_date:
         raise BusinessRuleError("La fin de l’adhésion ne peut pas précéder la date de la lettre.")
     membership = memberships.resign(membership=membership, on=on, reason=reason, user=user)
     Resignation.objects.create(
         membership=membership,
-        letter_on=letter_on,
+        letter_date=letter_date,
         received_on=received_on,
         effective_on=on,
         signatory=signatory,

@@ -152,7 +152,7 @@ class MessageInspectView(RecordInspectView):
         text = FieldsSection("Version texte", [("Texte", message.text)] if message.text else [])
         if not message.html:
             return [text]
-        url = reverse(self.viewset.get_url_name("letter"), args=[message.pk])
+        url = reverse(self.viewset.get_url_name("preview"), args=[message.pk])
         return [EmailPreviewSection(url), text]
 
 
@@ -196,7 +196,7 @@ class MessageViewSet(RecordViewSet):
     def get_urlpatterns(self):
         extra_patterns = [
             path("incertains/", self.construct_view(UncertainMessagesView), name="uncertain"),
-            path("mise-en-forme/<int:pk>/", self.construct_view(MessagePreviewView), name="letter"),
+            path("mise-en-forme/<int:pk>/", self.construct_view(MessagePreviewView), name="preview"),
         ]
         return [*super().get_urlpatterns(), *extra_patterns]
 

@@ -59,7 +59,7 @@ def show_trash_message() -> None:
     messages.info(
         request,
         f"Les éléments supprimés restent {services.TRASH_RETENTION.days} jours dans la corbeille.",
-        buttons=[messages.button(reverse("corbeille:index"), "Ouvrir la corbeille")],
+        buttons=[messages.button(reverse("trash:index"), "Ouvrir la corbeille")],
     )
 
 

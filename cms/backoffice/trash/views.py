@@ -118,7 +118,8 @@ class DeletePermanentlyView(TransitionView):
 
 class TrashViewSet(RecordViewSet):
     model = DeletedRecord
-    name = "corbeille"
+    name = "trash"
+    url_prefix = "corbeille"
     icon = "bin"
     add_enabled = edit_enabled = False
     exclude_form_fields = ["id"]

@@ -31,7 +31,8 @@ def format_figure_value(figure: HistoricalFigure) -> str:
 
 class HistoricalFigureViewSet(RecordViewSet):
     model = HistoricalFigure
-    name = "chiffres-anterieurs"
+    name = "historical_figures"
+    url_prefix = "chiffres-anterieurs"
     icon = "history"
     add_label = "Saisir un chiffre antérieur"
     delete_enabled = True

@@ -235,9 +235,9 @@ def _find_used_records(batch: WordPressImport) -> set[tuple[int, str]]:
     sources = list(targets.keys() - {pages[path] for path in unedited})
     used: set[tuple[int, str]] = set()
     while sources:
-        found = targets[sources.pop()] - used
-        used |= found
-        sources += found
+        newly_used = targets[sources.pop()] - used
+        used |= newly_used
+        sources += newly_used
     return used
 
 

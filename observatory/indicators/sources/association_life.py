@@ -72,7 +72,7 @@ def get_member_tables(year: ReportingYear) -> list[tuple]:
 
 def get_held_meetings(year: ReportingYear) -> QuerySet[Meeting]:
     return Meeting.objects.filter(
-        starts_at__date__range=year.period, closed_at__isnull=False, is_written=False
+        starts_at__date__range=year.period, closed_at__isnull=False, is_consultation=False
     )
 
 

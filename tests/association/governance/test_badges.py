@@ -54,7 +54,7 @@ def test_badge_code_is_independent_of_keyboard_layout():
 
 
 def test_check_in_documents_are_generated(secretary, meeting):
-    for name in ("sheet", "badges"):
+    for name in ("attendance_sheet", "badges"):
         response = secretary.get(console_url(meeting, name))
         assert response.headers["Content-Type"] == "application/pdf"
         assert response.content.startswith(b"%PDF") and len(response.content) > 5000

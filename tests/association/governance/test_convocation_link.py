@@ -237,7 +237,7 @@ def test_forged_or_expired_link_shows_message_and_changes_nothing(client, meetin
     representation = Representative.objects.filter(person=holder.person)
     representation.update(end_on=timezone.localdate())  # The person no longer represents the member.
     assert_invalid_link(valid_path)
-    assert_invalid_link(reverse("governance_paper", args=[token, 1]))
+    assert_invalid_link(reverse("governance_document", args=[token, 1]))
     representation.update(end_on=None)
     assert client.get(valid_path).status_code == 200
     yesterday = timezone.now() - timedelta(days=1)

@@ -208,7 +208,7 @@ def test_consulting_an_assembly_needs_the_statutes():
     with pytest.raises(BusinessRuleError, match="par correspondance"):
         consult(body, days=15)
     RuleSet.objects.update(advance_voting=True)
-    assert consult(body, days=15).is_written
+    assert consult(body, days=15).is_consultation
 
 
 @pytest.fixture

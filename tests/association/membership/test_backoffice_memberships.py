@@ -114,7 +114,7 @@ ACTIONS = [
     ("suspend", {"reason": "Cotisation"}, Status.SUSPENDED),
     (
         "resign",
-        {"letter_on": "25/04/2024", "received_on": "29/04/2024", "signatory": "Anne Petit"},
+        {"letter_date": "25/04/2024", "received_on": "29/04/2024", "signatory": "Anne Petit"},
         Status.RESIGNED,
     ),
     ("dissolve", {}, Status.DISSOLVED),

@@ -157,5 +157,5 @@ def test_mon_espace_shows_link_until_representative_confirms(client, address, cl
     assert "Confirmez les informations" in page
     client.post(re.search(r'href="(/confirmation/[^"]+)"', page)[1], {"exact": "oui"})
     assert "/confirmation/" not in shown(client.get(reverse("espace_home")))
-    detail = shown(client.get(reverse("espace_organisation_sheet", args=[clinic.pk])))
+    detail = shown(client.get(reverse("espace_organisation_detail", args=[clinic.pk])))
     assert "Confirmée le" in detail

@@ -174,7 +174,7 @@ def test_member_who_left_meanwhile_is_not_excluded(procedure, member, staffer):
 
 def resignation_data(**changes):
     days = {
-        "letter_on": today() - timedelta(days=4),
+        "letter_date": today() - timedelta(days=4),
         "received_on": today(),
         "on": today() - timedelta(days=1),
     }
@@ -197,7 +197,7 @@ def test_resignation_stores_uploaded_letter(staffer, member):
 @pytest.mark.parametrize(
     ("field", "in_days", "error"),
     [
-        ("letter_on", 1, "date de réception ne peut pas précéder"),
+        ("letter_date", 1, "date de réception ne peut pas précéder"),
         ("received_on", 1, "dans le futur"),
         ("on", -9, "précéder la date de la lettre"),
     ],

@@ -83,7 +83,7 @@ def test_staff_read_proof_from_detail_page(staffer, membership, online):
 
 def test_signatory_reads_proof_from_mon_espace(anne, membership, online):
     url = reverse("espace_signature_proof", args=[online.pk])
-    detail = shown(anne.get(reverse("espace_organisation_sheet", args=[membership.organisation_id])))
+    detail = shown(anne.get(reverse("espace_organisation_detail", args=[membership.organisation_id])))
     assert url in detail
     assert_proof_is_complete(anne.get(url), online)
 
@@ -100,7 +100,7 @@ def test_proof_mentions_signed_in_account_and_manual_copy(anne, online):
 
 def test_paper_signature_has_no_online_proof(staffer, anne, membership):
     membership = factories.sign_both(membership, today())
-    detail = shown(anne.get(reverse("espace_organisation_sheet", args=[membership.organisation_id])))
+    detail = shown(anne.get(reverse("espace_organisation_detail", args=[membership.organisation_id])))
     assert "Preuve (PDF)" not in detail
     assert "sur papier" in shown(staffer.get(membership.get_backoffice_url()))
 

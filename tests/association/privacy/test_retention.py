@@ -319,7 +319,7 @@ def test_failing_rule_does_not_block_others(monkeypatch):
     assert len(Purge.objects.get().counts) == len(others)
 
 
-@pytest.mark.parametrize(("code", "length"), [("backoffice.security_events", 5), ("billing.papers", 119)])
+@pytest.mark.parametrize(("code", "length"), [("backoffice.security_events", 5), ("billing.documents", 119)])
 def test_security_log_and_invoice_periods_below_minimum_are_rejected(code, length):
     with pytest.raises(BusinessRuleError, match="La durée doit être comprise entre"):
         periods.set_retention_period(code=code, length=length, by=None)

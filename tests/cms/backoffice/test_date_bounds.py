@@ -112,7 +112,7 @@ def test_out_of_range_date_shows_error(superuser, address):
         (EndRepresentativeForm, "on"),
         (InterestLinkForm, "start_on"),
         (membership_forms.EffectiveDateForm, "on"),
-        (membership_forms.ResignationForm, "letter_on"),
+        (membership_forms.ResignationForm, "letter_date"),
         (dues_actions.CallDueForm, "due_on"),
     ],
 )

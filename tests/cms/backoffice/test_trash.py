@@ -51,8 +51,8 @@ def delete_page(client, page):
 def restore_from_trash(client, title):
     """Restore an item through the trash views."""
     record = DeletedRecord.objects.get(title=title)
-    assert title in client.get(reverse("corbeille:index")).content.decode()
-    restore_url = reverse("corbeille:remettre", args=[record.pk])
+    assert title in client.get(reverse("trash:index")).content.decode()
+    restore_url = reverse("trash:remettre", args=[record.pk])
     assert "Conséquences" in client.get(restore_url).content.decode()
     return client.post(restore_url, follow=True)
 
@@ -232,19 +232,19 @@ def test_trash_is_purged_after_thirty_days(client, site, editor, django_capture_
 def test_trash_list_follows_add_permission_with_constant_queries(client, site, staff, editor):
     for rank in range(3):
         delete_page(client, add(site.about, StandardPage(title=f"Page {rank}", slug=f"page-{rank}")))
-    baseline_queries = count_page_queries(client, reverse("corbeille:index"))
+    baseline_queries = count_page_queries(client, reverse("trash:index"))
     for rank in range(3, 9):
         delete_page(client, add(site.about, StandardPage(title=f"Page {rank}", slug=f"page-{rank}")))
-    assert count_page_queries(client, reverse("corbeille:index")) == baseline_queries
+    assert count_page_queries(client, reverse("trash:index")) == baseline_queries
     client.force_login(staff(Role.TRAINING_MANAGER))
-    assert "Page 1" not in client.get(reverse("corbeille:index")).content.decode()
+    assert "Page 1" not in client.get(reverse("trash:index")).content.decode()
     record = DeletedRecord.objects.first()
-    assert client.post(reverse("corbeille:remettre", args=[record.pk])).status_code == 404
+    assert client.post(reverse("trash:remettre", args=[record.pk])).status_code == 404
 
 
 def test_restoring_document_of_another_user_needs_change_permission(client, site, staff, editor):
     client.post(reverse("wagtaildocs:delete", args=[document("Plan").pk]))
-    restore_url = reverse("corbeille:remettre", args=[DeletedRecord.objects.get().pk])
+    restore_url = reverse("trash:remettre", args=[DeletedRecord.objects.get().pk])
     client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
     assert client.post(restore_url).status_code == 404
     client.force_login(staff(Role.EDITOR_IN_CHIEF))
@@ -255,9 +255,7 @@ def test_deleter_cannot_restore_document_after_role_change(client, site, staff, 
     client.post(reverse("wagtaildocs:delete", args=[document("Plan").pk]))
     DeletedRecord.objects.update(deleted_by=(deleter := staff(Role.OBSERVATORY_MANAGER)))
     client.force_login(deleter)
-    assert (
-        client.post(reverse("corbeille:remettre", args=[DeletedRecord.objects.get().pk])).status_code == 404
-    )
+    assert client.post(reverse("trash:remettre", args=[DeletedRecord.objects.get().pk])).status_code == 404
 
 
 def test_history_of_inaccessible_trash_item_is_hidden(client, staff):
@@ -266,7 +264,7 @@ def test_history_of_inaccessible_trash_item_is_hidden(client, staff):
     )
     record = services.copy_to_trash(record=trainer_document, user=staff(Role.TRAINING_MANAGER))
     client.force_login(staff(Role.EDITOR_IN_CHIEF))
-    assert client.get(reverse("corbeille:history", args=[record.pk])).status_code == 404
+    assert client.get(reverse("trash:history", args=[record.pk])).status_code == 404
 
 
 def test_deleted_redirect_and_viewset_record_can_be_restored(staff_client):
@@ -275,12 +273,12 @@ def test_deleted_redirect_and_viewset_record_can_be_restored(staff_client):
     redirect = Redirect.objects.create(old_path="/vieux", redirect_link="/neuf")
     client.post(reverse("wagtailredirects:delete", args=[redirect.pk]))
     form = {"measure": "visits", "year": 2019, "month": 1, "value": 12, "source": "Matomo"}
-    client.post(reverse("chiffres-anterieurs:add"), form)
-    page = client.get(reverse("chiffres-anterieurs:index")).content.decode()
+    client.post(reverse("historical_figures:add"), form)
+    page = client.get(reverse("historical_figures:index")).content.decode()
     client.post(re.search(r'href="(/admin/chiffres-anterieurs/delete/[^"]+)"', page)[1])
     assert DeletedRecord.objects.count() == 2
     for record in DeletedRecord.objects.all():
-        client.post(reverse("corbeille:remettre", args=[record.pk]))
+        client.post(reverse("trash:remettre", args=[record.pk]))
     assert Redirect.objects.get(pk=redirect.pk).redirect_link == "/neuf"
     assert not DeletedRecord.objects.exists()
 

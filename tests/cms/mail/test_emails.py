@@ -15,7 +15,7 @@ from cms.mail.rendering import render_email
 FOLDER = Path(settings.BASE_DIR) / "templates" / "emails"
 PARTS = {
     "base",
-    "act",
+    "button",
     "account/not_you",
     "account/not_your_factor",
     "account/other_ways",

@@ -201,10 +201,10 @@ class SessionsFormat(RecordFormat):
         values = super().get_new_values(row)
         return values | {name: _parse_datetime(values[name]) for name in DATETIME_FIELDS if name in values}
 
-    def apply(self, session, said):
-        super().apply(session, said)
-        if "slots" in said:
-            set_dates(session, [half_days.build_slot(session, *slot) for slot in said["slots"]])
+    def apply(self, session, values):
+        super().apply(session, values)
+        if "slots" in values:
+            set_dates(session, [half_days.build_slot(session, *slot) for slot in values["slots"]])
 
     def write_related(self, written, user):
         half_days.replace_half_days(

@@ -41,11 +41,11 @@ class TermsForm(WagtailAdminModelForm):
     def clean(self):
         for question in self.formsets["questions"].forms:
             question.is_valid()  # This cleans the question and its options.
-            is_deleted, kept = question.cleaned_data.get("DELETE"), 0
+            is_deleted, choice_count = question.cleaned_data.get("DELETE"), 0
             for form in question.formsets["options"].forms:
                 option = form.instance
                 if not (is_deleted or form.cleaned_data.get("DELETE")):
-                    kept += bool(form.cleaned_data)
+                    choice_count += bool(form.cleaned_data)
                     if (
                         option.pk
                         and "price" in form.changed_data
@@ -60,8 +60,10 @@ class TermsForm(WagtailAdminModelForm):
                         f"Des inscrits ont choisi « {option} ». Pour ne plus le proposer, indiquez 0 place "
                         "au lieu de le supprimer.",
                     )
-            if not is_deleted and question.instance.has_options != bool(kept):
-                message = "Choisissez « Un choix » ou « Plusieurs choix »." if kept else "Ajoutez un choix."
+            if not is_deleted and question.instance.has_options != bool(choice_count):
+                message = (
+                    "Choisissez « Un choix » ou « Plusieurs choix »." if choice_count else "Ajoutez un choix."
+                )
                 question.add_error("kind", message)
         return super().clean()
 

@@ -13,7 +13,7 @@ class SessionDocument(models.Model):
         CourseSession, models.PROTECT, related_name="signed_documents", verbose_name="session"
     )
     kind = models.CharField("nature", max_length=10, choices=SignedDocumentKind)
-    file = models.FileField("fichier", upload_to="registration/papers/", storage=private_storage)
+    file = models.FileField("fichier", upload_to="registration/documents/", storage=private_storage)
     added_at = models.DateTimeField("ajouté le", auto_now_add=True)
     added_by = account_field("ajouté par")
 

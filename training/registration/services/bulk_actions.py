@@ -82,7 +82,7 @@ def _send_email(registration: Registration, subject: str, text: str, user: User 
     return queue_email(
         kind="registration.letter",
         to=email,
-        template="registration/letter",
+        template="registration/staff_message",
         context=get_registration_email_context(registration) | {"letter_subject": subject, "text": text},
         recipient=registration.person,
         key=(

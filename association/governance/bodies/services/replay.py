@@ -85,7 +85,7 @@ def replay_meetings(body: Body, statutes: Statutes) -> list[PastMeeting]:
     colleges = list(College.objects.all())
     names = get_college_names(colleges)
     meetings = body.meetings.filter(
-        state__in=Meeting.State.held(), is_written=False, is_recorded_afterwards=False
+        state__in=Meeting.State.held(), is_consultation=False, is_recorded_afterwards=False
     )
     held = _prefetch_records(meetings.order_by("-starts_at", "-pk"))[:MAX_REPLAYED_MEETINGS]
     votes = get_changed_decisions([meeting.pk for meeting in held], statutes)

@@ -148,7 +148,7 @@ class InviteGuestView(NotifyParticipantsView):
 
     @classmethod
     def is_possible(cls, meeting):
-        return meeting.state in (State.DRAFT, State.CONVENED) and not meeting.is_written
+        return meeting.state in (State.DRAFT, State.CONVENED) and not meeting.is_consultation
 
     def get_consequences(self):
         sentences = ["Un invité assiste à la séance sans droit de vote et ne compte pas dans le quorum."]

@@ -27,7 +27,7 @@ def get_participations(organisation_id: int | OuterRef) -> QuerySet[Participant]
     """Return the entries of an organisation on the rolls of the meetings that were held."""
     proxies = Proxy.objects.filter(giver=OuterRef("pk"), ended_at=None, holder__presences__isnull=False)
     rows = Participant.objects.filter(organisation=organisation_id, meeting__state__in=Meeting.State.held())
-    return rows.filter(meeting__is_recorded_afterwards=False, meeting__is_written=False).annotate(
+    return rows.filter(meeting__is_recorded_afterwards=False, meeting__is_consultation=False).annotate(
         day=TruncDate("meeting__starts_at"),
         was_present=Exists(Presence.objects.filter(participant=OuterRef("pk"))),
         was_represented=Exists(proxies),

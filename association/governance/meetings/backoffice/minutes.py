@@ -89,7 +89,7 @@ class EditAgendaNotesView(MeetingActionView):
     @classmethod
     def is_possible(cls, meeting):
         return meeting.state in (State.OPEN, State.CLOSED, State.DRAFTED) and not (
-            meeting.without_quorum or meeting.is_written
+            meeting.without_quorum or meeting.is_consultation
         )
 
     def get_form_kwargs(self):

@@ -36,7 +36,7 @@ def get_next_meetings_panel(user: User) -> dashboard.DashboardPanel:
     today = timezone.localdate()
     to_hold, upcoming = [], []
     for meeting in sorted(meetings.select_related("body", "rule_set"), key=_get_deadline):
-        is_due = meeting.state != State.DRAFT and meeting.day <= today and not meeting.is_written
+        is_due = meeting.state != State.DRAFT and meeting.day <= today and not meeting.is_consultation
         (to_hold if is_due else upcoming).append(meeting)
     late = [
         listed_meeting
@@ -73,7 +73,7 @@ def _get_console_links(meeting: Meeting) -> list[tuple[str, str]]:
 
 
 def _get_task_links(meeting: Meeting) -> list[tuple[str, str]]:
-    if meeting.is_written:
+    if meeting.is_consultation:
         return [("Suivre la consultation écrite", meeting.get_backoffice_url())]
     return [
         *_get_agenda_links(meeting),

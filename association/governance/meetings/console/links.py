@@ -23,7 +23,7 @@ ACTIVE_STATES = frozenset({MeetingState.CONVENED, MeetingState.OPEN})
 #: Each button as (URL name, label, icon, meeting states in which it is shown).
 CONSOLE_BUTTONS = (
     ("simulator", "Simulateur de quorum", "view", {MeetingState.CONVENED}),
-    ("sheet", "Feuille d’émargement", "doc-full", ACTIVE_STATES),
+    ("attendance_sheet", "Feuille d’émargement", "doc-full", ACTIVE_STATES),
     ("badges", "Badges", "user", ACTIVE_STATES),
     ("codes", "Codes de vote", "key", ACTIVE_STATES),
     ("projector", "Écran de la salle", "desktop", ACTIVE_STATES),
@@ -32,12 +32,16 @@ CONSOLE_BUTTONS = (
 
 @detail_buttons.register
 def get_console_buttons(record: Model, user: User) -> list[Button]:
-    if not isinstance(record, Meeting) or record.is_written or not user.has_perm("governance.run_meeting"):
+    if (
+        not isinstance(record, Meeting)
+        or record.is_consultation
+        or not user.has_perm("governance.run_meeting")
+    ):
         return []
     return [
         Button(label, url=_get_url(name, record), icon_name=icon, priority=20 + position)
         for position, (name, label, icon, states) in enumerate(CONSOLE_BUTTONS)
-        if record.state in states and (name == "sheet" or record.body.is_assembly)
+        if record.state in states and (name == "attendance_sheet" or record.body.is_assembly)
     ]
 
 

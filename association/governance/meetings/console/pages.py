@@ -26,7 +26,7 @@ class ConsoleMixin(PermissionCheckedMixin):
     @cached_property
     def meeting(self) -> Meeting:
         meetings = Meeting.objects.select_related("body", "rule_set", "first_call")
-        return get_object_or_404(meetings, pk=self.kwargs["pk"], is_written=False)
+        return get_object_or_404(meetings, pk=self.kwargs["pk"], is_consultation=False)
 
     @property
     def is_htmx(self) -> bool:

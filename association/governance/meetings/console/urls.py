@@ -54,7 +54,7 @@ CONSOLE_ROUTES = {
     "projector": ("ecran/", projector.ProjectorView),
     "projected": ("ecran/direct/", projector.ProjectorLiveView),
     "simulator": ("simulateur/", simulator.QuorumSimulatorView),
-    "sheet": ("emargement/", documents.AttendanceSheetView),
+    "attendance_sheet": ("emargement/", documents.AttendanceSheetView),
     "badges": ("badges/", documents.BadgesPdfView),
 }
 

@@ -64,7 +64,7 @@ def is_answer_due(participant: Participant) -> bool:
         or participant.has_given_proxy
     ):
         return False
-    if participant.meeting.is_written:
+    if participant.meeting.is_consultation:
         return participant.has_vote and not participant.answer
     return participant.answer in ("", Kind.PROXY) or bool(
         participant.answer == Kind.ABSENT and participant.answer_deputy
@@ -77,7 +77,7 @@ def can_check_in(participant: Participant) -> bool:
     return (
         participant.meeting.state in (State.CONVENED, State.OPEN)
         and is_check_in_open
-        and not participant.meeting.is_written
+        and not participant.meeting.is_consultation
         and not participant.is_present
     )
 
@@ -92,7 +92,7 @@ def describe_answer(participant: Participant, person: Person) -> str:
     if participant.can_answer:
         kind = Kind.PROXY if participant.has_given_proxy else participant.answer
         return Kind(kind).label if kind else ""
-    if participant.meeting.is_written:
+    if participant.meeting.is_consultation:
         return ""
     if is_expected_deputy(participant, person):
         return "Suppléance : votre présence est attendue"

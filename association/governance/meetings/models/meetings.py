@@ -42,7 +42,7 @@ class Meeting(BaseMeeting):
 
     body = models.ForeignKey(Body, models.PROTECT, related_name="meetings", verbose_name="instance")
     #: The members vote from `convened_at` until `ends_at` and do not meet. Its `day` is the last day to vote.
-    is_written = models.BooleanField("consultation écrite", default=False, editable=False)
+    is_consultation = models.BooleanField("consultation écrite", default=False, editable=False)
     called_by = models.CharField("convoquée par", max_length=10, choices=Caller, default=Caller.PRESIDENT)
     requester_count = models.PositiveSmallIntegerField(
         "nombre de membres demandeurs",
@@ -148,13 +148,13 @@ class Meeting(BaseMeeting):
     @property
     def state_label(self) -> str:
         """Return the label of the state. A consultation is not said to be convened."""
-        is_consulting = self.is_written and self.state == MeetingState.CONVENED
+        is_consulting = self.is_consultation and self.state == MeetingState.CONVENED
         return "Consultation en cours" if is_consulting else self.get_state_display()
 
     @property
     def takes_written_votes(self) -> bool:
         """Return whether it is a written consultation, or the statutes let members vote ahead of it."""
-        return self.is_written or self.rule_set.advance_voting
+        return self.is_consultation or self.rule_set.advance_voting
 
     @property
     def is_past_end_time(self) -> bool:
@@ -277,9 +277,9 @@ class AgendaDocument(SoftDeletable):
 
     item = models.ForeignKey(AgendaItem, models.CASCADE, related_name="documents", verbose_name="point")
     title = models.CharField("titre", max_length=150)
-    file = models.FileField("fichier", upload_to="governance/papers/", storage=private_storage)
+    file = models.FileField("fichier", upload_to="governance/documents/", storage=private_storage)
     #: The earlier meeting whose minutes this document copies, if it was attached automatically.
-    minutes_of = models.ForeignKey(
+    source_meeting = models.ForeignKey(
         Meeting, models.SET_NULL, null=True, blank=True, editable=False, related_name="+"
     )
     uploaded_by = account_field(verbose_name=None)

@@ -62,7 +62,7 @@ class MeetingAction(TextChoices):
     REMIND = "remind", "Relancer"
     MOVE = "move", "Changer la date ou le lieu"
     CANCEL = "cancel", "Annuler"
-    CHANGE_DOCUMENTS = "change_papers", "Joindre ou retirer un document"
+    CHANGE_DOCUMENTS = "change_documents", "Joindre ou retirer un document"
     PREPARE_VOTE = "prepare_vote", "Préparer un vote"
     OPEN = "open", "Ouvrir"
     RUN = "run", "Tenir la séance"
@@ -153,15 +153,15 @@ MAX_EARLY_OPENING = timedelta(hours=3)
 
 
 def get_action_error(
-    action: MeetingAction, state: str, *, is_day_past: bool = False, is_written: bool = False
+    action: MeetingAction, state: str, *, is_day_past: bool = False, is_consultation: bool = False
 ) -> str | None:
     """Return the French message that explains why an action is not allowed in a state, or None.
 
     Args:
         is_day_past: The day of the meeting has passed.
-        is_written: The meeting is a written consultation.
+        is_consultation: The meeting is a written consultation.
     """
-    if is_written and action in ACTIONS_REFUSED_IN_CONSULTATION:
+    if is_consultation and action in ACTIONS_REFUSED_IN_CONSULTATION:
         return "Cette action n’est pas possible dans une consultation écrite."
     if state not in ALLOWED_STATES[action]:
         return WRONG_STATE_MESSAGES[MeetingState(state)]

@@ -116,7 +116,7 @@ def change_item(*, item: AgendaItem, user: User | None = None, **values: object)
     changes = apply_changes(row, values)
     _check_item(meeting, row, is_new_decision=not {"title", "kind", "regime"}.isdisjoint(changes))
     is_made_public = "audience" in changes and row.audience == AgendaItem.Audience.EVERYONE
-    if is_made_public and (minutes := row.documents.exclude(minutes_of=None).first()):
+    if is_made_public and (minutes := row.documents.exclude(source_meeting=None).first()):
         raise BusinessRuleError(
             f"« {minutes} » est réservé aux membres : retirez ce document avant de rendre le point public."
         )

@@ -130,7 +130,9 @@ def make_email_sender(
     The attachments and the shared context are built only once.
     """
     attachments = (
-        [] if meeting.is_written or kind in KINDS_WITHOUT_CALENDAR_FILE else [make_calendar_file(meeting)]
+        []
+        if meeting.is_consultation or kind in KINDS_WITHOUT_CALENDAR_FILE
+        else [make_calendar_file(meeting)]
     )
     if kind in KINDS_WITH_PDF:
         attachments.append(make_convocation_attachment(meeting))

@@ -39,7 +39,7 @@ def lock_meeting(meeting: Meeting, action: MeetingAction | None = None) -> Meeti
 def check_action_allowed(meeting: Meeting, action: MeetingAction) -> None:
     """Raise BusinessRuleError if the state of the meeting does not allow an action."""
     if error := get_action_error(
-        action, meeting.state, is_day_past=is_over(meeting), is_written=meeting.is_written
+        action, meeting.state, is_day_past=is_over(meeting), is_consultation=meeting.is_consultation
     ):
         raise BusinessRuleError(error)
 
@@ -47,7 +47,9 @@ def check_action_allowed(meeting: Meeting, action: MeetingAction) -> None:
 def is_action_allowed(meeting: Meeting, action: MeetingAction) -> bool:
     """Return whether an action is allowed now. It makes no query, so listings can call it for each row."""
     return (
-        get_action_error(action, meeting.state, is_day_past=is_over(meeting), is_written=meeting.is_written)
+        get_action_error(
+            action, meeting.state, is_day_past=is_over(meeting), is_consultation=meeting.is_consultation
+        )
         is None
     )
 

@@ -95,8 +95,8 @@ def _attach(held: Meeting, item: AgendaItem) -> None:
             return
     else:
         content = ContentFile(render_minutes_pdf(held, draft=True))
-    document = AgendaDocument.with_removed.filter(item=item, minutes_of=held).first() or AgendaDocument(
-        item=item, minutes_of=held, title=f"Procès-verbal du {french_date(held.day)}"
+    document = AgendaDocument.with_removed.filter(item=item, source_meeting=held).first() or AgendaDocument(
+        item=item, source_meeting=held, title=f"Procès-verbal du {french_date(held.day)}"
     )
     if document.file:
         transaction.on_commit(partial(document.file.storage.delete, document.file.name))

@@ -147,10 +147,10 @@ def get_current_quorums(meeting: Meeting, now: AttendanceSnapshot | None = None)
     statuses = []
     for rule in get_applicable_decision_rules(meeting):
         quorum_rule = rule.quorum_rule(second_call=meeting.is_second_call)
-        quorum_rule = replace(quorum_rule, is_consultation=meeting.is_written)
+        quorum_rule = replace(quorum_rule, is_consultation=meeting.is_consultation)
         result = compute_quorum(
             now.members,
-            now.written if meeting.is_written else now.present,
+            now.written if meeting.is_consultation else now.present,
             now.given,
             rule=quorum_rule,
             proxies=proxies,

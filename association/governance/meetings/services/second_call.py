@@ -107,6 +107,6 @@ def _copy_document(document: AgendaDocument, item: AgendaItem, user: User | None
     """Copy a document with its own file, so that deleting one does not affect the other."""
     with document.file.open("rb") as content:
         copy = AgendaDocument(
-            item=item, title=document.title, minutes_of=document.minutes_of, uploaded_by=user
+            item=item, title=document.title, source_meeting=document.source_meeting, uploaded_by=user
         )
         copy.file.save(PurePath(document.file.name).name, File(content))

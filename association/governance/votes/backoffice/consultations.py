@@ -168,7 +168,7 @@ class CloseConsultationView(NotifyParticipantsView):
 
     @classmethod
     def is_possible(cls, meeting):
-        return meeting.is_written and super().is_possible(meeting)
+        return meeting.is_consultation and super().is_possible(meeting)
 
 
 class MeetingOrConsultationView(MeetingInspectView):
@@ -176,11 +176,11 @@ class MeetingOrConsultationView(MeetingInspectView):
 
     @property
     def is_consulting(self) -> bool:
-        return self.object.is_written and self.object.state == Meeting.State.CONVENED
+        return self.object.is_consultation and self.object.state == Meeting.State.CONVENED
 
     def get_summary(self):
         meeting = self.object
-        if not meeting.is_written:
+        if not meeting.is_consultation:
             return super().get_summary()
         return f"Consultation écrite · {meeting.body} · {format_meeting_time(meeting)}"
 
@@ -203,13 +203,13 @@ class MeetingOrConsultationView(MeetingInspectView):
             (status,) = get_current_quorums(self.object)
             verdict = "est atteint" if status.reached else "n’est pas encore atteint"
             return [Notice(f"Le quorum {verdict} : {status.explanation}.", "info")]
-        if self.object.is_written and self.object.without_quorum:
+        if self.object.is_consultation and self.object.without_quorum:
             return [Notice("Le quorum n’était pas atteint : aucune décision n’est prise.")]
         return super().get_notices()
 
     def get_sections(self):
         meeting = self.object
-        if not meeting.is_written:
+        if not meeting.is_consultation:
             has_voters = meeting.convened_at and meeting.takes_written_votes
             return [*super().get_sections(), *([self.get_voters_section()] if has_voters else [])]
         emails = EmailProgressSection.for_meeting(meeting)
@@ -238,7 +238,7 @@ class MeetingOrConsultationView(MeetingInspectView):
                 labels.get(participant.pk, "N’a pas voté"),
             ]
             for participant in self.roll.lines
-            if participant.pk in labels or (self.object.is_written and participant.has_vote)
+            if participant.pk in labels or (self.object.is_consultation and participant.has_vote)
         ]
-        tab = SUMMARY_TAB if self.object.is_written else "Participants"
+        tab = SUMMARY_TAB if self.object.is_consultation else "Participants"
         return TableSection("Votes par écrit", ["Membre", "Vote"], rows, "Aucun vote reçu.", tab=tab)

@@ -187,7 +187,7 @@ class ResolutionInspectView(RecordInspectView):
             '<a href="{}">Feuille de résultat (PDF)</a>'
             '<details class="bo-recount"><summary>Recompter hors du site</summary>'
             '<ul class="bo-links">{}</ul></details>',
-            reverse("resolution:sheet", args=[ballot.pk]),
+            reverse("resolution:result_sheet", args=[ballot.pk]),
             format_html_join("", '<li><a href="{}">{}</a></li>', links),
         )
         return FieldsSection(
@@ -269,7 +269,7 @@ class ResolutionViewSet(RecordViewSet):
         return [
             *super().get_urlpatterns(),
             path("extrait/<int:pk>/", documents.DecisionExtractView.as_view(), name="extract"),
-            path("resultat/<int:pk>/feuille/", documents.ResultSheetPdfView.as_view(), name="sheet"),
+            path("resultat/<int:pk>/feuille/", documents.ResultSheetPdfView.as_view(), name="result_sheet"),
             path("resultat/<int:pk>/donnees/", documents.ResultSheetJsonView.as_view(), name="data"),
             path("resultat/programme/", documents.RecountScriptView.as_view(), name="redo"),
         ]

@@ -1,6 +1,6 @@
 """Written consultations: a body decides without meeting.
 
-A consultation is a Meeting with `is_written`, so it has the same roll, quorum, ballots, minutes and register.
+It is a Meeting with `is_consultation`, so it has the same roll, quorum, ballots, minutes and register.
 """
 
 from __future__ import annotations
@@ -84,7 +84,7 @@ def start_consultation(
     Body.objects.select_for_update(of=("self",)).get(pk=body.pk)  # A double click waits here.
     if get_open_consultations().filter(body=body, title=title).exists():
         raise BusinessRuleError(f"La consultation « {title} » est déjà en cours.")
-    meeting = Meeting(body=body, title=title, is_written=True, mode=Meeting.Mode.REMOTE, created_by=user)
+    meeting = Meeting(body=body, title=title, is_consultation=True, mode=Meeting.Mode.REMOTE, created_by=user)
     _set_last_day(meeting, last_day)
     meeting.rule_set = agendas.get_rule_set_in_force(body, meeting.starts_at)
     if not meeting.rule_set.decision_rules.filter(regime=regime).exists():
@@ -114,7 +114,7 @@ def start_consultation(
 
 
 def get_open_consultations() -> QuerySet[Meeting]:
-    return Meeting.objects.filter(is_written=True, state=Meeting.State.CONVENED)
+    return Meeting.objects.filter(is_consultation=True, state=Meeting.State.CONVENED)
 
 
 def get_awaited_voters(meeting: Meeting) -> QuerySet[Participant]:

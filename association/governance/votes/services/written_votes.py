@@ -89,7 +89,7 @@ def cast_written_votes(
         votes.update_or_create(
             resolution=text, defaults={"text": text.text, "choice": choice, "by_staff": by_staff}
         )
-    if meeting.is_written:
+    if meeting.is_consultation:
         participant.answers.create(kind=Answer.Kind.VOTED, via=via, answered_by=user)
     data = {"participant": participant.pk, "person": by and by.pk, "via": via}
     entry = log_meeting_action(meeting, "governance.vote_in_writing", user, data=data)

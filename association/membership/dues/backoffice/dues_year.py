@@ -203,7 +203,7 @@ class DuesYearActionView(DuesYearMixin, ActionView):
 
     name = ""
     permission_required = "manage"
-    template_name = "backoffice/members/dues_act.html"
+    template_name = "backoffice/members/dues_action.html"
     reject_stale_preview = True
     headings = ()
 

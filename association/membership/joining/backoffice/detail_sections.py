@@ -92,7 +92,7 @@ def _resignation_section(membership: Membership) -> list[FieldsSection]:
     if resignation is None:
         return []
     rows = [
-        ("Lettre du", french_date(resignation.letter_on)),
+        ("Lettre du", french_date(resignation.letter_date)),
         ("Reçue le", french_date(resignation.received_on)),
         ("Membre jusqu’au", french_date(get_last_day(resignation.effective_on))),
         ("Signée par", ", ".join(part for part in (resignation.signatory, resignation.capacity) if part)),

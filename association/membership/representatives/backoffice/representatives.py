@@ -31,7 +31,7 @@ class InviteAllView(ActionView):
     model = Representative
     label, icon = "Inviter les représentants", "mail"
     permission_required = "add"
-    template_name = "backoffice/members/dues_act.html"
+    template_name = "backoffice/members/dues_action.html"
     reject_stale_preview = True
     success_message = "Les invitations sont faites."
 

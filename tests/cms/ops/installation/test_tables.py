@@ -15,7 +15,7 @@ from tests import scratch
 
 
 @pytest.fixture
-def kept(tmp_path, monkeypatch):
+def replace_snapshots(tmp_path, monkeypatch):
     """Return a function that replaces the project's schema snapshots with the given text."""
 
     def write(text):
@@ -45,9 +45,11 @@ def test_snapshot_is_not_loaded_into_non_empty_database():
 
 
 @pytest.mark.django_db
-def test_snapshot_with_unknown_migration_is_not_loaded(kept, monkeypatch):
+def test_snapshot_with_unknown_migration_is_not_loaded(replace_snapshots, monkeypatch):
     monkeypatch.setattr(snapshot.connection.introspection, "table_names", list)
-    kept("INSERT INTO \"django_migrations\" VALUES (1, 'people', '9999_from_elsewhere', 'a day');\n")
+    replace_snapshots(
+        "INSERT INTO \"django_migrations\" VALUES (1, 'people', '9999_from_elsewhere', 'a day');\n"
+    )
     assert not snapshot.load_if_empty()
 
 
@@ -63,10 +65,10 @@ def test_a_snapshot_that_fails_leaves_an_empty_database(tmp_path, monkeypatch):
     sqlite.connection.close()
 
 
-def test_schema_check_names_migration_missing_from_snapshot(kept):
+def test_schema_check_names_migration_missing_from_snapshot(replace_snapshots):
     text = (snapshot.SNAPSHOTS_DIR / "sqlite.sql").read_text()
     call_command("schema", check=True)
-    kept("\n".join(line for line in text.splitlines() if "'0003_search_indexes'" not in line))
+    replace_snapshots("\n".join(line for line in text.splitlines() if "'0003_search_indexes'" not in line))
     with pytest.raises(CommandError, match=r"lacks people\.0003_search_indexes: run `make schema`"):
         call_command("schema", check=True)
 

@@ -29,14 +29,14 @@ def user(db):
 
 def test_manual_figure_is_logged_and_its_duplicate_rejected(officer):
     fields = {"measure": "downloads", "year": 2015, "month": 0, "value": 389622, "source": "Oncomip"}
-    officer.post(reverse("chiffres-anterieurs:add"), fields)
+    officer.post(reverse("historical_figures:add"), fields)
     figure = HistoricalFigure.objects.get()
     assert str(figure) == "Téléchargements, 2015"
     assert AuditEntry.objects.for_instance(figure).exists()
-    listing = officer.get(reverse("chiffres-anterieurs:index")).text
+    listing = officer.get(reverse("historical_figures:index")).text
     assert "Téléchargements" in listing
     assert "2015" in listing
-    duplicate_response = officer.post(reverse("chiffres-anterieurs:add"), fields)
+    duplicate_response = officer.post(reverse("historical_figures:add"), fields)
     assert "déjà saisi pour cette période" in duplicate_response.text
     assert HistoricalFigure.objects.count() == 1
 
@@ -44,7 +44,7 @@ def test_manual_figure_is_logged_and_its_duplicate_rejected(officer):
 def test_invalid_figure_is_rejected(officer):
     fields = {"measure": "documents", "year": 2015, "month": 3, "value": 5, "source": "Oncomip"}
     for overrides in ({}, {"year": 15, "month": 0}, {"value": -1, "month": 0}, {"source": "", "month": 0}):
-        assert officer.post(reverse("chiffres-anterieurs:add"), fields | overrides).status_code == 200
+        assert officer.post(reverse("historical_figures:add"), fields | overrides).status_code == 200
     assert not HistoricalFigure.objects.exists()
 
 
