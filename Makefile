@@ -140,6 +140,16 @@ lock: $(VENV)/bin/python ## Pin the dependencies of pyproject.toml in requiremen
 	$(LOCK) -c requirements/base.txt --extra redis -o requirements/redis.txt
 	$(LOCK) -c requirements/base.txt --extra s3 -o requirements/s3.txt
 
+.PHONY: freeze-release
+freeze-release: $(VENV)/.dev ## Freeze a small database and the migrations of the version to release; needs PostgreSQL
+	DATABASE_URL= $(BIN)/python -m tests.cms.ops.installation.releases
+	.ci/with-postgres $(BIN)/python -m tests.cms.ops.installation.releases
+
+.PHONY: sbom
+sbom: $(VENV)/bin/python ## Write the software bill of materials (CycloneDX) to var/maillage.cdx.json
+	$(BIN)/pip install --quiet --disable-pip-version-check uv
+	mkdir -p var && $(BIN)/python .ci/sbom > var/maillage.cdx.json
+
 .PHONY: demo-remove
 demo-remove: ## Delete the demonstration's data (a site's own are in var/site)
 	@rm -rf var/demo

@@ -1,0 +1,134 @@
+"""The frozen state of each release: a small database for each engine, and the checksums of the migrations.
+
+`make freeze-release` runs this module. The functions that need Django run in a process of their own, on a
+throwaway database.
+"""
+
+import hashlib
+import lzma
+import os
+import subprocess
+import sys
+import tempfile
+import tomllib
+import uuid
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from importlib import import_module
+from pathlib import Path
+
+import psycopg2
+
+ROOT = Path(__file__).parents[4]
+RELEASED_DIR = Path(__file__).with_name("released")
+CHECKSUMS_PATH = RELEASED_DIR / "migrations.sha256"
+#: The key that encrypts the secrets of the frozen databases. It can never change.
+FROZEN_KEY = "only-for-the-frozen-databases-only-for-the-frozen-databases"
+
+
+def get_checksum(path: Path) -> str:
+    return hashlib.sha256(path.read_bytes()).hexdigest()
+
+
+@contextmanager
+def empty_database(folder: Path) -> Iterator[str]:
+    """Yield the URL of an empty database, on the PostgreSQL server of DATABASE_URL or else in SQLite."""
+    server_url = os.environ.get("DATABASE_URL", "")
+    if not server_url.startswith("postgres"):
+        yield f"sqlite:///{folder / 'release.sqlite3'}"
+        return
+    name = f"release_{uuid.uuid4().hex}"
+    with closing(psycopg2.connect(server_url)) as server:
+        server.autocommit = True
+        server.cursor().execute(f"CREATE DATABASE {name}")
+        try:
+            yield f"{server_url.rpartition('/')[0]}/{name}"
+        finally:
+            server.cursor().execute(f"DROP DATABASE {name} WITH (FORCE)")
+
+
+def run_on_empty_site(function: str, version: str) -> None:
+    """Call a function of this module with a version, in a new process that has an empty database."""
+    code = f"from tests.cms.ops.installation import releases; releases.{function}({version!r})"
+    with tempfile.TemporaryDirectory() as folder, empty_database(Path(folder)) as url:
+        environment = os.environ | {
+            "DJANGO_SETTINGS_MODULE": "cms.settings.dev",
+            "DATABASE_URL": url,
+            "DATA_DIR": folder,
+            "DEMO": "0",
+            "SECRET_KEY": FROZEN_KEY,
+            "DATA_KEY": FROZEN_KEY,
+        }
+        command = [sys.executable, "manage.py", "shell", "--no-imports", "--command", code]
+        subprocess.run(command, cwd=ROOT, env=environment, check=True)
+
+
+def freeze_database(version: str) -> None:
+    """Fill the database with the objects of the permission tests, and save it as compressed SQL."""
+    from django.core.management import call_command
+    from django.db import connection, transaction
+
+    from cms.backoffice.module_settings import set_enabled_modules
+    from cms.core.modules import Module
+    from tests.project import world
+
+    for command in ("migrate", "createcachetable", "sync_roles", "load_reference"):
+        call_command(command, verbosity=0)
+    set_enabled_modules(enabled=set(Module))
+    with transaction.atomic():
+        world.build()
+    sql = import_module(f"cms.ops.installation.{connection.vendor}").dump()
+    (RELEASED_DIR / f"{version}-{connection.vendor}.sql.xz").write_bytes(lzma.compress(sql.encode()))
+
+
+def check_upgrade(version: str) -> None:
+    """Load a frozen database and upgrade it, then read every row and open the pages and the lists."""
+    from django.apps import apps
+    from django.core.management import call_command
+    from django.db import connection
+    from django.test import Client
+    from django.urls import reverse
+    from wagtail.admin.viewsets import viewsets
+    from wagtail.models import Page, Site
+
+    from association.people.models import User
+    from cms.backoffice.viewsets import RecordViewSet
+
+    sql = lzma.decompress((RELEASED_DIR / f"{version}-{connection.vendor}.sql.xz").read_bytes()).decode()
+    import_module(f"cms.ops.installation.{connection.vendor}").run(sql)
+    call_command("prepare")
+    for model in apps.get_models():
+        if model._meta.can_migrate(connection):
+            list(model._base_manager.all())
+    client = Client(headers={"host": "localhost"})
+    client.force_login(User.objects.create_superuser(email="upgrade@exemple.invalid"))
+    pages = Page.objects.in_site(Site.objects.get(is_default_site=True)).live().public()
+    paths = [page.get_url_parts()[2] for page in pages]
+    paths.append(reverse("wagtailadmin_home"))
+    paths += [
+        reverse(viewset.get_url_name("index"))
+        for viewset in viewsets.viewsets
+        if isinstance(viewset, RecordViewSet)
+    ]
+    assert len(paths) > 50
+    statuses = {path: client.get(path, follow=True).status_code for path in paths}
+    assert set(statuses.values()) == {200}, {path: code for path, code in statuses.items() if code != 200}
+
+
+def freeze_release() -> None:
+    """Freeze the database and the migrations of the version in pyproject.toml, unless it is tagged."""
+    version = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"]
+    if subprocess.check_output(["git", "tag", "--list", f"v{version}"], cwd=ROOT):
+        sys.exit(f"Version {version} is already released: change the version in pyproject.toml first.")
+    RELEASED_DIR.mkdir(exist_ok=True)
+    run_on_empty_site("freeze_database", version)
+    migrations = sorted(
+        path for app in ROOT.glob("*/__init__.py") for path in app.parent.rglob("migrations/0*.py")
+    )
+    CHECKSUMS_PATH.write_text(
+        "".join(f"{get_checksum(path)}  {path.relative_to(ROOT)}\n" for path in migrations)
+    )
+
+
+if __name__ == "__main__":
+    freeze_release()

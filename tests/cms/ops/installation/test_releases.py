@@ -1,0 +1,34 @@
+"""Tests of the upgrade from each release, and of the bill of materials (docs/releasing.md)."""
+
+import runpy
+from fnmatch import fnmatch
+
+import pytest
+
+from tests.cms.ops.installation import releases
+
+VERSIONS = {"1.0.0"} | {path.name.partition("-")[0] for path in releases.RELEASED_DIR.glob("*.sql.xz")}
+
+
+@pytest.mark.slow
+@pytest.mark.both_databases
+@pytest.mark.parametrize("version", sorted(VERSIONS))
+def test_database_of_released_version_is_upgraded_and_serves_its_pages(version):
+    """Never regenerate the data: a migration that fails on it would also fail on the networks' databases."""
+    releases.run_on_empty_site("check_upgrade", version)
+
+
+def test_released_migrations_are_unchanged():
+    """Sites never apply a migration twice, so a correction must be a new migration."""
+    lines = [line.split() for line in releases.CHECKSUMS_PATH.read_text().splitlines()]
+    assert lines
+    assert [name for checksum, name in lines if releases.get_checksum(releases.ROOT / name) != checksum] == []
+
+
+def test_bill_of_materials_covers_every_vendored_file():
+    static = releases.ROOT / "static"
+    row_pattern = runpy.run_path(str(releases.ROOT / ".ci/sbom"))["VENDORED_ROW_PATTERN"]
+    globs = [row[0] for row in row_pattern.findall((static / "vendor/README.md").read_text())]
+    paths = [*static.glob("vendor/**/*.js"), *static.glob("vendor/**/*.css"), *static.glob("fonts/*")]
+    unlisted = [path.name for path in paths if not any(fnmatch(path, f"{static}/{glob}") for glob in globs)]
+    assert unlisted == ["OFL.txt"]
