@@ -24,9 +24,10 @@ TEXTS = {
     "temps aux groupes, et les RCP ont examiné [[rcp.dossiers]] dossiers.</p><p>Il nous reste à réduire "
     "les délais et à mieux accompagner l’annonce. Merci à toutes et à tous.</p>",
     "evaluation": "<h3>Nos points forts</h3><p>Le quorum est atteint dans <b>[[rcp.quorum]]</b> des séances."
-    "</p><h3>Nos points à améliorer</h3><ul><li>Il se passe [[delai.traitement]] en moyenne entre la RCP et "
+    "</p><h3>Nos points de vigilance</h3><ul><li>Il se passe [[delai.traitement]] en moyenne entre la RCP et "
     "le premier traitement, pour une cible de [[delai.traitement.cible]].</li><li>Le dispositif d’annonce "
-    "touche [[annonce.acces]] des nouveaux patients.</li></ul>",
+    "touche [[annonce.acces]] des nouveaux patients.</li><li>Référentiels en attente de révision : "
+    "[[referentiels.en_retard]].</li></ul>",
     "perspectives": "<p>Le réseau se donne trois priorités pour l’année qui vient.</p><ol><li><b>Mesurer "
     "l’activité de toutes les RCP</b>, avec chaque 3C.</li><li><b>Réduire les délais</b> avant le premier "
     "traitement.</li><li><b>Associer les médecins de ville</b> au suivi des patients.</li></ol>",

@@ -77,7 +77,7 @@ def make(staff, years):
         indicator=indicators["support.acces"], from_year=years[1], adoption_meeting=meeting,
         source="Données transmises par les 3C",
         numerator="Patients dont les besoins ont été évalués avec la grille régionale",
-        denominator="Nouveaux patients",
+        denominator="Nouveaux patients pris en charge dans l’année",
     )  # fmt: skip
     _audit(years[-1])
 
@@ -166,7 +166,7 @@ def _value(indicator, organisation, rank, counted):
         Decimal(rng.randint(150, 900) + 9 * rank),
     )
     if indicator.code in ("annonce.acces", "support.acces"):  # Both are rates of the same new patients.
-        patients = Decimal(seeded_random(f"patients {organisation.name}").randint(150, 900) + 9 * rank)
+        patients = 6 * Decimal(seeded_random(f"patients {organisation.name}").randint(150, 900) + 9 * rank)
     if indicator.unit == Unit.COUNT:
         return Value(number)
     return Value(

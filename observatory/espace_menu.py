@@ -13,8 +13,9 @@ from association.people.espace.registry import (
 )
 from care.espace_menu import can_manage_boards
 from care.models import TumorBoard
+from cms.core.dated import today
 from observatory.activity import rules
-from observatory.activity.services import get_due_fortnight, get_late_boards, get_submission_status
+from observatory.activity.services import get_due_fortnight, get_submission_status
 from observatory.espace import get_user_submissions
 from observatory.models import Extract
 from observatory.submissions.services import SubmissionLink
@@ -33,8 +34,8 @@ def counts_to_deposit(request: HttpRequest) -> EspacePanel | None:
     ):
         return None
     due, boards = get_due_fortnight(), TumorBoard.objects.visible_to(request.user)
-    if get_late_boards(due, boards):
-        delivered = list(get_submission_status(due, boards).values())
+    delivered = list(get_submission_status(due, boards).values())
+    if not all(delivered):
         text = f"Les chiffres manquent pour {delivered.count(False)} RCP sur {len(delivered)}."
         title = f"Activité des RCP {rules.format_fortnight(due)}"
         return EspacePanel(title, text, reverse("espace_deposit"), "Transmettre")
@@ -48,7 +49,9 @@ def submissions_to_fill(request: HttpRequest) -> list[EspacePanel] | None:
     return [
         EspacePanel(
             f"{submission.collection} : {submission.organisation}",
-            f"{submission.get_state_display()}.",
+            f"{submission.get_state_display()}."
+            + " La date limite est passée, mais vous pouvez encore répondre."
+            * (submission.collection.due_on < today()),
             SubmissionLink(submission, request.user.person).path,
             "Ouvrir le formulaire",
             submission.collection.due_on,

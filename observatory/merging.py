@@ -2,7 +2,8 @@
 
 from association.merging import registry
 from association.merging.registry import MergeRelation
-from association.merging.steps import DropStep, MergeObstacle, MoveStep, move_all_rows
+from association.merging.steps import ChangeStep, DropStep, MergeObstacle, MoveStep, move_all_rows
+from observatory.submissions.reviews import get_board_key
 
 SENTINEL_LABELS = {"singular": "rôle de sentinelle", "plural": "rôles de sentinelle"}
 
@@ -50,12 +51,23 @@ def merge_answers(sides):
 
 
 def merge_submissions(sides):
-    return _keep_fuller_rows(
+    """Keep one submission per collection. If it is still to be sent, it takes over the other's boards."""
+    steps = _keep_fuller_rows(
         sides,
         key=lambda row: row.collection_id,
         is_final=lambda row: bool(row.submitted_on),
         describe_conflict=lambda row: f"Les deux fiches ont transmis leurs données (« {row.collection} »).",
     )
+    return steps + [
+        ChangeStep.only(
+            step.into,
+            board_ids=step.into.board_ids + step.row.board_ids,
+            cells={key: step.row.cells[key] for key in map(get_board_key, step.row.board_ids)}
+            | step.into.cells,
+        )
+        for step in steps
+        if isinstance(step, DropStep) and step.row.board_ids and not step.into.submitted_on
+    ]
 
 
 def merge_indicator_values(sides):

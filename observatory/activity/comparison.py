@@ -12,7 +12,8 @@ from observatory.activity import rules
 from observatory.uploads.models import FortnightTotal, MeetingCount
 from observatory.uploads.rules.counts import Counts
 
-#: Months, quarters and years differ by up to this many days, and still count as equally long.
+#: Months, quarters and years differ by up to this many days, and still count as equally long. Other periods
+#: that differ so little are cut to the same length.
 MAX_LENGTH_DIFFERENCE_DAYS = 3
 MAX_CHART_POINTS = 53
 WHOLE_FORTNIGHT_MASK = (1 << rules.FORTNIGHT_DAYS) - 1
@@ -50,6 +51,8 @@ class PeriodActivity:
     Attributes:
         meetings: The rows of counts, by board id.
         submitted: A bitmask of the days that each board (by id) has submitted. The lowest bit is `first`.
+            The days of a total that crosses a bound of the period are not among them.
+        spans: The bitmask of each total of several days, by board id.
     """
 
     def __init__(self, first: date, last: date) -> None:
@@ -58,9 +61,8 @@ class PeriodActivity:
         self.working_days = sum(is_working_day(first + timedelta(offset)) for offset in range(self.days))
         self.mask = (1 << self.days) - 1
         self.meetings, self.submitted = defaultdict(list), defaultdict(int)
-        rows = MeetingCount.objects.current().filter(on__range=(first, last))
-        for row in rows.values_list("board", "on", *Counts._fields, named=True):
-            self.meetings[row.board].append(row)
+        self.spans = defaultdict(list)
+        self.is_whole_months = first.day == (last + timedelta(1)).day == 1
         totals = FortnightTotal.objects.current().filter(
             fortnight__range=(rules.get_fortnight(first), rules.get_fortnight(last))
         )
@@ -72,6 +74,15 @@ class PeriodActivity:
                 (rules.first_day(number) - first).days,
             )
             self.submitted[board] |= (days << offset if offset > 0 else days >> -offset) & self.mask
+        rows = MeetingCount.objects.overlapping(first, last)
+        for row in rows.values_list("board", "on", "until", *Counts._fields, named=True):
+            if row.on >= first:
+                self.meetings[row.board].append(row)
+            if row.until:
+                span = (2 << (row.until - first).days) - (1 << max(0, (row.on - first).days))
+                self.spans[row.board].append(span & self.mask)
+                if row.on < first or row.until > last:
+                    self.submitted[row.board] &= ~span
 
     def compute_total(self, measure: Measure, boards: Iterable[int]) -> float | None:
         """Return a measure over everything that these boards submitted, whether or not it can be compared."""
@@ -94,21 +105,28 @@ class PeriodComparison:
     """Two periods compared on the same boards and the same days.
 
     A day that a board has not submitted in one period is left out of both, days being paired by their rank.
+    A total of several days is compared or left out as a whole.
     Periods of different lengths cannot be paired: their totals become weekly averages, over the boards that
     submitted both in full.
 
     Attributes:
         missing: For each board (by id) that can be compared, a bitmask of the days that are left out.
+        surplus: A bitmask of the last days of the longer period, if they are left out for every board.
     """
 
     def __init__(self, period: PeriodActivity, reference: PeriodActivity) -> None:
         self.periods = period, reference
         self.is_weekly = abs(period.days - reference.days) > MAX_LENGTH_DIFFERENCE_DAYS
+        is_uncut = self.is_weekly or (period.is_whole_months and reference.is_whole_months)
+        self.surplus = 0 if is_uncut else period.mask ^ reference.mask
         self.missing = {}
         for board in period.submitted.keys() & reference.submitted.keys():
             now, before = period.submitted[board], reference.submitted[board]
-            missing = (period.mask ^ now) | (reference.mask ^ before)
-            if now & before and not (self.is_weekly and missing):
+            missing = (period.mask ^ now) | (reference.mask ^ before) | self.surplus
+            spans = period.spans[board] + reference.spans[board]
+            while split := next((span for span in spans if span & missing and span & ~missing), 0):
+                missing |= split
+            if now & before & ~missing and not (self.is_weekly and missing):
                 self.missing[board] = missing
 
     def is_compared(self, period: PeriodActivity, board: int, day: date) -> bool:

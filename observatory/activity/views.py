@@ -228,7 +228,7 @@ class ActivityView(reports.ReportView):
                 "period": period,
                 "reference": reference,
                 "compared_count": len(compared),
-                "partial_count": sum(bool(comparison.missing[board]) for board in compared),
+                "partial_count": sum(comparison.missing[board] != comparison.surplus for board in compared),
                 "is_provisional": max(period.last, reference.last) > rules.last_day(self.settled),
                 "unusual_periods": [
                     unusual
@@ -264,6 +264,7 @@ class ActivityView(reports.ReportView):
             ]
             for key, board in self.boards.items()
         }
+        compared = set(self.comparison.compare(self.measure, self.scope.boards).boards)
         rows = [
             [
                 name,
@@ -271,7 +272,10 @@ class ActivityView(reports.ReportView):
                 *descriptions[meeting.board_id],
                 centres.get(meeting.centre, descriptions[meeting.board_id][-1]),
                 *(getattr(meeting, field) for field in COUNT_HEADINGS),
-                self.comparison.is_compared(period, meeting.board_id, meeting.on),
+                meeting.until,
+                meeting.board_id in compared
+                and getattr(meeting, self.measure.field) is not None
+                and self.comparison.is_compared(period, meeting.board_id, meeting.on),
             ]
             for name, period in zip(("Étudiée", "Référence"), self.comparison.periods, strict=True)
             for meeting in get_meetings_with_centre()
@@ -280,7 +284,8 @@ class ActivityView(reports.ReportView):
         ]
         headings = [
             "Période", "Date", "Identifiant de la RCP", "RCP", "Établissement", "Département",
-            "Localisations", "3C actuel", "3C à la date de la séance", *COUNT_HEADINGS.values(), "Comparée",
+            "Localisations", "3C actuel", "3C à la date de la séance", *COUNT_HEADINGS.values(),
+            "Total jusqu’au", f"Comparée ({self.measure.label.lower()})",
         ]  # fmt: skip
         return f"Séances de RCP {self.comparison.periods[0].label}", headings, rows
 

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 UNKNOWN = "–"
 LEGEND = (
     "Un tiret signale une valeur inconnue. « Masqué » : moins de cinq patients, ou un nombre qui permettrait "
-    "de les retrouver."
+    "de les retrouver. L’évolution d’une moyenne est calculée avant arrondi."
 )
 COLUMN_HEADINGS = [
     "Code",
@@ -58,8 +58,11 @@ def get_figure_table(chapter: dict, year: int) -> dict:
     Where the totals cover different periods or structures, the change is on a row of its own. The lines of a
     cell after the first are notes.
     """
-    rows = []
+    rows, unknown = [], []
     for figure in chapter["figures"]:
+        if not (figure["value"] or figure["before"]):
+            unknown.append(figure["label"])
+            continue
         notes = (
             figure["terms"],
             figure["provisional"] and "provisoire",
@@ -84,8 +87,9 @@ def get_figure_table(chapter: dict, year: int) -> dict:
                     figure["change"],
                 ]
             )
+    note = f"Non disponible : {' ; '.join(unknown)}." if unknown else ""
     headings = ["Indicateur", str(year), str(year - 1), "Évolution"]
-    return {"title": chapter["title"], "headings": headings, "rows": rows, "display": "table", "note": ""}
+    return {"title": chapter["title"], "headings": headings, "rows": rows, "display": "table", "note": note}
 
 
 def _join(*parts: str, separator: str = "\n") -> str:
@@ -113,7 +117,8 @@ def _make_table_blocks(table: dict, outlines: dict[str, list]) -> Iterator[Block
         yield Block(kind, table["title"], rows=rows, outlines=outlines if kind == "map" else {})
     else:
         yield Block("subheading", table["title"])
-        yield Block(kind, rows=[table["headings"], *rows] if kind == "table" else rows)
+        if rows:
+            yield Block(kind, rows=[table["headings"], *rows] if kind == "table" else rows)
     if table["note"]:
         yield Block("note", table["note"])
 
@@ -178,7 +183,7 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
     blocks += [
         block
         for table in tables
-        if table["rows"] and table["display"] == "table"
+        if (table["rows"] or table["note"]) and table["display"] == "table"
         for block in _make_table_blocks(table, outlines)
     ]
     if definitions := [
@@ -192,7 +197,7 @@ def build_document(content: dict, reference: str, approval: str = "") -> BlockDo
         (annex["title"], "à télécharger sur le site, avec ce rapport") for annex in content["annexes"]
     ]:
         blocks += [Block("heading", "Documents joints"), Block("named_items", rows=attached)]
-    note = f"{reference}. Chiffres au {content['read_on']}. {content['basis']}"
+    note = f"{reference}. Chiffres de {year}, calculés le {content['read_on']}. {content['basis']}"
     logo = (
         get_logo_png(NetworkSettings.current()) or Path(settings.BASE_DIR, "static/img/logo.svg").read_bytes()
     )

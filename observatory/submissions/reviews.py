@@ -38,7 +38,7 @@ def get_reviews(submissions: Collection[Submission], year: int) -> QuerySet[Year
 
 
 def request_reviews(submissions: Collection[Submission], year: int) -> None:
-    """Add to unsaved submissions the public boards whose review of that year was not requested yet.
+    """Add to unsaved submissions the public boards whose review of that year is not given or awaited.
 
     A board goes to its 3C, or to its facility if it has none. Its quorum is prefilled from the activity that
     it reported, and its guidelines from its previous review.
@@ -46,8 +46,11 @@ def request_reviews(submissions: Collection[Submission], year: int) -> None:
     by_organisation = {submission.organisation_id: submission for submission in submissions}
     quorums = cast(dict[int, tuple[int, int]], get_grouped_totals(ReportingYear(year), "quorum", "board"))
     guidelines = dict(YearlyReview.objects.filter(year=year - 1).values_list("board", "guidelines"))
+    awaited = Submission.objects.filter(collection__year=year).values_list("board_ids", flat=True)
+    answered = YearlyReview.objects.filter(year=year, answered_on__isnull=False).values("board")
+    boards = TumorBoard.objects.public().filter(opened_on__year__lte=year).exclude(pk__in=answered)
     reviews = []
-    for board in TumorBoard.objects.public().filter(opened_on__year__lte=year).exclude(reviews__year=year):
+    for board in boards.exclude(pk__in=[board_id for board_ids in awaited for board_id in board_ids]):
         if submission := by_organisation.get(board.centre_id or board.organisation_id):
             submission.board_ids.append(board.pk)
             submission.cells[get_board_key(board.pk)] = {
@@ -55,7 +58,7 @@ def request_reviews(submissions: Collection[Submission], year: int) -> None:
                 "guidelines": guidelines.get(board.pk, ""),
             }
             reviews.append(YearlyReview(board=board, year=year))
-    YearlyReview.objects.bulk_create(reviews)
+    YearlyReview.objects.bulk_create(reviews, ignore_conflicts=True)
 
 
 def get_frequency(count: int, total: int) -> str:

@@ -34,10 +34,18 @@ class ImportOptionsForm(forms.Form):
     When it is unbound, `choices()` returns the proposed defaults.
     """
 
+    is_typed = forms.BooleanField(widget=forms.HiddenInput, required=False)
+
     def __init__(
-        self, data: Mapping | None = None, *, rows: list[CountsRow], boards: Mapping[int, TumorBoard]
+        self,
+        data: Mapping | None = None,
+        *,
+        rows: list[CountsRow],
+        boards: Mapping[int, TumorBoard],
+        is_typed: bool = False,
     ) -> None:
         super().__init__(data)
+        self.fields["is_typed"].initial = is_typed
         self.rows, self.boards, self.present = rows, boards, {row.board for row in rows}
         first_on, last_on = self._get_default_period()
         self.fields["first_on"], self.fields["last_on"] = (
@@ -49,16 +57,18 @@ class ImportOptionsForm(forms.Form):
             required=False,
             help_text="Laissez la case décochée si leurs chiffres seront transmis séparément.",
         )
-        # A file with few boards is no evidence that the other boards did not meet.
-        self.fields["idle_board_ids"].initial = not self.is_bound and len(self.absent_boards) <= len(
-            self.present
-        )
+        # Typed rows, or a file with few boards, are no evidence that the other boards did not meet.
+        self.fields["idle_board_ids"].initial = not (self.is_bound or is_typed) and len(
+            self.absent_boards
+        ) <= len(self.present)
 
     def _get_default_period(self) -> tuple[date, date]:
         """Return the file's dates extended to whole weeks, unless that would erase stored meetings."""
         rows = [row for row in self.rows if row.day <= today()] or self.rows
         first, last = min(row.day for row in rows), min(max(row.until or row.day for row in rows), today())
         first = min(first, last)
+        if any(rules.get_fortnight(row.until or row.day) != rules.get_fortnight(row.day) for row in rows):
+            return first, last  # Such totals state their own dates.
         monday, sunday = first - timedelta(days=first.weekday()), last + timedelta(days=6 - last.weekday())
         fortnightly = rules.get_overlapping_fortnights(monday, sunday)
         if (
@@ -67,10 +77,10 @@ class ImportOptionsForm(forms.Form):
         ):
             # The file covers months rather than fortnights, so the adjacent days belong to another file.
             monday, sunday = max(monday, first.replace(day=1)), min(sunday, last + relativedelta(day=31))
-        known = MeetingCount.objects.current().filter(board__in=self.present)
-        if not known.filter(on__gte=monday, on__lt=first).exists():
+        known = MeetingCount.objects.filter(board__in=self.present)
+        if not known.overlapping(monday, first - timedelta(days=1)).exists():
             first = monday
-        if not known.filter(on__gt=last, on__lte=sunday).exists():
+        if not known.overlapping(last + timedelta(days=1), sunday).exists():
             last = sunday
         return min(first, today()), min(last, today())
 
@@ -96,7 +106,7 @@ class ImportOptionsForm(forms.Form):
         span = rules.get_overlapping_fortnights(first_on, last_on)
         totals = FortnightTotal.objects.current()
         usual = totals.filter(fortnight__range=(span[0] - RECENT_FORTNIGHT_COUNT, span[0]))
-        known = MeetingCount.objects.current().filter(on__range=(first_on, last_on))
+        known = MeetingCount.objects.overlapping(first_on, last_on)
         usual = usual.exclude(board__in=known.values("board")).values_list("board", flat=True)
         absent = [boards[key] for key in set(usual) - present if key in boards]
         return sorted(
@@ -113,6 +123,7 @@ class ImportOptionsForm(forms.Form):
             self._get_submitted_value("first_on"),
             self._get_submitted_value("last_on"),
             idle_board_ids,
+            self._get_submitted_value("is_typed"),
         )
 
 

@@ -3,6 +3,7 @@
 No field stores text from a user's file.
 """
 
+from datetime import date, timedelta
 from typing import Self
 
 from django.db import models
@@ -80,13 +81,21 @@ class CountsBase(models.Model):
         return Counts(*(getattr(self, name) for name in Counts._fields))
 
 
+class MeetingQuerySet(CountsQuerySet):
+    def overlapping(self, first: date, last: date) -> Self:
+        """Return the current rows that have a day in a period. No total is longer than a year."""
+        rows = self.current().filter(on__range=(first - timedelta(days=366), last))
+        return rows.filter(Q(on__gte=first) | Q(until__gte=first))
+
+
 class MeetingCount(CountsBase):
-    """The counts of one meeting, or the total of a few days, dated on the first of them."""
+    """The counts of one meeting, or the total of the days from `on` to `until`."""
 
     on = models.DateField("le")
+    until = models.DateField("jusqu’au", null=True)
     rank = models.PositiveSmallIntegerField("rang dans la journée", default=0)
 
-    objects = CountsQuerySet.as_manager()
+    objects = MeetingQuerySet.as_manager()
 
     class Meta:
         verbose_name = "chiffres d’une séance"

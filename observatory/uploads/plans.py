@@ -24,8 +24,7 @@ MAX_LISTED_ROWS = 5
 MAX_UNCONFIRMED_REMOVALS = 3
 NO_ROWS_MESSAGE = "Aucune ligne du fichier n’est retenue."
 STRADDLING_WARNING = (
-    "total à cheval sur plusieurs quinzaines, non compté. Indiquez les chiffres par séance, par semaine ou "
-    "par quinzaine"
+    "total à cheval sur plusieurs quinzaines, compté dans l’année mais pas dans le suivi par quinzaine"
 )
 #: A board is assumed not to have met for up to this many fortnights before its first row.
 MAX_IDLE_FORTNIGHTS = 2
@@ -42,23 +41,29 @@ class ImportOptions:
         first_on: The first day that the file covers.
         last_on: The last day that it covers.
         idle_board_ids: The ids of the boards that have no row because they did not meet.
+        is_typed: Whether the rows were typed, in which case each replaces only its own board and day.
     """
 
     first_on: date
     last_on: date
     idle_board_ids: frozenset = field(default_factory=frozenset)
+    is_typed: bool = False
 
 
 class ImportPlan:
     """The difference between an uploaded file and the stored counts.
 
-    Its properties raise BusinessRuleError if the file's dates cover more than MAX_COMPARED_MEETINGS stored
-    meetings.
+    It raises BusinessRuleError if the file's dates cover more than MAX_COMPARED_MEETINGS stored meetings or
+    only a part of a stored total, or if a long total spans two years.
     """
 
     def __init__(self, rows: list[CountsRow], choices: ImportOptions) -> None:
         self.rows, self.choices = rows, choices
         self.row_warnings = defaultdict(list)
+        #: The last day of each new or stored total by key, which is None for a single meeting.
+        self.ends, self._stored_ends = {}, {}
+        #: The (first day, last day) of the totals that the chosen dates cut in two, by board id.
+        self._left_out = defaultdict(list)
         #: Maps (board id, day, rank within the day) to Counts.
         self.meetings = self._read()
         self.boards = {board for board, _, _ in self.meetings} | choices.idle_board_ids
@@ -70,9 +75,13 @@ class ImportPlan:
         for row in self.rows:
             key, last_on = (row.board, row.day), row.until or row.day
             content = (key, frozenset(row.figures.items()))
-            if rules.get_fortnight(last_on) != rules.get_fortnight(row.day):
-                warnings = [STRADDLING_WARNING]
-            elif not choices.first_on <= row.day <= last_on <= choices.last_on:
+            if last_on.year > row.day.year and (last_on - row.day).days >= rules.FORTNIGHT_DAYS:
+                raise BusinessRuleError(
+                    f"Le total de la ligne {row.line} porte sur deux années : séparez-les."
+                )
+            if not choices.first_on <= row.day <= last_on <= choices.last_on:
+                if row.day <= choices.last_on and choices.first_on <= last_on:
+                    self._left_out[row.board].append((row.day, last_on))
                 warnings = ["hors de la période choisie, non compté"]
             elif content in seen:
                 warnings = ["en double, compté une fois"]
@@ -81,7 +90,9 @@ class ImportPlan:
             else:
                 seen.add(content)
                 counts, warnings = build_counts(row.figures, is_meeting=row.until is None)
-                meetings[*key, ranks[key]] = counts
+                if rules.get_fortnight(last_on) != rules.get_fortnight(row.day):
+                    warnings.append(STRADDLING_WARNING)
+                meetings[*key, ranks[key]], self.ends[*key, ranks[key]] = counts, row.until
                 ranks[key] += 1
             for warning in warnings:
                 self.row_warnings[warning].append(row.line)
@@ -97,24 +108,43 @@ class ImportPlan:
     def _stored(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
         """The stored (pk, counts) by (board id, day, rank), for the file's boards and entire fortnights."""
         days = rules.first_day(self.fortnights[0]), rules.last_day(self.fortnights[-1])
-        rows = MeetingCount.objects.current().filter(board__in=self.boards, on__range=days)
-        rows = rows.values_list("pk", "board", "on", "rank", *Counts._fields)[: MAX_COMPARED_MEETINGS + 1]
+        rows = MeetingCount.objects.overlapping(*days).filter(board__in=self.boards)
+        rows = rows.values_list("pk", "board", "on", "rank", "until", *Counts._fields)[
+            : MAX_COMPARED_MEETINGS + 1
+        ]
         if len(rows) > MAX_COMPARED_MEETINGS:
             raise BusinessRuleError(
                 "Ces dates couvrent trop de séances déjà enregistrées : importez une année à la fois."
             )
-        return {(board, day, rank): (pk, Counts(*counts)) for pk, board, day, rank, *counts in rows}
+        self._stored_ends = {row[1:4]: row[4] for row in rows}
+        return {row[1:4]: (row[0], Counts(*row[5:])) for row in rows}
 
     @cached_property
     def before(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
-        """The stored meetings within the file's dates, which the file replaces."""
-        first, last = self.choices.first_on, self.choices.last_on
-        return {key: row for key, row in self._stored.items() if first <= key[1] <= last}
+        """The stored meetings that the rows replace: those within the chosen dates, or on a typed day."""
+        replaced = {}
+        for key, row in self._stored.items():
+            board, day, end = *key[:2], self._stored_ends[key] or key[1]
+            periods = [(self.choices.first_on, self.choices.last_on)]
+            if self.choices.is_typed:
+                periods = [(on, on) for other, on, _ in self.meetings if other == board]
+            if any(first <= day and end <= last for first, last in periods):
+                replaced[key] = row
+            elif any(first <= end and day <= last for first, last in periods):
+                raise BusinessRuleError(
+                    f"Un total est déjà enregistré {rules.format_period(day, end)} : importez un fichier qui "
+                    "couvre toute cette période, ou annulez d’abord son import."
+                )
+        return replaced
 
     @cached_property
     def written(self) -> dict[tuple[int, date, int], Counts]:
         """The meetings that are new, or whose counts change."""
-        return {key: new for key, new in self.meetings.items() if new != self.before.get(key, (0, None))[1]}
+        return {
+            key: new
+            for key, new in self.meetings.items()
+            if new != self.before.get(key, (0, None))[1] or self.ends[key] != self._stored_ends[key]
+        }
 
     @cached_property
     def removed(self) -> set[tuple[int, date, int]]:
@@ -134,20 +164,26 @@ class ImportPlan:
         """The (bitmask of covered days, counts) by (board id, fortnight) after the import.
 
         A board that starts partway through a long file gets no zero totals more than MAX_IDLE_FORTNIGHTS
-        before its first row, unless those fortnights already had a total.
+        before its first row, unless those fortnights already had a total. The counts of a fortnight are
+        unknown if it shares a total with another.
         """
         untouched = {key: counts for key, (_, counts) in self._stored.items() if key not in self.before}
         grouped, first_fortnights = defaultdict(list), {}
-        for (board, day, _), counts in (untouched | self.meetings).items():
-            number = rules.get_fortnight(day)
-            grouped[board, number].append(counts)
-            first_fortnights[board] = min(number, first_fortnights.get(board, number))
+        ends = self._stored_ends | self.ends
+        for (board, day, rank), counts in (untouched | self.meetings).items():
+            numbers = rules.get_overlapping_fortnights(day, ends[board, day, rank] or day)
+            for number in numbers:
+                grouped[board, number].append(counts if len(numbers) == 1 else Counts())
+            first_fortnights[board] = min(numbers[0], first_fortnights.get(board, numbers[0]))
         totals = {}
         for number in self.fortnights:
-            covered = rules.get_days_mask(number, self.choices.first_on, self.choices.last_on)
+            chosen = rules.get_days_mask(number, self.choices.first_on, self.choices.last_on)
             for board in self.boards:
                 _, days, _ = self.totals_before.get((board, number), (None, 0, None))
-                if days or number >= first_fortnights.get(board, number) - MAX_IDLE_FORTNIGHTS:
+                covered = chosen
+                for first, last in self._left_out[board]:
+                    covered &= ~rules.get_days_mask(number, first, last)
+                if days or (covered and number >= first_fortnights.get(board, number) - MAX_IDLE_FORTNIGHTS):
                     totals[board, number] = (days | covered, sum_counts(grouped.get((board, number), ())))
         return totals
 
@@ -167,7 +203,7 @@ class ImportPlan:
     @property
     def fingerprint(self) -> str:
         """A hash that changes whenever the file, the options or the rows to replace change."""
-        options = self.choices.first_on, self.choices.last_on, sorted(self.choices.idle_board_ids)
+        options = self.choices.first_on, self.choices.last_on, sorted(self.choices.idle_board_ids), self.ends
         replaced = sorted(row[0] for row in (*self.before.values(), *self.totals_before.values()))
         return hashlib.sha256(repr((sorted(self.meetings.items()), options, replaced)).encode()).hexdigest()
 
@@ -255,7 +291,8 @@ class ImportPlan:
                 f"Aucune ligne entre le {a:%d/%m/%Y} et le {b:%d/%m/%Y} : vérifiez les dates."
                 for a, b in gaps[:2]
             ]
-            empty = max((min(days) - self.choices.first_on).days, (self.choices.last_on - max(days)).days)
+            first = min(row.day for row in self.rows)
+            empty = max((first - self.choices.first_on).days, (self.choices.last_on - max(days)).days)
             if empty > rules.FORTNIGHT_DAYS:
                 remarks.append(
                     f"La période choisie dépasse celle du fichier de {empty} jours, comptés sans séance."

@@ -64,7 +64,14 @@ def import_counts(
     replaced_keys = (plan.written.keys() | plan.removed) & plan.before.keys()
     _mark_replaced(MeetingCount, [plan.before[key][0] for key in replaced_keys], extract)
     MeetingCount.objects.bulk_create(
-        MeetingCount(extract_id=extract.pk, board_id=board, on=day, rank=rank, **counts._asdict())
+        MeetingCount(
+            extract_id=extract.pk,
+            board_id=board,
+            on=day,
+            until=plan.ends[board, day, rank],
+            rank=rank,
+            **counts._asdict(),
+        )
         for (board, day, rank), counts in plan.written.items()
     )
     totals = {key: new for key, new in plan.totals.items() if key in plan.changed_totals}

@@ -28,6 +28,7 @@ from observatory.activity import rules
 from observatory.activity.services import (
     get_due_fortnight,
     get_late_boards,
+    get_submission_status,
     list_submitter_names,
     raise_alerts,
 )
@@ -96,7 +97,11 @@ class UploadCountsView(UploadViewMixin, TemplateView):
 
     def render_upload_form(self, error: str = "", typed: ManualEntryForm | None = None) -> HttpResponse:
         due = get_due_fortnight()
-        late = get_late_boards(due, self.get_allowed_boards())
+        if self.by_directory_contact:
+            status = get_submission_status(due, self.get_allowed_boards())
+            late = [board for board, is_delivered in status.items() if not is_delivered]
+        else:
+            late = get_late_boards(due, self.get_allowed_boards())
         context = {
             "counts": "",
             "typed": typed or ManualEntryForm(boards=self.boards, proposed=late),
@@ -124,7 +129,9 @@ class UploadCountsView(UploadViewMixin, TemplateView):
         try:
             if "displayed_version" in request.POST:
                 return self.confirm(request, rows)
-            return self.preview(ImportOptionsForm(rows=rows, boards=self.boards))
+            return self.preview(
+                ImportOptionsForm(rows=rows, boards=self.boards, is_typed="typed" in request.POST)
+            )
         except BusinessRuleError as error:
             return self.render_upload_form(str(error))
 

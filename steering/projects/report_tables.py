@@ -27,7 +27,12 @@ def get_project_tables(year: ReportingYear) -> list[tuple]:
 
 def get_planned_project_tables(year: ReportingYear) -> list[tuple]:
     rows = [
-        (project.title, f"phase « {phase} » prévue" if phase.on.year > year.number else "")
+        (
+            project.title,
+            ("fin prévue" if phase.name in Phase.FINAL_PHASES else f"prochaine étape : {str(phase).lower()}")
+            if phase.on.year > year.number
+            else "",
+        )
         for project, phase in _get_projects_under_way(year.number + 1)
     ]
     return [(f"Projets de {year.number + 1}", ["Projet", "Phase"], rows, "named_items")]

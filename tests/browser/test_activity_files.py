@@ -148,6 +148,63 @@ def test_twenty_honest_workbooks_are_read_exactly(centre, enter):
         assert f"{sum(meeting.files for meeting in workbook.expected)} dossiers" in answer, workbook.name
 
 
+#: (CSV text, the (day, cases, physicians) that are sent, a note that is shown).
+MISLEADING_FILES = [
+    ("Date;RCP;Nom;Prénom\n07/01/2025;Sein;A;B\n;;C;D\n;;E;F", [("2025-01-07", 3, None)], ""),
+    (
+        "Activité du 01/01/2025 au 31/12/2025\nDate;RCP;Dossiers\n09/09;Sein;4\n16/12;Sein;5",
+        [("2025-09-09", 4, None), ("2025-12-16", 5, None)],
+        "Année supposée",
+    ),
+    ("Mis à jour le 15/12/2025\nDate;RCP;Dossiers\n07/01;Sein;4", [("2025-01-07", 4, None)], "2025"),
+    ("Bilan 2025\nDate;RCP;Dossiers\n31/12;Sein;4", [("2025-12-31", 4, None)], "2025"),
+    (
+        "Date;RCP;Dossiers;Médecins\n07/01/2025;Sein;14;congés Dr X",
+        [("2025-01-07", 14, None)],
+        "non reconnue",
+    ),
+    (
+        "Date;RCP;Prénom;Statut\n07/01/2025;Sein;A;Présenté\n07/01/2025;Sein;B;Annulé\n07/01/2025;Sein;C;Reporté",
+        [("2025-01-07", 1, None)],
+        "lignes 3, 4",
+    ),
+    ("Date;RCP;Nombre de patients présents;Médecins\n07/01/2025;Sein;14;5", [("2025-01-07", 14, 5)], ""),
+    ("Date;RCP;Nouveaux dossiers;Anciens dossiers\n07/01/2025;Sein;14;2", [("2025-01-07", 16, None)], ""),
+    *(
+        (
+            f"Date;RCP;Dossiers\n07/01/2025;Sein;9 dont 2 urgents\n14/01/2025;Sein;{text}",
+            [("2025-01-07", 9, None), ("2025-01-14", None, None)],
+            "non reconnue",
+        )
+        for text in ("12 (+3)", "12 et 3", "3 reportés", "12 (1 annulé)")
+    ),
+    ("Date;RCP;Dossiers\n07/01/2025;Sein;9\n07/01/2025;Test;4", [("2025-01-07", 9, None)], "(4 dossiers)"),
+]
+
+
+def test_misleading_files_give_the_right_figure_or_a_note(centre, enter):
+    board = making.board("RCP sein", centre)
+    page = enter(Role.OBSERVATORY_MANAGER)
+    page.goto("/admin/extract/deposer/")
+    for text, expected, note in MISLEADING_FILES:
+        page.evaluate("localStorage.clear()")
+        choose(page, "activite.csv", text.encode())
+        assert note in page.text_content("#reader-notes").replace("\u00a0", " "), text
+        rows, _ = submit_and_stay(page)
+        assert [(row["day"], row.get("cases"), row.get("physicians")) for row in rows] == expected, text
+        assert all(row.get("held") != 0 for row in rows), text
+
+    content = b"Tableau du service\nDate;Dossiers\n07/01/2025;9"
+    choose(page, "a.csv", content)
+    page.get_by_label("Tableau du service").select_option(str(board.pk))
+    submit_and_stay(page)
+    page.reload()
+    for name, choice in (("b.csv", ""), ("a.csv", str(board.pk))):
+        choose(page, name, content)
+        expect(page.get_by_label("Tableau du service")).to_be_visible()
+        expect(page.get_by_label("Tableau du service")).to_have_value(choice)
+
+
 def test_patient_data_never_leaves_the_browser(centre, enter, caplog):
     for title in files.TITLES:
         making.board(title, centre)

@@ -9,6 +9,9 @@ from django.urls import reverse
 from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison
 from observatory.indicators.sources.boards import compare_fortnights, get_grouped_totals
 from observatory.indicators.sources.year import ReportingYear
+from observatory.uploads.plans import ImportOptions
+from observatory.uploads.rules.rows import CountsRow
+from observatory.uploads.services import import_counts
 from tests.care import making as care
 from tests.observatory import making
 from tests.observatory.making import NOW
@@ -74,6 +77,9 @@ def test_screen_states_the_coverage_and_narrows_to_a_scope(manager):
 def test_export_gives_the_totals_and_the_evolution_of_the_yearly_report(manager):
     a, b = (making.board(centre=care.centre(display_name=f"3C {letter}")) for letter in "AB")
     submit(a, JANUARY_2025[0], 2, 10)
+    unknown = making.board()
+    submit(unknown, JANUARY_2025[0], 2, 10)
+    submit(unknown, JANUARY_2026[0], 2, None)
     for board in (a, b):
         submit(board, JANUARY_2026[0], 4, 12)
     query = {"du": "2026-01-01", "au": "2026-12-31", "export": "csv"}
@@ -90,7 +96,7 @@ def test_export_gives_the_totals_and_the_evolution_of_the_yearly_report(manager)
     )
     now, before, _ = compare_fortnights("cases", year, ReportingYear(2025))
     assert (
-        [total(period, "Comparée", "oui") for period in ("Étudiée", "Référence")]
+        [total(period, "Comparée (dossiers)", "oui") for period in ("Étudiée", "Référence")]
         == [now.numerator, before.numerator]
         == [24, 20]
     )
@@ -106,3 +112,34 @@ def test_export_gives_the_totals_and_the_evolution_of_the_yearly_report(manager)
 )
 def test_screen_explains_missing_counts_and_invalid_parameters(manager, query, message):
     assert message in read(manager, reverse("observatory_activity"), query)
+
+
+def test_slightly_longer_period_is_cut_unless_both_are_whole_months(site):
+    board = making.board()
+    submit(board, date(2025, 12, 29), 10, 10)
+    assert compare(
+        "dossiers", (date(2026, 1, 12), date(2026, 1, 21)), (date(2026, 1, 5), date(2026, 1, 11))
+    ) == (10, 10, 1)
+    assert compare(
+        "dossiers", (date(2026, 1, 6), date(2026, 2, 3)), (date(2026, 2, 1), date(2026, 2, 28))
+    ) == (40, 40, 1)
+
+
+def test_total_is_compared_only_if_the_period_contains_it(site):
+    board = making.board()
+    submit(board, JANUARY_2025[0], 8, 10)
+    for first, last in (
+        (date(2026, 1, 12), date(2026, 1, 25)),
+        (date(2026, 1, 26), date(2026, 1, 31)),
+        (date(2026, 2, 1), date(2026, 2, 28)),
+    ):
+        import_counts(
+            rows=[CountsRow(board.pk, first, {"cases": 22}, last)], choices=ImportOptions(first, last)
+        )
+    assert compare("dossiers") == (44, 30, 1)
+    assert compare(
+        "dossiers", (date(2026, 1, 19), date(2026, 1, 31)), (date(2025, 1, 20), date(2025, 2, 1))
+    ) == (22, 10, 1)
+    assert compare(
+        "dossiers", (date(2026, 2, 1), date(2026, 2, 28)), (date(2025, 2, 1), date(2025, 2, 28))
+    ) == (22, 40, 1)

@@ -7,6 +7,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from care.models import CentreAttachment, TumorBoard
 from cms.documents.blocks import render_pdf
 from cms.site.traffic.models import HistoricalFigure
 from observatory.activity import rules
@@ -14,6 +15,8 @@ from observatory.activity import services as activity_services
 from observatory.indicators import rules as indicators_rules
 from observatory.indicators import services
 from observatory.indicators.rules import Unit
+from observatory.indicators.sources.boards import get_board_tables
+from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Alert, Bulletin, Indicator, PracticeAudit
 from observatory.reports import rendering
 from observatory.reports import rules as reports_rules
@@ -150,9 +153,9 @@ def test_visits_of_a_few_months_are_not_compared_with_a_whole_year():
 
 @pytest.mark.parametrize(
     ("now", "before", "unit", "expected"),
-    [("7.96", "8.04", Unit.MEAN, "0"), ("90.26", "89.74", Unit.PERCENT, "0.6")],
+    [("8.0686", "7.9772", Unit.MEAN, "1.1"), ("90.26", "89.74", Unit.PERCENT, "0.6")],
 )
-def test_change_is_computed_from_rounded_figures(now, before, unit, expected):
+def test_change_is_computed_from_rounded_figures_except_for_a_mean(now, before, unit, expected):
     assert indicators_rules.get_change(Decimal(now), Decimal(before), unit) == Decimal(expected)
 
 
@@ -268,3 +271,21 @@ def test_first_year_of_a_register_is_not_the_base_of_a_surge():
     for day in (date(2025, 11, 1), date(2026, 2, 1), date(2026, 6, 1), date(2026, 9, 1)):
         PracticeAudit.objects.create(title="Audit", ended_on=day)
     assert printed("audits.nombre")["change"] == "non comparable"
+
+
+def test_activity_stays_with_the_centre_that_a_board_has_left():
+    former, current = (care.centre(display_name=f"3C {name}") for name in "AB")
+    board = making.board(centre=current)
+    CentreAttachment.objects.create(
+        facility=board.organisation, centre=former, start_on=date(2020, 1, 1), end_on=date(2026, 6, 1)
+    )
+    making.deliver_2026({board: 520})
+    rows = get_board_tables(ReportingYear(2026))[-1][2]
+    assert [(row[0], row[-1]) for row in rows] == [("3C A", 520), ("3C B", None)]
+
+
+def test_number_of_boards_and_coverage_agree_for_a_past_year():
+    listed, counted, _ = (making.board() for _ in range(3))
+    TumorBoard.objects.filter(pk=listed.pk).update(opened_on=date(2025, 1, 1))
+    making.deliver_2026({counted: 520})
+    assert (printed("rcp.nombre")["value"], printed("rcp.dossiers")["limit"]) == ("2", "1 RCP sur 2")

@@ -144,9 +144,16 @@ def test_submission_can_be_withdrawn_until_validation_or_closing(manager, submis
 def test_total_shared_by_rates_is_asked_once(manager):
     care.centre()
     submission = making.collection("annonce.acces", "support.acces").submissions.get()
-    assert Client().get(making.get_submission_link(submission)).text.count("Nouveaux patients</label>") == 1
+    assert (
+        Client()
+        .get(making.get_submission_link(submission))
+        .text.count("Nouveaux patients pris en charge dans l’année</label>")
+        == 1
+    )
     page = post(submission, annonce_acces={"first": 400}, support_acces={"first": 200})
-    assert [title for title, _ in page.context["form"].error_links] == ["Nouveaux patients"]
+    assert [title for title, _ in page.context["form"].error_links] == [
+        "Nouveaux patients pris en charge dans l’année"
+    ]
     post(
         submission,
         annonce_acces={"second": 800, "reason": "non-disponible"},
@@ -293,6 +300,16 @@ def test_merging_duplicate_centre_keeps_its_submission(manager):
         submission,
         {survivor},
     )
+
+
+def test_merged_centre_is_asked_about_the_boards_of_both(manager):
+    survivor, absorbed = care.centre(), care.centre()
+    boards = [making.board(centre=centre).pk for centre in (survivor, absorbed)]
+    making.collection(*ASKED, year=2027)
+    merge(model="organisations.Organisation", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    submission = Submission.objects.get(organisation=survivor)
+    assert submission.board_ids == boards
+    assert Client().get(making.get_submission_link(submission)).status_code == 200
 
 
 def test_collection_opens_once_with_constant_query_count(manager):

@@ -139,10 +139,32 @@ def test_posted_file_or_text_is_neither_read_nor_quoted(manager, board):
         assert files.find_patient_traces([("page", page), *files.dump_tables()]) == []
 
 
-def test_total_over_several_fortnights_is_skipped_with_advice(manager, board):
-    preview = send(manager, TWO[:1], until=date(2027, 1, 31))
-    assert "à cheval sur plusieurs quinzaines" in shown(preview)
+def test_monthly_total_is_kept_whole_and_leaves_its_fortnights_unknown(manager, board):
+    for day, until in (("01/12/2026", date(2026, 12, 31)), ("01/01/2027", date(2027, 1, 31))):
+        confirm(manager, send(manager, [[day, "RCP digestive", 80, None]], until=until))
+    assert known() == [(1, 80), (1, 80)]
+    assert {total.cases for total in FortnightTotal.objects.current()} == {None}
+    assert "Un total est déjà enregistré du 1er au 31 janvier" in shown(send(manager, TWO))
+    assert "deux années" in shown(send(manager, TWO[:1], until=date(2028, 1, 31)))
+
+
+def test_days_of_a_total_cut_by_the_chosen_dates_are_not_counted_as_zero(manager, board):
+    preview = send(manager, [["15/02/2027", "RCP digestive", 80, None]], until=date(2027, 3, 14))
     assert not preview.context["plan"].has_changes
+
+
+def test_typed_meetings_replace_only_their_own_day_and_mark_no_board_idle(manager, board):
+    other = making.board("RCP sein", board.centre)
+    making.deliver({making.NOW - 2: {other: 6}})
+    making.deposit(
+        [(board, date(2027, 1, 12), 18), (board, date(2027, 1, 21), 0)], date(2027, 1, 11), date(2027, 1, 24)
+    )
+    data = {"typed": ""}
+    for rank, day in enumerate(("06", "21", "27")):
+        data |= {f"board_{rank}": board.pk, f"day_{rank}": f"2027-01-{day}", f"cases_{rank}": 9}
+    confirm(manager, manager.post(reverse("extract:deposit"), data))
+    assert known()[1:] == [(6, 9), (12, 18), (21, 9), (27, 9)]
+    assert not FortnightTotal.objects.filter(board=other, fortnight=making.NOW + 1).exists()
 
 
 @pytest.mark.parametrize(("idle_board_ids", "delivered"), [("on", [0]), ("", [])])

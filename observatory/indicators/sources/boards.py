@@ -10,6 +10,7 @@ from django.db.models import Case, Count, Min, OuterRef, Q, QuerySet, Subquery, 
 from django.db.models.functions import Coalesce
 from django.utils.text import capfirst
 
+from association.organisations.models import Organisation
 from care.models import CentreAttachment, TumorBoard
 from cms.core.dated import ends_after_q, today
 from observatory.activity import rules
@@ -115,8 +116,8 @@ def _settled_until(year: ReportingYear) -> int:
 def count_fortnights(year: ReportingYear) -> dict[TumorBoard, tuple[int, int]]:
     """Map each board to the numbers of fortnights that it submitted and that were expected of it.
 
-    Boards that never submitted are included. The directory does not record when a board began to meet, so
-    only those that were closed or suspended all year are left out.
+    Boards that never submitted are included, unless they were closed or suspended all year, or joined the
+    directory later. For a year before the directory began, all its boards are expected.
     """
     deliveries, counted = (
         year.cached(_get_submitted_totals),
@@ -124,7 +125,15 @@ def count_fortnights(year: ReportingYear) -> dict[TumorBoard, tuple[int, int]]:
     )
     ends = {number: rules.last_day(number) for number in _fortnights(year)}
     counts = {}
-    for board in TumorBoard.objects.validated().select_related("organisation"):
+    boards = TumorBoard.objects.validated().select_related("organisation")
+    has_directory = any(board.opened_on <= year.day for board in boards)
+    for board in boards:
+        if (
+            has_directory
+            and board.opened_on > year.day
+            and not (board.pk in deliveries or board.pk in counted)
+        ):
+            continue
         delivered = deliveries.get(board.pk, {})
         expected = sum(number in delivered or not board.is_paused(end) for number, end in ends.items())
         if expected or board.pk in counted or not board.is_paused(year.day):
@@ -210,14 +219,22 @@ def compare_fortnights(
     return YearOnYearComparison(*totals, f"{same_boards} et les mêmes quinzaines, {period}")
 
 
-def _break_down_activity(year: ReportingYear, name_by_board: dict[int, str]) -> list[tuple]:
-    """Return (name, boards counted, meetings, cases) for each group of boards, the most cases first."""
-    groups = defaultdict(list)
+def _break_down_activity(
+    year: ReportingYear, name_by_board: dict[int, str], name_by_centre: dict[int, str]
+) -> list[tuple]:
+    """Return (name, boards counted, meetings, cases) for each group of boards, the most cases first.
+
+    Args:
+        name_by_centre: If not empty, meetings are grouped by the 3C of their day instead.
+    """
+    groups, members = defaultdict(list), set(name_by_board.items())
     for row in year.cached(_get_board_sums):
-        groups[name_by_board[row["board"]]].append(row)
+        name = name_by_centre.get(row["centre"], name_by_board[row["board"]])
+        groups[name].append(row)
+        members.add((row["board"], name))
     cases = {name: cast(int | None, _compute_total(rows, "cases")) for name, rows in groups.items()}
     hidden = get_suppressed_cells({name: count for name, count in cases.items() if count})
-    listed = Counter(name_by_board.values())
+    listed = Counter(name for _, name in members)
     return [
         (
             name,
@@ -248,8 +265,12 @@ def get_board_tables(year: ReportingYear) -> list[tuple]:
     ):
         return tables
     note = f"D’après l’activité transmise par séance, hors totaux annuels des 3C : {get_coverage(year).text}."
+    centres = Organisation.objects.filter(pk__in={row["centre"] for row in year.cached(_get_board_sums)})
+    name_by_centre = dict(centres.values_list("pk", "display_name"))
     activity = {
-        heading: _break_down_activity(year, {row[0]: row[column] for row in names})
+        heading: _break_down_activity(
+            year, {row[0]: row[column] for row in names}, name_by_centre if heading == "3C" else {}
+        )
         for column, heading in enumerate(("localisation", "département", "3C"), start=1)
     }
     cases = [(row[0], row[-1]) for row in activity["localisation"] if isinstance(row[-1], int)]
@@ -270,13 +291,21 @@ def get_board_tables(year: ReportingYear) -> list[tuple]:
 
 
 def _get_running_boards(year: ReportingYear) -> list[tuple[bool, str]]:
-    """Return `uses_dcc` and the department of each board that is running on the last day counted."""
-    listed = TumorBoard.objects.validated().running(year.day).filter(opened_on__lte=year.day)
-    return list(
-        listed.values_list(
-            "uses_dcc", Coalesce("organisation__department__name", models.Value("Non précisé"))
-        )
+    """Return `uses_dcc` and the department of each board that is running on the last day counted.
+
+    As in `count_fortnights`, a board that joined the directory later is included if it has counts that year.
+    """
+    counted = {row["board"] for row in year.cached(_get_board_sums)} | year.cached(
+        _get_submitted_totals
+    ).keys()
+    listed = (
+        TumorBoard.objects.validated()
+        .running(year.day)
+        .filter(Q(opened_on__lte=year.day) | Q(pk__in=counted))
     )
+    department = Coalesce("organisation__department__name", models.Value("Non précisé"))
+    rows = listed.values_list("uses_dcc", department, "opened_on")
+    return [row[:2] for row in rows] if any(row[2] <= year.day for row in rows) else []
 
 
 def count_boards(year: ReportingYear) -> int | None:

@@ -202,11 +202,26 @@ class ReportDetailView(RecordInspectView):
     def content(self):
         return EditionContent(REPORT_EDITION_KIND, self.object.year)
 
+    @cached_property
+    def editions(self) -> list[Edition]:
+        return list(Edition.objects.filter(year=self.object.year).defer("content"))
+
+    @cached_property
+    def edition(self) -> Edition | None:
+        """The latest validated version of the report."""
+        return next((edition for edition in self.editions if edition.kind == REPORT_EDITION_KIND), None)
+
     @property
     def header_buttons(self):
         return []
 
     def get_summary(self):
+        if edition := self.edition:
+            published = f", publiée le {french_date(edition.published_on)}" if edition.published_on else ""
+            return (
+                f"Version {edition.number} validée le {french_date(edition.frozen_on)}{published}. Les "
+                "chapitres ci-dessous ne servent plus qu’à préparer une correction."
+            )
         chapters = self.content.chapters
         return (
             f"{sum(bool(chapter.text and chapter.written_at) for chapter in chapters)} chapitres écrits "
@@ -226,16 +241,30 @@ class ReportDetailView(RecordInspectView):
             ("Télécharger (Word)", "download", reverse("report:draft", args=[report.pk], query={"word": 1})),
             ("Saisir les comptes annuels", "edit", reverse("report:edit", args=[report.pk])),
             (
-                "Valider la version définitive",
+                "Valider une version corrigée" if self.edition else "Valider la version définitive",
                 "lock",
                 reverse("edition:freeze", args=[REPORT_EDITION_KIND, report.year]),
             ),
         ]
+        if self.edition:
+            links.append(
+                (
+                    "Lire la version validée (PDF)",
+                    "doc-full",
+                    reverse("edition:file", args=[self.edition.pk, "pdf"]),
+                )
+            )
         actions = [
-            {"label": label, "icon": icon, "url": url, "is_destructive": False, "is_primary": icon == "lock"}
+            {
+                "label": label,
+                "icon": icon,
+                "url": url,
+                "is_destructive": False,
+                "is_primary": url == links[-1][2],
+            }
             for label, icon, url in links
         ]
-        return [*actions[:3], *super().get_action_buttons(), actions[3]]
+        return [*actions[:3], *super().get_action_buttons(), *actions[3:]]
 
     def get_chapter_status(self, chapter: Chapter) -> str:
         if self.content.get_chapter_problems(chapter):
@@ -280,7 +309,7 @@ class ReportDetailView(RecordInspectView):
                 french_date(record.frozen_on),
                 french_date(record.published_on),
             ]
-            for record in Edition.objects.filter(year=year).defer("content")
+            for record in self.editions
         ]
         annexes = [[record.title] for record in self.object.annexes.all() if not record.withdrawn]
         return [

@@ -15,12 +15,17 @@ const getMonday = (day) => addDays(day, -((new Date(day).getUTCDay() + 6) % 7));
 const getMonthEnd = (day) => formatDay(Date.UTC(day.slice(0, 4), day.slice(5, 7), 0));
 const getToday = () => new Date().toLocaleDateString("sv");
 const isCancelled = (text) => /\b(annulee?s?|annulation|reportee?|non tenue|pas de (rcp|reunion|seance)|feriee?|vacances|conges|supprimee)\b/.test(normalize(text));
+const isWithdrawn = (text) => isCancelled(text) || /^(non presente|retire|ajourne)/.test(normalize(text));
+
+// What may follow a count without changing it: a unit, then a footnote mark, a breakdown or a remark without a number.
+const COUNT_UNIT = "dossiers?|doss|patiente?s?|pts|cas|fiches?|medecins?|med|praticiens?|participants?|presente?s?|discutes?|vus?|seances?|reunions?|nouveaux?";
+const COUNT = new RegExp(String.raw`^(\d+(?:[.,]\d+)?)(?:\s*(?:${COUNT_UNIT})\.?)*[\s,]*(?:\*+|\(?dont\b.*|\((?!.*(?:report|annul))\D*\))?$`, "s");
 
 /** Parse « 12 », « 12,0 » or « 12 dossiers ». Return null for an empty cell, and NaN for anything else. */
 function parseCount(text) {
   if (/^[-–—/.]*$/.test(text)) return null;
   if (/^(aucune?|neant)\b/.test(normalize(text))) return 0;
-  const number = Number(/^(\d+(?:[.,]\d+)?)(?:\s*[*(].*|\s+(?!ou |à )\p{L}.*)?$/su.exec(text)?.[1].replace(",", "."));
+  const number = Number(COUNT.exec(removeAccents(text))?.[1].replace(",", "."));
   return number <= MAX_COUNT ? number : NaN;
 }
 
@@ -59,7 +64,7 @@ function makeDate(day, month, year, anchor) {
 
 /**
  * Find a day, a week, a month or a range in a text: « mardi 1er décembre », « S49 », « du 30/11 au 13/12/2026 ».
- * Return {day, until, rest} or null. `until` is null for a single day, and `rest` holds the other words.
+ * Return {day, until, rest, hasYear} or null. `until` is null for a single day, and `rest` holds the other words.
  */
 function parsePeriod(cell, anchor) {
   const text = removeAccents(cell)
@@ -89,7 +94,8 @@ function parsePeriod(cell, anchor) {
   }
   if (!day || day < FIRST_DAY) return null;
   const rest = normalize(text.replace(weekPattern, "").replace(NUMERIC_DATE, "").replace(WRITTEN_MONTH, ""));
-  return { day, until, rest: rest.replace(/\b(\d+|du|au|le|sem|semaine|quinzaine|(lun|mar|mer|jeu|ven|sam)(di|credi|dredi)?)\b/g, "").trim() };
+  const hasYear = Boolean(dates.length ? dates.at(-1)[2] : week ? (week[1] ?? week[3]) : month[2]);
+  return { day, until, hasYear, rest: rest.replace(/\b(\d+|du|au|le|sem|semaine|quinzaine|(lun|mar|mer|jeu|ven|sam)(di|credi|dredi)?)\b/g, "").trim() };
 }
 
 // These words do not distinguish one board from another.

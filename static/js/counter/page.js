@@ -9,7 +9,13 @@
   const IGNORED = "ignored";
   // With more names than this, the chosen column is not that of the boards.
   const MAX_NAMES = 400;
-  const SKIPPED_REASONS = { totals: "Totaux ignorés", undated: "Date non reconnue, rien n’est compté", unreadable: "Valeur non reconnue, laissée vide" };
+  const SKIPPED_REASONS = {
+    totals: "Totaux ignorés",
+    undated: "Date non reconnue, rien n’est compté",
+    unreadable: "Valeur non reconnue, laissée vide",
+    withdrawn: "Dossiers annulés ou reportés, non comptés",
+    stray: "Ni date ni RCP, rien n’est compté",
+  };
   let [layouts, entries, notes, choices] = [[], [], [], new Map()];
 
   const create = (tag, properties, ...children) => {
@@ -32,6 +38,10 @@
   };
   const recall = (text) => access(() => JSON.parse(localStorage.getItem(getStorageKey(text))));
   const remember = (text, value) => access(() => localStorage.setItem(getStorageKey(text), JSON.stringify(value)));
+
+  // A title such as « Feuil1 » can head the workbook of another board, so it is remembered with the file's name.
+  const isTitle = (label) => entries.some((entry) => entry.isTitle && getLabel(entry) === label);
+  const getNameKey = (label) => normalize(label) + (isTitle(label) ? `|${getWords(part("file").files[0].name.replace(/\d/g, " "))}` : "");
 
   const matches = new Map();
   function findBoard(name) {
@@ -113,7 +123,8 @@
 
   function proposeBoard(entry) {
     const label = getLabel(entry);
-    if (recall(normalize(label)) === IGNORED) return IGNORED;
+    const saved = recall(getNameKey(label));
+    if (saved === IGNORED || boards.some((board) => board.id === saved)) return saved;
     const hasOnePlace = entries.every((other) => other.name !== entry.name || other.place === entry.place);
     const board = findBoard(label) ?? (hasOnePlace ? findBoard(entry.name) : undefined);
     return board?.id ?? (/\b(test|formation)\b/i.test(label) ? IGNORED : "");
@@ -127,6 +138,8 @@
       const lines = getDistinct(results.flatMap((result) => result.skipped[reason]));
       if (lines.length) notes.push(`${text} : ligne${lines.length > 1 ? "s" : ""} ${lines.slice(0, 8).join(", ")}${lines.length > 8 ? ` et ${pluralize(lines.length - 8, "autre")}` : ""}.`);
     }
+    const years = getDistinct(results.flatMap((result) => result.assumedYears)).sort();
+    if (years.length) notes.push(`Des dates n’ont pas d’année. Année supposée : ${years.join(" ou ")}.`);
     let byLabel = new Map(entries.map((entry) => [getLabel(entry), entry]));
     if (byLabel.size > MAX_NAMES) [entries, byLabel] = [[], new Map()];
     choices = new Map([...byLabel].map(([label, entry]) => [label, choices.get(label) ?? proposeBoard(entry)]));
@@ -141,7 +154,7 @@
     };
     const sorted = [...choices].sort(([, a], [, b]) => Boolean(a) - Boolean(b));
     part("names").replaceChildren(...sorted.map(renderName));
-    part("matching").open = sorted.some(([label, choice]) => recall(normalize(label)) !== choice);
+    part("matching").open = sorted.some(([label, choice]) => isTitle(label) || recall(normalize(label)) !== choice);
     part("period").hidden = part("period").disabled = entries.every((entry) => entry.day);
     renderSummary();
   }
@@ -161,14 +174,17 @@
 
   function renderSummary() {
     const rows = getRows();
-    const cases = rows.reduce((sum, row) => sum + (row.held === 0 ? 0 : (row.cases ?? (row.recorded ?? 0) + (row.discussed ?? 0))), 0);
+    const describeCases = (figures) => pluralize(figures.reduce((sum, row) => sum + (row.held === 0 ? 0 : (row.cases ?? (row.recorded ?? 0) + (row.discussed ?? 0))), 0), "dossier");
+    const ignored = [...choices.keys()]
+      .filter((label) => choices.get(label) === IGNORED)
+      .map((label) => `Lignes ignorées : « ${label} » (${describeCases(entries.filter((entry) => getLabel(entry) === label).map((entry) => entry.values))}).`);
     const waiting = [...choices.values()].filter((choice) => !choice).length;
     const sentences = [
-      rows.length && `${pluralize(cases, "dossier")}, pour ${new Set(rows.map((row) => row.board)).size} RCP.`,
+      rows.length && `${describeCases(rows)}, pour ${new Set(rows.map((row) => row.board)).size} RCP.`,
       waiting && `Il reste ${pluralize(waiting, "nom")} à associer à une RCP.`,
     ];
     part("total").textContent = sentences.filter(Boolean).join(" ") || "Aucun chiffre trouvé : vérifiez les colonnes.";
-    part("notes").replaceChildren(...notes.map((note) => create("li", {}, note)));
+    part("notes").replaceChildren(...[...ignored, ...notes].map((note) => create("li", {}, note)));
     part("until").min = part("from").value;
     part("submit").disabled = !rows.length && !waiting;
   }
@@ -191,7 +207,7 @@
     for (const { key, roles, isPerCase } of layouts.filter((layout) => layout.isRead)) {
       remember(key, { isPerCase, roles: Object.fromEntries(Object.entries(roles).map(([column, role]) => [getStorageKey(column), role])) });
     }
-    for (const [label, choice] of choices) remember(normalize(label), choice);
+    for (const [label, choice] of choices) remember(getNameKey(label), choice);
     if (form.elements.counts) form.elements.counts.value = JSON.stringify(getRows());
     else {
       event.preventDefault();

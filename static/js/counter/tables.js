@@ -1,11 +1,12 @@
 // The activity reader, 3 of 5: finds the tables among titles and notes, and proposes a role for each column.
 "use strict";
 
-// The roles that hold a figure. Their names are those that the server accepts.
+// The roles that hold a figure. The server accepts these names, except `follow_ups`, which is added to the cases.
 const MEASURES = {
   cases: "Nombre de dossiers",
   first_presentations: "Premières présentations",
   new_patients: "Nouveaux patients",
+  follow_ups: "Anciens dossiers, à ajouter aux nouveaux",
   recorded: "Dossiers enregistrés sans discussion",
   discussed: "Dossiers discutés",
   physicians: "Médecins présents",
@@ -27,7 +28,7 @@ const HEADING_PATTERNS = [
   ["quorum", /\bquorum\b/],
   ["mean_physicians", /moy.*(medecins|participants)|(medecins|participants).*moy/],
   ["", /\bmoy/],
-  ["physicians", /\b(medecins?|med|praticiens|participants|presents|specialistes)\b/],
+  ["physicians", /\b(medecins?|med|praticiens|specialistes)\b|^(?!.*\b(patients|dossiers)\b).*\b(participants|presents)\b/],
   ["first_presentations", /\b(premiere?s?|1 ?(ere|re|er)s?|primo|initiales?)\b/],
   ["new_patients", /\b(nouveaux?|nvx|nx|np|nouv)\b/],
   ["recorded", /\b(enregistree?s?|standards?|simples?)\b/],
@@ -40,6 +41,7 @@ const HEADING_PATTERNS = [
   ["total", /\b(total|nb|nbre|nombre|valeur)\b/],
 ];
 const guessRole = (heading) => (heading.includes("%") ? "" : HEADING_PATTERNS.find(([, pattern]) => pattern.test(normalize(heading)))?.[0]);
+const isUpdateNotice = (text) => /\b(a jour|maj|edite|imprime|extrait|export|envoye|fait)/.test(normalize(text));
 const getDistinct = (cells) => [...new Set(cells.filter(Boolean))];
 
 /**
@@ -61,8 +63,13 @@ function findAnchor(sheet, fileName) {
   const texts = [sheet.name, ...sheet.rows.slice(0, 15).flat(), fileName];
   const recent = addDays(getToday(), -150);
   const dated = texts.filter((text) => /\b20\d\d\b/.test(text));
-  const year = /\b20\d\d\b/.exec(dated[0] ?? "")?.[0];
-  return (year && (parsePeriod(dated[0], recent)?.day ?? [`${year}-07-01`, recent].sort()[0])) || recent;
+  const text = dated.find((other) => !isUpdateNotice(other) || parsePeriod(other, recent)?.until) ?? dated[0];
+  if (!text) return recent;
+  const period = parsePeriod(text, recent);
+  if (!period) return [`${/\b20\d\d\b/.exec(text)[0]}-07-02`, recent].sort()[0];
+  if (period.until) return formatDay((Date.parse(period.day) + Date.parse(period.until)) / 2);
+  // The meetings took place in the twelve months before an update.
+  return isUpdateNotice(text) ? addDays(period.day, -182) : period.day;
 }
 
 function findTables(sheet, fileName, findBoard) {
@@ -201,9 +208,18 @@ function guessRoles(tables, findBoard) {
     // « Dossiers discutés » is the total, unless « Dossiers enregistrés » completes it.
     if (!isPerCase && counts("discussed").length + counts("recorded").length === 1) assign("cases", ...counts("discussed"), ...counts("recorded"));
     for (const role of ["first_presentations", "new_patients", "recorded", "discussed"]) assign(role, counts(role)[0]);
+    assign("physicians", headed(named("physicians").filter(isCounts), /\b(medecins?|praticiens)\b/));
     for (const role of ["physicians", "mean_physicians", "meetings"]) assign(role, named(role).find(isCounts));
     for (const role of isPerCase ? ["quorum"] : ["quorum", "held"]) assign(role, named(role).find((column) => isMostly(column, (cell) => parseAnswer(cell) >= 0)));
+    if (isPerCase) assign("held", named("held").find((column) => column.cells.some(isWithdrawn)), headed(named("held"), /\btenue\b/));
     if (!isPerCase && !has("discussed")) assign("cases", named(undefined).find(isCounts));
+    // « Anciens dossiers » beside « Nouveaux dossiers » is only a part of the total.
+    const followUps = headed(plain.filter((column) => roles[column.key] === "cases"), /^(?!.*\b(total|nouveaux)\b).*\b(anciens?|suivis|revus)\b/);
+    if (followUps && (has("new_patients") || has("first_presentations"))) {
+      const total = counts("cases")[0] ?? counts("total")[0];
+      roles[followUps.key] = total ? "" : "follow_ups";
+      assign("cases", total);
+    }
   }
   const describe = ({ names }) => getDistinct(names).slice(0, 3).join(", ") + (getDistinct(names).length > 3 ? "…" : "");
   return { roles, isPerCase, headings: Object.fromEntries(columns.map((column) => [column.key, describe(column)])) };
