@@ -226,6 +226,7 @@ class Migration(migrations.Migration):
                 ('physicians', models.PositiveIntegerField(null=True, verbose_name='présences de médecins')),
                 ('quorums', models.PositiveIntegerField(null=True, verbose_name='séances avec quorum')),
                 ('on', models.DateField(verbose_name='le')),
+                ('until', models.DateField(null=True, verbose_name='jusqu’au')),
                 ('rank', models.PositiveSmallIntegerField(default=0, verbose_name='rang dans la journée')),
             ],
             options={

@@ -130,7 +130,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddField(
             model_name='agendadocument',
-            name='minutes_of',
+            name='source_meeting',
             field=models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='governance.meeting'),
         ),
         migrations.AddField(

@@ -235,7 +235,7 @@ class Migration(migrations.Migration):
             name='Resignation',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('letter_on', models.DateField(blank=True, null=True, verbose_name='lettre du')),
+                ('letter_date', models.DateField(blank=True, null=True, verbose_name='lettre du')),
                 ('received_on', models.DateField(verbose_name='reçue le')),
                 ('effective_on', models.DateField(verbose_name='date d’effet')),
                 ('signatory', models.CharField(blank=True, max_length=120, verbose_name='signataire')),

@@ -276,7 +276,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='resignation',
-            constraint=models.CheckConstraint(condition=models.Q(('letter_on__lte', models.F('received_on'))), name='resignation_written_before_received', violation_error_message='La date de réception ne peut pas précéder la date de la lettre.'),
+            constraint=models.CheckConstraint(condition=models.Q(('letter_date__lte', models.F('received_on'))), name='resignation_written_before_received', violation_error_message='La date de réception ne peut pas précéder la date de la lettre.'),
         ),
         migrations.AddConstraint(
             model_name='signature',

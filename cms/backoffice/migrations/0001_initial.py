@@ -44,7 +44,7 @@ class Migration(migrations.Migration):
                 ('key', models.CharField(max_length=40, verbose_name='ligne')),
                 ('field', models.CharField(max_length=60, verbose_name='colonne')),
                 ('name', models.CharField(max_length=255, verbose_name='nom du fichier')),
-                ('file', models.FileField(max_length=255, storage=cms.storage.private_storage.private_storage, upload_to='corbeille/', verbose_name='copie')),
+                ('file', models.FileField(max_length=255, storage=cms.storage.private_storage.private_storage, upload_to='trash/', verbose_name='copie')),
                 ('record', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='files', to='backoffice.deletedrecord', verbose_name='élément')),
             ],
             options={

@@ -46,7 +46,7 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('kind', models.CharField(choices=[('rules', 'Règlement intérieur'), ('welcome', 'Livret d’accueil'), ('other', 'Autre document')], max_length=8, verbose_name='nature')),
                 ('title', models.CharField(help_text='Visible par les participants.', max_length=120, verbose_name='titre')),
-                ('file', models.FileField(storage=cms.storage.private_storage.private_storage, upload_to='quality/papers/', verbose_name='fichier')),
+                ('file', models.FileField(storage=cms.storage.private_storage.private_storage, upload_to='quality/documents/', verbose_name='fichier')),
                 ('in_use', models.BooleanField(default=True, help_text='Décochez pour conserver le document sans le diffuser.', verbose_name='joint aux convocations')),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifié le')),
             ],

@@ -178,7 +178,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('kind', models.CharField(choices=[('attendance', 'Feuille de présence signée'), ('agreement', 'Conventions signées de tous les payeurs'), ('convened', 'Convocations envoyées hors du site'), ('invoices', 'Factures de toutes les places, établies hors du site'), ('levels', 'Évaluations des acquis, sur papier'), ('opinions', 'Questionnaires d’avis, sur papier'), ('other', 'Autre document')], max_length=10, verbose_name='nature')),
-                ('file', models.FileField(storage=cms.storage.private_storage.private_storage, upload_to='registration/papers/', verbose_name='fichier')),
+                ('file', models.FileField(storage=cms.storage.private_storage.private_storage, upload_to='registration/documents/', verbose_name='fichier')),
                 ('added_at', models.DateTimeField(auto_now_add=True, verbose_name='ajouté le')),
                 ('added_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='ajouté par')),
                 ('session', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='signed_documents', to='catalogue.coursesession', verbose_name='session')),
