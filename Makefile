@@ -122,6 +122,11 @@ test-next: ## Run the quick tests on the newest Django and Wagtail, in var/next 
 template-digests: $(VENV)/.dev ## Record that our overrides of Wagtail's and allauth's templates were compared with theirs
 	$(TEST_ENV) WRITE_TEMPLATE_DIGESTS=1 $(BIN)/pytest -q tests/project/test_patches.py -k overridden_templates
 
+.PHONY: docs
+docs: $(VENV)/.docs ## Build the documentation and the user manual as one site, in var/docs
+	$(BIN)/mkdocs build
+	@echo "To read it: python3 -m http.server --bind 127.0.0.1 --directory var/docs 8080"
+
 .PHONY: screenshots
 screenshots: $(VENV)/.dev ## Retake the screenshots of the manual and the README, while `make run` serves the demonstration; needs Chromium
 	$(MANAGE) take_screenshots
@@ -137,6 +142,7 @@ lock: $(VENV)/bin/python ## Pin the dependencies of pyproject.toml in requiremen
 	$(BIN)/pip install --quiet --disable-pip-version-check uv
 	$(LOCK) -o requirements/base.txt
 	$(LOCK) -c requirements/base.txt --group dev --extra s3 -o requirements/dev.txt
+	$(COMPILE) -c requirements/dev.txt --group docs -o requirements/docs.txt
 	$(LOCK) -c requirements/base.txt --extra redis -o requirements/redis.txt
 	$(LOCK) -c requirements/base.txt --extra s3 -o requirements/s3.txt
 
@@ -160,8 +166,9 @@ include benchmarks/benchmarks.mk
 
 APPS := association care cms knowledge newsletter observatory steering training
 COVERAGE := $(BIN)/coverage report --format=total --precision=1
-LOCK := $(BIN)/uv pip compile pyproject.toml --universal --python-version 3.11 --generate-hashes --quiet \
+COMPILE := $(BIN)/uv pip compile --universal --python-version 3.11 --generate-hashes --quiet \
 	--no-header --no-annotate $(if $(UPGRADE),--upgrade)
+LOCK := $(COMPILE) pyproject.toml
 MAKE_TABLES := $(MANAGE) migrate --one-by-one --verbosity 0 && $(MANAGE) schema
 NEW_SITE := env -u DATABASE_URL DEMO=0 DATA_DIR=var/schema
 NEXT := var/next
@@ -204,6 +211,10 @@ $(VENV)/bin/python:
 $(VENV)/.run: requirements/base.txt | $(VENV)/bin/python
 	@echo "Installation des paquets Python, une à deux minutes la première fois"
 	@$(PIP_INSTALL) requirements/base.txt
+	@touch $@
+
+$(VENV)/.docs: requirements/docs.txt | $(VENV)/bin/python
+	$(PIP_INSTALL) requirements/docs.txt
 	@touch $@
 
 $(VENV)/.dev: requirements/dev.txt | $(VENV)/bin/python

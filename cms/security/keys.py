@@ -1,4 +1,4 @@
-"""Signing, hashing and encryption with SECRET_KEY and DATA_KEY (docs/operations.md, « Keys »).
+"""Signing, hashing and encryption with SECRET_KEY and DATA_KEY (“Rotate the keys” in docs/runbook.md).
 
 SECRET_KEY signs what expires or can be regenerated: sessions, links and backups. DATA_KEY protects long-lived
 data: second factors and the hashes of e-mail addresses. Either can be rotated. Data made with an old key

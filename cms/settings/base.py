@@ -24,7 +24,7 @@ DEBUG = False
 # The address that gunicorn listens on, for the nginx configuration. gunicorn.conf.py reads the same
 # variables.
 BIND = env.str("BIND", default=f"127.0.0.1:{env.int('PORT', default=8000)}")
-# Previous keys, newest first. What they signed or encrypted stays readable (docs/operations.md, « Keys »).
+# Previous keys, newest first. What they signed or encrypted stays readable (docs/runbook.md).
 SECRET_KEY_FALLBACKS = env.list("SECRET_KEY_FALLBACKS", default=[])
 DATA_KEY_FALLBACKS = env.list("DATA_KEY_FALLBACKS", default=[])
 SITE_URL = env.str("SITE_URL", default=f"http://localhost:{env.int('PORT', default=8000)}").rstrip("/")

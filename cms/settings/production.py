@@ -13,7 +13,7 @@ def _get_required(name: str, reason: str) -> str:
     value = env.str(name, default="")
     if not value:
         raise ImproperlyConfigured(
-            f"{name} is not set: {reason} See “Settings” in docs/operations.md "
+            f"{name} is not set: {reason} See docs/settings.md "
             "(or use `make run`, which sets DJANGO_SETTINGS_MODULE=cms.settings.dev)."
         )
     return value
@@ -52,7 +52,7 @@ SECURE_HSTS_SECONDS = env.int("SECURE_HSTS_SECONDS", default=31_536_000)
 SECURE_HSTS_INCLUDE_SUBDOMAINS = True
 SECURE_HSTS_PRELOAD = True
 if env.bool("BEHIND_PROXY", default=True):
-    # The proxy must set this header itself and drop the visitor's: see docs/operations.md.
+    # The proxy must set this header itself and drop the visitor's: see docs/hosting.md.
     SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")
     # Otherwise every visitor has the proxy's IP address, and one attacker's wrong passwords lock everybody
     # out.

@@ -1,4 +1,4 @@
-"""Tests that the files, commands and sections named in README.md and docs/ exist."""
+"""Tests that the files, commands, settings and sections named in README.md and docs/ exist."""
 
 import re
 
@@ -17,6 +17,10 @@ DOCUMENTS = {
         *sorted(ROOT.glob("docs/*.md")),
     ]
 }
+#: gunicorn and pytest set these variables themselves.
+INTERNAL_VARIABLES = {"STARTED_AT", "PYTEST_XDIST_WORKER"}
+#: boto3 reads these variables itself.
+LIBRARY_VARIABLES = {"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"}
 
 
 def find_references(pattern):
@@ -47,7 +51,7 @@ def test_referenced_commands_exist():
     ] == []
     assert [
         reference
-        for reference in find_references(r"manage\.py ([a-z_]+)")
+        for reference in find_references(r"(?:manage\.py|maillage manage) ([a-z_]+)")
         if reference[1] not in get_commands()
     ] == []
 
@@ -58,6 +62,20 @@ def test_linked_documents_and_sections_exist():
             linked = path.parent / name if name else path
             assert linked.exists(), f"{path.name}: {name}"
             assert not section or section in anchors(linked.read_text()), f"{path.name}: {name}#{section}"
+
+
+def test_documents_named_in_code_exist():
+    paths = sources("*.py", "*.html", "deploy/*", ".ci/*", "Makefile")
+    names = {name for path in paths for name in re.findall(r"\bdocs/[\w/-]+\.md", path.read_text())}
+    assert [name for name in names if not (ROOT / name).exists()] == []
+
+
+def test_settings_reference_lists_the_variables_that_are_read():
+    code = "".join(path.read_text() for path in sources("cms/settings/*.py", "gunicorn.conf.py", "manage.py"))
+    call = r"""(?:\benv\.\w+|environ\.\w+|_get_required)\(\s*["']([A-Z]\w+)"""
+    read = set(re.findall(call, code)) - INTERNAL_VARIABLES | LIBRARY_VARIABLES
+    first_cells = re.findall(r"^\| (`.+?) \|", DOCUMENTS[ROOT / "docs/settings.md"], re.M)
+    assert sorted(re.findall(r"\w+", " ".join(first_cells))) == sorted(read)
 
 
 def anchors(text):

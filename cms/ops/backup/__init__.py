@@ -1,4 +1,4 @@
-"""Backup and restore of the database and the uploaded files, as one signed archive (docs/operations.md).
+"""Backup and restore of the database and the uploaded files, as one signed archive (docs/runbook.md).
 
 The entry points are `services.back_up` and `services.restore`, which `manage.py backup` and `manage.py
 restore` call. An archive cannot be used to sign in: sessions and the bodies of confidential e-mails are

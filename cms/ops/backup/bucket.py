@@ -17,7 +17,7 @@ from django.db import connection
 MAX_VERSION_RETENTION_DAYS = 31
 #: The name of the private file that records which database the bucket belongs to.
 OWNER_MARKER_NAME = "database"
-DOCUMENTATION_HINT = "See “Files in an object store” in docs/operations.md."
+DOCUMENTATION_HINT = "See “Files in an object store” in docs/hosting.md."
 VERSIONS_RETAINED_TOO_LONG = (
     f"The bucket keeps removed files, erased ones included, for more than {MAX_VERSION_RETENTION_DAYS} days."
 )

@@ -27,7 +27,7 @@ def check_private_file_permissions(app_configs, **kwargs) -> list[Error]:
     return [
         Error(
             f"Other accounts of this machine can read private files, among them:\n{names}",
-            hint="chmod -R go= on the folders that hold them (docs/operations.md).",
+            hint="Run chmod -R go= on the folders that hold them.",
             id="backup.E001",
         )
     ]

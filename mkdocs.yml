@@ -1,0 +1,55 @@
+# The technical documentation and the user manual as one site: `make docs` writes it to var/docs.
+site_name: Maillage
+site_dir: var/docs
+strict: true
+hooks: [docs/mkdocs_hooks.py]
+
+theme:
+  name: material
+  font: false  # The default fonts come from Google.
+  favicon: static/img/favicon.svg
+  palette: {primary: teal}
+  features: [content.code.copy, navigation.tabs, navigation.footer]
+
+plugins:
+  - search: {lang: [en, fr]}
+
+markdown_extensions:
+  - pymdownx.superfences
+  - sane_lists
+  - toc:
+      permalink: true
+      # GitHub's anchors, so that links work in the repository too.
+      slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}
+
+validation:
+  omitted_files: warn
+  unrecognized_links: warn
+  anchors: warn
+
+# Paths start at the root of the repository. The hooks add the user manual.
+nav:
+  - Overview:
+      - README.md
+      - CHANGELOG.md
+      - docs/glossary.md
+  - Operations:
+      - docs/installation.md
+      - docs/runbook.md
+      - docs/monitoring.md
+      - docs/settings.md
+      - docs/hosting.md
+  - Security and compliance:
+      - docs/security.md
+      - docs/securite-rssi.md
+      - docs/privacy.md
+      - docs/accessibility.md
+      - SECURITY.md
+  - Development:
+      - CONTRIBUTING.md
+      - docs/architecture.md
+      - docs/decisions.md
+      - docs/api.md
+      - docs/funding-charter.md
+      - docs/releasing.md
+      - demo/data/README.md
