@@ -110,6 +110,10 @@ test-dates: $(VENV)/.dev ## Run the demonstration and the quick tests on awkward
 test-deep: $(VENV)/.dev ## Run the property tests on thirty times more examples, drawn at random
 	$(PYTEST) -m hypothesis --hypothesis-profile=deep
 
+.PHONY: test-install
+test-install: ## Install, upgrade, roll back and restore on two bare Debian machines; needs root, takes a quarter of an hour
+	.ci/test-install
+
 .PHONY: test-next
 test-next: ## Run the quick tests on the newest Django and Wagtail, in var/next (PYTHON=python3.12 or later)
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 12))' || \
@@ -143,16 +147,6 @@ lock: $(VENV)/bin/python ## Pin the dependencies of pyproject.toml in requiremen
 .PHONY: demo-remove
 demo-remove: ## Delete the demonstration's data (a site's own are in var/site)
 	@rm -rf var/demo
-
-##@ On a server
-
-.PHONY: upgrade
-upgrade: ## Back the site up, bring the new version, check it, restart, and say how to go back
-	@deploy/upgrade
-
-.PHONY: go-back
-go-back: ## Undo an upgrade: TO and ARCHIVE as it said, KEY if backups are encrypted
-	@deploy/upgrade back "$(TO)" "$(ARCHIVE)" $(KEY)
 
 include benchmarks/benchmarks.mk
 
