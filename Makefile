@@ -38,7 +38,7 @@ help:
 .PHONY: run
 run: prepare ## Install, load the demonstration (DEMO=0: an empty site) and serve it
 	@$(ANNOUNCE)
-	@PATH="$(CURDIR)/$(BIN):$$PATH" honcho start
+	@PATH="$(CURDIR)/$(BIN):$$PATH" honcho --procfile Procfile.local start
 
 .PHONY: dev
 dev: $(VENV)/.dev prepare ## The same for a developer: reload, DEBUG and the debug toolbar

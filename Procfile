@@ -1,2 +1,2 @@
-web: exec gunicorn cms.wsgi
-worker: exec python manage.py worker
+web: deploy/paas-start
+postdeploy: python manage.py prepare

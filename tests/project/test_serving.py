@@ -90,7 +90,7 @@ def is_responding(port):
 
 def test_make_run_serves_and_ctrl_c_stops_all_processes(url, tmp_path, processes):
     port = free_port()
-    honcho = launch(["honcho", "start"], environment(tmp_path, url, port), processes)
+    honcho = launch(["honcho", "--procfile", "Procfile.local", "start"], environment(tmp_path, url, port), processes)
     eventually(lambda: is_healthy(port))
 
     with urlopen(f"http://localhost:{port}/compte/login/") as page:

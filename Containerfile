@@ -1,0 +1,47 @@
+# One image for the web server and the worker: see docs/hosting.md.
+
+# The base can be any image of Debian 12. Its pg_dump must be at least as new as the PostgreSQL server.
+ARG BASE_IMAGE=docker.io/library/debian:12-slim
+
+FROM ${BASE_IMAGE} AS system
+RUN apt-get update \
+    && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \
+        ca-certificates media-types postgresql-client python3 tzdata \
+    && rm -rf /var/lib/apt/lists/* \
+    && useradd --uid 10001 --user-group --home-dir /var/lib/maillage --shell /usr/sbin/nologin maillage \
+    && install --directory --owner maillage --group maillage --mode 700 /var/lib/maillage /var/backups/maillage
+
+FROM system AS dependencies
+RUN apt-get update \
+    && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends python3-venv \
+    && python3 -m venv /opt/venv
+COPY requirements.txt /tmp/
+COPY requirements /tmp/requirements
+RUN /opt/venv/bin/pip install --no-cache-dir --disable-pip-version-check --require-hashes -r /tmp/requirements.txt
+
+FROM system
+COPY --from=dependencies /opt/venv /opt/venv
+ENV PATH=/opt/venv/bin:$PATH \
+    LANG=C.UTF-8 \
+    DJANGO_SETTINGS_MODULE=cms.settings.production \
+    DATA_DIR=/var/lib/maillage \
+    BIND=0.0.0.0:8000
+WORKDIR /opt/maillage
+COPY . .
+# Backups record the commit, and the image has no .git folder.
+ARG COMMIT=""
+# The code belongs to root, so the site can neither change it nor compile it. Collecting static files needs no
+# real key.
+RUN echo "$COMMIT" > COMMIT \
+    && python -m compileall -q . \
+    && DJANGO_SETTINGS_MODULE=cms.settings.base SECRET_KEY=unused DATA_KEY=unused DATA_DIR=/tmp/data \
+        python manage.py collectstatic --noinput \
+    && rm -rf /tmp/data \
+    && chmod -R a+rX .
+
+LABEL org.opencontainers.image.title=Maillage \
+    org.opencontainers.image.licenses=EUPL-1.2 \
+    org.opencontainers.image.revision=$COMMIT
+USER 10001:10001
+EXPOSE 8000
+CMD ["gunicorn", "cms.wsgi"]
