@@ -90,7 +90,9 @@ def is_responding(port):
 
 def test_make_run_serves_and_ctrl_c_stops_all_processes(url, tmp_path, processes):
     port = free_port()
-    honcho = launch(["honcho", "--procfile", "Procfile.local", "start"], environment(tmp_path, url, port), processes)
+    honcho = launch(
+        ["honcho", "--procfile", "Procfile.local", "start"], environment(tmp_path, url, port), processes
+    )
     eventually(lambda: is_healthy(port))
 
     with urlopen(f"http://localhost:{port}/compte/login/") as page:
@@ -103,6 +105,20 @@ def test_make_run_serves_and_ctrl_c_stops_all_processes(url, tmp_path, processes
     with pytest.raises(ProcessLookupError):
         os.killpg(honcho.pid, 0)
     assert not Worker.objects.using(ALIAS).filter(stopped_at=None).exists()
+
+
+@pytest.mark.parametrize("stopped", ["container", "worker"])
+def test_paas_processes_start_and_stop_together(url, tmp_path, processes, stopped):
+    port = free_port()
+    container = launch(["deploy/paas-start"], environment(tmp_path, url, port), processes)
+    eventually(lambda: is_healthy(port))
+    running = Worker.objects.using(ALIAS).filter(stopped_at=None)
+
+    os.kill(container.pid if stopped == "container" else running.get().pid, signal.SIGTERM)
+
+    container.wait(timeout=40)
+    assert not is_responding(port)
+    assert not running.exists()
 
 
 def test_200_parallel_sqlite_writes_all_succeed(url, tmp_path):
