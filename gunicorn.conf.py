@@ -1,6 +1,8 @@
 """How gunicorn serves the site. Everything a machine may want otherwise is read from the environment."""
 
 import os
+import shutil
+import tempfile
 import time
 
 bind = os.environ.get("BIND", f"127.0.0.1:{os.environ.get('PORT', '8000')}")
@@ -36,6 +38,15 @@ logconfig_dict = {
         "gunicorn.access": {"handlers": [], "level": "CRITICAL", "propagate": False},
     },
 }
+
+# The processes add up their Prometheus metrics through files, in a folder that lasts until gunicorn stops.
+if os.environ.get("METRICS_TOKEN"):
+    if "PROMETHEUS_MULTIPROC_DIR" not in os.environ:
+        os.environ["PROMETHEUS_MULTIPROC_DIR"] = tempfile.mkdtemp(prefix="maillage-metrics-")
+
+    def on_exit(server):
+        shutil.rmtree(os.environ["PROMETHEUS_MULTIPROC_DIR"], ignore_errors=True)
+
 
 # Nobody steers it while it runs, and two sites on one machine would share the socket.
 control_socket_disable = True

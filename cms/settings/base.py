@@ -7,7 +7,7 @@ import environ
 
 from cms.settings.accounts import *
 from cms.settings.csp import CONTENT_SECURITY_POLICY
-from cms.settings.databases import SHARED_CACHES, get_database_config, with_max_entries
+from cms.settings.databases import get_database_config, get_shared_cache_config
 from cms.settings.identity import get_psc_providers, get_sign_in_hosts
 from cms.settings.logs import get_logging_config
 from cms.settings.rate_limits import *
@@ -38,6 +38,7 @@ INSTALLED_APPS = [
     "cms.patches",
     "cms.ops.jobs.apps.JobsConfig",
     "cms.ops.backup.apps.BackupConfig",
+    "cms.ops.monitoring",
     "cms.mail.apps.OutboxConfig",
     "cms.links",
     "cms.site.pages.apps.PagesConfig",
@@ -108,6 +109,7 @@ INSTALLED_APPS = [
 
 MIDDLEWARE = [
     "cms.security.middleware.RequestReferenceMiddleware",
+    "cms.ops.monitoring.middleware.MonitoringMiddleware",
     "cms.security.middleware.HeadMiddleware",
     "cms.security.middleware.MalformedRequestMiddleware",
     "cms.site.page_cache.middleware.PageCacheMiddleware",
@@ -168,17 +170,24 @@ DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
 # Rate limits must be shared between processes, so the default cache is a database table.
 CACHES = {
-    "default": with_max_entries(env.cache("CACHE_URL", default="dbcache://django_cache")),
+    "default": {
+        "BACKEND": "django.core.cache.backends.db.DatabaseCache",
+        "LOCATION": "django_cache",
+        "OPTIONS": {"MAX_ENTRIES": 100_000},  # Culling a counter would reset its rate limit.
+    },
     # Image renditions are not cached: their table is prefetched with the images and is as fast as the cache.
     "renditions": {"BACKEND": "django.core.cache.backends.dummy.DummyCache"},
 }
+# Valkey or Redis holds only the version of the page cache, so the site works without it.
+if _cache_url := env.str("CACHE_URL", default=""):
+    CACHES["shared"] = get_shared_cache_config(_cache_url)
 
 # The page cache for visitors without a session. It is in memory and, with PAGE_FILES, on disk for nginx.
 PAGE_CACHE = env.bool("PAGE_CACHE", default=True)
 PAGE_CACHE_BYTES = env.int("PAGE_CACHE_MB", default=32) * 1024 * 1024
 PAGES_DIR = Path(env.str("PAGES_DIR", default=str(DATA_DIR / "pages")))
 # Several servers share the page cache version through their common cache. Files only suit a single server.
-PAGE_CACHE_STORE = "shared" if CACHES["default"]["BACKEND"] in SHARED_CACHES else "folder"
+PAGE_CACHE_STORE = "shared" if "shared" in CACHES else "folder"
 PAGE_FILES = env.bool("PAGE_FILES", default=False) and PAGE_CACHE_STORE == "folder"
 # gunicorn.conf.py sets this, so that pages cached before a restart, with other code or data, are discarded.
 PAGE_CACHE_START = env.str("STARTED_AT", default="")
@@ -381,7 +390,16 @@ MAINTENANCE = env.bool("MAINTENANCE", default=False)
 # Only the demo sets this. It adds noindex and a banner to every page, and is refused in production.
 DEMO = env.bool("DEMO", default=False)
 
+# Errors and failing health checks are reported to these addresses, and to Sentry or GlitchTip.
+ADMIN_EMAILS = [email.strip() for email in env.list("ADMIN_EMAILS", default=[])]
+SENTRY_DSN = env.str("SENTRY_DSN", default="")
+# The bearer token with which Prometheus reads /metrics. Without one, nothing is measured.
+METRICS_TOKEN = env.str("METRICS_TOKEN", default="")
+
 # SECURITY_SYSLOG also sends the security log to a SIEM: udp://host:514 or tcp://host:514.
 LOGGING = get_logging_config(
-    level=env.str("LOG_LEVEL", default="INFO"), security_syslog=env.str("SECURITY_SYSLOG", default="")
+    level=env.str("LOG_LEVEL", default="INFO"),
+    security_syslog=env.str("SECURITY_SYSLOG", default=""),
+    has_admin_emails=bool(ADMIN_EMAILS),
+    sentry_dsn=SENTRY_DSN,
 )

@@ -3,13 +3,7 @@
 from pathlib import Path
 
 import environ
-
-#: The cache backends that several servers can share, and whose `add` is atomic.
-SHARED_CACHES = (
-    "django.core.cache.backends.redis.RedisCache",
-    "django.core.cache.backends.memcached.PyMemcacheCache",
-    "django.core.cache.backends.memcached.PyLibMCCache",
-)
+from django.core.exceptions import ImproperlyConfigured
 
 
 def get_database_config(url: str, data_dir: Path, query_seconds: int = 0) -> dict:
@@ -33,14 +27,15 @@ def get_database_config(url: str, data_dir: Path, query_seconds: int = 0) -> dic
     return database
 
 
-def with_max_entries(cache: dict) -> dict:
-    """Raise the MAX_ENTRIES of a cache, because culling a rate limit counter would reset the limit.
-
-    Django's default is 300 entries. Redis has its own limits and does not accept this option.
-    """
-    if cache["BACKEND"].startswith("django.core.cache.backends.redis"):
-        return cache
-    return cache | {"OPTIONS": {"MAX_ENTRIES": 100_000} | cache.get("OPTIONS", {})}
+def get_shared_cache_config(url: str) -> dict:
+    """Return the CACHES entry for a Valkey or Redis server. A silent server is given up after a second."""
+    if not url.startswith(("redis://", "rediss://")):
+        raise ImproperlyConfigured("CACHE_URL is redis://host:6379/0, or rediss://… for TLS.")
+    return {
+        "BACKEND": "django.core.cache.backends.redis.RedisCache",
+        "LOCATION": url,
+        "OPTIONS": {"socket_connect_timeout": 1, "socket_timeout": 1},
+    }
 
 
 def get_sqlite_config(path: Path | str) -> dict:

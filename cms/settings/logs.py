@@ -1,11 +1,16 @@
-"""Logging configuration: JSON lines on stderr, and optionally the security log to a SIEM."""
+"""Logging configuration: JSON lines on stderr, and optionally error reports and a SIEM."""
 
 
-def get_logging_config(*, level: str, security_syslog: str) -> dict:
+def get_logging_config(*, level: str, security_syslog: str, has_admin_emails: bool, sentry_dsn: str) -> dict:
     """Return the LOGGING setting. `security_syslog` is the URL of a syslog server, or ""."""
     handlers = {
         "stderr": {"class": "logging.StreamHandler", "formatter": "json", "filters": ["reference"]},
     }
+    if has_admin_emails:
+        handlers["email"] = {"()": "cms.ops.monitoring.error_reports.EmailHandler"}
+    if sentry_dsn:
+        handlers["sentry"] = {"()": "cms.ops.monitoring.error_reports.SentryHandler", "dsn": sentry_dsn}
+    root_handlers = list(handlers)
     if security_syslog:
         handlers["siem"] = {
             "()": "cms.ops.logs.make_syslog_handler",
@@ -18,7 +23,7 @@ def get_logging_config(*, level: str, security_syslog: str) -> dict:
         "filters": {"reference": {"()": "cms.ops.logs.ReferenceFilter"}},
         "formatters": {"json": {"()": "cms.ops.logs.JSONFormatter"}},
         "handlers": handlers,
-        "root": {"handlers": ["stderr"], "level": level},
+        "root": {"handlers": root_handlers, "level": level},
         "loggers": {
             "django.server": {"handlers": ["stderr"], "level": "INFO", "propagate": False},
             # A rejected upload or a wrong URL is not an incident.

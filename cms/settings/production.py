@@ -6,7 +6,7 @@ from urllib.parse import urlsplit
 from django.core.exceptions import ImproperlyConfigured
 
 from cms.settings.base import *
-from cms.settings.base import DEMO, NEWSLETTER_WEBHOOK_SECRET, STORAGES, env
+from cms.settings.base import DEMO, METRICS_TOKEN, NEWSLETTER_WEBHOOK_SECRET, STORAGES, env
 
 
 def _get_required(name: str, reason: str) -> str:
@@ -32,6 +32,8 @@ if DATA_KEY == SECRET_KEY:
     raise ImproperlyConfigured("DATA_KEY must be another key than SECRET_KEY.")
 if NEWSLETTER_WEBHOOK_SECRET and len(NEWSLETTER_WEBHOOK_SECRET.rpartition(":")[2]) < 20:
     raise ImproperlyConfigured("NEWSLETTER_WEBHOOK_SECRET is too short: a password of 20 random characters.")
+if METRICS_TOKEN and len(METRICS_TOKEN) < 20:
+    raise ImproperlyConfigured("METRICS_TOKEN is too short: at least 20 random characters.")
 SITE_URL = _get_required("SITE_URL", "it is the public address, https://…, used in links.").rstrip("/")
 ALLOWED_HOSTS = [
     host for host in _get_required("ALLOWED_HOSTS", "it lists the host names served.").split(",") if host

@@ -48,6 +48,7 @@ def start(folder, **environment):
         ({"DATA_KEY": ""}, "DATA_KEY is not set"),
         ({"DATA_KEY": GOOD["SECRET_KEY"]}, "DATA_KEY must be another key"),
         ({"NEWSLETTER_WEBHOOK_SECRET": "reseau:secret"}, "NEWSLETTER_WEBHOOK_SECRET is too short"),
+        ({"METRICS_TOKEN": "secret"}, "METRICS_TOKEN is too short"),
         ({"SITE_URL": ""}, "SITE_URL is not set"),
         ({"ALLOWED_HOSTS": ""}, "ALLOWED_HOSTS is not set"),
         ({"ALLOWED_HOSTS": "*"}, "ALLOWED_HOSTS must name"),

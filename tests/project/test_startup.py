@@ -8,6 +8,7 @@ pytestmark = pytest.mark.slow
 
 #: These are slow to load and rarely used, so they are imported inside the functions that need them.
 LOADED_WHEN_USED = {"bankfile", "dns", "icalendar", "openpyxl", "pycamt", "qrcode", "typst"}
+LOADED_WHEN_USED |= {"prometheus_client", "sentry_sdk"}
 
 CHECK = """
 import sys

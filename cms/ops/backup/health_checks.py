@@ -29,8 +29,8 @@ def is_daily_backup_configured() -> bool:
 def check_backup() -> dict:
     """Fail if the worker's last backup failed. "age_h" is the age of the last run in hours, or None.
 
-    If no daily backup is configured, the result has an "advice". This is not a failure, because a load
-    balancer would then take the site out of service.
+    If no daily backup is configured, the result has an "advice". This is not a failure, because the
+    host may back up the whole machine.
     """
     job = PeriodicJob.objects.filter(pk=BACKUP_JOB_NAME).exclude(last_finished_at=None).first()
     age = job and round((timezone.now() - job.last_finished_at).total_seconds() / 3600)

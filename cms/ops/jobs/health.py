@@ -1,4 +1,4 @@
-"""Health checks of the installation, for a load balancer or a monitoring probe.
+"""Health checks of the installation, which tell whether it needs attention.
 
 A check is read-only and returns a dict with an "ok" key and its measurements. It may add "advice", a French
 sentence for administrators. `manage.py health` prints all the results. /health/ shows them to users who have
@@ -11,7 +11,7 @@ from collections.abc import Callable
 from datetime import timedelta
 
 from django.conf import settings
-from django.core.cache import cache
+from django.core.cache import caches
 from django.db import connection
 from django.db.migrations.executor import MigrationExecutor
 from django.db.models.functions import Now
@@ -66,7 +66,8 @@ def check_migrations() -> dict:
 
 
 def check_cache() -> dict:
-    cache.get("health")
+    for cache in caches.all():
+        cache.get("health")
     return {"ok": True}
 
 
@@ -116,6 +117,11 @@ def run_health_checks() -> dict:
     for name, check in database_checks.items():
         results[name] = _run_check(name, check) if results["database"]["ok"] else {"ok": False}
     return {"ok": all(result["ok"] for result in results.values()), "checks": results}
+
+
+def can_serve() -> bool:
+    """Return whether this process can serve pages, which needs neither the worker nor the shared cache."""
+    return _run_check("database", check_database)["ok"] and _run_check("migrations", check_migrations)["ok"]
 
 
 def get_advice() -> list[str]:

@@ -4,19 +4,23 @@ See `versions` for the meaning of current(), begin(), end() and abandon().
 """
 
 import fcntl
+import logging
 import os
 import secrets
 import shutil
+import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import TextIO
 
 from django.conf import settings
-from django.core.cache import cache
+from django.core.cache import BaseCache, caches
 
 from cms.site.page_cache import versions
+
+logger = logging.getLogger(__name__)
 
 CLOSED = "closed"
 
@@ -136,17 +140,53 @@ VERSION_KEY = "page_cache.version"
 MARKER_KEYS = [f"page_cache.change.{number}" for number in range(32)]
 #: The marker used when all the others are taken. It suspends the cache for as long as a write can last.
 OVERFLOW_MARKER_KEY = "page_cache.crowd"
+RECONNECT_SECONDS = 1
 
 
 class SharedStore:
-    """A store that keeps the version in the shared cache (CACHE_URL), for sites on several machines.
+    """A store that keeps the version in Valkey or Redis (CACHE_URL), for sites on several machines.
 
-    Each machine caches pages in its own memory. The cache backend must have an atomic `add` (Redis,
-    Memcached) and must be empty after a restart: an old version that reappeared would bring back its stale
-    pages.
+    Each machine caches pages in its own memory. While the server does not answer, there is no version: pages
+    are rendered and writes go on. A thread waits for it, then starts a new version, because the server may
+    have kept the one from before those writes.
     """
 
+    def __init__(self) -> None:
+        self.reconnection: threading.Thread | None = None
+
     def current(self) -> str | None:
+        return self._try(self._read_version)
+
+    def begin(self) -> str:
+        return self._try(self._add_marker) or ""
+
+    def end(self, marker: str) -> None:
+        self._try(self._remove_marker, marker)
+
+    def _try(self, operation: Callable[..., str | None], *arguments: str) -> str | None:
+        """Run an operation on the server. Return None if it fails, or at once during a known outage."""
+        if self.reconnection and self.reconnection.is_alive():
+            return None
+        try:
+            return operation(caches["shared"], *arguments)
+        except Exception:
+            logger.exception("The shared cache does not answer: pages are served without it")
+            self.reconnection = threading.Thread(target=self._reconnect, name="shared-cache", daemon=True)
+            self.reconnection.start()
+            return None
+
+    def _reconnect(self) -> None:
+        while True:
+            time.sleep(RECONNECT_SECONDS)
+            with suppress(Exception):
+                self._remove_marker(caches["shared"], "")
+                break
+        self.reconnection = None
+        self.end("")  # A write may have ended, and been skipped, since the call above.
+        logger.info("The shared cache answers again")
+
+    @staticmethod
+    def _read_version(cache: BaseCache) -> str | None:
         entries = cache.get_many([VERSION_KEY, OVERFLOW_MARKER_KEY, *MARKER_KEYS])
         version = entries.pop(VERSION_KEY, None)
         if entries:
@@ -155,7 +195,8 @@ class SharedStore:
             cache.add(VERSION_KEY, versions.make_version(), timeout=None)
         return version
 
-    def begin(self) -> str:
+    @staticmethod
+    def _add_marker(cache: BaseCache) -> str:
         token = versions.make_version()
         free_markers = (
             marker
@@ -169,10 +210,11 @@ class SharedStore:
         cache.set(VERSION_KEY, token, timeout=None)
         return marker
 
-    def end(self, marker: str) -> None:
+    @staticmethod
+    def _remove_marker(cache: BaseCache, marker: str) -> None:
         # The version changes again, in case the write lasted longer than its marker.
         cache.set(VERSION_KEY, versions.make_version(), timeout=None)
-        if marker != OVERFLOW_MARKER_KEY:
+        if marker in MARKER_KEYS:
             cache.delete(marker)
 
     def abandon(self, marker: str) -> None:

@@ -1,6 +1,6 @@
 """A subprocess that submits several wrong passwords concurrently.
 
-    python -m tests.association.people.accounts.drill EMAIL THREADS
+    python -m tests.association.people.accounts.drill EMAIL THREADS [local-cache]
 
 It prints "ready", waits for a line on stdin, then prints how many passwords were actually checked.
 """
@@ -11,6 +11,7 @@ import threading
 from importlib import import_module
 
 import django
+from django.conf import settings
 
 compared = 0
 counting = threading.Lock()
@@ -41,6 +42,8 @@ def attempt(address, number):
 
 def main(address, threads):
     os.environ.setdefault("ALLOWED_HOSTS", "testserver")
+    if "local-cache" in sys.argv:
+        settings.CACHES["default"] = {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}
     django.setup()
     count()
     workers = [threading.Thread(target=attempt, args=(address, number)) for number in range(threads)]

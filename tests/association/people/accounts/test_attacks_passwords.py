@@ -10,7 +10,6 @@ from django.test import Client
 from django.utils import timezone
 
 from association.people.models import User
-from cms.settings.databases import with_max_entries
 from tests.association.people.accounts.doing import CHOSEN, PASSWORD, is_signed_in, sign_in
 from tests.cms.mail.reading import link_in, mailed
 from tests.factories import UserFactory
@@ -35,11 +34,9 @@ def post_wrong_passwords(client, user, times=1, **headers):
         )
 
 
-@pytest.mark.parametrize(
-    ("cache_url", "holds"), [("dbcache://django_cache", True), ("locmemcache://", False)]
-)
+@pytest.mark.parametrize(("options", "holds"), [([], True), (["local-cache"], False)])
 @pytest.mark.django_db(transaction=True)
-def test_rate_limit_holds_across_processes(tmp_path, cache_url, holds):
+def test_rate_limit_holds_across_processes(tmp_path, options, holds):
     """Fifty concurrent attempts in four processes stay within the limit.
 
     As a negative control, a per-process cache lets more through.
@@ -50,8 +47,8 @@ def test_rate_limit_holds_across_processes(tmp_path, cache_url, holds):
         user.set_password(PASSWORD)
         user.save(using=ALIAS)
         EmailAddress.objects.using(ALIAS).create(user=user, email=email, verified=True, primary=True)
-        env = environment(tmp_path, url, CACHE_URL=cache_url, LOG_LEVEL="ERROR", ALLOWED_HOSTS="testserver")
-        arguments = ["-m", "tests.association.people.accounts.drill", email, str(THREADS)]
+        env = environment(tmp_path, url, LOG_LEVEL="ERROR", ALLOWED_HOSTS="testserver")
+        arguments = ["-m", "tests.association.people.accounts.drill", email, str(THREADS), *options]
         pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
         processes = [python(*arguments, env=env, text=True, **pipes) for _ in range(PROCESSES)]
         assert [process.stdout.readline() for process in processes] == ["ready\n"] * PROCESSES
@@ -192,15 +189,6 @@ def test_lockout_after_five_failures_survives_cache_flooding(client, site):
     cache.set_many({f"encombrement-{number}": number for number in range(900)})
     assert "Trop de tentatives" in sign_in(client, user).text
     assert not is_signed_in(client)
-
-
-def test_redis_cache_gets_no_unsupported_option():
-    redis = {"BACKEND": "django.core.cache.backends.redis.RedisCache", "LOCATION": "redis://cache:6379/0"}
-    assert with_max_entries(redis) == redis
-    assert (
-        with_max_entries({"BACKEND": "django.core.cache.backends.db.DatabaseCache"})["OPTIONS"]["MAX_ENTRIES"]
-        > 300
-    )
 
 
 @pytest.mark.django_db

@@ -249,7 +249,7 @@ class TestShared:
     @pytest.fixture(autouse=True)
     def caches(self, settings, tmp_path):
         backend = "django.core.cache.backends.filebased.FileBasedCache"
-        settings.CACHES = settings.CACHES | {"default": {"BACKEND": backend, "LOCATION": tmp_path / "cache"}}
+        settings.CACHES = settings.CACHES | {"shared": {"BACKEND": backend, "LOCATION": tmp_path / "cache"}}
 
     @pytest.fixture
     def machines(self):
@@ -288,11 +288,11 @@ class TestShared:
         assert there.current() is None
 
     def test_cleared_cache_gets_new_version(self, machines):
-        from django.core.cache import cache
+        from django.core.cache import caches
 
         here, there = machines
         here.current()
         before = here.current()
-        cache.clear()
+        caches["shared"].clear()
         there.current()
         assert here.current() not in (None, before)

@@ -1,0 +1,213 @@
+"""Logging handlers that report errors to the administrators by e-mail, and to Sentry or GlitchTip.
+
+A report is built from a short list of safe values. It never has the message of an exception, local variables,
+the URL or the data of a request, because any of them may be personal. Its reference leads to the log.
+"""
+
+import hashlib
+import logging
+import socket
+import threading
+import time
+from datetime import UTC, datetime
+from email.message import EmailMessage
+from email.policy import SMTP
+from email.utils import formatdate, make_msgid, parseaddr
+from functools import cached_property
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from django.conf import settings
+
+from cms.mail.transports import (
+    ConnectionInterruptedError,
+    MessageRefusedError,
+    ServerUnreachableError,
+    make_transport,
+    require_envelope_address,
+)
+from cms.ops.logs import describe_error, redact_personal_data, request_reference
+
+logger = logging.getLogger(__name__)
+
+MAX_EMAILS_PER_DAY = 20
+#: A process waits this long before it looks at the same error again, for example to retry a failed e-mail.
+RETRY_SECONDS = 3600
+EMAIL_FOOTER = (
+    "The details are in the log of that machine (maillage logs): search for the reference or the time.\n"
+    "This error will not be e-mailed again today."
+)
+
+
+def is_incident(record: logging.LogRecord) -> bool:
+    """Return whether a record is a fault of the site, rather than a bad request or a deliberate 503."""
+    if record.name == "django.request":
+        return get_exception(record) is not None
+    return not record.name.startswith("django.security.")
+
+
+def get_exception(record: logging.LogRecord) -> BaseException | None:
+    return record.exc_info[1] if record.exc_info else None
+
+
+def get_title(record: logging.LogRecord) -> str:
+    """Return our own log message. A library's is left out, because it may quote a URL or a name."""
+    path = Path(record.pathname)
+    if path.is_relative_to(settings.BASE_DIR) and "site-packages" not in path.parts:
+        return " ".join(redact_personal_data(record.getMessage()).split())
+    error = get_exception(record)
+    return f"{type(error).__name__ if error else 'Error'} in {record.name}"
+
+
+def get_tags(record: logging.LogRecord) -> dict[str, str]:
+    """Return where an error happened. The route is the URL pattern, without the values of its arguments."""
+    match = getattr(getattr(record, "request", None), "resolver_match", None)
+    tags = {"reference": request_reference.get(), "route": match and f"/{match.route}"}
+    return {name: str(value) for name, value in (tags | getattr(record, "fields", {})).items() if value}
+
+
+def get_fingerprint(record: logging.LogRecord) -> str:
+    """Return a hash that the occurrences of one error share, whichever page or row they concern."""
+    error = get_exception(record)
+    origin = error and describe_error(error, max_frames=1)
+    parts = (record.name, record.lineno, origin, getattr(record, "fields", None))
+    return hashlib.sha256(repr(parts).encode()).hexdigest()[:16]
+
+
+class EmailHandler(logging.Handler):
+    """A handler that e-mails each error to ADMIN_EMAILS once a day, and at most MAX_EMAILS_PER_DAY in all.
+
+    It uses neither the outbox nor the cache, because the database or the worker may be what failed.
+    """
+
+    def __init__(self) -> None:
+        super().__init__(logging.ERROR)
+        self.addFilter(is_incident)
+        self.retry_times: dict[str, float] = {}
+
+    def emit(self, record: logging.LogRecord) -> None:
+        try:
+            fingerprint = get_fingerprint(record)
+            if time.monotonic() < self.retry_times.get(fingerprint, 0):
+                return
+            self.retry_times[fingerprint] = time.monotonic() + RETRY_SECONDS
+            marker = settings.DATA_DIR / "reported-errors" / f"{datetime.now(UTC):%F}.{fingerprint}"
+            if claim_marker(marker):
+                # The visitor does not wait for the mail server. A command does, before it exits.
+                arguments = (build_email(record), marker)
+                threading.Thread(target=_send_or_release, args=arguments, name="report", daemon=False).start()
+        except Exception:  # noqa: BLE001 (logging must never raise)
+            self.handleError(record)
+
+
+def claim_marker(marker: Path) -> bool:
+    """Create the file by which a machine's processes know that an error was e-mailed today.
+
+    Return False if it exists or if the day's limit is reached. Delete the markers of earlier days.
+    """
+    try:
+        marker.parent.mkdir(exist_ok=True)
+        for path in marker.parent.iterdir():
+            if path.stem != marker.stem:
+                path.unlink(missing_ok=True)
+        if len(list(marker.parent.iterdir())) >= MAX_EMAILS_PER_DAY:
+            return False
+        marker.touch(exist_ok=False)
+    except OSError as error:
+        return not isinstance(error, FileExistsError)  # A full disk must be reported too.
+    return True
+
+
+def build_email(record: logging.LogRecord) -> EmailMessage:
+    host, error = urlsplit(settings.SITE_URL).hostname, get_exception(record)
+    details = {
+        "time": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="seconds"),
+        "machine": socket.gethostname(),
+        **get_tags(record),
+        "code": describe_error(error) if error else f"{record.name}:{record.lineno}",
+    }
+    lines = [f"{name.capitalize()}: {value}" for name, value in details.items()]
+    message = EmailMessage(SMTP.clone(cte_type="7bit"))
+    message["Subject"] = f"[{host}] {get_title(record)[:150]}"
+    message["From"], message["To"] = settings.DEFAULT_FROM_EMAIL, ", ".join(settings.ADMIN_EMAILS)
+    message["Date"], message["Message-ID"] = formatdate(), make_msgid(domain=host)
+    message["Auto-Submitted"] = "auto-generated"
+    message.set_content("\n".join([get_title(record), "", *lines, "", EMAIL_FOOTER]))
+    return message
+
+
+def send_to_administrators(message: EmailMessage) -> list[str]:
+    """Send a message straight to the mail server, and return the addresses for which it was accepted."""
+    transport, accepted = make_transport(), []
+    for email in settings.ADMIN_EMAILS:
+        try:
+            recipient = require_envelope_address(email)
+            transport.send_mail_from(require_envelope_address(parseaddr(settings.DEFAULT_FROM_EMAIL)[1]))
+            transport.read_mail_from_reply()
+            transport.send_rcpt_to(recipient)
+            transport.read_rcpt_to_reply()
+            transport.send_data_command()
+            transport.send(message.as_bytes())
+            transport.send_final_dot()
+            transport.read_final_reply()
+            accepted.append(email)
+        except (ServerUnreachableError, MessageRefusedError, ConnectionInterruptedError) as error:
+            logger.warning("An error report could not be e-mailed: %s", error)
+    transport.close()
+    return accepted
+
+
+def _send_or_release(message: EmailMessage, marker: Path) -> None:
+    if not send_to_administrators(message):
+        marker.unlink(missing_ok=True)
+
+
+class SentryHandler(logging.Handler):
+    """A handler that sends each error to Sentry or GlitchTip. The SDK is only imported at the first one.
+
+    The SDK's integrations are off: they would collect requests, queries and earlier log lines.
+    """
+
+    def __init__(self, dsn: str) -> None:
+        super().__init__(logging.ERROR)
+        self.addFilter(is_incident)
+        self.dsn = dsn
+
+    @cached_property
+    def client(self):
+        import sentry_sdk
+
+        from cms.ops.backup.services import get_product_version  # Logging is set up before the models load.
+
+        return sentry_sdk.Client(
+            self.dsn,
+            default_integrations=False,
+            auto_enabling_integrations=False,
+            auto_session_tracking=False,
+            include_local_variables=False,
+            environment=urlsplit(settings.SITE_URL).hostname,
+            release=f"maillage@{get_product_version()}",
+            project_root=str(settings.BASE_DIR),
+        )
+
+    def emit(self, record: logging.LogRecord) -> None:
+        try:
+            self.client.capture_event(self.build_event(record))
+        except Exception:  # noqa: BLE001 (logging must never raise)
+            self.handleError(record)
+
+    def build_event(self, record: logging.LogRecord) -> dict:
+        from sentry_sdk.utils import event_from_exception
+
+        event = {}
+        if error := get_exception(record):
+            event, _hint = event_from_exception(error, client_options=self.client.options)
+            for exception in event["exception"]["values"]:
+                exception["value"] = ""
+        tags = get_tags(record)
+        return event | {"level": "error", "logger": record.name, "message": get_title(record), "tags": tags}
+
+    def flush(self) -> None:
+        """Wait for the queued events. The logging module calls this when the process exits."""
+        if "client" in self.__dict__:
+            self.client.flush()

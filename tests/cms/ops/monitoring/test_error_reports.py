@@ -1,0 +1,128 @@
+"""Errors reach the administrators and Sentry, without personal data and without a flood."""
+
+import gzip
+import json
+import logging
+import threading
+from datetime import timedelta
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+import pytest
+import time_machine
+from django.core.management import CommandError, call_command
+from django.utils import timezone
+
+from association.people.declaration_link_views import RequestedDeclarationView
+from benchmarks.serving import free_port
+from cms.ops.jobs import heartbeat
+from cms.ops.jobs.models import Worker
+from cms.ops.monitoring.error_reports import MAX_EMAILS_PER_DAY, EmailHandler, SentryHandler
+from cms.ops.monitoring.tasks import report_failing_checks
+
+PRIVATE_VALUES = TOKEN, NAME, COOKIE, IP = "jeton-prive", "Dupont", "biscuit", "203.0.113.7"
+
+
+@pytest.fixture
+def break_page(client, db, monkeypatch):
+    """Return a function that requests a personal link whose view fails and quotes the visitor's name."""
+
+    def fail(view, request, token):
+        name = request.GET["name"]
+        raise ValueError(name)
+
+    monkeypatch.setattr(RequestedDeclarationView, "dispatch", fail)
+    client.raise_request_exception = False
+    client.cookies["other"] = COOKIE
+    return lambda: client.get(f"/declaration/{TOKEN}/", {"name": NAME}, REMOTE_ADDR=IP)
+
+
+def report(handler, job="backup"):
+    handler.handle(logging.makeLogRecord({"name": "cms", "msg": "Failed", "fields": {"job": job}}))
+
+
+def test_broken_page_is_emailed_once_without_personal_data(break_page, inbox, add_handler):
+    add_handler(EmailHandler())
+    first, _second = break_page(), break_page()
+    (message,) = inbox.read()
+    assert message["Subject"] == "[testserver] ValueError in django.request"
+    for expected in (first["X-Request-Reference"], "/declaration/<str:token>/", "test_error_reports.py:"):
+        assert expected in message.get_content()
+    assert [value for value in PRIVATE_VALUES if value in message.get_content()] == []
+
+
+def test_maintenance_and_forged_host_are_not_emailed(client, db, inbox, add_handler, settings):
+    add_handler(EmailHandler())
+    settings.MAINTENANCE = True
+    assert client.get("/").status_code == 503
+    settings.MAINTENANCE, settings.ALLOWED_HOSTS = False, ["testserver"]
+    assert client.get("/", HTTP_HOST="forged.example").status_code == 400
+    assert inbox.read() == []
+
+
+def test_processes_share_daily_limits(inbox):
+    with time_machine.travel(timezone.now(), tick=False) as clock:
+        for _process in range(3):
+            report(EmailHandler())
+        assert len(inbox.read()) == 1
+        for number in range(MAX_EMAILS_PER_DAY + 5):
+            report(EmailHandler(), job=number)
+        assert len(inbox.read()) == MAX_EMAILS_PER_DAY
+        clock.shift(timedelta(days=1))
+        report(EmailHandler())
+        assert len(inbox.read()) == MAX_EMAILS_PER_DAY + 1
+
+
+def test_error_is_emailed_later_after_mail_outage(inbox, settings):
+    port, settings.SMTP_PORT = settings.SMTP_PORT, free_port()
+    report(EmailHandler())
+    assert inbox.read() == []
+    settings.SMTP_PORT = port
+    report(EmailHandler())
+    assert len(inbox.read()) == 1
+
+
+def test_error_is_emailed_when_disk_is_unwritable(inbox, settings):
+    settings.DATA_DIR /= "missing"
+    handler = EmailHandler()
+    report(handler)
+    report(handler)
+    assert len(inbox.read()) == 1
+
+
+def test_failing_health_check_is_emailed_once_worker_has_caught_up(db, inbox, add_handler, monkeypatch):
+    add_handler(EmailHandler())
+    monkeypatch.setattr("cms.ops.jobs.health.check_disk", lambda: {"ok": False})
+    heartbeat.register_worker(Worker.Kind.WORKER)
+    report_failing_checks()
+    assert inbox.read() == []
+    Worker.objects.update(started_at=timezone.now() - timedelta(hours=1))
+    report_failing_checks()
+    assert [message["Subject"] for message in inbox.read()] == ["[testserver] The health check “disk” fails"]
+
+
+def test_command_sends_test_error_or_explains_why_not(inbox, settings):
+    call_command("send_test_error")
+    assert len(inbox) == 1
+    settings.SMTP_PORT = free_port()
+    with pytest.raises(CommandError, match="check EMAIL_URL"):
+        call_command("send_test_error")
+
+
+def test_sentry_gets_stack_trace_without_personal_data(break_page, add_handler):
+    envelopes = []
+
+    class Sentry(BaseHTTPRequestHandler):
+        def do_POST(self):
+            envelopes.append(gzip.decompress(self.rfile.read(int(self.headers["Content-Length"]))).decode())
+            self.send_response(200)
+            self.end_headers()
+
+    with HTTPServer(("127.0.0.1", 0), Sentry) as server:
+        threading.Thread(target=server.handle_request, daemon=True).start()
+        handler = add_handler(SentryHandler(f"http://key@127.0.0.1:{server.server_port}/1"))
+        response = break_page()
+        handler.client.close(timeout=30)
+    event = json.loads(envelopes[0].splitlines()[-1])
+    assert event["tags"]["reference"] == response["X-Request-Reference"]
+    assert event["exception"]["values"][0]["stacktrace"]["frames"][-1]["function"] == "fail"
+    assert [value for value in PRIVATE_VALUES if value in envelopes[0]] == []
