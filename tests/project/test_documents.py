@@ -18,9 +18,9 @@ DOCUMENTS = {
     ]
 }
 #: gunicorn and pytest set these variables themselves.
-INTERNAL_VARIABLES = {"STARTED_AT", "PYTEST_XDIST_WORKER"}
-#: boto3 reads these variables itself.
-LIBRARY_VARIABLES = {"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"}
+INTERNAL_VARIABLES = {"STARTED_AT", "PROMETHEUS_MULTIPROC_DIR", "PYTEST_XDIST_WORKER"}
+#: boto3 and the scripts of deploy/ read these variables.
+EXTERNAL_VARIABLES = {"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "NGINX_OPTIONS"}
 
 
 def find_references(pattern):
@@ -73,7 +73,7 @@ def test_documents_named_in_code_exist():
 def test_settings_reference_lists_the_variables_that_are_read():
     code = "".join(path.read_text() for path in sources("cms/settings/*.py", "gunicorn.conf.py", "manage.py"))
     call = r"""(?:\benv\.\w+|environ\.\w+|_get_required)\(\s*["']([A-Z]\w+)"""
-    read = set(re.findall(call, code)) - INTERNAL_VARIABLES | LIBRARY_VARIABLES
+    read = set(re.findall(call, code)) - INTERNAL_VARIABLES | EXTERNAL_VARIABLES
     first_cells = re.findall(r"^\| (`.+?) \|", DOCUMENTS[ROOT / "docs/settings.md"], re.M)
     assert sorted(re.findall(r"\w+", " ".join(first_cells))) == sorted(read)
 
