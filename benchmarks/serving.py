@@ -17,7 +17,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 CONNECTIONS = 8
-#: The main configuration file of nginx, with the connection limits that docs/operations.md asks for.
+#: The main configuration file of nginx, with the connection limits that deploy/install sets.
 NGINX = """
 daemon off;
 worker_processes 1;

@@ -26,7 +26,7 @@ OBSOLETE_DATABASE_MESSAGE = (
     "Cette base de données a été créée par Maillage 0.4 ou une version antérieure, et ne peut pas être mise "
     "à jour. Elle n’a pas été modifiée.\n"
     "Démonstration : lancez « make demo-reset ».\n"
-    "Site réel : suivez « Database from before version 1.0 » dans docs/operations.md."
+    "Site réel : suivez « Database from before version 1.0 » dans docs/runbook.md."
 )
 
 
