@@ -5,17 +5,17 @@ strict: true
 hooks: [docs/mkdocs_hooks.py]
 
 theme:
-  name: material
-  font: false  # The default fonts come from Google.
-  favicon: static/img/favicon.svg
-  palette: {primary: teal}
-  features: [content.code.copy, navigation.tabs, navigation.footer]
+  name: readthedocs
+  highlightjs: false  # It would be loaded from a CDN.
+  sticky_navigation: false  # It would scroll the search box out of view.
+extra_css: [docs/mkdocs.css]
 
 plugins:
   - search: {lang: [en, fr]}
 
 markdown_extensions:
   - pymdownx.superfences
+  - pymdownx.highlight: {use_pygments: false}
   - sane_lists
   - toc:
       permalink: true

@@ -11,9 +11,9 @@ SOURCE_PATTERNS = (
     "LICENSE",
     "demo/data/README.md",
     "docs/**/*.md",
+    "docs/*.css",
     "docs/*.webp",
     "static/help/*",
-    "static/img/favicon.svg",
 )
 
 
@@ -23,7 +23,12 @@ def on_config(config):
     sections = {}
     for path in sorted(pages, key=lambda path: pages[path]["order"]):
         sections.setdefault(pages[path]["section"], []).append(str(path.relative_to(ROOT)))
-    config.nav.insert(1, {"Manuel d’utilisation": [{title: paths} for title, paths in sections.items()]})
+    config.nav.append({"Manuel d’utilisation": [{title: paths} for title, paths in sections.items()]})
+
+
+def on_page_markdown(markdown, page, **kwargs):
+    """Add a heading to the pages of the manual, whose title is in their front matter."""
+    return f"# {page.meta['title']}\n\n{markdown}" if "title" in page.meta else markdown
 
 
 def on_files(files, config):
