@@ -136,7 +136,7 @@ schema: $(VENV)/.dev ## Rewrite the SQL snapshots that fill an empty database; n
 lock: $(VENV)/bin/python ## Pin the dependencies of pyproject.toml in requirements/ (UPGRADE=1: to their latest versions)
 	$(BIN)/pip install --quiet --disable-pip-version-check uv
 	$(LOCK) -o requirements/base.txt
-	$(LOCK) -c requirements/base.txt --group dev --extra s3 -o requirements/dev.txt
+	$(LOCK) -c requirements/base.txt --group dev --extra s3 --extra redis -o requirements/dev.txt
 	$(LOCK) -c requirements/base.txt --extra redis -o requirements/redis.txt
 	$(LOCK) -c requirements/base.txt --extra s3 -o requirements/s3.txt
 

@@ -2,7 +2,7 @@
 
     make bench-catalogue     (python -m benchmarks.bench_catalogue)
 
-Each page is requested by a signed-in user, without the page cache, and compared with a minimal view. Times are
+Each page is requested by a signed-in user, without caching, and compared with a minimal view. Times are
 medians in milliseconds. `ratio_to_bare` is that of the catalogue at 5,000 sessions.
 """
 

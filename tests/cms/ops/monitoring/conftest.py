@@ -35,7 +35,7 @@ def inbox(settings, tmp_path):
 
 @pytest.fixture
 def add_handler(caplog):
-    """Return a function that adds a handler to the root logger, which gets request errors as in production."""
+    """Return a function that adds a root handler, which gets request errors as in production."""
     caplog.set_level(logging.ERROR, "django.request")
     root = logging.getLogger()
     handlers = []

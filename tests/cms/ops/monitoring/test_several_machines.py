@@ -122,7 +122,7 @@ def count_requests(port):
 
 
 def sign_in_across_nodes(first_port, second_port):
-    """Open the form on one node, send it to the other, and return the first one's status for « Mon espace »."""
+    """Open the form on one node, send it to the other, and return the status of « Mon espace »."""
     user = UserFactory()
     user.password = PBKDF2PasswordHasher().encode(PASSWORD, "only-for-the-tests-of-salt", iterations=1)
     user.save()
@@ -155,8 +155,9 @@ def test_site_survives_loss_of_worker_cache_and_one_node(site, cluster, inbox):
 
     # A frozen cache keeps its version. Pages, changes and signing in go on, and no stale page comes back.
     rename(site.home, "Avant la panne", cluster)
-    version = versions.get_current_version()
+    version = eventually(versions.get_current_version)
     cluster.cache.send_signal(signal.SIGSTOP)
+    assert versions.get_current_version() is None
     rename(site.home, "Pendant la panne", cluster)
     assert sign_in_across_nodes(*cluster.ports) == 200
     eventually(lambda: any("shared cache does not answer" in message["Subject"] for message in inbox))
