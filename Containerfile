@@ -6,7 +6,7 @@ ARG BASE_IMAGE=docker.io/library/debian:12-slim
 FROM ${BASE_IMAGE} AS system
 RUN apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \
-        ca-certificates media-types postgresql-client python3 tzdata \
+        ca-certificates media-types openssh-client postgresql-client python3 tzdata \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --uid 10001 --user-group --home-dir /var/lib/maillage --shell /usr/sbin/nologin maillage \
     && install --directory --owner maillage --group maillage --mode 700 /var/lib/maillage /var/backups/maillage
