@@ -184,7 +184,7 @@ class SentryHandler(logging.Handler):
             default_integrations=False,
             auto_enabling_integrations=False,
             auto_session_tracking=False,
-            include_local_variables=False,
+            data_collection={"stack_frame_variables": False, "user_info": False},
             environment=urlsplit(settings.SITE_URL).hostname,
             release=f"maillage@{get_product_version()}",
             project_root=str(settings.BASE_DIR),

@@ -22,10 +22,11 @@ from cms.settings.databases import get_shared_cache_config
 from cms.site.page_cache import versions
 from tests import scratch
 from tests.cms.site.page_cache import servers
-from tests.cms.storage.test_object_store import ACCESS_KEY, SECRET_KEY, s3  # noqa: F401
 from tests.factories import UserFactory
 from tests.project.test_serving import PASSWORD, eventually
 from tests.project.test_settings import GOOD
+from tests.s3_server import ACCESS_KEY, SECRET_KEY
+from tests.s3_server import s3 as s3
 
 HAPROXY = shutil.which("haproxy", path=f"{os.environ['PATH']}:/usr/sbin")
 VALKEY = shutil.which("valkey-server") or shutil.which("redis-server")
@@ -34,7 +35,7 @@ METRICS_TOKEN = "only-for-the-tests-of-metrics"
 pytestmark = [
     pytest.mark.postgresql,
     pytest.mark.django_db(transaction=True),
-    pytest.mark.skipif(not (HAPROXY and VALKEY and shutil.which("weed")), reason="see .ci/run for servers"),
+    pytest.mark.skipif(not (HAPROXY and VALKEY), reason="needs apt-get install haproxy redis-server"),
 ]
 
 
@@ -60,7 +61,7 @@ def write_balancer_config(path, documented, port, node_ports):
 
 
 @pytest.fixture
-def cluster(s3, inbox, settings, tmp_path):  # noqa: F811
+def cluster(s3, inbox, settings, tmp_path):
     """Start the servers. The test process shares their services, as one more machine."""
     port, cache_port, node_ports = free_port(), free_port(), [free_port(), free_port()]
     cache_url, bucket = f"redis://127.0.0.1:{cache_port}/0", s3.create_bucket(Bucket="cluster").name
