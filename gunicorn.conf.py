@@ -1,5 +1,6 @@
 """The gunicorn configuration. The values that depend on the server come from environment variables."""
 
+import gc
 import os
 import shutil
 import tempfile
@@ -8,8 +9,15 @@ import time
 bind = os.environ.get("BIND", f"127.0.0.1:{os.environ.get('PORT', '8000')}")
 
 worker_class = "gthread"
-workers = int(os.environ.get("WEB_CONCURRENCY", "2"))
+# A 1 GB server gets a single worker: a second one costs about 70 MB with its database connections.
+memory_bytes = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
+workers = int(os.environ.get("WEB_CONCURRENCY", "2" if memory_bytes > 1.5 * 1024**3 else "1"))
 threads = int(os.environ.get("WEB_THREADS", "4"))
+# The master process imports the site once, and the workers share that memory. As a result, SIGHUP does not
+# load new code or settings: restart gunicorn instead.
+preload_app = True
+# Collecting while the site loads would leave holes in the shared pages, which each worker would then fill.
+gc.disable()
 
 # Each start invalidates the page cache, because the code or the data may have been replaced.
 raw_env = [f"STARTED_AT={time.time_ns()}"]
@@ -50,3 +58,9 @@ if os.environ.get("METRICS_TOKEN"):
 
 # The control socket is unused, and two sites on one server would share its path.
 control_socket_disable = True
+
+
+def pre_fork(server: object, worker: object) -> None:
+    """Hide the preloaded objects from the garbage collector, which would copy them by writing to them."""
+    gc.freeze()
+    gc.enable()

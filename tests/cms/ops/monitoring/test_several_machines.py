@@ -22,10 +22,11 @@ from cms.settings.databases import get_shared_cache_config
 from cms.site.page_cache import versions
 from tests import scratch
 from tests.cms.site.page_cache import servers
-from tests.cms.storage.test_object_store import ACCESS_KEY, SECRET_KEY, s3  # noqa: F401
 from tests.factories import UserFactory
 from tests.project.test_serving import PASSWORD, eventually
 from tests.project.test_settings import GOOD
+from tests.s3_server import ACCESS_KEY, SECRET_KEY
+from tests.s3_server import s3 as s3
 
 HAPROXY = shutil.which("haproxy", path=f"{os.environ['PATH']}:/usr/sbin")
 VALKEY = shutil.which("valkey-server") or shutil.which("redis-server")
@@ -34,7 +35,7 @@ METRICS_TOKEN = "only-for-the-tests-of-metrics"
 pytestmark = [
     pytest.mark.postgresql,
     pytest.mark.django_db(transaction=True),
-    pytest.mark.skipif(not (HAPROXY and VALKEY and shutil.which("weed")), reason="see .ci/run for servers"),
+    pytest.mark.skipif(not (HAPROXY and VALKEY), reason="needs apt-get install haproxy redis-server"),
 ]
 
 
@@ -60,7 +61,7 @@ def write_balancer_config(path, documented, port, node_ports):
 
 
 @pytest.fixture
-def cluster(s3, inbox, settings, tmp_path):  # noqa: F811
+def cluster(s3, inbox, settings, tmp_path):
     """Start the servers. The test process shares their services, as one more machine."""
     port, cache_port, node_ports = free_port(), free_port(), [free_port(), free_port()]
     cache_url, bucket = f"redis://127.0.0.1:{cache_port}/0", s3.create_bucket(Bucket="cluster").name
@@ -122,7 +123,7 @@ def count_requests(port):
 
 
 def sign_in_across_nodes(first_port, second_port):
-    """Open the form on one node, send it to the other, and return the first one's status for « Mon espace »."""
+    """Open the form on one node, send it to the other, and return the status of « Mon espace »."""
     user = UserFactory()
     user.password = PBKDF2PasswordHasher().encode(PASSWORD, "only-for-the-tests-of-salt", iterations=1)
     user.save()
@@ -155,8 +156,9 @@ def test_site_survives_loss_of_worker_cache_and_one_node(site, cluster, inbox):
 
     # A frozen cache keeps its version. Pages, changes and signing in go on, and no stale page comes back.
     rename(site.home, "Avant la panne", cluster)
-    version = versions.get_current_version()
+    version = eventually(versions.get_current_version)
     cluster.cache.send_signal(signal.SIGSTOP)
+    assert versions.get_current_version() is None
     rename(site.home, "Pendant la panne", cluster)
     assert sign_in_across_nodes(*cluster.ports) == 200
     eventually(lambda: any("shared cache does not answer" in message["Subject"] for message in inbox))
