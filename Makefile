@@ -112,6 +112,7 @@ test-deep: $(VENV)/.dev ## Run the property tests on thirty times more examples,
 
 .PHONY: test-install
 test-install: ## Install, upgrade, roll back and restore on two bare Debian machines; needs root, takes a quarter of an hour
+	shellcheck --external-sources deploy/install deploy/maillage deploy/common.sh
 	.ci/test-install
 
 .PHONY: test-next

@@ -111,7 +111,7 @@ build_release() {
 build_nginx_config() {
     local options
     read -ra options <<<"$(get_setting NGINX_OPTIONS)"
-    manage_release "$1" nginx_conf "${options[@]}" >"$scratch/site.conf"
+    manage_release "$1" MAINTENANCE=0 nginx_conf "${options[@]}" >"$scratch/site.conf"
     echo "events {} http { include $scratch/site.conf; }" >"$scratch/nginx.conf"
     nginx -t -q -c "$scratch/nginx.conf"
     cp "$scratch/site.conf" "$1/nginx.conf"
