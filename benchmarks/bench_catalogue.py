@@ -93,4 +93,4 @@ def fill(size):
 
 
 if __name__ == "__main__":
-    databases.run(benchmark, CACHE_URL="dummycache://")
+    databases.run(benchmark)
