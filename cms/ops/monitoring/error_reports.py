@@ -15,6 +15,7 @@ from email.policy import SMTP
 from email.utils import formatdate, make_msgid, parseaddr
 from functools import cached_property
 from pathlib import Path
+from types import ModuleType
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -174,40 +175,43 @@ class SentryHandler(logging.Handler):
         self.dsn = dsn
 
     @cached_property
-    def client(self):
+    def sdk(self) -> ModuleType:
         import sentry_sdk
 
         from cms.ops.backup.services import get_product_version  # Logging is set up before the models load.
 
-        return sentry_sdk.Client(
+        sentry_sdk.init(
             self.dsn,
             default_integrations=False,
             auto_enabling_integrations=False,
             auto_session_tracking=False,
             data_collection={"stack_frame_variables": False, "user_info": False},
+            before_send=remove_exception_messages,
             environment=urlsplit(settings.SITE_URL).hostname,
             release=f"maillage@{get_product_version()}",
             project_root=str(settings.BASE_DIR),
         )
+        return sentry_sdk
 
     def emit(self, record: logging.LogRecord) -> None:
         try:
-            self.client.capture_event(self.build_event(record))
+            with self.sdk.new_scope() as scope:
+                scope.set_tags(get_tags(record) | {"logger": record.name})
+                if error := get_exception(record):
+                    scope.set_extra("message", get_title(record))
+                    self.sdk.capture_exception(error)
+                else:
+                    self.sdk.capture_message(get_title(record), level="error")
         except Exception:  # noqa: BLE001 (logging must never raise)
             self.handleError(record)
 
-    def build_event(self, record: logging.LogRecord) -> dict:
-        from sentry_sdk.utils import event_from_exception
-
-        event = {}
-        if error := get_exception(record):
-            event, _hint = event_from_exception(error, client_options=self.client.options)
-            for exception in event["exception"]["values"]:
-                exception["value"] = ""
-        tags = get_tags(record)
-        return event | {"level": "error", "logger": record.name, "message": get_title(record), "tags": tags}
-
     def flush(self) -> None:
         """Wait for the queued events. The logging module calls this when the process exits."""
-        if "client" in self.__dict__:
-            self.client.flush()
+        if "sdk" in self.__dict__:
+            self.sdk.flush()
+
+
+def remove_exception_messages(event: dict, hint: dict) -> dict:
+    for exception in event.get("exception", {}).get("values", []):
+        exception["value"] = ""
+    return event

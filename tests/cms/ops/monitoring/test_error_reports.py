@@ -121,7 +121,7 @@ def test_sentry_gets_stack_trace_without_personal_data(break_page, add_handler):
         threading.Thread(target=server.handle_request, daemon=True).start()
         handler = add_handler(SentryHandler(f"http://key@127.0.0.1:{server.server_port}/1"))
         response = break_page()
-        handler.client.close(timeout=30)
+        handler.sdk.get_client().close(timeout=30)
     event = json.loads(envelopes[0].splitlines()[-1])
     assert event["tags"]["reference"] == response["X-Request-Reference"]
     assert event["exception"]["values"][0]["stacktrace"]["frames"][-1]["function"] == "fail"

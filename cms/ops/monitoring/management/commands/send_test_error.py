@@ -17,9 +17,9 @@ class Command(BaseCommand):
         record = logging.LogRecord(__name__, logging.ERROR, __file__, 0, "Test of error reports", (), None)
         if settings.SENTRY_DSN:
             handler = SentryHandler(settings.SENTRY_DSN)
-            event_id = handler.client.capture_event(handler.build_event(record))
+            handler.handle(record)
             handler.flush()
-            self.stdout.write(f"Look for event {event_id} in Sentry.")
+            self.stdout.write(f"Look for “{record.msg}” in Sentry.")
         if settings.ADMIN_EMAILS:
             accepted = send_to_administrators(build_email(record))
             if refused := [email for email in settings.ADMIN_EMAILS if email not in accepted]:
