@@ -1,4 +1,4 @@
-"""Tests against open redirects (security.md §3.8), with many spellings of an external URL."""
+"""Tests against open redirects (ASVS 3.7.2), with many spellings of an external URL."""
 
 from urllib.parse import urlencode, urlsplit
 
