@@ -111,7 +111,7 @@ def test_make_run_serves_and_ctrl_c_stops_all_processes(url, tmp_path, processes
 def test_paas_processes_start_and_stop_together(url, tmp_path, processes, stopped):
     port = free_port()
     container = launch(["deploy/paas-start"], environment(tmp_path, url, port), processes)
-    eventually(lambda: is_healthy(port))
+    eventually(lambda: is_healthy(port), seconds=150)  # The worker starts after `migrate --check`.
     running = Worker.objects.using(ALIAS).filter(stopped_at=None)
 
     os.kill(container.pid if stopped == "container" else running.get().pid, signal.SIGTERM)
