@@ -38,7 +38,7 @@ help:
 .PHONY: run
 run: prepare ## Install, load the demonstration (DEMO=0: an empty site) and serve it
 	@$(ANNOUNCE)
-	@PATH="$(CURDIR)/$(BIN):$$PATH" honcho start
+	@PATH="$(CURDIR)/$(BIN):$$PATH" honcho --procfile Procfile.local start
 
 .PHONY: dev
 dev: $(VENV)/.dev prepare ## The same for a developer: reload, DEBUG and the debug toolbar
@@ -110,6 +110,11 @@ test-dates: $(VENV)/.dev ## Run the demonstration and the quick tests on awkward
 test-deep: $(VENV)/.dev ## Run the property tests on thirty times more examples, drawn at random
 	$(PYTEST) -m hypothesis --hypothesis-profile=deep
 
+.PHONY: test-install
+test-install: ## Install, upgrade, roll back and restore on two bare Debian machines; needs root, takes a quarter of an hour
+	shellcheck --external-sources deploy/install deploy/maillage deploy/common.sh
+	.ci/test-install
+
 .PHONY: test-next
 test-next: ## Run the quick tests on the newest Django and Wagtail, in var/next (PYTHON=python3.12 or later)
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 12))' || \
@@ -121,6 +126,11 @@ test-next: ## Run the quick tests on the newest Django and Wagtail, in var/next 
 .PHONY: template-digests
 template-digests: $(VENV)/.dev ## Record that our overrides of Wagtail's and allauth's templates were compared with theirs
 	$(TEST_ENV) WRITE_TEMPLATE_DIGESTS=1 $(BIN)/pytest -q tests/project/test_patches.py -k overridden_templates
+
+.PHONY: docs
+docs: $(VENV)/.docs ## Build the documentation and the user manual as one site, in var/docs
+	$(BIN)/mkdocs build
+	@echo "To read it: python3 -m http.server --bind 127.0.0.1 --directory var/docs 8080"
 
 .PHONY: screenshots
 screenshots: $(VENV)/.dev ## Retake the screenshots of the manual and the README, while `make run` serves the demonstration; needs Chromium
@@ -136,7 +146,8 @@ schema: $(VENV)/.dev ## Rewrite the SQL snapshots that fill an empty database; n
 lock: $(VENV)/bin/python ## Pin the dependencies of pyproject.toml in requirements/ (UPGRADE=1: to their latest versions)
 	$(BIN)/pip install --quiet --disable-pip-version-check uv
 	$(LOCK) -o requirements/base.txt
-	$(LOCK) -c requirements/base.txt --group dev --extra s3 -o requirements/dev.txt
+	$(LOCK) -c requirements/base.txt --group dev --extra s3 --extra redis -o requirements/dev.txt
+	$(COMPILE) -c requirements/dev.txt --group docs -o requirements/docs.txt
 	$(LOCK) -c requirements/base.txt --extra redis -o requirements/redis.txt
 	$(LOCK) -c requirements/base.txt --extra s3 -o requirements/s3.txt
 
@@ -154,24 +165,15 @@ sbom: $(VENV)/bin/python ## Write the software bill of materials (CycloneDX) to 
 demo-remove: ## Delete the demonstration's data (a site's own are in var/site)
 	@rm -rf var/demo
 
-##@ On a server
-
-.PHONY: upgrade
-upgrade: ## Back the site up, bring the new version, check it, restart, and say how to go back
-	@deploy/upgrade
-
-.PHONY: go-back
-go-back: ## Undo an upgrade: TO and ARCHIVE as it said, KEY if backups are encrypted
-	@deploy/upgrade back "$(TO)" "$(ARCHIVE)" $(KEY)
-
 include benchmarks/benchmarks.mk
 
 # What the commands above are made of.
 
 APPS := association care cms knowledge newsletter observatory steering training
 COVERAGE := $(BIN)/coverage report --format=total --precision=1
-LOCK := $(BIN)/uv pip compile pyproject.toml --universal --python-version 3.11 --generate-hashes --quiet \
+COMPILE := $(BIN)/uv pip compile --universal --python-version 3.11 --generate-hashes --quiet \
 	--no-header --no-annotate $(if $(UPGRADE),--upgrade)
+LOCK := $(COMPILE) pyproject.toml
 MAKE_TABLES := $(MANAGE) migrate --one-by-one --verbosity 0 && $(MANAGE) schema
 NEW_SITE := env -u DATABASE_URL DEMO=0 DATA_DIR=var/schema
 NEXT := var/next
@@ -214,6 +216,10 @@ $(VENV)/bin/python:
 $(VENV)/.run: requirements/base.txt | $(VENV)/bin/python
 	@echo "Installation des paquets Python, une à deux minutes la première fois"
 	@$(PIP_INSTALL) requirements/base.txt
+	@touch $@
+
+$(VENV)/.docs: requirements/docs.txt | $(VENV)/bin/python
+	$(PIP_INSTALL) requirements/docs.txt
 	@touch $@
 
 $(VENV)/.dev: requirements/dev.txt | $(VENV)/bin/python

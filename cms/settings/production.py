@@ -6,14 +6,14 @@ from urllib.parse import urlsplit
 from django.core.exceptions import ImproperlyConfigured
 
 from cms.settings.base import *
-from cms.settings.base import DEMO, NEWSLETTER_WEBHOOK_SECRET, STORAGES, env
+from cms.settings.base import DEMO, METRICS_TOKEN, NEWSLETTER_WEBHOOK_SECRET, STORAGES, env
 
 
 def _get_required(name: str, reason: str) -> str:
     value = env.str(name, default="")
     if not value:
         raise ImproperlyConfigured(
-            f"{name} is not set: {reason} See “Settings” in docs/operations.md "
+            f"{name} is not set: {reason} See docs/settings.md "
             "(or use `make run`, which sets DJANGO_SETTINGS_MODULE=cms.settings.dev)."
         )
     return value
@@ -32,6 +32,8 @@ if DATA_KEY == SECRET_KEY:
     raise ImproperlyConfigured("DATA_KEY must be another key than SECRET_KEY.")
 if NEWSLETTER_WEBHOOK_SECRET and len(NEWSLETTER_WEBHOOK_SECRET.rpartition(":")[2]) < 20:
     raise ImproperlyConfigured("NEWSLETTER_WEBHOOK_SECRET is too short: a password of 20 random characters.")
+if METRICS_TOKEN and len(METRICS_TOKEN) < 20:
+    raise ImproperlyConfigured("METRICS_TOKEN is too short: at least 20 random characters.")
 SITE_URL = _get_required("SITE_URL", "it is the public address, https://…, used in links.").rstrip("/")
 ALLOWED_HOSTS = [
     host for host in _get_required("ALLOWED_HOSTS", "it lists the host names served.").split(",") if host
@@ -53,7 +55,7 @@ SECURE_HSTS_SECONDS = env.int("SECURE_HSTS_SECONDS", default=31_536_000)
 SECURE_HSTS_INCLUDE_SUBDOMAINS = env.bool("SECURE_HSTS_INCLUDE_SUBDOMAINS", default=False)
 SECURE_HSTS_PRELOAD = env.bool("SECURE_HSTS_PRELOAD", default=False)
 if env.bool("BEHIND_PROXY", default=True):
-    # The proxy must set this header itself and drop the visitor's: see docs/operations.md.
+    # The proxy must set this header itself and drop the visitor's: see docs/hosting.md.
     SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")
     # Otherwise every visitor has the proxy's IP address, and one attacker's wrong passwords lock everybody
     # out.
