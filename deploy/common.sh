@@ -168,7 +168,7 @@ wait_for_web() {
 start_site() {
     if systemctl start maillage-web && wait_for_web && systemctl start maillage-worker && sleep 5 &&
         ! has_crashed maillage-worker; then
-        return
+        return 0 # In a trap, a bare `return` would give the status of the command that failed.
     fi
     journalctl --unit maillage-web --unit maillage-worker --lines 20 --no-pager >&2
     warn "Le site n’a pas démarré correctement."
