@@ -9,13 +9,12 @@ from datetime import date, timedelta
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
-from django.apps import apps
 from django.conf import settings
 from django.db import IntegrityError, transaction
 from django.urls import reverse
 from django.utils import timezone
 from modelcluster.models import get_all_child_relations
-from wagtail.models import Page
+from wagtail.models import Page, get_page_models
 
 from cms.backoffice.roles import sync_roles
 from cms.core import audit
@@ -217,7 +216,7 @@ def collect_page_links() -> tuple[int, int]:
 
 def _iter_live_pages() -> Iterator[Page]:
     labels = set(Page.objects.live().values_list("content_type__app_label", "content_type__model"))
-    for model in apps.get_models():
+    for model in get_page_models():
         if model is not Page and (model._meta.app_label, model._meta.model_name) in labels:
             children = [relation.get_accessor_name() for relation in get_all_child_relations(model)]
             pages = model._default_manager.filter(live=True).order_by("pk").prefetch_related(*children)

@@ -95,7 +95,7 @@ def _group_notes(notes: Iterable[tuple[str, str, str]], page_ids: dict[str, int]
     """Group notes by subject, with the page that each subject became."""
     groups: dict[tuple[str, str], dict] = {}
     for key, subject, message in notes:
-        empty = {"subject": subject, "page_id": (page_ids or {}).get(key), "messages": []}
+        empty: dict = {"subject": subject, "page_id": (page_ids or {}).get(key), "messages": []}
         groups.setdefault((key, subject), empty)["messages"].append(message)
     return list(groups.values())
 
@@ -197,7 +197,8 @@ def _undo(batch: WordPressImport) -> None:
     # In the reverse order of creation, a page comes before its parent, its category and its files.
     items = list(batch.items.order_by("-pk"))
     items.sort(key=lambda item: item.key.startswith("redirect:"))
-    notes, page_ids, used = [], {}, _find_used_records(batch)
+    notes, used = [], _find_used_records(batch)
+    page_ids: dict[str, int] = {}
     for done, item in enumerate(items):
         with transaction.atomic():
             WordPressImport.objects.filter(pk=batch.pk).update(steps_done=done, steps_total=len(items))
