@@ -88,9 +88,12 @@ def get_mentioning_pages(subject: Subject) -> QuerySet[Page]:
     )
 
 
-def get_credited_images(subject: Subject) -> QuerySet[Image]:
-    """Return the images whose credit names the person."""
-    return Image.objects.filter(credit__in=Mentions(subject).rows(ImageCredit.objects.all(), "author"))
+def get_mentioning_images(subject: Subject) -> QuerySet[Image]:
+    """Return the images whose title, description or credit names the person."""
+    mentions = Mentions(subject)
+    described = mentions.rows(Image.objects.all(), "title", "description")
+    credited = mentions.rows(ImageCredit.objects.all(), "author")
+    return Image.objects.filter(Q(pk__in=described.values("pk")) | Q(credit__in=credited))
 
 
 def get_old_revisions() -> QuerySet[Revision]:
@@ -123,10 +126,10 @@ declare_table(
 )
 declare_table(
     "wagtailimages.Image",
-    "Images dont le titre cite la personne",
+    "Images dont le titre ou le crédit cite la personne",
     **PUBLISHED_CONTENT_OPTIONS,
     texts=("title", "description"),
-    rows=get_credited_images,
+    rows=get_mentioning_images,
 )
 declare_table(
     "wagtaildocs.Document",
