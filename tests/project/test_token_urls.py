@@ -12,8 +12,8 @@ from tests.project.routes import routes
 
 #: Names of the URL parameters that grant access on their own.
 KEYS = {"token", "key", "code", "uidb36", "uidb64"}
-#: This code is a vocabulary code, used only in the back office.
-NO_KEY = {"/admin/donnees/durees/<str:code>/"}
+#: A vocabulary code, and the key of a newsletter's link, which is the same for all readers.
+NO_KEY = {"/admin/donnees/durees/<str:code>/", "/lettre/lien/<slug:key>/"}
 
 
 def get_token_url_prefixes():

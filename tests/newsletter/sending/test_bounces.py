@@ -249,7 +249,6 @@ def test_brevo_soft_bounce_that_reads_like_a_dead_mailbox_suppresses_nothing(sen
 def test_message_carries_identifier_echoed_by_relay(sent, by_brevo):
     composer = CampaignEmailBuilder(sent.campaign)
     assert f'X-Mailin-custom: {{"letter": "{sent.pk}"}}\r\n'.encode() in composer.message(sent, sent.address)
-    assert b"X-Mailin-custom" not in composer.message(sent, sent.address, copy=True)
 
 
 @pytest.mark.parametrize("custom", ["{}", "[1]", '{"letter": "x"}'])

@@ -118,7 +118,7 @@ def test_export_excludes_secret_columns():
         for field in tables.get_exported_fields(model)
         if secret.search(field.name) and field.name not in harmless
     }
-    assert field_labels == {"editorial.externalurl.digest"}
+    assert field_labels == {"editorial.externalurl.digest", "sending.trackedlink.key"}
 
 
 def test_security_log_records_each_table_its_people_count_and_download(prepared):

@@ -17,6 +17,7 @@ def convert(content):
         make_item(1, "Essai", "/essai/", content),
         make_attachment(2, "a-scaled.png"),
         make_attachment(3, "b.pdf"),
+        make_item(4, "Documents", "/documents/", f'<a href="{UPLOADS}/b.pdf">Guide</a>'),
     ]
     plan = Plan(read_export(make_export(items).read()), ["a-scaled.png", "b.pdf"], {})
     blocks = plan.convert(plan.posts[0], lambda source: 7)
