@@ -113,7 +113,6 @@ NEWSLETTER_MODELS = [
     issues.Newsletter,
     audiences.Segment,
     audiences.Suppression,
-    sending.Delivery,
     sending.RateLimit,
 ]
 
@@ -155,7 +154,7 @@ FORBIDDEN_WRITERS = [
         {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY, *UNRELATED_ROLES},
     ),
     (
-        [sending.Campaign],
+        [sending.Campaign, sending.Delivery],
         {
             *PUBLIC,
             Role.EDITOR_IN_CHIEF,
