@@ -5,6 +5,8 @@ ROOT=/opt/maillage
 REPOSITORY=$ROOT/repository.git
 RELEASES=$ROOT/releases
 CURRENT=$ROOT/current
+# While code and database may not match, this links to the release to go back to, and the services refuse to start.
+SWITCHING=$ROOT/switching
 SETTINGS=/etc/maillage.env
 SECRETS=/root/maillage-secrets.txt
 NGINX_SITE=/etc/nginx/conf.d/maillage.conf
@@ -23,11 +25,16 @@ fail() {
 
 require_root() { [ "$(id -u)" = 0 ] || fail "Lancez cette commande en tant que root, ou avec sudo."; }
 
+require_no_interrupted_upgrade() {
+    [ ! -e "$SWITCHING" ] || fail "Une mise à jour a été interrompue : lancez « maillage rollback »."
+}
+
 # Holds a lock until the script ends, and makes $scratch, a folder that is deleted then.
 begin_exclusive() {
     exec 9>/run/maillage.lock
     flock --nonblock 9 || fail "Une installation, une mise à jour ou une restauration est déjà en cours."
-    scratch=$(mktemp --directory --tmpdir=/var/tmp maillage.XXXXXX)
+    rm -rf /var/tmp/maillage-scratch.* # A script that was killed may have left a decrypted archive.
+    scratch=$(mktemp --directory --tmpdir=/var/tmp maillage-scratch.XXXXXX)
     chmod 711 "$scratch"
     on_failure=true
     trap finish EXIT
@@ -40,7 +47,7 @@ finish() {
     set +e
     trap '' HUP INT TERM PIPE
     [ "$status" = 0 ] || "$on_failure"
-    rm -rf "$scratch" /run/maillage-key
+    rm -rf "$scratch"
 }
 
 # Settings
@@ -112,18 +119,21 @@ build_nginx_config() {
     local options
     read -ra options <<<"$(get_setting NGINX_OPTIONS)"
     manage_release "$1" MAINTENANCE=0 nginx_conf "${options[@]}" >"$scratch/site.conf"
-    echo "events {} http { include $scratch/site.conf; }" >"$scratch/nginx.conf"
+    # Even a test gives nginx's temporary folders to the configured user.
+    echo "user www-data; events {} http { include $scratch/site.conf; }" >"$scratch/nginx.conf"
     nginx -t -q -c "$scratch/nginx.conf"
     cp "$scratch/site.conf" "$1/nginx.conf"
 }
 
+# Needs no connection, so that it can replace a file with which PostgreSQL does not start.
 configure_postgresql() {
-    local target
-    target=$(dirname "$(sql 'SHOW config_file')")/conf.d/maillage.conf
-    if ! cmp --silent "$1/deploy/postgresql.conf" "$target"; then
-        cp "$1/deploy/postgresql.conf" "$target"
-        systemctl restart postgresql
-    fi
+    local folder
+    for folder in /etc/postgresql/*/main/conf.d; do
+        if ! cmp --silent "$1/deploy/postgresql.conf" "$folder/maillage.conf"; then
+            cp "$1/deploy/postgresql.conf" "$folder/maillage.conf"
+            systemctl restart postgresql
+        fi
+    done
 }
 
 # Makes a release the current one. The services must be stopped.
@@ -132,8 +142,13 @@ switch_to() {
     mv --no-target-directory "$CURRENT.new" "$CURRENT"
     cp "$1"/deploy/systemd/*.service /etc/systemd/system/
     systemctl daemon-reload
+    touch "$NGINX_SITE"
+    cp "$NGINX_SITE" "$scratch/former.conf"
     cp "$1/nginx.conf" "$NGINX_SITE"
-    nginx -t -q
+    if ! nginx -t -q; then
+        cp "$scratch/former.conf" "$NGINX_SITE"
+        return 1
+    fi
     systemctl reload-or-restart nginx
 }
 
@@ -156,12 +171,13 @@ get_http_status() {
 }
 
 wait_for_web() {
-    local deadline=$((SECONDS + 180))
+    local deadline=$((SECONDS + 180)) expected='^[23]'
     until [ "$(get_http_status /health/live/)" = 200 ]; do
         if has_crashed maillage-web || ((SECONDS > deadline)); then return 1; fi
         sleep 1
     done
-    [ "$(get_http_status /)" != 500 ]
+    if get_setting MAINTENANCE | grep -qixE '1|true|on|yes'; then expected=503; fi
+    [[ $(get_http_status /) =~ $expected ]]
 }
 
 # The worker starts last, so that a release whose pages fail sends no e-mail.
@@ -177,16 +193,18 @@ start_site() {
 
 # Archives
 
-# Copies an archive and its key where the site's account can read them, and sets $restore_arguments.
+# Usage: stage_archive ARCHIVE SECRETS
+# Puts the archive in $scratch/archive for the site's account. Root decrypts it: that account never sees the key.
 stage_archive() {
-    local archive=$1 secrets=$2
-    [ -f "$archive" ] || fail "L’archive $archive est introuvable."
-    install -o maillage -m 400 "$archive" "$scratch/archive"
-    restore_arguments=("$scratch/archive")
-    if [[ $archive == *.age ]]; then
-        grep -qs '^AGE-SECRET-KEY-' "$secrets" ||
+    [ -f "$1" ] || fail "L’archive $1 est introuvable."
+    install -m 600 /dev/null "$scratch/archive"
+    if [[ $1 == *.age ]]; then
+        grep -qs '^AGE-SECRET-KEY-' "$2" ||
             fail "Cette archive est chiffrée : donnez le fichier maillage-secrets.txt avec --secrets FICHIER."
-        install -o maillage -m 400 "$secrets" /run/maillage-key # /run is in memory: the key reaches no disk.
-        restore_arguments+=(--key /run/maillage-key)
+        age --decrypt --identity <(grep '^AGE-SECRET-KEY-' "$2") <"$1" >"$scratch/archive" ||
+            fail "Cette archive est endommagée, ou a été chiffrée pour une autre clé que celle de $2."
+    else
+        cat "$1" >"$scratch/archive"
     fi
+    chown maillage "$scratch/archive"
 }

@@ -139,6 +139,13 @@ def back_up(*, to: Path | str) -> BackupSummary:
     return _build_summary(target, manifest)
 
 
+def check_archive(*, archive: Path, key: Path | None = None) -> None:
+    """Raise BackupError unless an archive is intact, and suits this installation's keys and version."""
+    with encryption.open_decrypted(archive, key) as file:
+        verify_archive_signature(file)
+        _check_compatibility(ArchiveReader(file).manifest)
+
+
 def restore(*, archive: Path | str, force: bool, key: Path | None = None) -> BackupSummary:
     """Replace the database and the uploaded files with the content of an archive.
 

@@ -1,5 +1,6 @@
 """Periodic jobs: the nightly backup, if BACKUP_DIR is set, and the deletion of orphan files."""
 
+from datetime import timedelta
 from pathlib import Path
 
 from django.conf import settings
@@ -17,8 +18,17 @@ BACKUP_JOB_NAME = "backup"
 def daily_backup() -> None:
     archive = _find_archive_to_retry() or back_up(to=settings.BACKUP_DIR).path
     prune_archives(folder=settings.BACKUP_DIR, number=settings.BACKUP_KEEP)
+    _prune_safety_archives()
     if settings.BACKUP_OFFSITE_URL:
         offsite.upload_archive(archive)
+
+
+def _prune_safety_archives() -> None:
+    """Delete the archives made before an upgrade or a restore, after BACKUP_KEEP days."""
+    oldest_kept = f"{ARCHIVE_PREFIX}{timezone.localdate() - timedelta(days=settings.BACKUP_KEEP)}"
+    for archive in list_archives(Path(settings.BACKUP_DIR) / "safety"):
+        if archive.name < oldest_kept:
+            archive.unlink(missing_ok=True)
 
 
 def _find_archive_to_retry() -> Path | None:

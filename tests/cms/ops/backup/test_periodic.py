@@ -58,6 +58,17 @@ def test_daily_backup_keeps_only_latest_archives(backed_up_to, settings, tmp_pat
     assert (tmp_path / "somebody-else.tar").exists()
 
 
+def test_safety_archives_expire_by_age_not_by_number(backed_up_to, settings, tmp_path):
+    settings.BACKUP_DIR, settings.BACKUP_KEEP = str(tmp_path), 2
+    (tmp_path / "safety").mkdir()
+    days = [timezone.localdate() - timedelta(days=age) for age in (3, 2, 1, 0)]
+    archives = [tmp_path / "safety" / f"maillage-{day}-120000.tar" for day in days]
+    for archive in archives:
+        archive.touch()
+    tasks.daily_backup()
+    assert services.list_archives(tmp_path / "safety") == archives[1:]
+
+
 @pytest.mark.django_db
 def test_backup_command_keeps_only_latest_archives_in_default_folder(settings, tmp_path, monkeypatch):
     settings.BACKUP_DIR, settings.DATA_DIR, settings.BACKUP_KEEP = "", tmp_path, 3

@@ -67,6 +67,15 @@ def test_restore_refuses_different_key(archive, stopped):
     assert "autre SECRET_KEY" in stopped(archive, "--force", SECRET_KEY="another key, " * 5)
 
 
+def test_check_verifies_archive_and_changes_nothing(backed_up, stopped):
+    house, archive = backed_up
+    before = house.state()
+    code, output = house.restore(archive, "--check", "--force")
+    assert (code, house.state()) == (0, before)
+    assert "intacte" in output
+    assert "autre SECRET_KEY" in stopped(archive, "--check", SECRET_KEY="another key, " * 5)
+
+
 def test_restore_refuses_missing_archive(tmp_path, refused):
     assert "ne peut être lu" in refused(tmp_path / "nowhere.tar")
 

@@ -18,6 +18,7 @@ def run(script):
         ("--host https://reseau.example", "sans https://"),
         ("--email contact", "une adresse e-mail"),
         ("--smtp mail.example", "--smtp attend"),
+        ("--smtp - <<<mail.example", "--smtp attend"),
         ("--certificate cert.pem", "vont ensemble"),
         ("--restore missing.tar --secrets README.md", "missing.tar est introuvable"),
         ("--version", "Il manque la valeur"),

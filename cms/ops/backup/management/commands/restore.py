@@ -5,7 +5,7 @@ from pathlib import Path
 from django.core.management.base import BaseCommand, CommandError
 
 from cms.ops.backup.errors import BackupError
-from cms.ops.backup.services import restore
+from cms.ops.backup.services import check_archive, restore
 
 
 class Command(BaseCommand):
@@ -17,13 +17,21 @@ class Command(BaseCommand):
         parser.add_argument(
             "--force", action="store_true", help="remplace une base et des fichiers qui ne sont pas vides"
         )
-
+        parser.add_argument(
+            "--check",
+            action="store_true",
+            help="vérifie seulement l’archive ; le site peut rester en service",
+        )
         parser.add_argument(
             "--key", type=Path, metavar="FICHIER", help="la clé privée, pour une archive chiffrée"
         )
 
-    def handle(self, *, archive, force, key, **options):
+    def handle(self, *, archive, force, check, key, **options):
         try:
+            if check:
+                check_archive(archive=archive, key=key)
+                self.stdout.write("L’archive est intacte et convient à cette installation.")
+                return
             outcome = restore(archive=archive, force=force, key=key)
         except BackupError as backup_error:
             raise CommandError(str(backup_error)) from None
@@ -44,7 +52,7 @@ class Command(BaseCommand):
         )
         self.stdout.write(
             "Les contenus dépubliés, réservés ou effacés depuis sont rétablis, profils publics compris : "
-            "refaites ces changements avant de rouvrir le site."
+            "refaites ces changements dès la réouverture du site."
         )
         self.stdout.write(
             "Les factures, avoirs, devis et reçus émis depuis sont perdus, et leurs numéros seront "
