@@ -130,6 +130,6 @@ def test_breast_surgery_search_works_by_keyboard_without_javascript(open_page):
         page.get_by_role("heading", name="2 établissements pour Chirurgie, Sein, depuis Rodez")
     ).to_be_focused()
     page.keyboard.press("Tab")
-    expect(page.get_by_role("link", name="Hôpital du Rouergue")).to_be_focused()
+    expect(page.get_by_role("link", name="Hôpital du Rouergue", exact=True)).to_be_focused()
     page.keyboard.press("Tab")
     expect(page.get_by_role("link", name="05 36 49 00 12")).to_be_focused()
