@@ -44,17 +44,20 @@ def s3(tmp_path_factory):
     )
     with subprocess.Popen(command, cwd=folder, stderr=subprocess.DEVNULL) as server:
         try:
-            wait_until_writable(resource)
+            for _ in range(2):  # SeaweedFS creates one volume at once, and no other for some 15 seconds.
+                wait_until_writable(resource)
             yield resource
         finally:
             server.kill()
 
 
 def wait_until_writable(s3):
+    """Store a file in a new bucket. An empty file would need no volume, and prove nothing."""
     deadline = time.monotonic() + STARTUP_SECONDS
     while True:
         try:
-            return s3.create_bucket(Bucket=get_random_string(12).lower()).put_object(Key="ready")
+            bucket = s3.create_bucket(Bucket=get_random_string(12).lower())
+            return bucket.put_object(Key="ready", Body=bytes(100_000))
         except (BotoCoreError, ClientError):
             if time.monotonic() > deadline:
                 raise

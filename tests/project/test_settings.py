@@ -140,9 +140,11 @@ def test_concurrent_processes_generate_one_secret_key(tmp_path):
 SECRETS = {
     "a private key": re.compile(r"-----BEGIN [A-Z ]*PRIVATE KEY-----"),
     "a cloud key": re.compile(r"\bAKIA[0-9A-Z]{16}\b"),
-    "a signing key": re.compile(r"(?:SECRET|DATA)_KEY\s*=\s*[\"'](?!only-for-the-tests)[^\"']{20,}[\"']"),
+    "a signing key": re.compile(
+        r"(?:SECRET|DATA)_KEY\s*=\s*[\"'](?!only-for-the-tests|\$\()[^\"']{20,}[\"']"
+    ),
     "an account on a server": re.compile(
-        r"(?:smtp|postgres|redis)s?://\w+:(?!maillage@|password@|secret@|…|\{)[^\s@/]{6,}@"
+        r"(?:smtp|postgres|redis)s?://\w+:(?!maillage@|password@|secret@|…|\$?\{)[^\s@/]{6,}@"
     ),
 }
 LEFT_OUT = {".git", ".venv", "var", "staticfiles", "node_modules", "__pycache__"}
