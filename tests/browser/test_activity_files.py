@@ -9,7 +9,6 @@ from pathlib import Path
 from urllib.parse import parse_qs, unquote_plus
 
 import pytest
-from django.conf import settings
 from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
@@ -56,6 +55,7 @@ def submit_and_stay(page):
     fields = parse_qs(sent.value.post_data)
     assert fields.keys() == {"csrfmiddlewaretoken", "counts"}
     answer = page.request.post(page.url, form={name: value for name, (value,) in fields.items()})
+    assert answer.status != 429, "The server did not read the counts."
     return json.loads(fields["counts"][0]), answer.text()
 
 
@@ -205,7 +205,8 @@ def test_misleading_files_give_the_right_figure_or_a_note(centre, enter):
         expect(page.get_by_label("Tableau du service")).to_have_value(choice)
 
 
-def test_patient_data_never_leaves_the_browser(centre, enter, caplog):
+def test_patient_data_never_leaves_the_browser(centre, enter, caplog, settings):
+    settings.ACCOUNT_RATE_LIMITS = settings.ACCOUNT_RATE_LIMITS | {"observatory_deposit": "1000/h/user"}
     for title in files.TITLES:
         making.board(title, centre)
     page, requests, received, answers = enter(Role.OBSERVATORY_MANAGER), [], [], []
