@@ -169,9 +169,9 @@ def upload_archive(archive: Path) -> None:
     remote.upload(archive)
     try:
         names = remote.list_names()
-        oldest_kept = min(_select_archives(names)[-settings.BACKUP_KEEP :], default="")
+        cutoff_name = min(_select_archives(names)[-settings.BACKUP_KEEP :], default="")
         for name in names:
-            if name < oldest_kept and _select_archives([name.removesuffix(PARTIAL_SUFFIX)]):
+            if name < cutoff_name and _select_archives([name.removesuffix(PARTIAL_SUFFIX)]):
                 remote.delete(name)
     except BackupError as error:
         logger.warning("Old off-site archives were not deleted: %s", error)

@@ -25,9 +25,9 @@ def daily_backup() -> None:
 
 def _prune_safety_archives() -> None:
     """Delete the archives made before an upgrade or a restore, after BACKUP_KEEP days."""
-    oldest_kept = f"{ARCHIVE_PREFIX}{timezone.localdate() - timedelta(days=settings.BACKUP_KEEP)}"
+    cutoff_name = f"{ARCHIVE_PREFIX}{timezone.localdate() - timedelta(days=settings.BACKUP_KEEP)}"
     for archive in list_archives(Path(settings.BACKUP_DIR) / "safety"):
-        if archive.name < oldest_kept:
+        if archive.name < cutoff_name:
             archive.unlink(missing_ok=True)
 
 
