@@ -74,7 +74,10 @@ class DocumentForm(ValidatedFileFormMixin, BaseDocumentForm):
                 None  # Otherwise Wagtail would delete the old file before the new one is saved.
             )
             self.instance.file.name = name
-        return super().save(commit=commit)
+        document = super().save(commit=commit)
+        if commit:
+            document.file.close()  # Wagtail leaves it open after a multiple upload.
+        return document
 
     def _lock_and_reload_file(self) -> None:
         """Reload the document's stored file and lock its row until the transaction ends.

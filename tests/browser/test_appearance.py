@@ -42,7 +42,6 @@ def test_communication_officer_previews_then_chooses_theme_and_colour(enter, sit
     expect(page.locator(".site-header")).to_have_css("background-color", "rgb(168, 25, 92)")
 
 
-@pytest.mark.filterwarnings("ignore:unclosed file")  # Wagtail does not close the pending upload.
 @pytest.mark.parametrize("name", ["IMG_4021.png", "Portrait.png"])
 def test_upload_shows_crops_and_saves_chosen_point_and_credit(enter, site, name):
     page = enter(Role.COMMUNICATION_OFFICER)

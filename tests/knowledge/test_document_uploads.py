@@ -191,9 +191,6 @@ def test_type_check_never_raises_on_arbitrary_bytes(content, name):
     assert upload.tell() == 0
 
 
-@pytest.mark.filterwarnings(
-    "ignore:unclosed file:ResourceWarning"
-)  # Wagtail does not close the pending upload.
 def test_multiple_upload_replaces_file_name_with_a_title(officer, media):
     data = {"title": "Programme journée V3 def (2)", "collection": Collection.get_first_root_node().pk}
     upload = {"files[]": SimpleUploadedFile("guide.pdf", files.PDF)}
@@ -206,4 +203,4 @@ def test_multiple_upload_replaces_file_name_with_a_title(officer, media):
     )
     assert response.json()["success"] and Document.objects.get().title == "Guide"
     del response
-    gc.collect()
+    gc.collect()  # A file left open would now raise a ResourceWarning.

@@ -219,6 +219,8 @@ class ImageForm(BaseImageForm):
         elif "file" in self.changed_data and self.instance.pk:
             set_default_focal_point(self.instance)  # The focal point belonged to the former file.
         image = super().save(commit)
+        if commit:
+            image.file.close()  # Wagtail leaves it open after a multiple upload.
         credit = {name: self.cleaned_data[name] for name in ("author", "licence")}
         if commit and any(credit.values()):
             ImageCredit.objects.update_or_create(image=image, defaults=credit)

@@ -151,7 +151,6 @@ def test_a_large_image_is_reduced_whatever_its_format(officer, media, monkeypatc
     assert Image.objects.values_list("width", "height").get() == (30, 20)
 
 
-@pytest.mark.filterwarnings("ignore:unclosed file")  # Wagtail does not close the pending upload.
 def test_file_name_is_not_accepted_as_title(officer, media):
     """Screen readers announce the title. In a multiple upload, the file stays pending until it has one."""
     response = add(officer, "IMG_4513.jpg", photograph(), title="IMG_4513")
@@ -173,7 +172,7 @@ def test_file_name_is_not_accepted_as_title(officer, media):
     )
     image = Image.objects.get()
     assert (image.title, image.height) == ("Le hall de la clinique", 3000)
-    gc.collect()
+    gc.collect()  # A file left open would now raise a ResourceWarning.
 
 
 def test_multiple_upload_validates_each_file(officer, media):
