@@ -8,7 +8,7 @@ IGNORED_COLUMNS = {
     ("core.AuditEntry", "object_id"): "never rewritten: the surviving record's history shows both",
     ("backoffice.DeletedRecord", "object_id"): "what is in the bin is gone: nothing of it merges",
     ("imports.ImportRow", "object_id"): "what a file said stays; undoing it sees the record is gone",
-    ("search.SearchEntry", "object_id"): "written again by the search when the record changes or goes",
+    ("search.SearchEntry", "record_id"): "written again by the search when the record changes or goes",
     ("traffic.Downloads", "object_id"): "counts files of the site, and no record that merges",
     ("imports.ImportEffect", "object_id"): "what a file wrote stays; undoing it sees the record is gone",
     ("wordpress.ImportedItem", "object_id"): "a page, a file, a category or a redirect: none is merged",

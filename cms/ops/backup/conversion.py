@@ -10,7 +10,6 @@ from collections.abc import Mapping, Sequence
 from contextlib import closing
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
-from itertools import islice
 from pathlib import Path
 from uuid import UUID
 
@@ -19,8 +18,6 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.management import call_command
 from django.db import DatabaseError, connection, transaction
 from psycopg2.extras import execute_values
-from wagtail.search.backends import get_search_backend
-from wagtail.search.index import get_indexed_models
 
 from cms.ops.backup import postgresql, sqlite
 from cms.ops.backup.errors import BackupError
@@ -74,7 +71,8 @@ def restore(folder: Path, tables: Mapping[str, list]) -> None:
                 _copy_table(source, cursor, table)
             _copy_sequences(source, cursor)
             cursor.execute("".join([postgresql.ADVANCE_SEQUENCES_SQL, *post_restore_statements, "ANALYZE"]))
-            _fill_search_index()
+            ContentType.objects.clear_cache()
+            call_command("update_index", verbosity=0)
     except (DatabaseError, psycopg2.Error) as error:
         raise postgresql.build_restore_error(str(error)) from None
 
@@ -122,13 +120,3 @@ def _copy_sequences(source: sqlite3.Connection, cursor) -> None:
     for table in last_ids.keys() & connection.introspection.table_names(cursor):
         for sequence in connection.introspection.get_sequences(cursor, table):
             cursor.execute("SELECT setval(%s, %s)", [sequence["name"], last_ids[table]])
-
-
-def _fill_search_index() -> None:
-    """Index every searchable object. Wagtail's `update_index` fails on a model with an `object_id` field."""
-    ContentType.objects.clear_cache()
-    backend = get_search_backend()
-    for model in get_indexed_models():
-        objects = model.get_indexed_objects().iterator(BATCH_SIZE)
-        while batch := list(islice(objects, BATCH_SIZE)):
-            backend.add_bulk(model, batch)

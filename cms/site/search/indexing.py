@@ -55,7 +55,7 @@ def refresh_entries(source: Source, ids: Iterable[int]) -> Counter[str]:
 def refresh_all(source: Source) -> Counter[str]:
     """Refresh the entries of all the objects of a source. It is safe to rerun after an interruption."""
     ids = set(source.model._default_manager.values_list("pk", flat=True))
-    ids.update(SearchEntry.objects.filter(source=source.name).values_list("object_id", flat=True))
+    ids.update(SearchEntry.objects.filter(source=source.name).values_list("record_id", flat=True))
     return refresh_entries(source, ids)
 
 
@@ -75,7 +75,7 @@ def _refresh_or_remove(source: Source, ids: list[int]) -> Counter[str]:
             return sum((_refresh_or_remove(source, [pk]) for pk in ids), Counter())
         error_name = type(error).__name__
     with _locked_transaction():
-        removed = list(SearchEntry.objects.filter(source=source.name, object_id__in=ids))
+        removed = list(SearchEntry.objects.filter(source=source.name, record_id__in=ids))
         _write([], removed, [])
     logger.error("Left out of the search: %s %s (%s)", source.name, ids[0], error_name)
     return Counter(removed=len(removed))
@@ -85,16 +85,16 @@ def _refresh_batch(source: Source, ids: list[int]) -> Counter[str]:
     with _locked_transaction():
         themes = Theme.objects.in_bulk()
         entries = source.entries(ids) if is_available(source.model) else ()
-        fresh = {entry.object_id: _build_search_entry(source, entry, themes) for entry in entries}
+        fresh = {entry.record_id: _build_search_entry(source, entry, themes) for entry in entries}
         stored = {
-            row.object_id: row for row in SearchEntry.objects.filter(source=source.name, object_id__in=ids)
+            row.record_id: row for row in SearchEntry.objects.filter(source=source.name, record_id__in=ids)
         }
-        removed = [row for object_id, row in stored.items() if object_id not in fresh]
-        added = [row for object_id, row in fresh.items() if object_id not in stored]
+        removed = [row for record_id, row in stored.items() if record_id not in fresh]
+        added = [row for record_id, row in fresh.items() if record_id not in stored]
         changed = [
-            (stored[object_id], row)
-            for object_id, row in fresh.items()
-            if object_id in stored and stored[object_id].fingerprint != row.fingerprint
+            (stored[record_id], row)
+            for record_id, row in fresh.items()
+            if record_id in stored and stored[record_id].fingerprint != row.fingerprint
         ]
         _write(added, removed, changed)
     return Counter(added=len(added), changed=len(changed), removed=len(removed))
@@ -148,7 +148,7 @@ def _build_search_entry(source: Source, entry: Entry, themes: Mapping[int, Theme
     title_words = tokenize_text(title)
     row = SearchEntry(
         source=source.name,
-        object_id=entry.object_id,
+        record_id=entry.record_id,
         kind=entry.kind.slug,
         title=title,
         folded_title=" ".join(title_words)[:300],

@@ -20,7 +20,8 @@ class SearchEntry(index.Indexed, models.Model):
     """
 
     source = models.CharField("source", max_length=30)
-    object_id = models.BigIntegerField("objet")
+    #: Naming this field `object_id` would break Wagtail's `update_index` command, which annotates that name.
+    record_id = models.BigIntegerField("objet")
     kind = models.CharField("type", max_length=30)
     title = models.CharField("titre", max_length=300)
     folded_title = models.CharField("titre sans accents", max_length=300)
@@ -51,7 +52,7 @@ class SearchEntry(index.Indexed, models.Model):
         verbose_name_plural = "entrées de la recherche"
         default_permissions = ()
         constraints = [
-            models.UniqueConstraint(fields=["source", "object_id"], name="search_entry_once_an_object")
+            models.UniqueConstraint(fields=["source", "record_id"], name="search_entry_once_an_object")
         ]
 
     def __str__(self):

@@ -37,7 +37,7 @@ class Entry:
         notice: A short status such as « Retiré ». An entry that has one ranks lower.
     """
 
-    object_id: int
+    record_id: int
     kind: SearchKind
     title: str
     url: str

@@ -55,7 +55,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('source', models.CharField(max_length=30, verbose_name='source')),
-                ('object_id', models.BigIntegerField(verbose_name='objet')),
+                ('record_id', models.BigIntegerField(verbose_name='objet')),
                 ('kind', models.CharField(max_length=30, verbose_name='type')),
                 ('title', models.CharField(max_length=300, verbose_name='titre')),
                 ('folded_title', models.CharField(max_length=300, verbose_name='titre sans accents')),
@@ -72,7 +72,7 @@ class Migration(migrations.Migration):
                 'verbose_name': 'entrée de la recherche',
                 'verbose_name_plural': 'entrées de la recherche',
                 'default_permissions': (),
-                'constraints': [models.UniqueConstraint(fields=('source', 'object_id'), name='search_entry_once_an_object')],
+                'constraints': [models.UniqueConstraint(fields=('source', 'record_id'), name='search_entry_once_an_object')],
             },
             bases=(modelsearch.index.Indexed, models.Model),
         ),

@@ -37,7 +37,7 @@ def test_trial_moves_to_postgresql(tmp_path):
         trial = House(trial_folder, url)
         trial.env["SECRET_KEY"] = TRIAL_KEY
         trial.furnish()
-        SearchEntry(source="page", object_id=1, title="Sevrage", words="tabac").save(using=scratch.ALIAS)
+        SearchEntry(source="page", record_id=1, title="Sevrage", words="tabac").save(using=scratch.ALIAS)
         Message(address="eva@chu.invalid", message_id="<1@reseau>").save(using=scratch.ALIAS)
         archive, people = trial.back_up(), read_people()
         Person.objects.using(scratch.ALIAS).update(last_name="Trop long" * 100)

@@ -172,7 +172,7 @@ def test_unreadable_page_is_removed_without_blocking_others(site, index, caplog,
     add_news(site, 2)
     index()
     entries = SearchEntry.objects.filter(kind="actualites")
-    unreadable, other = (Page.objects.get(pk=entry.object_id).specific for entry in entries)
+    unreadable, other = (Page.objects.get(pk=entry.record_id).specific for entry in entries)
     pages = type(other).objects
     pages.filter(pk=unreadable.pk).update(summary="<p>Illisible</p>")
     pages.filter(pk=other.pk).update(summary="Menée par [effacé]")
@@ -186,7 +186,7 @@ def test_markup_like_summary_is_indexed_and_editable(site, index, staff_client, 
     add_news(site, 1)
     index()
     entry = SearchEntry.objects.get(kind="actualites")
-    page = Page.objects.get(pk=entry.object_id).specific
+    page = Page.objects.get(pk=entry.record_id).specific
     page.summary = summary
     page.save_revision(clean=False).publish()
     index()
