@@ -24,3 +24,8 @@ class ImageCredit(models.Model):
 
     def __str__(self):
         return ", ".join(part for part in (self.author, self.get_licence_display()) if part)
+
+    @property
+    def is_required(self) -> bool:
+        """Return whether the credit is shown even where the image has no caption."""
+        return self.licence != self.Licence.CC0
