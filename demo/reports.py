@@ -1,6 +1,6 @@
 """Two published activity reports and a draft, with fictitious texts and accounts."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from django.core.files.base import ContentFile
 from django.utils import timezone
@@ -14,6 +14,7 @@ from demo.writing import apply_typography
 from observatory.models import Edition, EditionDelivery, FinanceLine, Highlight
 from observatory.reports import drafts, services
 from observatory.reports.member_summaries import MemberSummaries
+from observatory.reports.models import Chapter
 
 #: The years for which the demo has association data.
 YEARS = (2024, 2025, 2026)
@@ -22,15 +23,17 @@ TEXTS = {
     "les mêmes soins. C’est ce qui réunit nos <b>[[membres.nombre]]</b> membres.</p><p>Cette année encore, "
     "l’essentiel s’est fait dans les équipes : [[groupes.participants]] professionnels ont donné de leur "
     "temps aux groupes, et les RCP ont examiné [[rcp.dossiers]] dossiers.</p><p>Il nous reste à réduire "
-    "les délais et à mieux accompagner l’annonce. Merci à toutes et à tous.</p>",
+    "les délais et à développer les soins de support. Merci à toutes et à tous.</p>",
     "evaluation": "<h3>Nos points forts</h3><p>Le quorum est atteint dans <b>[[rcp.quorum]]</b> des séances."
-    "</p><h3>Nos points de vigilance</h3><ul><li>Il se passe [[delai.traitement]] en moyenne entre la RCP et "
-    "le premier traitement, pour une cible de [[delai.traitement.cible]].</li><li>Le dispositif d’annonce "
-    "touche [[annonce.acces]] des nouveaux patients.</li><li>Référentiels en attente de révision : "
+    "</p><p>Le dispositif d’annonce touche <b>[[annonce.acces]]</b> des nouveaux patients, pour une cible de "
+    "[[annonce.acces.cible]].</p><h3>Nos points de vigilance</h3><ul><li>Il faut attendre "
+    "[[delai.radiotherapie]] en moyenne pour commencer une radiothérapie.</li><li>Les besoins en soins de "
+    "support ne sont évalués que pour [[support.acces]] des nouveaux patients.</li>"
+    "<li>Référentiels en attente de révision : "
     "[[referentiels.en_retard]].</li></ul>",
     "perspectives": "<p>Le réseau se donne trois priorités pour l’année qui vient.</p><ol><li><b>Mesurer "
-    "l’activité de toutes les RCP</b>, avec chaque 3C.</li><li><b>Réduire les délais</b> avant le premier "
-    "traitement.</li><li><b>Associer les médecins de ville</b> au suivi des patients.</li></ol>",
+    "l’activité de toutes les RCP</b>, avec chaque 3C.</li><li><b>Réduire les délais</b> d’accès à la "
+    "radiothérapie.</li><li><b>Associer les médecins de ville</b> au suivi des patients.</li></ol>",
 }
 #: (kind, label, amount in euros for the first year).
 ACCOUNTS = [
@@ -84,17 +87,26 @@ def make(staff, coordinator):
 
 
 def _publish(year, staff):
-    """Approve and publish a year's editions. The latest report is recorded as sent, without any e-mail."""
+    """Freeze a year's editions three weeks before the general assembly, and publish them just after it.
+
+    The latest report is recorded as sent, without any e-mail.
+    """
+    vote = (
+        services.get_eligible_resolutions(Edition(year=year))
+        .filter(text__contains=f"rapport moral de l’année {year}")
+        .first()
+    )
+    voted_on = timezone.localdate(vote.item.meeting.starts_at) if vote else date(year + 1, 6, 20)
+    frozen_on, published_on = (min(voted_on + timedelta(days=days), today()) for days in (-21, 3))
+    Chapter.objects.filter(report__year=year).exclude(written_at=None).update(
+        written_at=timezone.now() - (today() - frozen_on)
+    )
     for kind in Edition.Kind.values[: 1 + (year == YEARS[1])]:
-        edition = services.freeze_edition(kind=kind, year=year, accepted=True, user=staff)
-        vote = (
-            services.get_eligible_resolutions(edition)
-            .filter(text__contains=f"rapport moral de l’année {year}")
-            .first()
-        )
+        edition = services.freeze_edition(kind=kind, year=year, accepted=True, on=frozen_on, user=staff)
         is_report = kind == Edition.Kind.REPORT
         services.approve_edition(edition=edition, resolution=vote if is_report else None, user=staff)
         services.set_published(edition=edition, published=True, user=staff)
+        Edition.objects.filter(pk=edition.pk).update(published_on=published_on)
         if is_report and year == YEARS[1]:
             pages = MemberSummaries(year)
             EditionDelivery.objects.bulk_create(
@@ -105,7 +117,8 @@ def _publish(year, staff):
                     address=f"membre{member.pk}@demo.invalid",
                     page=pages.for_member(member.pk),
                     is_queued=True,
-                    delivered_on=today(),
+                    asked_on=published_on,
+                    delivered_on=published_on,
                 )
                 for member in Organisation.objects.members()
             )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from datetime import date
 from typing import TYPE_CHECKING
 
 from django.utils.functional import cached_property
@@ -151,8 +152,8 @@ class EditionContent:
     def highlights(self) -> list[Highlight]:
         return list(Highlight.objects.filter(year=self.year))
 
-    def serialize(self) -> dict:
-        """Return the complete content, as stored in `Edition.content`."""
+    def serialize(self, on: date | None = None) -> dict:
+        """Return the complete content, as stored in `Edition.content`, dated `on` or else today."""
         parts = (
             [self._serialize_chapter(item) for item in self.chapters]
             if self.report
@@ -162,7 +163,7 @@ class EditionContent:
         return {
             "title": f"{Edition.Kind(self.kind).label} {self.year}",
             "year": self.year,
-            "read_on": french_date(today()),
+            "read_on": french_date(on or today()),
             "basis": self.report.legal_basis if self.report else "",
             "president": next(
                 (

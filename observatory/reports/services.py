@@ -78,6 +78,7 @@ def freeze_edition(
     reason: str = "",
     accepted: bool = False,
     displayed_version: str | None = None,
+    on: date | None = None,
     user: User | None = None,
 ) -> Edition:
     """Freeze the current texts and figures as the next edition, with its PDF and checksum.
@@ -87,6 +88,7 @@ def freeze_edition(
         accepted: Whether the user has accepted the non-blocking warnings.
         displayed_version: The get_content_digest() of the content that the user reviewed. None skips the
             check.
+        on: The date that the edition bears, today by default. The demonstration backdates its editions.
 
     Raises:
         BusinessRuleError: A text has a blocking problem, nothing changed since the last edition, the content
@@ -94,7 +96,7 @@ def freeze_edition(
     """
     ObservatorySettings.locked()
     draft = EditionContent(kind, year)
-    problems, content = [problem for _, problem in draft.get_problems()], draft.serialize()
+    problems, content = [problem for _, problem in draft.get_problems()], draft.serialize(on)
     earlier = Edition.objects.filter(kind=kind, year=year)
     last = earlier.first()
     checks = {
@@ -112,7 +114,15 @@ def freeze_edition(
     if error := next((text for text, has_failed in checks.items() if has_failed), None):
         raise BusinessRuleError(error)
     number = last.number + 1 if last else 1
-    edition = Edition(kind=kind, year=year, number=number, reason=reason, content=content, frozen_by=user)
+    edition = Edition(
+        kind=kind,
+        year=year,
+        number=number,
+        reason=reason,
+        content=content,
+        frozen_on=on or today(),
+        frozen_by=user,
+    )
     _save_with_pdf(edition)
     audit.record(
         edition, "observatory.freeze", user=user, changes={"reason": ["", reason]} if reason else None

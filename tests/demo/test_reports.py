@@ -4,6 +4,7 @@ from django.core.management import call_command
 
 from association.people.models import User
 from cms.core.dated import today
+from cms.core.french import french_date
 from observatory.indicators.figures import YearMeasurements
 from observatory.indicators.sources import INDICATOR_SOURCES
 from observatory.models import Edition, Indicator, Report, Submission
@@ -22,6 +23,13 @@ class TestReports(DemoTestCase):
             sum(record.is_on_time for record in submissions),
         ) == (35, 31, 28)
         call_command("verify_editions")
+
+    def test_editions_are_frozen_before_their_vote_then_published_and_sent(self):
+        for edition in Edition.objects.all():
+            vote = Edition.objects.get(kind="rapport", year=edition.year).resolution
+            assert edition.frozen_on < vote.item.meeting.starts_at.date() <= edition.published_on <= today()
+            assert edition.content["read_on"] == french_date(edition.frozen_on)
+            assert not edition.deliveries.exclude(delivered_on=edition.published_on).exists()
 
     def test_every_indicator_source_has_a_cross_check(self):
         assert INDICATOR_SOURCES.keys() == OF_THIS_YEAR.keys() | OF_ALL_YEARS.keys()
