@@ -18,7 +18,7 @@ from observatory.activity.models import Alert, Bulletin, ExcludedPeriod
 from observatory.configuration import ObservatorySettings
 from observatory.reports.downloads import download_edition_file
 from observatory.reports.models import Edition
-from observatory.reports.rendering import get_figure_table
+from observatory.reports.rendering import LEGEND, add_html_bars, get_figure_table
 from observatory.sentinels.models import Cycle
 
 COLUMN_HEADINGS = {
@@ -163,8 +163,14 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
             "edition": edition,
             "content": edition.content,
             "chapters": [
-                (chapter, get_figure_table(chapter, edition.year)) for chapter in edition.content["chapters"]
+                (
+                    chapter,
+                    list(map(add_html_bars, chapter["tables"])),
+                    get_figure_table(chapter, edition.year),
+                )
+                for chapter in edition.content["chapters"]
             ],
+            "legend": LEGEND,
             "later": edition.get_later_editions().published().defer("content").first(),
             "annexes": [
                 (annex["title"], f"annexe-{number}")

@@ -148,7 +148,7 @@ class YearMeasurements:
         if lines.get(None):
             return build_reading(lines[None])
         source = INDICATOR_SOURCES.get(indicator.code)
-        value = as_value(source.read(self.year)) if source else None
+        value = as_value(self.year.cached(source.read)) if source else None
         if value is None or (
             not any(value) and self.year.number < get_first_recorded_year(indicator.code, self.year)
         ):
@@ -244,6 +244,20 @@ class IndicatorFigure:
     def terms(self) -> str:
         return rules.format_terms(self.reading.value, self.indicator.unit)
 
+    def _is_previous_year_partial(self) -> bool:
+        """Tell whether the register began during the previous year and its count has more than doubled.
+
+        The figures that come from the same meetings all follow the number of those meetings.
+        """
+        code = INDICATOR_SOURCES[self.indicator.code].counted_in or self.indicator.code
+        if get_first_recorded_year(code, self.current.year) != self.year - 1:
+            return False
+        now, before = (
+            as_value(measurements.year.cached(INDICATOR_SOURCES[code].read))
+            for measurements in (self.current, self.previous)
+        )
+        return bool(now and before and now.numerator > 2 * before.numerator)
+
     @cached_property
     def comparison(self) -> YearOnYearComparison | None:
         """The two values to compare, or None if the years have no period and perimeter in common."""
@@ -253,12 +267,8 @@ class IndicatorFigure:
         if now.parts.keys() & before.parts.keys():
             ended = range(WHOLE_YEAR, 5) if year.is_over else range(1, (year.day.month + 2) // 3)
             return compare_parts(now.parts, before.parts, ended)
-        if (
-            now.value.numerator > 2 * before.value.numerator
-            and now.is_counted
-            and get_first_recorded_year(self.indicator.code, year) == self.year - 1
-        ):
-            return None  # The register was opened during the previous year, of which it only holds a part.
+        if now.is_counted and before.is_counted and self._is_previous_year_partial():
+            return None
         has_gaps = not year.is_over or now.coverage.has_gaps or before.coverage.has_gaps
         if not has_gaps and now.coverage.perimeter == before.coverage.perimeter:
             return YearOnYearComparison(now.value, before.value)

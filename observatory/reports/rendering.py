@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from django.conf import settings
-from django.utils.html import escape
+from django.utils.html import escape, format_html
 from django.utils.text import capfirst
 
 from association.membership.directory.maps import get_department_rings
@@ -27,7 +28,9 @@ if TYPE_CHECKING:
 UNKNOWN = "–"
 LEGEND = (
     "Un tiret signale une valeur inconnue. « Masqué » : moins de cinq patients, ou un nombre qui permettrait "
-    "de les retrouver. L’évolution d’une moyenne est calculée avant arrondi."
+    "de les retrouver. L’évolution d’une moyenne est calculée avant arrondi. « Non comparable » : les deux "
+    "années ne couvrent pas la même période ou les mêmes structures, par exemple quand un registre a été "
+    "ouvert en cours d’année. « Rupture de série » : la définition de l’indicateur a changé."
 )
 COLUMN_HEADINGS = [
     "Code",
@@ -90,6 +93,19 @@ def get_figure_table(chapter: dict, year: int) -> dict:
     note = f"Non disponible : {' ; '.join(unknown)}." if unknown else ""
     headings = ["Indicateur", str(year), str(year - 1), "Évolution"]
     return {"title": chapter["title"], "headings": headings, "rows": rows, "display": "table", "note": note}
+
+
+def add_html_bars(table: dict) -> dict:
+    """Return a table for the web page, with a bar after each number if the PDF draws it as bars or a map."""
+    if table["display"] not in ("bars", "map"):
+        return table
+    numbers = [int("0" + re.sub(r"\D", "", value)) for _, value in table["rows"]]
+    bar = '{}<meter value="{}" max="{}" aria-hidden="true"></meter>'
+    rows = [
+        (label, format_html(bar, value, number, max(numbers)))
+        for (label, value), number in zip(table["rows"], numbers, strict=True)
+    ]
+    return table | {"rows": rows}
 
 
 def _join(*parts: str, separator: str = "\n") -> str:

@@ -1,5 +1,6 @@
 """The projects named in the activity report. It is public, so only those shown on the site are."""
 
+from cms.core.french import french_date
 from observatory.indicators.models import Topic
 from observatory.indicators.sources import CHAPTER_TABLES
 from observatory.indicators.sources.year import ReportingYear
@@ -29,7 +30,11 @@ def get_planned_project_tables(year: ReportingYear) -> list[tuple]:
     rows = [
         (
             project.title,
-            ("fin prévue" if phase.name in Phase.FINAL_PHASES else f"prochaine étape : {str(phase).lower()}")
+            (
+                f"fin prévue en {french_date(phase.on, 'F Y')}"
+                if phase.name in Phase.FINAL_PHASES
+                else f"prochaine étape : {str(phase).lower()}"
+            )
             if phase.on.year > year.number
             else "",
         )

@@ -1,5 +1,6 @@
 """Tests that a reader can recompute a published figure: equal periods, stated coverage and ratio terms."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 
@@ -14,8 +15,11 @@ from observatory.activity import rules
 from observatory.activity import services as activity_services
 from observatory.indicators import rules as indicators_rules
 from observatory.indicators import services
+from observatory.indicators.models import Topic
 from observatory.indicators.rules import Unit
+from observatory.indicators.sources import CHAPTER_TABLES, INDICATOR_SOURCES
 from observatory.indicators.sources.boards import get_board_tables
+from observatory.indicators.sources.network_output import get_funder_tables
 from observatory.indicators.sources.year import ReportingYear
 from observatory.models import Alert, Bulletin, Indicator, PracticeAudit
 from observatory.reports import rendering
@@ -23,13 +27,16 @@ from observatory.reports import rules as reports_rules
 from observatory.reports.content import EditionContent
 from observatory.reports.member_summaries import MemberSummaries
 from observatory.submissions.lines import get_submission_lines
+from steering.models import Project
 from tests.care import making as care
 from tests.cms.documents.reading import read as read_pdf
+from tests.knowledge import making as knowledge
 from tests.observatory import making
 from tests.observatory.making import NOW
 from tests.observatory.test_activity import read
 from tests.observatory.test_assessments import plain
 from tests.observatory.test_indicators import figure
+from tests.training import making as training
 
 
 @pytest.fixture(autouse=True)
@@ -289,3 +296,48 @@ def test_number_of_boards_and_coverage_agree_for_a_past_year():
     TumorBoard.objects.filter(pk=listed.pk).update(opened_on=date(2025, 1, 1))
     making.deliver_2026({counted: 520})
     assert (printed("rcp.nombre")["value"], printed("rcp.dossiers")["limit"]) == ("2", "1 RCP sur 2")
+
+
+def test_chart_by_site_states_the_coverage_of_each_bar_and_the_omitted_sites():
+    counted, silent, _ = (making.board() for _ in range(3))
+    site = counted.sites.model.objects.get(label="Digestif")
+    counted.sites.add(site), silent.sites.add(site)
+    making.deliver_2026({counted: 520})
+    _, _, rows, _, note = get_board_tables(ReportingYear(2026))[1]
+    assert [(plain(label), cases) for label, cases in rows] == [("Digestif (1 RCP sur 2)", 520)]
+    assert plain(note).endswith("Hors graphique (nombre inconnu ou masqué) : Plusieurs localisations.")
+
+
+def test_figures_of_meetings_are_not_compared_with_a_partial_first_year(monkeypatch):
+    counts = {"instances.seances": {2025: 4, 2026: 9}, "instances.resolutions": {2025: 18, 2026: 31}}
+    for code, by_year in counts.items():
+        source = replace(INDICATOR_SOURCES[code], read=lambda year, by_year=by_year: by_year[year.number])
+        monkeypatch.setitem(INDICATOR_SOURCES, code, source)
+    monkeypatch.setattr("observatory.indicators.figures.get_first_recorded_year", lambda code, year: 2025)
+    assert [printed(code)["change"] for code in counts] == ["non comparable"] * 2
+    counts["instances.seances"][2025] = 8
+    assert [printed(code)["change"] for code in counts] == ["+12,5 %", "+72,2 %"]
+
+
+def test_outlook_dates_the_end_of_a_project_and_marks_an_overdue_guideline(site):
+    project = Project.objects.create(kind="projet", title="Délais", summary="Mesurer.", public=True)
+    project.phases.create(name="termine", on=date(2027, 8, 3))
+    for title, year in (("Côlon", 2026), ("Rectum", 2027)):
+        knowledge.published(site, title=title, on=date(2025, 6, 6), review_due=date(year, 5, 6))
+    tables = [
+        table for read_tables in CHAPTER_TABLES[Topic.OUTLOOK] for table in read_tables(ReportingYear(2026))
+    ]
+    assert [plain(details) for table in tables for _, details in table[2]] == [
+        "fin prévue en août 2027",
+        "échéance dépassée : mai 2026",
+        "échéance : mai 2027",
+    ]
+
+
+def test_funders_are_related_to_the_training_budget():
+    payers = [training.funder(), training.funder("Agence", "public")]
+    charter = training.online(training.course(), payers=payers, given=1000, budget=10_000)
+    assert plain(get_funder_tables(ReportingYear(charter.year))[0][-1]) == (
+        "Ces financeurs apportent 2 000 €, dont 1 000 € venant d’entreprises. "
+        "Le budget des formations, toutes ressources confondues, est de 10 000 €."
+    )

@@ -16,7 +16,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.rich_text import html_to_text
 from cms.mail.models import Message
 from cms.site.pages.models import NewsPage
-from observatory.models import Edition, EditionDelivery, Highlight, Indicator, Report
+from observatory.models import Edition, EditionDelivery, FinanceLine, Highlight, Indicator, Report
 from observatory.reports import rules, services
 from observatory.reports.content import EditionContent
 from steering.models import Project
@@ -29,6 +29,7 @@ from tests.observatory.test_activity import mails, read
 from tests.observatory.test_assessments import plain
 from tests.public_site import add_news
 from tests.queries import count_page_queries
+from tests.training import making as training
 
 WHOLE = {"target": "", "limit": "", "limit_before": "", "totals_comparable": True}
 FIGURES = {
@@ -378,3 +379,14 @@ def test_approval_is_printed_in_the_pdf_only_before_publication(site):
     with stored.file.open("rb") as file:
         assert plain(edition.approval) in read_pdf(file.read()).words
     assert (stored.sha256, services.get_integrity_error(stored)) == (edition.sha256, "")
+
+
+def test_web_edition_has_signature_bars_and_legend(site):
+    training.president()
+    FinanceLine.objects.create(report=making.report(2026), kind="charge", label="Personnel", actual=1200)
+    edition = services.freeze_edition(kind="rapport", year=2026, accepted=True)
+    services.set_published(edition=edition, published=True)
+    html = plain(Client().get(f"/observatoire/rapports/{edition.pk}/").text)
+    assert html.count("Dr Anne Martin, présidence du réseau") == 1
+    assert '1 200 €<meter value="1200" max="1200"' in html
+    assert "« Rupture de série » : la définition de l’indicateur a changé." in html

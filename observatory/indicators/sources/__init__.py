@@ -39,6 +39,7 @@ class IndicatorSource:
         coverage: Returns the Coverage of the figure.
         is_dated: Whether `read` can stop on any day (Year.until). If not, an unfinished year is not compared.
         compare: Takes two Years and returns a Comparison of what they have in common, or None.
+        counted_in: The code of the indicator that counts the meetings which this figure comes from.
     """
 
     read: Callable
@@ -47,6 +48,7 @@ class IndicatorSource:
     coverage: Callable | None = None
     is_dated: bool = True
     compare: Callable | None = None
+    counted_in: str = ""
 
 
 def _meeting_source(name: str) -> IndicatorSource:
@@ -73,15 +75,23 @@ INDICATOR_SOURCES = {
     "membres.signatures": IndicatorSource(association_life.count_signatures, "membership:index"),
     "membres.cotisations": IndicatorSource(association_life.get_dues_paid_ratio, "due:index", is_dated=False),
     "instances.seances": IndicatorSource(association_life.count_held_meetings, "meeting:index"),
-    "instances.quorum": IndicatorSource(association_life.get_quorum_ratio, "meeting:index"),
-    "instances.presence": IndicatorSource(association_life.get_attendance_ratio, "meeting:index"),
-    "instances.resolutions": IndicatorSource(association_life.count_resolutions, "resolution:index"),
+    "instances.quorum": IndicatorSource(
+        association_life.get_quorum_ratio, "meeting:index", counted_in="instances.seances"
+    ),
+    "instances.presence": IndicatorSource(
+        association_life.get_attendance_ratio, "meeting:index", counted_in="instances.seances"
+    ),
+    "instances.resolutions": IndicatorSource(
+        association_life.count_resolutions, "resolution:index", counted_in="instances.seances"
+    ),
     "equipe.partenaires": IndicatorSource(association_life.count_partners, "partnership:index"),
     "groupes.nombre": IndicatorSource(association_life.count_groups, "group:index"),
     "groupes.participants": IndicatorSource(association_life.count_group_participants, "group:index"),
     "groupes.animateurs": IndicatorSource(association_life.count_group_leads, "grouprole:index"),
     "groupes.reunions": IndicatorSource(association_life.count_group_meetings, "groupmeeting:index"),
-    "groupes.presence": IndicatorSource(association_life.get_group_attendance_ratio, "groupmeeting:index"),
+    "groupes.presence": IndicatorSource(
+        association_life.get_group_attendance_ratio, "groupmeeting:index", counted_in="groupes.reunions"
+    ),
     "rcp.nombre": IndicatorSource(boards.count_boards, "tumorboard:index"),
     "rcp.informatisees": IndicatorSource(boards.get_computerised_ratio, "care_gaps", is_dated=False),
     "rcp.seances": _meeting_source("meetings"),

@@ -273,10 +273,16 @@ def get_board_tables(year: ReportingYear) -> list[tuple]:
         )
         for column, heading in enumerate(("localisation", "département", "3C"), start=1)
     }
-    cases = [(row[0], row[-1]) for row in activity["localisation"] if isinstance(row[-1], int)]
+    bars = [
+        (f"{site} ({counted.replace('sur', 'RCP sur')})", cases)
+        for site, counted, _, cases in activity["localisation"]
+        if isinstance(cases, int)
+    ]
+    omitted = " ; ".join(site for site, *_, cases in activity["localisation"] if not isinstance(cases, int))
+    bars_note = f"{note} Hors graphique (nombre inconnu ou masqué) : {omitted}." if omitted else note
     return [
         *tables,
-        ("Dossiers présentés, par localisation", ["Localisation", "Dossiers"], cases, "bars", note),
+        ("Dossiers présentés, par localisation", ["Localisation", "Dossiers"], bars, "bars", bars_note),
         *(
             (
                 f"Activité des RCP par {heading}",

@@ -87,7 +87,7 @@ def get_adherence_ratio(year: ReportingYear) -> tuple[int, int] | None:
 
 def get_planned_review_tables(year: ReportingYear) -> list[tuple]:
     rows = sorted(
-        (title, f"échéance : {french_date(due, 'F Y')}")
+        (title, f"échéance{' dépassée' if is_overdue(due, year.day) else ''} : {french_date(due, 'F Y')}")
         for (_, title), due in year.cached(_get_review_dates).items()
         if due.year <= year.number + 1
     )
@@ -248,6 +248,10 @@ def get_funder_tables(year: ReportingYear) -> list[tuple]:
     for dossier in year.cached(_get_funding_files):
         for line in dossier.lines:
             amounts[line.payer] += line.counted
+    total, industry, budget = (
+        format_indicator_value(amount, Unit.EUROS)
+        for amount in (amounts.total(), *get_industry_funding_ratio(year))
+    )
     return [
         (
             "Financeurs des formations",
@@ -257,6 +261,9 @@ def get_funder_tables(year: ReportingYear) -> list[tuple]:
                 for name, amount in amounts.most_common()
                 if amount
             ],
+            "table",
+            f"Ces financeurs apportent {total}, dont {industry} venant d’entreprises. Le budget des "
+            f"formations, toutes ressources confondues, est de {budget}.",
         )
     ]
 
