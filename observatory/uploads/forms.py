@@ -35,6 +35,7 @@ class ImportOptionsForm(forms.Form):
     """
 
     is_typed = forms.BooleanField(widget=forms.HiddenInput, required=False)
+    is_removing = forms.BooleanField(required=False, initial=False)
 
     def __init__(
         self,
@@ -63,7 +64,7 @@ class ImportOptionsForm(forms.Form):
         ) <= len(self.present)
 
     def _get_default_period(self) -> tuple[date, date]:
-        """Return the file's dates extended to whole weeks, unless that would erase stored meetings."""
+        """Return the file's dates extended to whole weeks, unless that would include stored meetings."""
         rows = [row for row in self.rows if row.day <= today()] or self.rows
         first, last = min(row.day for row in rows), min(max(row.until or row.day for row in rows), today())
         first = min(first, last)
@@ -124,6 +125,7 @@ class ImportOptionsForm(forms.Form):
             self._get_submitted_value("last_on"),
             idle_board_ids,
             self._get_submitted_value("is_typed"),
+            self._get_submitted_value("is_removing"),
         )
 
 

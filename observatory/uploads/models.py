@@ -18,7 +18,7 @@ from observatory.uploads.rules.counts import Counts
 
 
 class Extract(models.Model):
-    """One upload. It is the complete record of its boards from `first_on` to `last_on` inclusive."""
+    """One upload. It completes the record of its boards from `first_on` to `last_on` inclusive."""
 
     received_on = models.DateField("importé le", default=today)
     received_by = account_field("importé par")

@@ -13,7 +13,7 @@ from django.utils.functional import cached_property
 
 from care.models import TumorBoard
 from cms.core.errors import BusinessRuleError
-from cms.core.french import format_large_count, format_thousands
+from cms.core.french import format_large_count
 from observatory.activity import rules
 from observatory.models import FortnightTotal, MeetingCount
 from observatory.uploads.rules.counts import Counts, build_counts, sum_counts
@@ -21,7 +21,6 @@ from observatory.uploads.rules.rows import MAX_ROWS, CountsRow
 
 #: The number of row numbers, or of unusual meetings, that a warning lists.
 MAX_LISTED_ROWS = 5
-MAX_UNCONFIRMED_REMOVALS = 3
 NO_ROWS_MESSAGE = "Aucune ligne du fichier n’est retenue."
 STRADDLING_WARNING = (
     "total à cheval sur plusieurs quinzaines, compté dans l’année mais pas dans le suivi par quinzaine"
@@ -42,12 +41,14 @@ class ImportOptions:
         last_on: The last day that it covers.
         idle_board_ids: The ids of the boards that have no row because they did not meet.
         is_typed: Whether the rows were typed, in which case each replaces only its own board and day.
+        is_removing: Whether to delete the stored meetings of these dates that the file omits.
     """
 
     first_on: date
     last_on: date
     idle_board_ids: frozenset = field(default_factory=frozenset)
     is_typed: bool = False
+    is_removing: bool = False
 
 
 class ImportPlan:
@@ -120,22 +121,63 @@ class ImportPlan:
         return {row[1:4]: (row[0], Counts(*row[5:])) for row in rows}
 
     @cached_property
-    def before(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
-        """The stored meetings that the rows replace: those within the chosen dates, or on a typed day."""
-        replaced = {}
+    def _covered(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
+        """The stored meetings within the chosen dates, or on a typed day."""
+        covered = {}
         for key, row in self._stored.items():
             board, day, end = *key[:2], self._stored_ends[key] or key[1]
             periods = [(self.choices.first_on, self.choices.last_on)]
             if self.choices.is_typed:
                 periods = [(on, on) for other, on, _ in self.meetings if other == board]
             if any(first <= day and end <= last for first, last in periods):
-                replaced[key] = row
+                covered[key] = row
             elif any(first <= end and day <= last for first, last in periods):
                 raise BusinessRuleError(
                     f"Un total est déjà enregistré {rules.format_period(day, end)} : importez un fichier qui "
                     "couvre toute cette période, ou annulez d’abord son import."
                 )
-        return replaced
+        return covered
+
+    def _get_days_mask(self, day: date, until: date | None) -> int:
+        """Return a bitmask of the days of a meeting or a total. The lowest bit is the first chosen day."""
+        first_on = self.choices.first_on
+        return (2 << ((until or day) - first_on).days) - (1 << (day - first_on).days)
+
+    @cached_property
+    def omitted(self) -> set[tuple[int, date, int]]:
+        """The keys of the stored meetings of the chosen dates that share no day with a row of their board.
+
+        Unlike the others, they can be kept without counting a day twice.
+        """
+        days = defaultdict(int)
+        for (board, day, _), until in self.ends.items():
+            days[board] |= self._get_days_mask(day, until)
+        return {
+            key
+            for key in self._covered
+            if not days[key[0]] & self._get_days_mask(key[1], self._stored_ends[key])
+        }
+
+    @cached_property
+    def before(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
+        """The stored meetings that the import replaces or deletes."""
+        kept = set() if self.choices.is_removing else self.omitted
+        return {key: row for key, row in self._covered.items() if key not in kept}
+
+    @property
+    def overlapped(self) -> set[tuple[int, date, int]]:
+        """The keys of the stored meetings that give way to a row that is not their mere correction."""
+        return {
+            key
+            for key in self._covered.keys() - self.omitted
+            if key not in self.ends or self.ends[key] != self._stored_ends[key]
+        }
+
+    def list_stored(
+        self, keys: set[tuple[int, date, int]]
+    ) -> list[tuple[int, date, date | None, int | None]]:
+        """Return (board id, day, last day of a total, cases) for these stored meetings, sorted."""
+        return [(*key[:2], self._stored_ends[key], self._stored[key][1].cases) for key in sorted(keys)]
 
     @cached_property
     def written(self) -> dict[tuple[int, date, int], Counts]:
@@ -148,7 +190,7 @@ class ImportPlan:
 
     @cached_property
     def removed(self) -> set[tuple[int, date, int]]:
-        """The keys of the stored meetings that the file no longer contains."""
+        """The keys of the stored meetings that the import deletes."""
         return self.before.keys() - self.meetings.keys()
 
     @cached_property
@@ -196,19 +238,17 @@ class ImportPlan:
         return bool(self.written or self.removed or self.changed_totals)
 
     @property
-    def needs_removal_confirmation(self) -> bool:
-        """Whether so many meetings would be removed that the uploader must confirm it."""
-        return len(self.removed) > MAX_UNCONFIRMED_REMOVALS
-
-    @property
     def fingerprint(self) -> str:
-        """A hash that changes whenever the file, the options or the rows to replace change."""
+        """A hash that changes whenever the file, the options or the rows to replace change.
+
+        It ignores `is_removing`, because the preview lists what that option deletes.
+        """
         options = self.choices.first_on, self.choices.last_on, sorted(self.choices.idle_board_ids), self.ends
-        replaced = sorted(row[0] for row in (*self.before.values(), *self.totals_before.values()))
+        replaced = sorted(row[0] for row in (*self._covered.values(), *self.totals_before.values()))
         return hashlib.sha256(repr((sorted(self.meetings.items()), options, replaced)).encode()).hexdigest()
 
     def by_board(self) -> dict[int, list[int | None]]:
-        """Map each board id to [meetings, cases, cases already stored for these dates or None]."""
+        """Map each board id to [meetings, cases, stored cases that they replace or None]."""
         summary = {board: [0, 0, None] for board in self.boards}
         for (board, _, _), counts in self.meetings.items():
             summary[board][0] += counts.meetings or 0
@@ -258,22 +298,20 @@ class ImportPlan:
             added = len(self.written) - corrected
             known = sum(counts.cases or 0 for _, counts in self.before.values())
             sentences.append(
-                f"Ce fichier remplace les {format_thousands(known)} dossiers enregistrés pour ces RCP à "
-                f"ces dates : {format_large_count(added, 'ligne nouvelle', 'lignes nouvelles')}, "
+                f"Ce fichier remplace {format_large_count(known, 'dossier', 'dossiers')} des imports "
+                f"précédents : {format_large_count(added, 'ligne nouvelle', 'lignes nouvelles')}, "
                 f"{format_large_count(corrected, 'corrigée', 'corrigées')}, "
                 f"{format_large_count(len(self.removed), 'retirée', 'retirées')}."
             )
-        partial = sorted(
-            {
-                number
-                for (board, number), (days, _) in self.totals.items()
-                if not rules.covers_all_working_days(number, days, self.departments[board])
-            }
+        partial = Counter(
+            number
+            for (board, number), (days, _) in self.totals.items()
+            if not rules.covers_all_working_days(number, days, self.departments[board])
         )
         return sentences + [
-            f"La quinzaine {rules.format_fortnight(number)} est incomplète : elle sera prise en compte "
-            "après un prochain import."
-            for number in partial[-2:]
+            f"Pour {count} RCP sur {len(self.boards)}, la quinzaine {rules.format_fortnight(number)} est "
+            "incomplète : elle comptera quand les jours manquants seront transmis."
+            for number, count in sorted(partial.items())[-2:]
         ]
 
     def remarks(self) -> list[str]:

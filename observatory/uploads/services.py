@@ -39,7 +39,7 @@ def import_counts(
     by_directory_contact: bool = False,
     on: date | None = None,
 ) -> Extract:
-    """Import rows, replacing the stored counts of their boards for the chosen dates.
+    """Import rows, replacing the stored counts of the same boards and days.
 
     Args:
         displayed_version: The fingerprint of the plan that the user previewed. None skips that check.

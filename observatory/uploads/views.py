@@ -142,15 +142,18 @@ class UploadCountsView(UploadViewMixin, TemplateView):
             context["by_board"] = sorted(
                 (str(self.boards[key]), *counts) for key, counts in plan.by_board().items()
             )
-            context["unusual"] = [(self.boards[key], *rest) for key, *rest in plan.get_unusual_totals()]
+            for name, rows in (
+                ("unusual", plan.get_unusual_totals()),
+                ("omitted", plan.list_stored(plan.omitted)),
+                ("overlapped", plan.list_stored(plan.overlapped)),
+            ):
+                context[name] = [(self.boards[key], *rest) for key, *rest in rows]
         return self.render_to_response(self.get_context_data(**context))
 
     def confirm(self, request: HttpRequest, rows: list[CountsRow]) -> HttpResponse:
         form = ImportOptionsForm(request.POST, rows=rows, boards=self.boards)
         if not form.is_valid():
             return self.preview(form)
-        if "removing" not in request.POST and ImportPlan(rows, form.choices()).needs_removal_confirmation:
-            return self.preview(form, changed=True)
         try:
             with transaction.atomic():
                 extract = services.import_counts(

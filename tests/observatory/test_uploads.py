@@ -86,7 +86,7 @@ def test_new_extract_replaces_its_days_and_boards_and_can_be_rolled_back(manager
     other = making.board("RCP sein")
     deposit(manager, *TWO, ["13/01/2027", "RCP sein", 9, 4], ["27/01/2027", "RCP digestive", 5, 4])
     preview = send(manager, [["12/01/2027", "RCP digestive", 20, 7], ["19/01/2027", "RCP digestive", 6, 7]])
-    confirm(manager, confirm(manager, preview, last_on="2027-01-24"))
+    confirm(manager, confirm(manager, preview, last_on="2027-01-24"), is_removing="on")
     assert known() == [(12, 20), (13, 9), (19, 6), (27, 5)]
     totals = FortnightTotal.objects.filter(board=board, fortnight=making.NOW).order_by("pk")
     assert [total.cases for total in totals] == [18, 26]
@@ -266,9 +266,40 @@ def test_mistyped_year_removes_nothing_without_confirmation(manager, board):
     making.deliver({number: {board: 20} for number in range(making.NOW - 9, making.NOW)})
     preview = send(manager, [["12/01/2026", *TWO[0][1:]], TWO[1]])
     assert "vérifiez les dates" in shown(preview)
-    assert "9 séances déjà enregistrées seront supprimées" in shown(confirm(manager, preview))
-    confirm(manager, preview, removing="on")
-    assert known() == [(12, 18), (21, 0)]
+    assert "9 séances déjà enregistrées ne figurent pas dans ce fichier" in shown(preview)
+    confirm(manager, preview)
+    assert len(known()) == 11
+
+
+def test_earlier_meeting_of_one_board_keeps_stored_meetings_of_the_others(manager, board):
+    making.board("RCP sein", board.centre)
+    making.deposit([(board, date(2027, 1, 21), 13)], date(2027, 1, 11), date(2027, 1, 24))
+    rows = [["19/01/2027", "RCP sein", 14, 4], ["02/02/2027", "RCP digestive", 19, 4]]
+    preview = send(manager, rows)
+    assert "le 21/01/2027&nbsp;: 13 dossiers" in shown(preview)
+    assert "Pour 1 RCP sur 2, la quinzaine du 11 au 24 janvier 2027 est incomplète" in shown(preview)
+    confirm(manager, preview)
+    assert known() == [(19, 14), (21, 13), (2, 19)]
+    assert FortnightTotal.objects.delivered().get(board=board, fortnight=making.NOW).cases == 13
+
+
+def test_meeting_moved_to_another_date_is_deleted_on_request(manager, board):
+    deposit(manager, *TWO, ["14/01/2027", "RCP digestive", 9, 4])
+    confirm(manager, send(manager, [*TWO, ["15/01/2027", "RCP digestive", 9, 4]]), is_removing="on")
+    assert known() == [(12, 18), (15, 9), (21, 0)]
+    assert FortnightTotal.objects.delivered().get().cases == 27
+
+
+def test_total_and_the_meetings_it_overlaps_replace_each_other_with_a_warning(manager, board):
+    deposit(manager, *TWO)
+    preview = send(manager, [["11/01/2027", "RCP digestive", 30, None]], until=date(2027, 1, 24))
+    assert "le 12/01/2027&nbsp;: 18 dossiers" in shown(preview)
+    confirm(manager, preview)
+    assert known() == [(11, 30)]
+    preview = send(manager, [["11/01/2027", "RCP digestive", 18, 7], ["24/01/2027", "RCP digestive", 5, 7]])
+    assert "total du 11/01/2027 au 24/01/2027&nbsp;: 30 dossiers" in shown(preview)
+    confirm(manager, preview)
+    assert known() == [(11, 18), (24, 5)]
 
 
 def test_monthly_file_covers_no_day_of_next_month(manager, board):
