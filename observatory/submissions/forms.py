@@ -8,7 +8,7 @@ from django import forms
 from django.http import QueryDict
 
 from observatory.indicators import value_fields
-from observatory.indicators.rules import Unit
+from observatory.indicators.rules import Unit, Value
 from observatory.submissions.lines import NO_VALUE_REASONS, SubmissionLine
 from observatory.submissions.reviews import (
     ALL_BOARDS,
@@ -21,6 +21,8 @@ from observatory.texts import make_patient_free_text_field, validate_no_patient_
 
 if TYPE_CHECKING:
     from observatory.submissions.models import Submission
+
+MEETINGS_CODE, QUORUM_CODE = "rcp.seances", "rcp.quorum"
 
 
 def make_text_field(label: str, max_length: int) -> forms.CharField:
@@ -74,9 +76,7 @@ class SubmissionForm(forms.Form):
             for review in get_reviews([submission], submission.collection.year)
         ]
         if self.board_parts:
-            self._add_group(
-                ALL_BOARDS, ALL_BOARDS, make_review_fields("—"), submission.cells.get(ALL_BOARDS, {})
-            )
+            self._add_common_questions(submission.cells.get(ALL_BOARDS, {}))
         self.line_parts = [(line, self._add_line(line)) for line in lines]
         self.shared_totals = self._share_totals()
 
@@ -95,6 +95,14 @@ class SubmissionForm(forms.Form):
             "difficulties": make_text_field("Difficulté propre à cette RCP", 2000),
         }
         return self._add_group(key, key, fields, cells[key])
+
+    def _add_common_questions(self, initial: dict) -> None:
+        """Add the questions for all the boards, each naming the boards that have their own answer."""
+        questions = make_review_fields("—")
+        for name, question in questions.items():
+            if boards := [str(board) for board, fields in self.board_parts if fields[name].value()]:
+                question.help_text = f"Sauf pour {' ; '.join(boards)} : voir ci-dessous."
+        self._add_group(ALL_BOARDS, ALL_BOARDS, questions, initial)
 
     def _add_line(self, line: SubmissionLine) -> dict[str, forms.BoundField]:
         first, second = value_fields.make_value_fields(line.indicator, line.year)
@@ -175,12 +183,24 @@ class SubmissionForm(forms.Form):
             except forms.ValidationError as error:
                 self.add_error(fields["first"].name, error)
                 return
-            if line.is_large_change(value) and not values["why"]:
-                message = (
-                    f"De {line.before} à {line.describe_choice(value)} : plus de 30 % d’écart. Expliquez cet "
-                    "écart en une phrase."
+            if value and not values["why"] and (warning := self._get_warning(line, value)):
+                self.add_error(fields["why"].name, f"{warning} Expliquez cet écart en une phrase.")
+
+    def _get_warning(self, line: SubmissionLine, value: Value) -> str:
+        """Return the French reason why a value needs an explanation, or "" if it is plausible."""
+        if line.is_large_change(value):
+            return f"De {line.before} à {line.describe_choice(value)} : plus de 30 % d’écart."
+        partial = line.partial.value if line.partial else None
+        if partial and value.denominator is None and value.numerator < partial.numerator:
+            return f"Ce total est inférieur au chiffre partiel du réseau ({line.describe_choice(partial)})."
+        if line.indicator.code == QUORUM_CODE and MEETINGS_CODE in self.groups:
+            held = self.cleaned_data.get(self.groups[MEETINGS_CODE]["first"].name)
+            if held is not None and (value.denominator or 0) > held:
+                return (
+                    "Le quorum est noté pour plus de séances que vous n’en avez tenu "
+                    f"({value_fields.format_plain_number(held)})."
                 )
-                self.add_error(fields["why"].name, message)
+        return ""
 
     def cells(self) -> dict[str, dict[str, str]]:
         """Return the cleaned values in the format of Submission.cells."""

@@ -221,6 +221,39 @@ def test_known_answers_about_boards_are_not_asked_again(boards):
     assert other.submissions.get().board_ids == []
 
 
+def test_common_question_names_the_boards_that_have_their_own_answer(boards):
+    day = date(2026, 1, 8)
+    making.deposit([(boards[0], day, 10, 0)], day, day, column_types=("cases", "quorum"))
+    link = making.get_submission_link(making.collection(*ASKED).submissions.get())
+    page = read(Client(), link)
+    assert page.count("Sauf pour") == page.count("Réponse propre à cette RCP") == 1
+    assert f"Sauf pour {boards[0]} : voir ci-dessous." in page
+
+
+@pytest.mark.parametrize(
+    ("cases", "held", "warning"),
+    [(9, 300, "inférieur au chiffre partiel du réseau (10)"), (10, 240, "que vous n’en avez tenu (240)")],
+)
+def test_figure_that_contradicts_another_needs_an_explanation(boards, cases, held, warning):
+    day = date(2026, 1, 8)
+    making.deposit([(boards[0], day, 10)], day, day)
+    submission = making.collection("rcp.seances", "rcp.dossiers", "rcp.quorum").submissions.get()
+
+    def send(why):
+        return post(
+            submission,
+            more=COMMON_ANSWERS,
+            rcp_seances={"first": held},
+            rcp_dossiers={"first": cases, "why": why},
+            rcp_quorum={"first": 280, "second": 300, "why": why},
+        )
+
+    ((message,),) = send("").context["form"].errors.values()
+    assert warning in message
+    send("Une RCP a changé de 3C.")
+    assert submission.state == "submitted"
+
+
 @pytest.mark.parametrize(("is_answered", "reminder_day"), [(True, (2028, 4, 1)), (False, (2027, 6, 1))])
 def test_boards_get_own_reminder_only_when_yearly_form_does_not_come(
     boards, clock, is_answered, reminder_day
