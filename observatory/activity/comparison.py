@@ -163,10 +163,11 @@ class PeriodComparison:
     def build_chart(self, measure: Measure, boards: Collection[int]) -> tuple[int, list[list[str]]]:
         """Return the number of days per point, and the rows of a chart that superimposes the two periods.
 
+        The chart ends with the studied period, whose dates label its axis.
         A period's last point is dropped if it is shorter than the others, because it would look like a fall.
         """
-        longest = max(period.days for period in self.periods)
-        step = 1 if longest < 14 else 7 * ceil(longest / 7 / MAX_CHART_POINTS)
+        days = self.periods[0].days
+        step = 1 if days < 14 else 7 * ceil(days / 7 / MAX_CHART_POINTS)
         points = defaultdict(list)
         for period in self.periods:
             for row in self.get_meetings(period, boards):
@@ -183,7 +184,7 @@ class PeriodComparison:
                         for period in self.periods
                     ),
                 ]
-                for rank in range(longest // step)
+                for rank in range(days // step)
             ),
         ]
 
@@ -195,7 +196,8 @@ def _is_reported(measure: Measure, meetings: list[Any]) -> bool:
 
 
 def format_value(value: float | None) -> str:
-    """Format a count as « 1 234 », an average as « 7,25 », and an unknown value as a dash."""
+    """Format a count as « 1 234 », an average as « 7,25 », « 360,8 » or « 1 209 », and None as a dash."""
     if value is None:
         return "–"
-    return f"{value:,.{2 if isinstance(value, float) else 0}f}".replace(",", "\u202f").replace(".", ",")
+    decimals = 0 if isinstance(value, int) or value >= 1000 else 1 if value >= 100 else 2
+    return f"{value:,.{decimals}f}".replace(",", "\u202f").replace(".", ",")

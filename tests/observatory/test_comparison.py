@@ -6,7 +6,7 @@ from datetime import date, timedelta
 import pytest
 from django.urls import reverse
 
-from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison
+from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison, format_value
 from observatory.indicators.sources.boards import compare_fortnights, get_grouped_totals
 from observatory.indicators.sources.year import ReportingYear
 from observatory.uploads.plans import ImportOptions
@@ -43,6 +43,16 @@ def test_days_missing_from_one_period_are_left_out_of_both(site):
     assert compare(
         "dossiers", (date(2026, 1, 14), date(2026, 1, 27)), (date(2025, 1, 15), date(2025, 1, 28))
     ) == (22, 20, 2)
+
+
+def test_chart_ends_with_the_studied_period_when_the_reference_is_longer(site):
+    period = PeriodActivity(date(2026, 1, 12), date(2026, 1, 28))
+    _, rows = PeriodComparison(period, PeriodActivity(*JANUARY_2025)).build_chart(MEASURES["dossiers"], [])
+    assert [row[0] for row in rows[1:]] == ["12/01/2026", "19/01/2026"]
+
+
+def test_large_average_has_fewer_decimals():
+    assert list(map(format_value, (7.25, 360.8, 1209.4, 12))) == ["7,25", "360,8", "1\u202f209", "12"]
 
 
 def test_board_that_does_not_report_a_measure_is_left_out_of_that_measure_only(site):
