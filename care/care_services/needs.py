@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cache
 
 from care.care_services.kinds import HOME_CARE, TRIAL
 from cms.core.words import find_closest_word, tokenize_text
 from cms.site.search.french_words import is_french_word
+from cms.site.search.synonyms import Synonym
 
 
 @dataclass(frozen=True)
@@ -167,6 +169,21 @@ NEEDS_BY_CODE = {need.code: need for need in (
     ),
 )}
 # fmt: on
+
+
+def find_needs(text: str, synonyms: Iterable[Synonym]) -> list[Need]:
+    """Return the needs that a search text mentions, or else those that one of its synonyms names.
+
+    The synonym must be declared with « = » and be a whole phrase of the need, other than a symptom:
+    « newsletter = lettre d’information » does not select « S’informer ».
+    """
+    if needs := detect_needs(text):
+        return needs
+    equivalents = {frozenset(map(_stem, synonym.found)) for synonym in synonyms if synonym.is_equivalent}
+    needs = [
+        need for stems, need, is_symptom in _get_phrase_index() if stems in equivalents and not is_symptom
+    ]
+    return list(dict.fromkeys(needs))
 
 
 def detect_needs(text: str) -> list[Need]:

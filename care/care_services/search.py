@@ -13,10 +13,11 @@ from association.organisations.towns import Town, TownSearch, normalize_town_nam
 from care.care_services import areas
 from care.care_services.kinds import HOME_CARE, SERVICE_KINDS_BY_CODE
 from care.care_services.models import CareService
-from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE, Need, detect_needs
+from care.care_services.needs import CHEMOTHERAPY_AT_HOME, NEEDS_BY_CODE, Need, find_needs
 from care.facilities.rules import distance_km
 from cms.core.dated import today
 from cms.core.words import get_search_terms, tokenize_text
+from cms.site.search.spelling import find_site_synonyms
 
 #: Within this distance, being free ranks a service higher than being close.
 NEARBY_RADIUS_KM = 30
@@ -116,7 +117,8 @@ class ServiceSearch(TownSearch):
         self.professional, self.is_asked = professional, bool(query)
         self.text = query.get("besoin", "").strip()[:120]
         self.need = None if self.text else NEEDS_BY_CODE.get(query.get("pour"))
-        self.needs = [self.need] if self.need else detect_needs(self.text)
+        synonyms = find_site_synonyms(get_search_terms(self.text))
+        self.needs = [self.need] if self.need else find_needs(self.text, synonyms)
         self.kind = SERVICE_KINDS_BY_CODE.get(query.get("type"))
         super().__init__(query, network_departments())
         self.department = next(

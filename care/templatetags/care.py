@@ -11,7 +11,7 @@ from django.db.models import Q, QuerySet
 from association.records.working_days import is_public_holiday
 from care.boards.rules.schedule import get_clauses, get_scheduled_days
 from care.boards.services.sessions import PLANNING_HORIZON
-from care.care_services.needs import detect_needs
+from care.care_services.needs import find_needs
 from care.facilities.directory import get_organisations_with_page
 from care.models import BoardsPage, CrisisDirectory, DirectorySettings, FacilitiesPage, HelpPage
 from cms.core import shared_cache
@@ -33,7 +33,7 @@ def directory_url(context: template.Context, name: str) -> str:
     return page.get_url(context["request"]) if page else ""
 
 
-register.filter("detect_needs", detect_needs)
+register.filter("find_needs", find_needs)
 
 
 @register.filter

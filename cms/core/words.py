@@ -16,9 +16,14 @@ STOP_WORDS = frozenset(
         r"\w+",
         "a ai au aux avec ce ces cette comment d dans de des du elle en est et eu il ils j je l la le "
         "les leur leurs lui m ma mais me mes mon n ne nos notre nous on ou par pas pour pourquoi qu que "
-        "quel quelle quels qui s sa sans se ses son sont sur t ta te tes ton tu un une vos votre vous y ",
+        "quel quelle quels qui s sa sans se ses son sont sur t ta te tes ton tu un une vos votre vous y "
+        "c ca cet dont moi quelles si toi tres "
+        "avais avait avez avons es etais etait etes ont sera sommes suis "
+        "dois doit faut peut peuvent peux puis vais veut veux voudrais",
     )
 )
+#: Common nouns that look like a feminine participle: « année » must not find « Anne ».
+NOUNS_ENDING_IN_EE = frozenset({"annee", "donnee", "duree", "entree"})
 
 
 #: Longer words are normalized without being stored in the LRU cache.
@@ -59,8 +64,8 @@ def is_vocabulary_word(word: str) -> bool:
 def get_inflected_forms(word: str) -> tuple[str, ...]:
     """Return a normalized word and its likely singular, plural, gender and infinitive forms.
 
-    For example, mammographies gives mammographie, regional gives regionaux and regionale, and aide gives
-    aider. Some of the forms are not real words.
+    For example, mammographies gives mammographie, regional gives regionaux and regionale, aide gives
+    aider, and fatiguee gives fatigue. Some of the forms are not real words.
     """
     singular = word[:-1] if len(word) > 3 and word[-1] in "sx" else word
     variants = [word, singular, f"{singular}s", f"{singular}x"]
@@ -70,7 +75,9 @@ def get_inflected_forms(word: str) -> tuple[str, ...]:
         variants += [f"{word[:-1]}ux", f"{word}e"]
     if len(singular) > 4 and singular.endswith("ale"):
         variants.append(singular[:-1])
-    if len(singular) > 3 and singular.endswith("e"):
+    if len(singular) > 4 and singular.endswith("ee") and singular not in NOUNS_ENDING_IN_EE:
+        variants += [singular[:-1], f"{singular[:-1]}s", f"{singular[:-1]}r"]
+    elif len(singular) > 3 and singular.endswith("e"):
         variants.append(f"{singular}r")
     return tuple(dict.fromkeys(variants))
 

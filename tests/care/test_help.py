@@ -6,13 +6,14 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from care.care_services.needs import NEEDS_BY_CODE
+from care.care_services.needs import NEEDS_BY_CODE, find_needs
 from care.entries.services import changes
 from care.models import DirectorySettings, LeafletPrint
 from care.sharing import leaflets
 from care.sharing.services import check_printed_leaflets
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings
+from cms.site.search.models import SearchSettings
 from cms.site.search.synonyms import find_synonyms, get_default_table
 from newsletter.issues.issue_content import SECTION_BUILDERS
 from tests import factories
@@ -104,6 +105,22 @@ def test_empty_result_gives_the_number_of_the_network_and_of_cancer_info(client,
     NetworkSettings.objects.update_or_create(defaults=contacts)
     page = client.get("/aide/?besoin=mon+bras+a+gonflé").text
     assert re.findall(r'class="button" href="tel:([^"]+)"', page) == [*numbers, "0805123124"]
+
+
+@pytest.mark.parametrize(
+    ("typed", "codes"), [("un postiche", ["image"]), ("newsletter", []), ("bobo", []), ("secours", [])]
+)
+def test_synonym_selects_a_need_only_if_equivalent_to_one_of_its_phrases(typed, codes):
+    table = "postiche = perruque\nnewsletter = lettre d’information\nbobo = douleur\nsecours > écoute"
+    assert [need.code for need in find_needs(typed, find_synonyms(typed.split(), table))] == codes
+
+
+@pytest.mark.search_index
+def test_synonym_added_by_staff_links_to_help(client):
+    making.service("Coiffeuse", care="socio-esthetique")
+    SearchSettings.objects.create(synonyms="postiche = perruque")
+    assert 'href="/aide/?pour=image"' in client.get("/recherche/?q=postiche").text
+    assert search_titles(client, "besoin=postiche") == ["Coiffeuse"]
 
 
 def test_site_search_does_not_map_mourir_to_palliative_care():

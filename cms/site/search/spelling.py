@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
@@ -19,7 +19,7 @@ from cms.core.words import (
 from cms.site.search import vocabulary
 from cms.site.search.french_words import is_french_word
 from cms.site.search.models import SearchSettings, SearchWord
-from cms.site.search.synonyms import find_synonyms
+from cms.site.search.synonyms import Synonym, find_synonyms
 
 #: A word in at most this many entries may be a typo for a similar word that is this many times more frequent.
 MAX_RARE_WORD_ENTRIES, MIN_FREQUENCY_RATIO = 2, 10
@@ -70,12 +70,14 @@ class QueryInterpretation:
         unknown: The terms that match no indexed word, even approximately.
         optional: The terms that an entry need not contain (OPTIONAL_WORDS).
         known_words: The SearchWord of each inflected form and synonym that is in the vocabulary, by word.
+        synonyms: The rules of the synonym table that apply to the terms.
     """
 
     groups: tuple[TermExpansion, ...] = ()
     unknown: tuple[str, ...] = ()
     optional: frozenset[str] = frozenset()
     known_words: dict = field(default_factory=dict, compare=False)
+    synonyms: tuple[Synonym, ...] = ()
 
     @property
     def is_corrected(self) -> bool:
@@ -111,10 +113,16 @@ def apply_corrections(text: str, corrections: Mapping[str, str]) -> str:
     )
 
 
+def find_site_synonyms(terms: Sequence[str]) -> Iterator[Synonym]:
+    """Yield the synonyms that the site's table gives for normalized terms. It is only read when needed."""
+    if terms:
+        table = shared_cache.cached("search.synonyms", SearchSettings.get_synonym_table)
+        yield from find_synonyms(terms, table)
+
+
 def interpret_terms(terms: Sequence[str]) -> QueryInterpretation:
     """Match normalized terms with the synonym table and the vocabulary."""
-    table = shared_cache.cached("search.synonyms", SearchSettings.get_synonym_table)
-    rules = list(find_synonyms(terms, table))
+    rules = tuple(find_site_synonyms(terms))
     optional = frozenset() if OPTIONAL_WORDS.issuperset(terms) else OPTIONAL_WORDS.intersection(terms)
     terms = [term for term in terms if term not in optional]
     words = {*terms, *(word for rule in rules for word in rule.found)}
@@ -139,7 +147,7 @@ def interpret_terms(terms: Sequence[str]) -> QueryInterpretation:
             groups.append(group)
         else:
             unknown.append(term)
-    return QueryInterpretation(tuple(groups), tuple(unknown), optional, known)
+    return QueryInterpretation(tuple(groups), tuple(unknown), optional, known, rules)
 
 
 def _get_indexed_forms(word: str, known: Mapping[str, SearchWord]) -> tuple[str, ...]:

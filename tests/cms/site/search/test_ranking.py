@@ -68,6 +68,25 @@ def test_everyday_words_find_results(shelf, search_titles, asked, title):
     assert title in search_titles(q=asked)[:2]
 
 
+@pytest.mark.parametrize(
+    ("asked", "titles"),
+    [
+        ("je suis fatiguée", {"Vivre avec la fatigue"}),
+        ("cancer du sain", {"Cancer du sein"}),
+        ("cancer du sien", {"Cancer du sein"}),
+        ("chimio effets secondaires", {"Démotinib : fiche patients"}),
+        ("leucémie enfant", {"Cancers du sang", "RCP pédiatrique"}),
+    ],
+)
+def test_patients_wording_finds_only_fitting_content(shelf, search_titles, asked, titles):
+    for title in ("Vivre avec la fatigue", "Cancer du sein", "Cancers du sang", "RCP pédiatrique"):
+        shelf.put(title)
+    shelf.put("Démotinib : fiche patients", "Prendre ce médicament.")
+    shelf.put("Saint-Gaudens", "Le plan suit.")
+    shelf.store()
+    assert set(search_titles(q=asked)) == titles
+
+
 def test_valid_word_absent_from_site_is_not_corrected(shelf, client, search_titles):
     shelf.put("Présentation du réseau")
     shelf.put("Fertilité et cancer")

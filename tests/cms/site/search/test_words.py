@@ -34,6 +34,7 @@ def test_words_are_normalized_without_accents_or_apostrophes(text, words):
 
 def test_stop_words_are_ignored():
     assert get_search_terms("le cancer du sein chez les femmes") == ["cancer", "sein", "chez", "femmes"]
+    assert get_search_terms("je suis très fatiguée, que dois-je manger") == ["fatiguee", "manger"]
     assert get_search_terms("le la") == ["le", "la"]
     assert len(get_search_terms(" ".join(f"mot{number}" for number in range(50)))) == 8
 
@@ -45,6 +46,8 @@ def test_singular_and_plural_match():
     assert {"regionaux", "regionale"} <= set(get_inflected_forms("regional"))
     assert "aider" in get_inflected_forms("aides")
     assert "oral" in get_inflected_forms("orale")
+    assert "fatigue" in get_inflected_forms("fatiguees")
+    assert "anne" not in get_inflected_forms("annee")
 
 
 @given(LETTERS, LETTERS)
