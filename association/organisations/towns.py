@@ -112,6 +112,8 @@ def find_department_for_town(town: str, departments: Iterable[str]) -> str | Non
 def parse_town_query(text: str, departments: Iterable[str]) -> Town | None:
     """Return the town that a visitor typed as a name, a postcode or both, or None if unknown or ambiguous.
 
+    A postcode that several towns share stands for the largest of them.
+
     Args:
         departments: The codes of the departments to search for a name alone. With a postcode, all of France
             is searched.
@@ -123,18 +125,9 @@ def parse_town_query(text: str, departments: Iterable[str]) -> Town | None:
     if name := normalize_town_name(text.replace(postcode[0], "")):
         return find_town(postcode[0], name)
     # La Poste reserves the CEDEX codes whose third digit is 0 for the prefecture: 31059 is Toulouse.
-    return _get_central_town(postcode[0]) or (
+    return _get_largest_town(postcode[0]) or (
         _get_largest_town(f"{postcode[0][:2]}000") if postcode[0][2] == "0" else None
     )
-
-
-@lru_cache(maxsize=10_000)
-def _get_central_town(postcode: str) -> Town | None:
-    """Return the most central of the towns that share a postcode, or None."""
-    towns = [
-        town for town in get_department_towns(get_postcode_department(postcode)) if town.postcode == postcode
-    ]
-    return min(towns, key=lambda town: sum(_manhattan_distance(town, other) for other in towns), default=None)
 
 
 def suggest_towns(text: str, departments: Iterable[str]) -> list[Town]:
@@ -197,6 +190,7 @@ def _match_postcode(prefix: str) -> list[Town]:
     return towns or [town for length in (3, 4, 2) if (town := _get_largest_town(prefix[:length]))]
 
 
+@lru_cache(maxsize=10_000)
 def _get_largest_town(prefix: str) -> Town | None:
     towns = _get_towns_by_size(get_postcode_department(prefix))
     return next((town for town in towns if town.postcode.startswith(prefix)), None)
@@ -226,10 +220,6 @@ class TownSearch:
         return suggest_towns(self.town_query, [department.code for department in self.departments])
 
 
-def _manhattan_distance(town: Town, other: Town) -> float:
-    return abs(town.latitude - other.latitude) + abs(town.longitude - other.longitude)
-
-
 def get_official_town_name(postcode: str, town: str, department: str = "") -> str:
     """Return the official spelling of a town: « ST LO » becomes « Saint-Lô ».
 
@@ -239,6 +229,13 @@ def get_official_town_name(postcode: str, town: str, department: str = "") -> st
     return (
         known.name if known and _normalize_abbreviations(town) == known.normalized_name else recase_town(town)
     )
+
+
+def format_with_town(place: object, town: str) -> str:
+    """Return « name, town », without the town if the place's name contains it. Either may be missing."""
+    name = str(place or "")
+    is_town_in_name = f" {normalize_for_search(town)} " in f" {normalize_for_search(name)} "
+    return ", ".join(filter(None, (name, "" if is_town_in_name else town)))
 
 
 def normalize_town_name(town: str) -> str:

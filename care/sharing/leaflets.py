@@ -17,6 +17,7 @@ from association.governance.models import Body
 from association.groups.models import WorkingGroup
 from association.membership.directory import members
 from association.organisations.territory import network_departments
+from association.organisations.towns import format_with_town
 from care.care_services.needs import NEEDS_BY_CODE
 from care.care_services.search import ServiceSearch, get_public_services, rank_services
 from care.models import CareService, HelpPage
@@ -235,10 +236,9 @@ def _meets_need(service, need):
 
 def _format_service_line(service: CareService) -> dict[str, str]:
     owner = truncatechars(str(service.organisation or ""), 52)
-    where = ", ".join(filter(None, (owner, "" if service.town in owner else truncatechars(service.town, 30))))
     reach = (service.telephone and phone(service.telephone), service.get_price_display())
     return {
         "title": truncatechars(service.title, 46),
-        "where": where,
+        "where": format_with_town(owner, truncatechars(service.town, 30)),
         "reach": " · ".join(filter(None, reach)),
     }

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from django import template
 from django.db.models import Q, QuerySet
 
+from association.organisations.towns import format_with_town
 from association.records.working_days import is_public_holiday
 from care.boards.rules.schedule import get_clauses, get_scheduled_days
 from care.boards.services.sessions import PLANNING_HORIZON
@@ -34,6 +35,7 @@ def directory_url(context: template.Context, name: str) -> str:
 
 
 register.filter("find_needs", find_needs)
+register.filter("with_town", format_with_town)
 
 
 @register.filter

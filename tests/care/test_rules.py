@@ -263,6 +263,8 @@ def test_licences_match_care_queries(code, asked, expected):
         ("ST GAUDENS", "Saint-Gaudens"),
         ("15000 Aurillac", "Aurillac"),
         ("Bagnères-de-Bigorre (65200)", "Bagnères-de-Bigorre"),
+        ("12400", "Saint-Affrique"),
+        ("12400 Vabres", "Vabres-l’Abbaye"),
         ("31059 Cedex 9", "Toulouse"),
         ("34295", None),
         ("Nulle-part", None),

@@ -11,6 +11,7 @@ from association.organisations.towns import (
     MAX_SUGGESTIONS,
     find_department_for_town,
     find_town,
+    format_with_town,
     get_official_town_name,
     suggest_towns,
 )
@@ -108,3 +109,16 @@ def test_towns_are_suggested_by_prefix_then_size(typed, first_names):
 def test_any_text_gives_a_short_list_of_distinct_towns(text):
     towns = suggest_towns(text, ["48"])
     assert len({(town.name, town.latitude) for town in towns}) == len(towns) <= MAX_SUGGESTIONS
+
+
+@pytest.mark.parametrize(
+    ("place", "town", "expected"),
+    [
+        ("Maison des patients, Millau", "Millau", "Maison des patients, Millau"),
+        ("Clinique Albine", "Albi", "Clinique Albine, Albi"),
+        ("Clinique Albine", "", "Clinique Albine"),
+        (None, "Albi", "Albi"),
+    ],
+)
+def test_town_follows_a_name_that_does_not_contain_it(place, town, expected):
+    assert format_with_town(place, town) == expected
