@@ -6,8 +6,9 @@ from datetime import datetime, time
 from typing import TYPE_CHECKING
 
 from django import forms
+from django.contrib.messages import get_messages
 from django.db.models import Max, Q
-from django.http import Http404
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import path, reverse
 from django.utils import timezone
@@ -28,6 +29,7 @@ from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
 from newsletter.audiences.services.recipients import REASON_SUBSCRIBED, get_candidates
 from newsletter.issues import services
+from newsletter.issues.editor_actions import EDITOR_ACTIONS
 from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.sending.services.past_campaigns import get_latest_campaign_per_audience
 from training.catalogue.models import Course
@@ -38,6 +40,16 @@ if TYPE_CHECKING:
 
 def get_issue_edit_url(issue: IssuePage) -> str:
     return reverse("wagtailadmin_pages:edit", args=[issue.pk])
+
+
+@hooks.register("after_edit_page", order=-1)
+def open_editor_action(request: HttpRequest, page: Page) -> HttpResponse | None:
+    """Open the screen of the action button that submitted the editor of an issue, once the draft is saved."""
+    url_name = request.POST.get("editor_action", "")
+    if not any(action.url_name == url_name for action in EDITOR_ACTIONS):
+        return None
+    list(get_messages(request))  # This discards Wagtail's message about the draft.
+    return redirect(url_name, page.pk)
 
 
 class IssueActionView(ActionView):
@@ -216,12 +228,16 @@ class NewContentField(forms.ModelMultipleChoiceField):
         pending_issues: By object ID, another issue that features it and that these readers have not received.
     """
 
-    widget = forms.CheckboxSelectMultiple
+    widget = forms.CheckboxSelectMultiple({"data-w-bulk-target": "item"})
     pending_issues = {}
 
     def label_from_instance(self, row):
         issue = self.pending_issues.get(row.pk)
-        return f"{row}, déjà dans « {issue} », qu’ils n’ont pas reçu" if issue else str(row)
+        if issue is None:
+            return str(row)
+        if issue.first_published_at is None:
+            return f"{row} (déjà dans le brouillon « {issue} »)"
+        return f"{row} (paru dans « {issue} », que ces destinataires n’ont pas reçu)"
 
 
 class NewContentForm(forms.Form):
@@ -251,6 +267,7 @@ class NewContentView(IssueActionView):
 
     model = IssuePage
     label, icon = "Ajouter des contenus", "plus"
+    button_label = "Ajouter les contenus cochés"
     form_class = NewContentForm
     template_name = "backoffice/issues/new_content.html"
     success_message = "les contenus sont ajoutés au brouillon."

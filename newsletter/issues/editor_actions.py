@@ -48,7 +48,14 @@ class EditorActionsPanel(Panel):
                 for action in EDITOR_ACTIONS
                 if issue.pk and (not action.permission or user.has_perm(action.permission))
             ]
+            # Saving would give a published issue a draft that nobody wrote, and fails on a locked page.
+            saves_draft = (
+                actions
+                and issue.has_unpublished_changes
+                and not issue.permissions_for_user(user).page_locked()
+            )
             return super().get_context_data(parent_context) | {
                 "actions": actions,
+                "saves_draft": saves_draft,
                 "can_send": user.has_perm(SEND_PERMISSION),
             }

@@ -109,10 +109,13 @@ def test_newsletter_is_built_from_site_news_and_delivered(
     page = enter(Role.NEWSLETTER_MANAGER)
     write_issue(page, newsletter)
     issue_url = page.url
-    page.get_by_role("link", name="Ajouter des contenus").click()
-    expect(page.get_by_label("Le service déménage")).to_be_checked()
-    sound(page, fits=True)
     page.get_by_role("button", name="Ajouter des contenus").click()
+    expect(page.get_by_label("Le service déménage")).to_be_checked()
+    page.get_by_role("button", name="Tout décocher").click()
+    expect(page.get_by_label("Le service déménage")).not_to_be_checked()
+    page.get_by_role("button", name="Tout cocher").click()
+    sound(page, fits=True)
+    page.get_by_role("button", name="Ajouter les contenus cochés").click()
 
     write_segment(page, sound)
     page.goto(issue_url)
@@ -145,7 +148,7 @@ def test_newsletter_is_built_from_site_news_and_delivered(
     assert unsubscribe_page.request.post(unsubscribe_page.url, form={"List-Unsubscribe": "One-Click"}).ok
 
     write_issue(page, newsletter, "Ce qui change en avril")
-    page.get_by_role("link", name="Ajouter des contenus").click()
+    page.get_by_role("button", name="Ajouter des contenus").click()
     expect(page.get_by_text("Aucun nouveau contenu")).to_be_visible()
     campaign = Campaign.objects.get()
     page.goto(

@@ -64,7 +64,11 @@ def test_news_stays_suggested_until_sent_to_the_chosen_audience(
     assert {url.pk for url in services.find_new_content(april).pages} == {scanner.pk, fund.pk}
 
     url = reverse("issue_new_content", args=[april.pk])
-    assert "Un appel à projets, déjà dans" in manager.get(url).text
+    may = services.create_issue(newsletter=newsletter, title="Mai")
+    services.add_content(issue=may, pages=[scanner], courses=[], user=UserFactory())
+    text = manager.get(url).text
+    assert "Un appel à projets (paru dans" in text
+    assert "Un nouveau scanner (déjà dans le brouillon" in text
     to_partners = next(
         campaign
         for campaign in get_latest_campaign_per_audience(newsletter)

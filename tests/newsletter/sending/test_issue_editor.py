@@ -17,6 +17,7 @@ from cms.mail.models import Message
 from cms.mail.sender import drain
 from cms.site.traffic.figures import get_monthly_totals, get_year_period
 from cms.site.traffic.tasks import load_traffic_counts
+from newsletter.issues.editor_actions import EDITOR_ACTIONS
 from newsletter.issues.email import render_issue_email
 from newsletter.issues.models import IssuePage, Newsletter
 from newsletter.issues.services import add_content, duplicate_issue
@@ -132,6 +133,22 @@ def test_communication_officer_tests_sends_and_cancels_without_seeing_addresses(
     assert officer.get(cancel_url := f"/admin/campaign/annuler/{campaign.pk}/").status_code == 200
     officer.post(cancel_url)
     assert Campaign.objects.get().state == "cancelled"
+
+
+@pytest.mark.parametrize("url_name", [action.url_name for action in EDITOR_ACTIONS])
+def test_action_button_saves_draft_then_opens_its_screen(manager, draft, url_name):
+    editor = manager.get(reverse("wagtailadmin_pages:edit", args=[draft.pk])).text
+    assert f'name="editor_action" value="{url_name}"' in editor
+    response = press_button(manager, draft, "", editor_action=url_name, preheader="Tout juste saisi")
+    assert response.redirect_chain == [(reverse(url_name, args=[draft.pk]), 302)]
+    assert IssuePage.objects.get(pk=draft.pk).get_latest_revision_as_object().preheader == "Tout juste saisi"
+
+
+def test_action_buttons_of_published_or_locked_issue_are_links(manager, issue, draft):
+    IssuePage.objects.filter(pk=draft.pk).update(locked=True)
+    for page in (issue, draft):
+        editor = manager.get(reverse("wagtailadmin_pages:edit", args=[page.pk])).text
+        assert f'href="{reverse("issue_duplicate", args=[page.pk])}"' in editor
 
 
 def test_test_email_shows_unsaved_changes_and_keeps_the_audience(manager, draft, press):
