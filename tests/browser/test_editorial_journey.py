@@ -78,7 +78,6 @@ def test_article_is_written_reviewed_and_published(site, enter, open_page, setti
     editor.goto("/admin/")
     expect(editor.locator(".bo-today")).to_contain_text("Pages à approuver")
     editor.goto(link_in(review_email, f"/admin/pages/{news.pk}/edit/"))
-    more_actions(editor)
     with editor.expect_navigation():
         editor.get_by_role("button", name="Approuver", exact=True).click()
     expect(editor.locator(".messages")).to_contain_text("La page est approuvée et publiée.")

@@ -31,14 +31,21 @@ class PublishButton(PublishMenuItem):
 
 
 @hooks.register("construct_page_action_menu")
-def make_publish_default_action(items, request, context):
-    """Make « Publier » the main button for users who may publish, since drafts are saved automatically.
+def choose_default_action(items, request, context):
+    """Make « Approuver » or else « Publier » the main button, since drafts are saved automatically.
 
-    The order is unchanged while the page awaits approval, because approving is what notifies the author.
+    Approving comes before publishing, because it is what notifies the author.
     """
+    workflow_items = [item for item in items if isinstance(item, WorkflowMenuItem)]
+    approve = next(
+        (item for item in workflow_items if item.name == "approve" and not item.launch_modal), None
+    )
     others = [item for item in items if item.name != PublishButton.name]
-    is_in_workflow = any(isinstance(item, WorkflowMenuItem) for item in items)
-    if len(others) < len(items) and not is_in_workflow:
+    if approve:
+        approve.template_name = "backoffice/site/approve_button.html"
+        items.remove(approve)
+        items.insert(0, approve)
+    elif len(others) < len(items) and not workflow_items:
         items[:] = [PublishButton(), *others]
 
 

@@ -92,12 +92,13 @@ def test_author_can_submit_but_not_publish(client, officer, editor, draft):
     assert not draft.live
 
 
-def test_publish_action_does_not_precede_approve(client, officer, editor, draft):
+def test_approve_is_main_button_but_not_activated_by_enter_key(client, officer, editor, draft):
     client.force_login(officer)
     submit(client, draft)
     client.force_login(editor)
     menu = client.get(reverse("wagtailadmin_pages:edit", args=[draft.pk])).context["action_menu"]
-    assert menu.default_item.name != "action-publish"
+    assert (menu.default_item.name, menu.default_item.launch_modal) == ("approve", False)
+    assert menu.render_html().partition("<button")[2].startswith(' type="submit" hidden>')
 
 
 def test_submission_emails_approver_but_not_superuser(client, officer, editor, draft):
