@@ -6,7 +6,10 @@ import pytest
 from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
-from tests.browser.conftest import sign_in
+from cms.site.pages.models import ImageCredit
+from tests.browser.conftest import NARROW, WIDE, sign_in
+from tests.public_site import picture
+from tests.section_blocks import compose
 
 pytestmark = pytest.mark.browser
 
@@ -28,3 +31,15 @@ def test_banner_is_added_moved_previewed_and_published(site, open_page, staff, s
     expect(editor.locator(".messages")).to_contain_text("publiée")
     editor.goto("/")
     expect(editor.locator("main :is(h1, h2)").first).to_have_text("Le mois du dépistage")
+
+
+def test_hero_photo_is_not_cropped_twice_and_has_its_credit_below(site, page):
+    image = picture()
+    ImageCredit.objects.create(image=image, author="Claire Exemple")
+    compose(site.home, ("hero", {"image": image, "layout": "side"}))
+    page.goto("/")
+    for viewport in (WIDE, NARROW):
+        page.set_viewport_size(viewport)
+        photo, credit = page.locator(".hero__photo").bounding_box(), page.get_by_text("Crédit").bounding_box()
+        assert photo["width"] / photo["height"] == pytest.approx(4 / 3, abs=0.01)
+        assert (credit["x"], credit["y"]) == pytest.approx((photo["x"], photo["y"] + photo["height"]), abs=1)
