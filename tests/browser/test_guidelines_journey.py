@@ -79,3 +79,16 @@ def test_an_editor_publishes_a_guideline(open_page, site, staff, defects):
     assert defects(reader) == []
     reader.get_by_role("button", name="Envoyer").click()
     expect(reader.get_by_role("heading", level=1)).to_have_text("Merci de votre avis")
+
+
+def test_guideline_table_does_not_break_words_on_mobile(open_page, site):
+    cells = "Quand\tQuoi\nTraitements\t" + "Le calendrier et la lettre de liaison. " * 4
+    guideline = making.published(site, body=[("table", {"caption": "Suivi", "cells": cells})])
+    page = open_page(NARROW)
+    page.goto(guideline.page.url)
+    count_lines = """cell => {
+        const range = document.createRange();
+        range.selectNodeContents(cell);
+        return range.getClientRects().length;
+    }"""
+    assert page.get_by_text("Traitements", exact=True).evaluate(count_lines) == 1
