@@ -12,9 +12,16 @@ from cms.site.pages.models import NewsPage
 from demo import submissions
 from demo.writing import apply_typography
 from observatory.models import Edition, EditionDelivery, FinanceLine, Highlight
-from observatory.reports import drafts, services
+from observatory.reports import drafts
 from observatory.reports.member_summaries import MemberSummaries
 from observatory.reports.models import Chapter
+from observatory.reports.services.editions import (
+    approve_edition,
+    freeze_edition,
+    get_eligible_resolutions,
+    set_published,
+)
+from observatory.reports.services.reports import attach_annex, open_report
 
 #: The years for which the demo has association data.
 YEARS = (2024, 2025, 2026)
@@ -49,7 +56,7 @@ ACCOUNTS = [
 def make(staff, coordinator):
     submissions.make(staff, YEARS)
     for rank, year in enumerate(YEARS):
-        report, is_closed = services.open_report(year=year, user=staff), year != YEARS[-1]
+        report, is_closed = open_report(year=year, user=staff), year != YEARS[-1]
         written = {"written_at": timezone.now(), "written_by": coordinator}
         for topic, text in TEXTS.items():
             if is_closed or topic not in ("mot", "evaluation"):
@@ -68,7 +75,7 @@ def make(staff, coordinator):
             for order, (kind, label, euros) in enumerate(ACCOUNTS)
         )
         accounts = pdf.compile("tables", {"title": f"Comptes annuels {year}", "about": "", "parts": []})
-        services.attach_annex(
+        attach_annex(
             report=report, title=f"Comptes annuels {year}", file=ContentFile(accounts, f"comptes-{year}.pdf")
         )
         Highlight.objects.bulk_create(
@@ -92,7 +99,7 @@ def _publish(year, staff):
     The latest report is recorded as sent, without any e-mail.
     """
     vote = (
-        services.get_eligible_resolutions(Edition(year=year))
+        get_eligible_resolutions(Edition(year=year))
         .filter(text__contains=f"rapport moral de l’année {year}")
         .first()
     )
@@ -102,10 +109,10 @@ def _publish(year, staff):
         written_at=timezone.now() - (today() - frozen_on)
     )
     for kind in Edition.Kind.values[: 1 + (year == YEARS[1])]:
-        edition = services.freeze_edition(kind=kind, year=year, accepted=True, on=frozen_on, user=staff)
+        edition = freeze_edition(kind=kind, year=year, accepted=True, on=frozen_on, user=staff)
         is_report = kind == Edition.Kind.REPORT
-        services.approve_edition(edition=edition, resolution=vote if is_report else None, user=staff)
-        services.set_published(edition=edition, published=True, user=staff)
+        approve_edition(edition=edition, resolution=vote if is_report else None, user=staff)
+        set_published(edition=edition, published=True, user=staff)
         Edition.objects.filter(pk=edition.pk).update(published_on=published_on)
         if is_report and year == YEARS[1]:
             pages = MemberSummaries(year)

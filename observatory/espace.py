@@ -11,7 +11,7 @@ from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
 from care.boards.querysets import get_managed_organisation_ids
 from observatory.models import Edition, EditionDelivery, ObservatoryPage, Submission
-from observatory.reports.services import MemberReportLink
+from observatory.reports.services.deliveries import MemberReportLink
 from observatory.submissions.services import SubmissionLink
 
 if TYPE_CHECKING:

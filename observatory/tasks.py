@@ -5,7 +5,9 @@ from cms.ops.jobs.registry import periodic
 from observatory.activity import services
 from observatory.indicators.services import snapshot_year_end_values
 from observatory.models import Extract, Lesson, Sentinel
-from observatory.reports import services as reports_services
+from observatory.reports.services.deliveries import update_edition_deliveries
+from observatory.reports.services.editions import update_changed_figure_counts
+from observatory.reports.services.reports import remind_chapter_owners
 from observatory.sentinels.services import run_survey_schedule
 from observatory.submissions import services as returns_services
 
@@ -33,13 +35,13 @@ periodic("observatory.submissions", label="Rappeler les données à transmettre"
     returns_services.send_reminders
 )
 periodic("observatory.chapters", label="Rappeler les chapitres à écrire", cron="0 8 * * *")(
-    reports_services.remind_chapter_owners
+    remind_chapter_owners
 )
 periodic(
     "observatory.editions", label="Comparer les rapports validés aux chiffres actuels", cron="0 8 * * *"
-)(reports_services.update_changed_figure_counts)
+)(update_changed_figure_counts)
 periodic("observatory.edition_deliveries", label="Enregistrer la remise des rapports", cron="0 * * * *")(
-    reports_services.update_edition_deliveries
+    update_edition_deliveries
 )
 periodic("observatory.year_end", label="Archiver les chiffres de fin d’année", cron="10 0 * * *")(
     snapshot_year_end_values

@@ -11,7 +11,7 @@ from django.template.loader import render_to_string
 from observatory.models import Edition, Highlight, ObservatorySettings, Report
 from observatory.reports import rules
 from observatory.reports.content import EditionContent
-from observatory.reports.services import open_report
+from observatory.reports.services.reports import open_report
 
 if TYPE_CHECKING:
     from association.people.models import User

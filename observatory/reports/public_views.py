@@ -10,8 +10,8 @@ from cms.links.views import PersonalLinkMixin
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 from cms.site.pages.visitor_forms import EmailAddressForm, VisitorFormView
 from observatory.models import Edition, ObservatoryPage
-from observatory.reports import rendering, services
-from observatory.reports.services import MemberReportLink
+from observatory.reports import rendering
+from observatory.reports.services.deliveries import MemberReportLink, request_edition
 
 
 class ReportRequestForm(EmailAddressForm):
@@ -35,7 +35,7 @@ class ReportRequestView(VisitorFormView):
         return super().get_context_data(**kwargs) | {"edition": self.edition, "address": address}
 
     def process_data(self, data):
-        services.request_edition(edition=self.edition, address=data["email"], name=data["name"])
+        request_edition(edition=self.edition, address=data["email"], name=data["name"])
 
 
 class ReportRequestSentView(ReportRequestView):

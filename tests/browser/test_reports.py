@@ -11,7 +11,7 @@ from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from observatory.indicators.services import install_default_indicators
 from observatory.models import Edition, Submission
-from observatory.reports.services import queue_pending_edition_emails
+from observatory.reports.services.deliveries import queue_pending_edition_emails
 from tests import factories
 from tests.care import making as care
 from tests.observatory import making

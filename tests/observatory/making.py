@@ -13,8 +13,9 @@ from observatory.activity import services as activity_services
 from observatory.indicators.rules import Value
 from observatory.indicators.services import install_default_indicators, record_value
 from observatory.models import Cycle, FinanceLine, Indicator, ObservatoryPage, Sentinel
-from observatory.reports import services as reports_services
-from observatory.reports.services import MemberReportLink
+from observatory.reports.services.deliveries import MemberReportLink
+from observatory.reports.services.editions import freeze_edition, set_published
+from observatory.reports.services.reports import attach_annex, open_report
 from observatory.sentinels import services as sentinels_services
 from observatory.sentinels.services import SentinelLink
 from observatory.submissions import services as return_links
@@ -113,21 +114,19 @@ def every_page(home, text):
 
 def report(year, text="Une bonne année."):
     """Create a complete report."""
-    annual_report = reports_services.open_report(year=year)
+    annual_report = open_report(year=year)
     annual_report.chapters.filter(topic__in=("mot", "evaluation")).update(
         text=escape(text), written_at=factories.now()
     )
     FinanceLine.objects.create(report=annual_report, kind="subvention", label="ARS", actual=1000)
-    reports_services.attach_annex(
-        report=annual_report, title="Comptes", file=ContentFile(b"%PDF-1.4 comptes", "comptes.pdf")
-    )
+    attach_annex(report=annual_report, title="Comptes", file=ContentFile(b"%PDF-1.4 comptes", "comptes.pdf"))
     return annual_report
 
 
 def published_report(year, text="Une bonne année."):
     report(year, text)
-    edition = reports_services.freeze_edition(kind="rapport", year=year, accepted=True)
-    reports_services.set_published(edition=edition, published=True)
+    edition = freeze_edition(kind="rapport", year=year, accepted=True)
+    set_published(edition=edition, published=True)
     return edition
 
 

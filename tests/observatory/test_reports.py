@@ -17,8 +17,22 @@ from cms.core.rich_text import html_to_text
 from cms.mail.models import Message
 from cms.site.pages.models import NewsPage
 from observatory.models import Edition, EditionDelivery, FinanceLine, Highlight, Indicator, Report
-from observatory.reports import rules, services
+from observatory.reports import rules
 from observatory.reports.content import EditionContent
+from observatory.reports.services.deliveries import (
+    get_pending_member_recipients,
+    queue_pending_edition_emails,
+    send_edition,
+    update_edition_deliveries,
+)
+from observatory.reports.services.editions import (
+    approve_edition,
+    freeze_edition,
+    get_integrity_error,
+    set_published,
+    update_changed_figure_counts,
+)
+from observatory.reports.services.reports import get_chapter_digest, open_report, remind_chapter_owners
 from steering.models import Project
 from tests import factories
 from tests.association.governance import voting
@@ -96,40 +110,38 @@ def test_text_passing_checks_leaves_no_unfilled_placeholder(pieces):
 def test_freezing_rejects_errors_warnings_and_stale_or_unchanged_content(site):
     report = making.report(2026, "[[pps.remis]] programmes, en hausse.")
     with pytest.raises(BusinessRuleError, match="n’existe pas"):
-        services.freeze_edition(kind="rapport", year=2026, accepted=True)
+        freeze_edition(kind="rapport", year=2026, accepted=True)
     making.value("pps.remis", 2025, 100)
     making.value("pps.remis", 2026, 96)
     with pytest.raises(BusinessRuleError, match="signalé"):
-        services.freeze_edition(kind="rapport", year=2026)
+        freeze_edition(kind="rapport", year=2026)
     report.chapters.exclude(text="").update(text="[[pps.remis]] programmes.")
     with pytest.raises(BusinessRuleError, match="vient de changer"):
-        services.freeze_edition(kind="rapport", year=2026, displayed_version="avant")
-    edition = services.freeze_edition(kind="rapport", year=2026)
+        freeze_edition(kind="rapport", year=2026, displayed_version="avant")
+    edition = freeze_edition(kind="rapport", year=2026)
     with edition.file.open("rb") as file:
         pdf = read_pdf(file.read())
     assert pdf.tagged
     assert "96 programmes." in pdf.words
     with pytest.raises(BusinessRuleError, match="Rien n’a changé"):
-        services.freeze_edition(kind="rapport", year=2026)
+        freeze_edition(kind="rapport", year=2026)
     assert Client().get(f"/observatoire/rapports/{edition.pk}/pdf/").status_code == 404
 
 
 def test_correction_after_freezing_proposes_new_edition(manager):
     making.report(2026)
     making.value("pps.remis", 2026, 96)
-    first = services.freeze_edition(kind="rapport", year=2026)
+    first = freeze_edition(kind="rapport", year=2026)
     manager.post(reverse("edition:publier", args=[first.pk]))
     making.value("pps.remis", 2026, 69)
     for _ in range(2):
-        services.update_changed_figure_counts()
+        update_changed_figure_counts()
     (mail,) = mails("moved")
     assert "69, au lieu de 96" in mail.text
     assert "remis 96 69 Valider une version corrigée" in read(manager, first.get_backoffice_url())
     with pytest.raises(BusinessRuleError, match="corrections apportées"):
-        services.freeze_edition(kind="rapport", year=2026)
-    services.set_published(
-        edition=services.freeze_edition(kind="rapport", year=2026, reason="Les PPS."), published=True
-    )
+        freeze_edition(kind="rapport", year=2026)
+    set_published(edition=freeze_edition(kind="rapport", year=2026, reason="Les PPS."), published=True)
     old = f"/observatoire/rapports/{first.pk}/"
     assert "Corrigé depuis Lire la version 2" in read(Client(), old)
     assert ";2026;96;" in Client().get(f"{old}csv/").content.decode()
@@ -148,7 +160,7 @@ def test_command_detects_tampered_edition(site):
         call_command("verify_editions")
     Edition.objects.update(content=edition.content)
     edition.file.storage.delete(edition.file.name)
-    assert services.get_integrity_error(edition) == "a file is missing"
+    assert get_integrity_error(edition) == "a file is missing"
 
 
 def test_private_indicator_is_absent_from_edition(site):
@@ -171,7 +183,7 @@ def test_each_member_is_sent_report_once_with_own_page_and_proof(manager):
         manager.post(
             reverse("edition:envoyer", args=[edition.pk]), {"members": "on", "authorities": "ars@x.invalid"}
         )
-        services.queue_pending_edition_emails(edition.pk)
+        queue_pending_edition_emails(edition.pk)
     by_address = {item.address: item for item in mails("edition")}
     assert (len(mails("edition")), set(by_address)) == (3, {"a@x.invalid", "b@x.invalid", "ars@x.invalid"})
     assert "Thorax 1 0" in read_pdf(bytes(by_address["a@x.invalid"].attachments.get().content)).words
@@ -181,13 +193,13 @@ def test_each_member_is_sent_report_once_with_own_page_and_proof(manager):
     }
     assert ("Thorax" in pages[group_member], "Thorax" in pages[other_member]) == (True, False)
     Message.objects.update(state="accepted", settled_at=factories.now())
-    services.update_edition_deliveries()
+    update_edition_deliveries()
     Message.objects.all().delete()
     assert "Membres : 2 remis sur 3" in read(manager, edition.get_backoffice_url())
     without_email.email = "c@x.invalid"
     without_email.save()
-    services.send_edition(edition=edition, members=True)
-    services.update_edition_deliveries()
+    send_edition(edition=edition, members=True)
+    update_edition_deliveries()
     assert [item.address for item in mails("edition")] == ["c@x.invalid"]
     manager.post(reverse("edition:retirer", args=[edition.pk]))
     assert (
@@ -200,8 +212,8 @@ def test_each_member_is_sent_report_once_with_own_page_and_proof(manager):
 
 def test_former_representative_loses_access_to_member_page(manager):
     holder = factories.representative(factories.person(email="a@x.invalid"), factories.member().organisation)
-    services.send_edition(edition=making.published_report(2026), members=True)
-    services.update_edition_deliveries()
+    send_edition(edition=making.published_report(2026), members=True)
+    update_edition_deliveries()
     link = link_in(mails("edition")[0], "/votre-annee/")
     assert Client().get(link).status_code == 200
     holder.delete()
@@ -224,18 +236,18 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     owner, client = staff(Role.TRAINING_MANAGER, email="louis@x.invalid"), Client()
     data = {
         "text": typed(""),
-        "displayed_version": services.get_chapter_digest(chapter),
+        "displayed_version": get_chapter_digest(chapter),
         "owner": owner.pk,
         "due_on": "01/03/2027",
     }
     manager.post(chapter.get_backoffice_url(), data)
     for _ in range(2):
-        services.remind_chapter_owners()
+        remind_chapter_owners()
     assert [email.address for email in mails("chapter")] == ["louis@x.invalid"] * 2
     client.force_login(owner)
     assert client.get(other.get_backoffice_url()).status_code == 302
     chapter.refresh_from_db()
-    digest = services.get_chapter_digest(chapter)
+    digest = get_chapter_digest(chapter)
     client.post(
         chapter.get_backoffice_url(), {"text": typed("Le sien."), "displayed_version": digest, "owner": ""}
     )
@@ -247,7 +259,7 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     )
     chapter.refresh_from_db()
     assert (html_to_text(chapter.text), chapter.owner) == ("Le sien.", owner)
-    next_report = services.open_report(year=2027)
+    next_report = open_report(year=2027)
     assert "Texte de l’année précédente Le sien." in read(
         manager, next_report.chapters.first().get_backoffice_url()
     )
@@ -281,7 +293,7 @@ def test_edition_query_count_is_independent_of_member_count(manager):
     def asked(more):
         for _ in range(more):
             factories.member()
-        services.send_edition(edition=edition, members=True)
+        send_edition(edition=edition, members=True)
         return [
             count_page_queries(manager, url)
             for url in (edition.get_backoffice_url(), reverse("report:index"))
@@ -305,10 +317,10 @@ def test_edition_shows_corrected_past_year_and_is_not_superseded_by_draft(manage
     making.report(2026)
     for year, number in ((2025, 100), (2026, 110)):
         making.value("pps.remis", year, number)
-    first = services.freeze_edition(kind="rapport", year=2026)
-    services.set_published(edition=first, published=True)
+    first = freeze_edition(kind="rapport", year=2026)
+    set_published(edition=first, published=True)
     making.value("pps.remis", 2025, 200)
-    services.freeze_edition(kind="rapport", year=2026, reason="2025")
+    freeze_edition(kind="rapport", year=2026, reason="2025")
     page = read(manager, first.get_backoffice_url())
     assert "remis, année précédente 100 200" in page
     assert "Envoyer" in page
@@ -317,12 +329,12 @@ def test_edition_shows_corrected_past_year_and_is_not_superseded_by_draft(manage
 def test_report_is_resent_only_if_delivery_failed(site):
     member = factories.member(factories.OrganisationFactory(email="a@x.invalid")).organisation
     edition = making.published_report(2026)
-    services.send_edition(edition=edition, members=True)
+    send_edition(edition=edition, members=True)
     type(member).objects.update(email="b@x.invalid")
-    assert not services.get_pending_member_recipients(edition)
-    services.queue_pending_edition_emails(edition.pk)
+    assert not get_pending_member_recipients(edition)
+    queue_pending_edition_emails(edition.pk)
     Message.objects.update(state="cancelled")
-    assert services.get_pending_member_recipients(edition)[member.pk].address == "b@x.invalid"
+    assert get_pending_member_recipients(edition)[member.pk].address == "b@x.invalid"
 
 
 @pytest.mark.search_index
@@ -370,22 +382,22 @@ def test_first_draft_has_texts_names_and_charts_in_pdf_and_word(manager):
 
 def test_approval_is_printed_in_the_pdf_only_before_publication(site):
     making.report(2026)
-    edition = services.freeze_edition(kind="rapport", year=2026, accepted=True)
-    services.approve_edition(edition=edition, resolution=voting.resolution(voting.sitting()))
+    edition = freeze_edition(kind="rapport", year=2026, accepted=True)
+    approve_edition(edition=edition, resolution=voting.resolution(voting.sitting()))
     edition.refresh_from_db()
-    services.set_published(edition=edition, published=True)
-    services.approve_edition(edition=edition, resolution=None)
+    set_published(edition=edition, published=True)
+    approve_edition(edition=edition, resolution=None)
     stored = Edition.objects.get()
     with stored.file.open("rb") as file:
         assert plain(edition.approval) in read_pdf(file.read()).words
-    assert (stored.sha256, services.get_integrity_error(stored)) == (edition.sha256, "")
+    assert (stored.sha256, get_integrity_error(stored)) == (edition.sha256, "")
 
 
 def test_web_edition_has_signature_bars_and_legend(site):
     training.president()
     FinanceLine.objects.create(report=making.report(2026), kind="charge", label="Personnel", actual=1200)
-    edition = services.freeze_edition(kind="rapport", year=2026, accepted=True)
-    services.set_published(edition=edition, published=True)
+    edition = freeze_edition(kind="rapport", year=2026, accepted=True)
+    set_published(edition=edition, published=True)
     html = plain(Client().get(f"/observatoire/rapports/{edition.pk}/").text)
     assert html.count("Dr Anne Martin, présidence du réseau") == 1
     assert '1 200 €<meter value="1200" max="1200"' in html

@@ -22,7 +22,7 @@ from observatory.models import (
     Sentinel,
     Submission,
 )
-from observatory.reports import services as reports_services
+from observatory.reports.services.editions import freeze_edition
 from observatory.sentinels import services as sentinels_services
 from observatory.sentinels.services import SentinelLink
 from tests import factories
@@ -70,7 +70,7 @@ def evaluation(year):
     EditionDelivery.objects.create(
         edition=edition, to="member", organisation=sentinel().organisation, name=REPORTED
     )
-    reports_services.freeze_edition(kind="tableau", year=year, accepted=True)
+    freeze_edition(kind="tableau", year=year, accepted=True)
 
 
 def submission_token():

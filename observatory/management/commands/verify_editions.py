@@ -3,7 +3,7 @@
 from django.core.management.base import BaseCommand, CommandError
 
 from observatory.models import Edition
-from observatory.reports.services import get_integrity_error
+from observatory.reports.services.editions import get_integrity_error
 
 
 class Command(BaseCommand):

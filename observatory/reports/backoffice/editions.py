@@ -19,9 +19,17 @@ from cms.core.french import format_count, french_date
 from cms.documents import exports
 from observatory.indicators.services import FIRST_YEAR
 from observatory.models import Edition, EditionDelivery, ObservatoryPage, Report
-from observatory.reports import rendering, services
+from observatory.reports import rendering
 from observatory.reports.content import EditionContent, get_changes_since
 from observatory.reports.downloads import download_document, download_edition_file
+from observatory.reports.services.deliveries import get_pending_member_recipients, send_edition
+from observatory.reports.services.editions import (
+    approve_edition,
+    freeze_edition,
+    get_content_digest,
+    get_eligible_resolutions,
+    set_published,
+)
 
 SENDING_COLUMNS = ["À", "Destinataire", "Adresse", "Date", "Statut"]
 HEADING_BY_RECIPIENT_TYPE = {
@@ -79,7 +87,7 @@ class FreezeEditionView(ActionView):
         )
 
     def get_initial(self):
-        return {"displayed_version": services.get_content_digest(self.content.serialize())}
+        return {"displayed_version": get_content_digest(self.content.serialize())}
 
     def get_form(self):
         form = super().get_form()
@@ -95,9 +103,7 @@ class FreezeEditionView(ActionView):
         return super().form_invalid(form)
 
     def perform(self, data):
-        return services.freeze_edition(
-            kind=self.content.kind, year=self.content.year, user=self.request.user, **data
-        )
+        return freeze_edition(kind=self.content.kind, year=self.content.year, user=self.request.user, **data)
 
 
 class ResolutionChoiceField(forms.ModelChoiceField):
@@ -108,7 +114,7 @@ class ResolutionChoiceField(forms.ModelChoiceField):
 
 class ApproveEditionView(TransitionView):
     slug, label, icon = "approuver", "Associer la délibération", "check"
-    service, service_argument = staticmethod(services.approve_edition), "edition"
+    service, service_argument = staticmethod(approve_edition), "edition"
     consequences = [
         "L’instance et la date du vote seront indiquées sur le site, et dans le PDF si cette version n’est "
         "ni publiée ni envoyée."
@@ -121,7 +127,7 @@ class ApproveEditionView(TransitionView):
     def get_form(self):
         form = super().get_form()
         form.fields["resolution"] = ResolutionChoiceField(
-            services.get_eligible_resolutions(self.object),
+            get_eligible_resolutions(self.object),
             label="Résolution adoptée",
             required=False,
             empty_label="Aucune",
@@ -154,9 +160,7 @@ class PublishEditionView(TransitionView):
         return consequences if ObservatoryPage.address() else [*consequences, ObservatoryPage.OFFLINE]
 
     def perform(self, data):
-        services.set_published(
-            edition=self.object, published=self.object.published_on is None, user=self.request.user
-        )
+        set_published(edition=self.object, published=self.object.published_on is None, user=self.request.user)
         return self.object
 
 
@@ -192,7 +196,7 @@ class SendEditionForm(forms.Form):
 class SendEditionView(TransitionView):
     slug, label, icon, is_primary = "envoyer", "Envoyer", "mail", True
     form_class = SendEditionForm
-    service, service_argument = staticmethod(services.send_edition), "edition"
+    service, service_argument = staticmethod(send_edition), "edition"
     success_message = "les e-mails sont en cours d’envoi. Leur statut est indiqué sur cette page."
 
     @classmethod
@@ -211,7 +215,7 @@ class SendEditionView(TransitionView):
         return {"authorities": "\n".join(delivery.address for delivery in last_deliveries)}
 
     def get_consequences(self):
-        recipients = list(services.get_pending_member_recipients(self.object).values())
+        recipients = list(get_pending_member_recipients(self.object).values())
         summary_note = (
             ", chacun avec sa page « Votre année dans le réseau »"
             if self.object.kind == Edition.Kind.REPORT

@@ -21,10 +21,11 @@ from cms.core.french import french_date
 from cms.core.rich_text import html_to_text
 from observatory.indicators.backoffice.actions import year_field
 from observatory.models import Chapter, Edition, Report
-from observatory.reports import drafts, rendering, rules, services
+from observatory.reports import drafts, rendering, rules
 from observatory.reports.backoffice import figure_editor, highlights
 from observatory.reports.content import EditionContent
 from observatory.reports.downloads import download_document
+from observatory.reports.services.reports import attach_annex, detach_annex, get_chapter_digest, save_chapter
 
 REPORT_EDITION_KIND = Edition.Kind.REPORT
 
@@ -105,7 +106,7 @@ class EditChapterView(ActionView):
             "text": figure_editor.show_figures(
                 self.previous_text if "reprendre" in self.request.GET else chapter.text, self.content.by_code
             ),
-            "displayed_version": services.get_chapter_digest(chapter),
+            "displayed_version": get_chapter_digest(chapter),
             "owner": chapter.owner,
             "due_on": chapter.due_on,
         }
@@ -118,12 +119,12 @@ class EditChapterView(ActionView):
 
     def form_invalid(self, form):
         form.data = form.data.copy()
-        form.data["displayed_version"] = services.get_chapter_digest(self.chapter)
+        form.data["displayed_version"] = get_chapter_digest(self.chapter)
         return super().form_invalid(form)
 
     def perform(self, data):
         data["text"] = figure_editor.restore_placeholders(data["text"])
-        services.save_chapter(chapter=self.chapter, user=self.request.user, **data)
+        save_chapter(chapter=self.chapter, user=self.request.user, **data)
         return self.chapter
 
     def get_context_data(self, **kwargs):
@@ -162,7 +163,7 @@ class AnnexForm(forms.Form):
 class AttachAnnexView(TransitionView):
     slug, label, icon = "joindre", "Joindre une annexe", "doc-full"
     form_class = AnnexForm
-    service, service_argument = staticmethod(services.attach_annex), "report"
+    service, service_argument = staticmethod(attach_annex), "report"
     consequences = ["L’annexe sera publiée avec la prochaine version du rapport."]
 
 
@@ -181,7 +182,7 @@ class DetachAnnexView(TransitionView):
         return form
 
     def perform(self, data):
-        services.detach_annex(user=self.request.user, **data)
+        detach_annex(user=self.request.user, **data)
         return self.object
 
 

@@ -1,0 +1,225 @@
+"""Services that send an edition to members, authorities and visitors, and keep proof of delivery."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import TYPE_CHECKING, cast
+
+from django.db import transaction
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+from django_tasks import task
+
+from association.membership.representatives.services import (
+    get_link_recipients,
+    get_organisation_recipient,
+    get_organisation_recipients,
+)
+from association.organisations.models import Organisation
+from association.people.recipients import Recipient
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.links.tokens import PersonalLink
+from cms.mail.models import State
+from cms.mail.services import AttachmentFile, queue_email
+from cms.ops.jobs.recovery import resumable
+from observatory.models import (
+    Edition,
+    EditionDelivery,
+    ObservatoryPage,
+)
+from observatory.reports import rendering
+from observatory.reports.member_summaries import MemberSummaries
+
+if TYPE_CHECKING:
+    from association.people.models import Person, User
+
+
+RecipientType = EditionDelivery.RecipientType
+#: A larger PDF is not attached. The link in the e-mail is enough.
+MAX_ATTACHED_PDF_BYTES = 5 * 1024 * 1024
+
+
+class MemberReportLink(PersonalLink):
+    """The link to a member's summary in a published report, valid while its recipient represents it."""
+
+    target: EditionDelivery
+    purpose = "observatory.own_page"
+    url_name = "member_summary"
+
+    @classmethod
+    def get_queryset(cls) -> QuerySet[EditionDelivery]:
+        deliveries = EditionDelivery.objects.filter(
+            to=RecipientType.MEMBER, edition__published_on__isnull=False
+        )
+        return deliveries.select_related("edition", "organisation").defer("edition__content")
+
+    def get_allowed_recipients(self) -> Iterable[Person | str]:
+        # A delivery to a member always has an organisation.
+        return get_link_recipients(cast(Organisation, self.target.organisation))
+
+
+def _get_link_recipient(delivery: EditionDelivery) -> Person | str:
+    """Return the owner of a delivery's e-mail address, or the address if it is no longer the member's."""
+    recipient = get_organisation_recipient(delivery.organisation) if delivery.organisation else None
+    return recipient.reader if recipient and recipient.address == delivery.address else delivery.address
+
+
+def get_pending_member_recipients(edition: Edition) -> dict[int, Recipient | None]:
+    """Return the members that still have to be sent an edition, with the recipient of each.
+
+    These are the members that were never e-mailed, and those whose e-mail failed and may now succeed. A
+    rejected or missing address is not tried twice.
+
+    Returns:
+        The recipient by organisation primary key, or None for a member that has no e-mail address.
+    """
+    members = list(Organisation.objects.members().values_list("pk", flat=True))
+    recipient_by_member, deliveries = (
+        get_organisation_recipients(members),
+        edition.deliveries.filter(to=RecipientType.MEMBER),
+    )
+    failed = Q(message__state__in=(State.REJECTED, State.CANCELLED)) | Q(is_queued=True, message=None)
+    reached = set(
+        deliveries.exclude(address="")
+        .exclude(failed & Q(delivered_on=None))
+        .values_list("organisation", flat=True)
+    )
+    undeliverable = set(
+        deliveries.filter(Q(address="") | Q(message__state=State.REJECTED)).values_list(
+            "organisation", "address"
+        )
+    )
+    return {
+        member_id: recipient_by_member.get(member_id)
+        for member_id in members
+        if member_id not in reached
+        and (member_id, recipient_by_member[member_id].address if member_id in recipient_by_member else "")
+        not in undeliverable
+    }
+
+
+@transaction.atomic
+def send_edition(
+    *, edition: Edition, members: bool, authorities: Iterable[str] = (), user: User | None = None
+) -> None:
+    """Record the deliveries of an edition and enqueue the task that e-mails them. Nobody gets it twice.
+
+    Args:
+        members: Whether to send it to the members.
+        authorities: E-mail addresses at the regional health agency (ARS) or the cancer institute (INCa).
+
+    Raises:
+        BusinessRuleError: The edition or the observatory page is unpublished, or no recipient is left.
+    """
+    edition = Edition.objects.select_for_update(of=("self",), no_key=True).get(pk=edition.pk)
+    if not (edition.published_on and ObservatoryPage.address()):
+        raise BusinessRuleError(
+            "Publiez d’abord cette version et la page « Observatoire » : l’e-mail contient un lien vers le "
+            "site."
+        )
+    already_sent = set(
+        edition.deliveries.filter(to=RecipientType.AUTHORITY).values_list("address", flat=True)
+    )
+    deliveries = [
+        EditionDelivery(edition=edition, to=RecipientType.AUTHORITY, address=recipient)
+        for recipient in sorted(set(authorities) - already_sent)
+    ]
+    if members and (pending := get_pending_member_recipients(edition)):
+        summaries = MemberSummaries(edition.year) if edition.kind == Edition.Kind.REPORT else None
+        edition.deliveries.filter(organisation__in=pending, address="").delete()
+        deliveries += [
+            EditionDelivery(
+                edition=edition,
+                to=RecipientType.MEMBER,
+                organisation_id=member_id,
+                address=recipient.address if recipient else "",
+                page=summaries.for_member(member_id) if summaries else [],
+            )
+            for member_id, recipient in pending.items()
+        ]
+    if not deliveries:
+        raise BusinessRuleError("Tous les destinataires ont déjà reçu cette version.")
+    EditionDelivery.objects.bulk_create(deliveries)
+    audit.record(edition, "observatory.send_edition", user=user)
+    transaction.on_commit(lambda: write_later.enqueue(edition.pk))
+
+
+def queue_pending_edition_emails(edition_id: int) -> None:
+    """Queue the e-mails of an edition that are not queued yet, one transaction and one PDF at a time."""
+    pending = EditionDelivery.objects.filter(edition=edition_id, is_queued=False).exclude(address="")
+    edition, page_url = Edition.objects.defer("content").get(pk=edition_id), ObservatoryPage.address()
+    if not (page_url and edition.published_on):
+        return
+    for delivery_id in list(pending.values_list("pk", flat=True)):
+        with transaction.atomic():
+            if (
+                delivery := pending.select_for_update(of=("self",))
+                .select_related("organisation")
+                .filter(pk=delivery_id)
+                .first()
+            ):
+                delivery.edition = edition
+                _queue_edition_email(delivery, page_url)
+
+
+@resumable
+@task(backend="background")
+def write_later(edition_id: int) -> None:
+    queue_pending_edition_emails(edition_id)
+
+
+def _queue_edition_email(delivery: EditionDelivery, page_url: str) -> None:
+    edition, attachments = (
+        delivery.edition,
+        [rendering.render_member_summary_pdf(delivery)] if delivery.page else [],
+    )
+    if delivery.to == RecipientType.AUTHORITY and edition.file.size <= MAX_ATTACHED_PDF_BYTES:
+        with edition.file.open("rb") as file:
+            attachments = [
+                AttachmentFile(f"{edition.kind}-{edition.year}.pdf", "application/pdf", file.read())
+            ]
+    delivery.message = queue_email(
+        kind="observatory.requested" if delivery.to == RecipientType.REQUEST else "observatory.edition",
+        to=delivery.address,
+        template="observatory/edition",
+        context={
+            "delivery": delivery,
+            "path": f"{page_url}rapports/{edition.pk}/",
+            "own": MemberReportLink(delivery, _get_link_recipient(delivery)).path if delivery.page else "",
+        },
+        attachments=attachments,
+        recipient=delivery.organisation,
+        key=f"observatory.edition:{delivery.pk}",
+    )
+    delivery.is_queued = True
+    delivery.save(update_fields=["message", "is_queued"])
+
+
+@transaction.atomic
+def request_edition(*, edition: Edition, address: str, name: str) -> None:
+    """E-mail an edition to a visitor who requested it and record the delivery, once per address and day."""
+    lookup = {
+        "edition": edition,
+        "to": RecipientType.REQUEST,
+        "address": address.lower(),
+        "asked_on": today(),
+    }
+    if not EditionDelivery.objects.filter(**lookup).exists():
+        page_url = cast(str, ObservatoryPage.address())  # Visitors reach the request form from that page.
+        _queue_edition_email(EditionDelivery.objects.create(name=name, **lookup), page_url)
+
+
+def update_edition_deliveries() -> None:
+    """Record the date on which a mail server accepted each e-mail, and queue those a stopped worker left."""
+    for delivery in EditionDelivery.objects.filter(delivered_on=None, message__state=State.ACCEPTED).values(
+        "pk", "message__settled_at"
+    ):
+        EditionDelivery.objects.filter(pk=delivery["pk"]).update(
+            delivered_on=timezone.localdate(delivery["message__settled_at"])
+        )
+    for edition_id in set(
+        EditionDelivery.objects.filter(is_queued=False).exclude(address="").values_list("edition", flat=True)
+    ):
+        queue_pending_edition_emails(edition_id)

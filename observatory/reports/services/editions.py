@@ -1,0 +1,173 @@
+"""Services that freeze, approve, publish and verify an edition."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import uuid
+from datetime import date
+from functools import partial
+from typing import TYPE_CHECKING
+
+from django.core.files.base import ContentFile
+from django.db import transaction
+from django.db.models import QuerySet
+
+from association.governance.models import Body, Resolution
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.documents.blocks import render_pdf
+from observatory.models import (
+    Annex,
+    Edition,
+    ObservatorySettings,
+)
+from observatory.notifications import notify_observatory_team
+from observatory.reports import rendering
+from observatory.reports.content import EditionContent, get_changes_since
+from observatory.reports.models import compute_edition_checksum
+
+if TYPE_CHECKING:
+    from association.people.models import User
+
+
+def get_content_digest(content: dict) -> str:
+    """Return the SHA-256 of a report's content, ignoring the date on which it was computed."""
+    return hashlib.sha256(json.dumps(content | {"read_on": ""}, sort_keys=True).encode()).hexdigest()
+
+
+def _save_with_pdf(edition: Edition) -> None:
+    pdf = render_pdf(rendering.build_document(edition.content, edition.reference, edition.approval))
+    edition.sha256 = compute_edition_checksum(edition.content, pdf)
+    edition.file.save(f"{uuid.uuid4().hex}.pdf", ContentFile(pdf))
+
+
+@transaction.atomic
+def freeze_edition(
+    *,
+    kind: str,
+    year: int,
+    reason: str = "",
+    accepted: bool = False,
+    displayed_version: str | None = None,
+    on: date | None = None,
+    user: User | None = None,
+) -> Edition:
+    """Freeze the current texts and figures as the next edition, with its PDF and checksum.
+
+    Args:
+        reason: What this edition corrects. Required once an edition of that kind and year is published.
+        accepted: Whether the user has accepted the non-blocking warnings.
+        displayed_version: The get_content_digest() of the content that the user reviewed. None skips the
+            check.
+        on: The date that the edition bears, today by default. The demonstration backdates its editions.
+
+    Raises:
+        BusinessRuleError: A text has a blocking problem, nothing changed since the last edition, the content
+            changed since it was reviewed, warnings were not accepted, or a required reason is missing.
+    """
+    ObservatorySettings.locked()
+    draft = EditionContent(kind, year)
+    problems, content = [problem for _, problem in draft.get_problems()], draft.serialize(on)
+    earlier = Edition.objects.filter(kind=kind, year=year)
+    last = earlier.first()
+    checks = {
+        "Un texte cite un chiffre qui n’existe pas : corrigez-le d’abord.": any(
+            problem.is_blocking for problem in problems
+        ),
+        "Rien n’a changé depuis la dernière version.": last
+        and get_content_digest(last.content) == get_content_digest(content),
+        "Un texte ou un chiffre vient de changer : relisez, puis recommencez.": displayed_version
+        not in (None, get_content_digest(content)),
+        "Corrigez les points signalés, ou cochez la case pour valider quand même.": problems and not accepted,
+        "Une version est déjà publiée : indiquez les corrections apportées.": not reason
+        and earlier.published().exists(),
+    }
+    if error := next((text for text, has_failed in checks.items() if has_failed), None):
+        raise BusinessRuleError(error)
+    number = last.number + 1 if last else 1
+    edition = Edition(
+        kind=kind,
+        year=year,
+        number=number,
+        reason=reason,
+        content=content,
+        frozen_on=on or today(),
+        frozen_by=user,
+    )
+    _save_with_pdf(edition)
+    audit.record(
+        edition, "observatory.freeze", user=user, changes={"reason": ["", reason]} if reason else None
+    )
+    return edition
+
+
+def get_eligible_resolutions(edition: Edition) -> QuerySet[Resolution]:
+    """Return the resolutions that can be linked to an edition as its approval.
+
+    They were adopted in open session by a general assembly or a board, after the end of the reported year.
+    """
+    return (
+        Resolution.objects.filter(
+            state=Resolution.State.ADOPTED,
+            item__audience="everyone",
+            item__meeting__body__kind__in=(Body.Kind.ASSEMBLY, Body.Kind.BOARD),
+            item__meeting__starts_at__year__gt=edition.year,
+        )
+        .select_related("item__meeting__body")
+        .order_by("item__meeting__starts_at", "pk")
+    )
+
+
+@transaction.atomic
+def approve_edition(*, edition: Edition, resolution: Resolution | None, user: User | None = None) -> None:
+    """Link an edition to the resolution that approved it. None removes the link.
+
+    The PDF gains the date of approval, unless it is published or was sent.
+    """
+    edition = Edition.objects.select_for_update(of=("self",), no_key=True).get(pk=edition.pk)
+    previous, edition.resolution = edition.resolution, resolution
+    edition.save(update_fields=["resolution"])
+    if previous != resolution and not (edition.published_on or edition.deliveries.exists()):
+        transaction.on_commit(partial(edition.file.storage.delete, edition.file.name))
+        _save_with_pdf(edition)
+    audit.record(edition, "observatory.approve", changes={"resolution": [previous, resolution]}, user=user)
+
+
+@transaction.atomic
+def set_published(*, edition: Edition, published: bool, user: User | None = None) -> None:
+    edition.published_on = today() if published else None
+    edition.save(update_fields=["published_on"])
+    audit.record(
+        edition, "observatory.publish_edition" if published else "observatory.withdraw_edition", user=user
+    )
+
+
+def get_integrity_error(edition: Edition) -> str:
+    """Check an edition and its annexes against their checksums. Return the error in English, or ""."""
+    try:
+        with edition.file.open("rb") as file:
+            if compute_edition_checksum(edition.content, file.read()) != edition.sha256:
+                return "its content or its PDF changed"
+        for annex in edition.content["annexes"]:
+            with Annex.objects.get(pk=annex["key"]).file.open("rb") as file:
+                if hashlib.sha256(file.read()).hexdigest() != annex["sha256"]:
+                    return "an annex changed"
+    except (FileNotFoundError, Annex.DoesNotExist):
+        return "a file is missing"
+    return ""
+
+
+def update_changed_figure_counts() -> None:
+    """Store how many figures of each recent edition would be different today.
+
+    This covers the current year and the two before. A superseded edition counts zero. The team is notified
+    when a published edition starts to differ.
+    """
+    for edition in Edition.objects.with_superseded().filter(year__gte=today().year - 2):
+        changes = [] if edition.superseded else get_changes_since(edition)
+        if len(changes) != edition.changed_figure_count:
+            Edition.objects.filter(pk=edition.pk).update(changed_figure_count=len(changes))
+            if changes and not edition.changed_figure_count and edition.published_on:
+                notify_observatory_team("moved", {"edition": edition, "moves": changes[:10]}, key=edition.pk)

@@ -1,0 +1,139 @@
+"""Services for the draft report: its creation, chapters and annexes."""
+
+from __future__ import annotations
+
+import hashlib
+from datetime import date, timedelta
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+from django.db.models import Q
+from django.utils import timezone
+
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.mail.services import queue_email
+from observatory.indicators.models import Topic
+from observatory.indicators.services import install_default_indicators
+from observatory.models import (
+    Annex,
+    Chapter,
+    FinanceLine,
+    Report,
+)
+
+if TYPE_CHECKING:
+    from django.core.files.uploadedfile import UploadedFile
+
+    from association.people.models import User
+
+
+@transaction.atomic
+def open_report(*, year: int, user: User | None = None) -> Report:
+    """Return the report of a year, creating it if needed.
+
+    A new report copies from the previous one its legal basis, its chapter owners who still have back-office
+    access, and its finance lines without their amounts.
+    """
+    install_default_indicators()
+    previous = Report.objects.filter(year__lt=year).first()
+    report, is_new = Report.objects.get_or_create(
+        year=year, defaults={"legal_basis": previous.legal_basis} if previous else {}
+    )
+    if is_new:
+        previous_chapters = previous.chapters.select_related("owner") if previous else ()
+        owners = {
+            source.topic: source.owner_id
+            for source in previous_chapters
+            if source.owner and source.owner.works_in_back_office
+        }
+        Chapter.objects.bulk_create(
+            Chapter(report=report, topic=topic, owner_id=owners.get(topic)) for topic in Topic.values
+        )
+        FinanceLine.objects.bulk_create(
+            FinanceLine(report=report, kind=source.kind, label=source.label, sort_order=source.sort_order)
+            for source in (previous.finances.all() if previous else ())
+        )
+        audit.record(report, "wagtail.create", user=user)
+    return report
+
+
+def get_chapter_digest(chapter: Chapter) -> str:
+    """Return a short hash of a chapter's text, used to detect concurrent edits."""
+    return hashlib.sha256(chapter.text.encode()).hexdigest()[:16]
+
+
+@transaction.atomic
+def save_chapter(
+    *,
+    chapter: Chapter,
+    text: str,
+    displayed_version: str | None = None,
+    user: User | None = None,
+    **assignment: User | date | None,
+) -> None:
+    """Save the text of a chapter and, optionally, its owner and due date.
+
+    The owner is notified when someone else changes the assignment.
+
+    Args:
+        displayed_version: The get_chapter_digest() of the text that the user started from. None skips the
+            check.
+        **assignment: `owner` and `due_on`.
+
+    Raises:
+        BusinessRuleError: Someone else changed the text in the meantime.
+    """
+    chapter = Chapter.objects.select_for_update(of=("self",)).get(pk=chapter.pk)
+    if text != chapter.text:
+        if displayed_version not in (None, get_chapter_digest(chapter)):
+            raise BusinessRuleError(
+                f"{chapter.written_by or 'Quelqu’un'} a modifié ce texte entre-temps (voir l’aperçu "
+                "ci-dessous). Votre texte n’est pas enregistré : enregistrez à nouveau pour remplacer le "
+                "sien."
+            )
+        audit.record(chapter.report, "observatory.write", changes={"text": [chapter.text, text]}, user=user)
+        chapter.text, chapter.written_at, chapter.written_by = text, timezone.now(), user
+    is_reassigned = any(getattr(chapter, name) != value for name, value in assignment.items())
+    for name, value in assignment.items():
+        setattr(chapter, name, value)
+    chapter.save()
+    if is_reassigned and chapter.owner != user:
+        _notify_owner(chapter, late=False)
+
+
+def _notify_owner(chapter: Chapter, late: bool) -> None:
+    if chapter.owner and chapter.owner.works_in_back_office:
+        queue_email(
+            kind="observatory.chapter",
+            to=chapter.owner.email,
+            template="observatory/chapter",
+            context={"chapter": chapter, "late": late},
+            key=f"observatory.chapter:{chapter.pk}:{chapter.owner_id}:{chapter.due_on}:{int(late)}",
+        )
+
+
+def remind_chapter_owners() -> None:
+    """Send one reminder to the owner of each unwritten chapter that fell due in the last 14 days."""
+    due = Chapter.objects.filter(
+        Q(text="") | Q(written_at=None), due_on__range=(today() - timedelta(days=14), today())
+    )
+    for chapter in due.select_related("owner", "report"):
+        _notify_owner(chapter, late=True)
+
+
+@transaction.atomic
+def attach_annex(*, report: Report, title: str, file: UploadedFile, user: User | None = None) -> None:
+    """Attach a PDF to a report, unless the same file is already attached."""
+    sha256 = hashlib.file_digest(file, "sha256").hexdigest()
+    file.seek(0)
+    if not report.annexes.filter(sha256=sha256, withdrawn=False).exists():
+        Annex.objects.create(report=report, title=title, file=file, sha256=sha256)
+        audit.record(report, "observatory.attach", user=user)
+
+
+@transaction.atomic
+def detach_annex(*, annex: Annex, user: User | None = None) -> None:
+    Annex.objects.filter(pk=annex.pk).update(withdrawn=True)
+    audit.record(annex.report, "observatory.detach", user=user)
