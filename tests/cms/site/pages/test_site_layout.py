@@ -99,7 +99,7 @@ def test_footer_helpline_button_and_social_links_are_settings(client, site):
     assert '<a class="menu__outside" href="https://dcc.invalid/">Dossier communicant' in page
     assert "<h2>Utile</h2>" in page
     assert 'href="https://linkedin.invalid/reseau"' in page
-    assert '<span class="visually-hidden">LinkedIn</span>' in page
+    assert 'aria-label="LinkedIn"' in page
 
 
 def test_button_requires_label_and_url():
