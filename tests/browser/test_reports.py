@@ -47,7 +47,7 @@ def test_3c_year_with_ten_boards_takes_two_clicks_and_can_be_sent_back(year, sig
     page.add_init_script(count_clicks)
 
     page.get_by_role("link", name="Ouvrir le formulaire").click()
-    review = page.get_by_role("group", name="pour toutes vos RCP")
+    review = page.get_by_role("group", name=f"Bilan de {year}")
     review.get_by_label("Le quorum a été atteint").select_option("Toujours")
     review.get_by_label("Les séances prévues ont eu lieu").select_option("Le plus souvent")
     review.get_by_label("Référentiels suivis").fill("Référentiels régionaux")
