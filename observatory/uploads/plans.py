@@ -161,8 +161,8 @@ class ImportPlan:
     @cached_property
     def before(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
         """The stored meetings that the import replaces or deletes."""
-        kept = set() if self.choices.is_removing else self.omitted
-        return {key: row for key, row in self._covered.items() if key not in kept}
+        preserved_keys = set() if self.choices.is_removing else self.omitted
+        return {key: row for key, row in self._covered.items() if key not in preserved_keys}
 
     @property
     def overlapped(self) -> set[tuple[int, date, int]]:
