@@ -110,6 +110,10 @@ test-dates: $(VENV)/.dev ## Run the demonstration and the quick tests on awkward
 test-deep: $(VENV)/.dev ## Run the property tests on thirty times more examples, drawn at random
 	$(PYTEST) -m hypothesis --hypothesis-profile=deep
 
+.PHONY: test-mutants
+test-mutants: $(VENV)/.dev ## Count the one-line bugs, of 60 drawn at random, that the quick tests catch (ARGS=--help)
+	@$(TEST_ENV) DATABASE_URL= $(BIN)/python -m tests.mutation $(ARGS)
+
 .PHONY: test-install
 test-install: ## Install, upgrade, roll back and restore on two bare Debian machines; needs root, takes a quarter of an hour
 	shellcheck --external-sources deploy/install deploy/maillage deploy/common.sh

@@ -16,7 +16,7 @@ from django.core.files.storage import storages
 from django.core.management import call_command
 from django.db import connection
 from django.test import TestCase, TransactionTestCase
-from hypothesis import HealthCheck
+from hypothesis import HealthCheck, Phase
 from hypothesis import settings as hypothesis_settings
 
 from cms.core import modules, shared_cache
@@ -43,6 +43,8 @@ for profile, examples in {"fast": 30, "deep": 1000}.items():
         suppress_health_check=[HealthCheck.too_slow, HealthCheck.function_scoped_fixture],
     )
 hypothesis_settings.load_profile("fast")
+# `make test-mutants` only needs to know that a test fails, not its smallest example.
+hypothesis_settings.register_profile("mutation", phases=[Phase.explicit, Phase.generate])
 
 
 def pytest_configure():

@@ -1,0 +1,123 @@
+"""The pytest plugin of `make test-mutants`. It must be loaded with -p, before Django imports the apps.
+
+MUTATION_DIR is a folder in which the two runs of pytest meet. The first run notes which tests reach which
+mutants. The second is given a MUTATION_PLAN, {mutant: its nearest tests}, and tries each mutant in a fork.
+"""
+
+import builtins
+import json
+import os
+import signal
+import sys
+import warnings
+from collections.abc import Iterator
+from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
+from pathlib import Path
+from time import process_time
+from types import CodeType
+
+import pytest
+from _pytest.runner import runtestprotocol
+
+from tests.mutation.mutants import ROOT, compile_with_mutants, get_scope
+
+FOLDER = Path(os.environ["MUTATION_DIR"])
+PLAN = json.loads(Path(os.environ["MUTATION_PLAN"]).read_text()) if "MUTATION_PLAN" in os.environ else None
+SCOPE = {str(ROOT / path): (path, patterns) for path, patterns in get_scope().items()}
+#: A test that lasts longer is taken for an endless loop, and so has caught its mutant.
+MAX_TEST_SECONDS = 60
+
+active_mutant = ""
+reached: set[str] = set()
+
+
+def is_active(mutant: str) -> bool:
+    reached.add(mutant)
+    return mutant == active_mutant
+
+
+class MutatingLoader(SourceFileLoader):
+    """The loader of the modules in scope. It neither reads nor writes their compiled files."""
+
+    @classmethod
+    def find_spec(cls, name: str, path: list[str] | None = None, target: object = None) -> ModuleSpec | None:
+        spec = PathFinder.find_spec(name, path)
+        if spec is None or spec.origin not in SCOPE:
+            return None
+        spec.loader = cls(name, spec.origin)
+        return spec
+
+    def get_code(self, name: str) -> CodeType:
+        path, patterns = SCOPE[self.path]
+        return compile_with_mutants(path, Path(self.path).read_text(), patterns)
+
+
+builtins.__mutant__ = is_active
+sys.meta_path.insert(0, MutatingLoader)
+
+
+def append(kind: str, line: dict) -> None:
+    with (FOLDER / f"{kind}-{os.getpid()}.jsonl").open("a") as file:
+        print(json.dumps(line), file=file)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
+    reached.clear()
+    started = process_time()
+    result = yield
+    append("reach", {"test": item.nodeid, "seconds": process_time() - started, "mutants": sorted(reached)})
+    return result
+
+
+def run_test(item: pytest.Item, next_item: pytest.Item | None = None) -> bool:
+    """Run a test without reporting it, keep the fixtures of the session, and return whether it passed."""
+    reports = runtestprotocol(item, log=False, nextitem=next_item or item.session)
+    return not any(report.failed for report in reports)
+
+
+def find_failing_test(items: list[pytest.Item], mutant: str) -> pytest.Item | None:
+    """Run tests in a fork, with a mutant or with none (""), and return the first that fails."""
+    global active_mutant
+    from django.db import connections
+
+    connections.close_all()
+    reader, writer = os.pipe()
+    with warnings.catch_warnings(action="ignore", category=DeprecationWarning):  # Threads of earlier tests.
+        child = os.fork()
+    if not child:
+        try:
+            active_mutant = mutant
+            for item, next_item in zip(items, [*items[1:], None], strict=True):
+                signal.alarm(MAX_TEST_SECONDS)
+                if not run_test(item, next_item):
+                    break
+                os.write(writer, b".")
+        finally:
+            os._exit(0)
+    os.close(writer)
+    with os.fdopen(reader, "rb") as pipe:
+        passed = len(pipe.read())
+    os.waitpid(child, 0)
+    return items[passed] if passed < len(items) else None
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtestloop(session: pytest.Session) -> bool | None:
+    """Try the mutants of the plan, instead of running the tests."""
+    if PLAN is None:
+        return None
+    from django.urls import get_resolver
+
+    items = {item.nodeid: item for item in session.items}
+    # The forks inherit the URLs and the database that one test has prepared.
+    assert get_resolver().reverse_dict
+    assert run_test(items[os.environ["MUTATION_FIRST_TEST"]])
+    sound_tests = set()
+    for mutant, tests in PLAN.items():
+        failing = find_failing_test([items[test] for test in tests], mutant)
+        # The negative control: a test that also fails without the mutant has caught nothing.
+        if failing and (failing in sound_tests or not find_failing_test([failing], "")):
+            sound_tests.add(failing)
+        append("result", {"mutant": mutant, "test": failing.nodeid if failing in sound_tests else None})
+    return True
