@@ -21,8 +21,10 @@ TEST_DATA := var/tests
 TEST_ENV := DJANGO_SETTINGS_MODULE=cms.settings.test DEMO=0 DATA_DIR=$(TEST_DATA)
 APP_TESTS = $(or $(wildcard tests/$(APP) tests/*/$(APP)),$(error No folder of tests/ is named $(APP)))
 PYTEST = $(TEST_ENV) $(BIN)/pytest -q -n auto --maxprocesses 8 --dist loadgroup $(if $(APP),$(APP_TESTS)) $(PYTEST_ARGS)
+TEST_SCHEMA := $(TEST_DATA)/schema
 # Slow tests often wait for another process: one more worker keeps the cores busy.
-SLOW_WORKERS := PYTEST_XDIST_AUTO_NUM_WORKERS=$$(($$(getconf _NPROCESSORS_ONLN) + 1))
+SLOW_ENV := PYTEST_XDIST_AUTO_NUM_WORKERS=$$(($$(getconf _NPROCESSORS_ONLN) + 1)) \
+	SCHEMA_SNAPSHOTS_DIR=$(abspath $(TEST_SCHEMA))
 # Exit code 5 means that no test was selected, as happens when an app has none for one database.
 UNLESS_EMPTY := || [ $$? = 5 ]
 
@@ -50,10 +52,16 @@ test: $(VENV)/.dev ## Run the quick tests (APP=training: those of one app)
 	$(PYTEST) -m "$(or $(MARKERS),not slow)"
 	@echo "These were the quick tests. The others: make test-slow $(if $(APP),APP=$(APP))"
 
+.PHONY: test-screens
+test-screens: $(VENV)/.dev $(TEST_SCHEMA)/sqlite.sql ## Run the slow tests that SQLite is enough for: screens, the permission crawl, commands
+	DATABASE_URL= $(SLOW_ENV) $(PYTEST) -m "slow and not production_database" $(UNLESS_EMPTY)
+
+.PHONY: test-system
+test-system: $(VENV)/.dev $(TEST_SCHEMA)/sqlite.sql $(TEST_SCHEMA)/postgresql.sql ## Run the tests of the browser, the races and the servers; needs PostgreSQL, Chromium and nginx
+	.ci/with-postgres env $(SLOW_ENV) $(PYTEST) -m "production_database or both_databases" $(UNLESS_EMPTY)
+
 .PHONY: test-slow
-test-slow: $(VENV)/.dev ## Run the other tests, and repeat database-specific SQL on PostgreSQL; needs PostgreSQL, Chromium and nginx
-	DATABASE_URL= $(SLOW_WORKERS) $(PYTEST) -m "slow and not production_database" $(UNLESS_EMPTY)
-	.ci/with-postgres env $(SLOW_WORKERS) $(PYTEST) -m "production_database or both_databases" $(UNLESS_EMPTY)
+test-slow: test-screens test-system ## Run both
 
 .PHONY: coverage
 coverage: $(VENV)/.dev ## Print the line coverage of the quick tests, by app (SUITE=test-slow: of the others)
@@ -70,7 +78,6 @@ check: $(VENV)/.dev ## Check style, types, import directions, missing migrations
 	$(BIN)/lint-imports
 	$(TEST_ENV) $(BIN)/mypy
 	$(TEST_ENV) $(MANAGE) makemigrations --check --dry-run
-	$(TEST_ENV) $(MANAGE) schema --check
 	.ci/check-deploy
 
 .PHONY: format
@@ -80,9 +87,8 @@ format: $(VENV)/.dev ## Format Python and templates
 	$(BIN)/djhtml templates cms/ops/jobs/templates
 
 .PHONY: migrations
-migrations: $(VENV)/.dev ## Write the migrations of changed models, then the schema snapshots
+migrations: $(VENV)/.dev ## Write the migrations of changed models
 	$(MANAGE) makemigrations
-	@$(MAKE) --no-print-directory schema
 
 .PHONY: permissions
 permissions: $(VENV)/.dev ## Rewrite the permission table after adding a URL (then read the diff)
@@ -140,12 +146,6 @@ docs: $(VENV)/.docs ## Build the documentation and the user manual as one site, 
 screenshots: $(VENV)/.dev ## Retake the screenshots of the manual and the README, while `make run` serves the demonstration; needs Chromium
 	$(MANAGE) take_screenshots
 
-.PHONY: schema
-schema: $(VENV)/.dev ## Rewrite the SQL snapshots that fill an empty database; needs PostgreSQL
-	rm -rf var/schema && mkdir -p var/schema
-	$(NEW_SITE) sh -c '$(MAKE_TABLES)' > var/sqlite.sql && mv var/sqlite.sql $(SNAPSHOTS)
-	$(NEW_SITE) .ci/with-postgres sh -c '$(MAKE_TABLES)' > var/postgresql.sql && mv var/postgresql.sql $(SNAPSHOTS)
-
 .PHONY: lock
 lock: $(VENV)/bin/python ## Pin the dependencies of pyproject.toml in requirements/ (UPGRADE=1: to their latest versions)
 	$(BIN)/pip install --quiet --disable-pip-version-check uv
@@ -156,9 +156,9 @@ lock: $(VENV)/bin/python ## Pin the dependencies of pyproject.toml in requiremen
 	$(LOCK) -c requirements/base.txt --extra s3 -o requirements/s3.txt
 
 .PHONY: freeze-release
-freeze-release: $(VENV)/.dev ## Freeze a small database and the migrations of the version to release; needs PostgreSQL
+freeze-release: $(VENV)/.dev ## Freeze the schema snapshots, a small database and the migrations of a release; needs PostgreSQL
 	DATABASE_URL= $(BIN)/python -m tests.cms.ops.installation.releases
-	.ci/with-postgres $(BIN)/python -m tests.cms.ops.installation.releases
+	DATABASE_URL= .ci/with-postgres $(BIN)/python -m tests.cms.ops.installation.releases
 
 .PHONY: sbom
 sbom: $(VENV)/bin/python ## Write the software bill of materials (CycloneDX) to var/maillage.cdx.json
@@ -178,13 +178,17 @@ COVERAGE := $(BIN)/coverage report --format=total --precision=1
 COMPILE := $(BIN)/uv pip compile --universal --python-version 3.11 --generate-hashes --quiet \
 	--no-header --no-annotate $(if $(UPGRADE),--upgrade)
 LOCK := $(COMPILE) pyproject.toml
-MAKE_TABLES := $(MANAGE) migrate --one-by-one --verbosity 0 && $(MANAGE) schema
-NEW_SITE := env -u DATABASE_URL DEMO=0 DATA_DIR=var/schema
 NEXT := var/next
 IN_NEXT := --no-print-directory VENV=$(NEXT)/venv TEST_DATA=$(NEXT)/tests
 # What replaces a newly deprecated feature is often missing from the pinned version: list it, but do not fail.
 LIST_DEPRECATIONS := -W default::DeprecationWarning -W default::PendingDeprecationWarning
-SNAPSHOTS := cms/ops/installation/snapshots
+
+# Slow tests create dozens of databases. The migrations written since the last release are applied once, here.
+$(TEST_SCHEMA)/%.sql: cms/ops/installation/snapshots/%.sql $(VENV)/.dev $(shell find $(APPS) -path '*/migrations/0*.py')
+	rm -rf $@.data && mkdir -p $@.data
+	DATABASE_URL= DEMO=0 DATA_DIR=$@.data $(if $(filter postgresql,$*),.ci/with-postgres) \
+		sh -c '$(MANAGE) migrate --skip-checks --verbosity 0 && $(MANAGE) schema' > $@.data/dump
+	mv $@.data/dump $@ && rm -r $@.data
 
 define ANNOUNCE
 echo

@@ -98,6 +98,7 @@ def environment(folder, url, **more):
         "PYTHONUNBUFFERED": "1",
         "DATABASE_URL": url,
         "DATA_DIR": str(folder),
+        "SCHEMA_SNAPSHOTS_DIR": str(settings.SCHEMA_SNAPSHOTS_DIR),
         "DJANGO_SETTINGS_MODULE": "cms.settings.dev",
         **more,
     }

@@ -167,6 +167,10 @@ DATABASES = {
     )
 }
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
+# The SQL that fills an empty database. The migrations written since the last release are applied after it.
+SCHEMA_SNAPSHOTS_DIR = Path(
+    env.str("SCHEMA_SNAPSHOTS_DIR", default=str(BASE_DIR / "cms/ops/installation/snapshots"))
+)
 
 # Rate limits must be shared between processes, so the default cache is a database table.
 CACHES = {

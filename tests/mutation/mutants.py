@@ -81,7 +81,7 @@ def iter_call_changes(call: ast.Call) -> Iterator[ast.AST]:
 
 
 def iter_changes(node: ast.AST, parent: ast.AST) -> Iterator[ast.AST]:
-    """Yield the plausible mistakes in an expression: a forgotten condition or write, a wrong sign or bound."""
+    """Yield the plausible mistakes in an expression: a missing condition or write, a wrong sign or bound."""
     if isinstance(parent, ast.If) and node is parent.test and not isinstance(node, ast.NamedExpr):
         yield ast.Constant(False)
     if isinstance(parent, ast.Expr) and get_called_name(node) in WRITES:

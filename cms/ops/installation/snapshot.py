@@ -1,4 +1,4 @@
-"""The schema snapshot: how it is dumped, checked against the migrations and loaded into an empty database."""
+"""The schema snapshot: the tables of the last release as SQL, dumped once and loaded into empty databases."""
 
 import re
 from datetime import UTC, datetime
@@ -6,10 +6,10 @@ from importlib import import_module
 from pathlib import Path
 from types import ModuleType
 
+from django.conf import settings
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
-SNAPSHOTS_DIR = Path(__file__).parent / "snapshots"
 #: Matches a row of the django_migrations table, and captures the app label and the migration name.
 APPLIED_MIGRATION_PATTERN = re.compile(
     r"^INSERT INTO \S*django_migrations\S* VALUES \(\d+, '([\w-]+)', '([\w-]+)'", re.MULTILINE
@@ -22,7 +22,7 @@ TIMESTAMP_PLACEHOLDER = "'2026-01-01 00:00:00'"
 
 def get_path() -> Path:
     """Return the path of the snapshot for the current database engine: sqlite.sql or postgresql.sql."""
-    return SNAPSHOTS_DIR / f"{connection.vendor}.sql"
+    return settings.SCHEMA_SNAPSHOTS_DIR / f"{connection.vendor}.sql"
 
 
 def _get_backend() -> ModuleType:
@@ -38,11 +38,6 @@ def dump() -> str:
 def get_included_migrations(sql: str) -> set[tuple[str, str]]:
     """Return the (app label, name) of each migration that a snapshot includes."""
     return set(APPLIED_MIGRATION_PATTERN.findall(sql))
-
-
-def get_missing_migrations(sql: str) -> set[tuple[str, str]]:
-    """Return the (app label, name) of each migration of the code that a snapshot does not include."""
-    return set(MigrationLoader(None).graph.nodes) - get_included_migrations(sql)
 
 
 def load_if_empty() -> bool:

@@ -1,4 +1,4 @@
-"""The frozen state of each release: a small database for each engine, and the checksums of the migrations.
+"""The frozen state of each release: a snapshot and a small database for each engine, and checksums.
 
 `make freeze-release` runs this module. The functions that need Django run in a process of their own, on a
 throwaway database.
@@ -21,6 +21,7 @@ import psycopg2
 
 ROOT = Path(__file__).parents[4]
 RELEASED_DIR = Path(__file__).with_name("released")
+SNAPSHOTS_DIR = ROOT / "cms/ops/installation/snapshots"
 CHECKSUMS_PATH = RELEASED_DIR / "migrations.sha256"
 #: The key that encrypts the secrets of the frozen databases. It can never change.
 FROZEN_KEY = "only-for-the-frozen-databases-only-for-the-frozen-databases"
@@ -115,19 +116,28 @@ def check_upgrade(version: str) -> None:
     assert set(statuses.values()) == {200}, {path: code for path, code in statuses.items() if code != 200}
 
 
+def freeze_snapshot(version: str) -> None:
+    """Apply every migration to the empty database, without any shortcut, and save it as the snapshot."""
+    from django.core.management import call_command
+
+    from cms.ops.installation import snapshot
+
+    call_command("migrate", one_by_one=True, verbosity=0)
+    snapshot.get_path().write_text(snapshot.dump())
+
+
 def freeze_release() -> None:
-    """Freeze the database and the migrations of the version in pyproject.toml, unless it is tagged."""
+    """Freeze the snapshot, the database and the migrations of the version in pyproject.toml, once."""
     version = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"]
-    if subprocess.check_output(["git", "tag", "--list", f"v{version}"], cwd=ROOT):
-        sys.exit(f"Version {version} is already released: change the version in pyproject.toml first.")
-    RELEASED_DIR.mkdir(exist_ok=True)
+    vendor = "postgresql" if os.environ.get("DATABASE_URL") else "sqlite"
+    if (RELEASED_DIR / f"{version}-{vendor}.sql.xz").exists():
+        sys.exit(f"Version {version} is already frozen: change the version in pyproject.toml first.")
+    run_on_empty_site("freeze_snapshot", version)
+    subprocess.run([".ci/same-schema"], cwd=ROOT, check=True)
     run_on_empty_site("freeze_database", version)
-    migrations = sorted(
-        path for app in ROOT.glob("*/__init__.py") for path in app.parent.rglob("migrations/0*.py")
-    )
-    CHECKSUMS_PATH.write_text(
-        "".join(f"{get_checksum(path)}  {path.relative_to(ROOT)}\n" for path in migrations)
-    )
+    migrations = [path for app in ROOT.glob("*/__init__.py") for path in app.parent.rglob("migrations/0*.py")]
+    paths = sorted([*migrations, *SNAPSHOTS_DIR.glob("*.sql")])
+    CHECKSUMS_PATH.write_text("".join(f"{get_checksum(path)}  {path.relative_to(ROOT)}\n" for path in paths))
 
 
 if __name__ == "__main__":

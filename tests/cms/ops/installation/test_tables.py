@@ -1,12 +1,12 @@
-"""Creation of a new database from the schema snapshot, which matches the migrations (.ci/same-schema)."""
+"""Creation of a new database from the schema snapshot."""
 
 import sqlite3
-import subprocess
 
 import pytest
 from django.conf import settings
 from django.core.management import CommandError, call_command
 from django.db import connections
+from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 from django.utils import timezone
 
@@ -15,13 +15,13 @@ from tests import scratch
 
 
 @pytest.fixture
-def replace_snapshots(tmp_path, monkeypatch):
+def replace_snapshots(tmp_path, settings):
     """Return a function that replaces the project's schema snapshots with the given text."""
 
     def write(text):
         for vendor in ("sqlite", "postgresql"):
             (tmp_path / f"{vendor}.sql").write_text(text)
-        monkeypatch.setattr(snapshot, "SNAPSHOTS_DIR", tmp_path)
+        settings.SCHEMA_SNAPSHOTS_DIR = tmp_path
 
     return write
 
@@ -32,11 +32,19 @@ def test_new_database_has_all_migrations_recorded_as_applied_today(tmp_path):
     with scratch.new_sqlite(tmp_path) as url:
         new_connection = connections[scratch.ALIAS]
         applied = MigrationRecorder(new_connection).applied_migrations()
-        assert applied.keys() == snapshot.get_included_migrations(
-            (snapshot.SNAPSHOTS_DIR / "sqlite.sql").read_text()
-        )
+        assert applied.keys() >= MigrationLoader(None).disk_migrations.keys()
         assert {row.applied.date() for row in applied.values()} == {timezone.now().date()}
         assert scratch.manage("migrate", "--check", env=scratch.environment(tmp_path, url)).wait() == 0
+
+
+@pytest.mark.django_db
+@pytest.mark.slow
+def test_migration_newer_than_the_snapshot_is_applied_after_it(tmp_path):
+    lines = (settings.SCHEMA_SNAPSHOTS_DIR / "sqlite.sql").read_text().splitlines(keepends=True)
+    older = [line for line in lines if "django_session" not in line and "'sessions', '0001" not in line]
+    (tmp_path / "sqlite.sql").write_text("".join(older))
+    with scratch.new_sqlite(tmp_path, SCHEMA_SNAPSHOTS_DIR=str(tmp_path)):
+        assert "django_session" in connections[scratch.ALIAS].introspection.table_names()
 
 
 @pytest.mark.django_db
@@ -65,14 +73,6 @@ def test_a_snapshot_that_fails_leaves_an_empty_database(tmp_path, monkeypatch):
     sqlite.connection.close()
 
 
-def test_schema_check_names_migration_missing_from_snapshot(replace_snapshots):
-    text = (snapshot.SNAPSHOTS_DIR / "sqlite.sql").read_text()
-    call_command("schema", check=True)
-    replace_snapshots("\n".join(line for line in text.splitlines() if "'0003_search_indexes'" not in line))
-    with pytest.raises(CommandError, match=r"lacks people\.0003_search_indexes: run `make schema`"):
-        call_command("schema", check=True)
-
-
 @pytest.mark.django_db
 def test_setup_prints_each_step_and_its_duration(capsys, settings):
     settings.DEMO = False
@@ -81,12 +81,6 @@ def test_setup_prints_each_step_and_its_duration(capsys, settings):
     for step in ("Tables de la base", "Rôles du personnel", "Listes de valeurs", "Prêt en"):
         assert step in output
     assert output.count(",") >= 4  # Each duration has a decimal comma, as in "0,3 s".
-
-
-@pytest.mark.slow
-@pytest.mark.both_databases
-def test_the_snapshot_makes_the_same_tables_as_the_migrations():
-    subprocess.run([".ci/same-schema"], cwd=settings.BASE_DIR, check=True)
 
 
 @pytest.mark.django_db
