@@ -1,8 +1,13 @@
-"""Accessibility checks with axe-core: WCAG 2.2 AA and axe's best practices."""
+"""Accessibility checks with axe-core: WCAG 2.2 AA and axe's best practices.
+
+Axe takes longer than loading the page, so it sees each template once: a process remembers the shapes of the
+elements that have passed (shapes.js). Nothing is remembered of a faulty page, which fails wherever it is shown.
+"""
 
 from pathlib import Path
 
 from axe_playwright_python.base import AXE_SCRIPT
+from playwright.sync_api import Page
 
 RULES = {
     "runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
@@ -10,17 +15,20 @@ RULES = {
     "resultTypes": ["violations"],
 }
 OURS = Path(__file__).with_name("axe.js").read_text()
-#: The menus, headers and footers that this process has already found free of violations (see axe.js).
-_frames_read = set()
+SHAPES = Path(__file__).with_name("shapes.js").read_text()
+passed_shapes: set[str] = set()
 
 
-def violations(page):
+def violations(page: Page) -> list[dict]:
     """Return the axe violations of the page at its current width."""
+    new_shapes = set(page.evaluate(SHAPES).split(",")) - passed_shapes
+    if not new_shapes:
+        return []
     # Inject axe once per page: at the next width it is already compiled and runs a quarter faster.
     has_axe, has_helper = page.evaluate("['axe' in window, 'violations' in window]")
     if not has_helper:
         page.evaluate(OURS if has_axe else f"{AXE_SCRIPT}\n{OURS}")  # the back office has its own axe
-    results, frames = page.evaluate("(given) => violations(...given)", [RULES, list(_frames_read)])
+    results = page.evaluate("(given) => violations(...given)", [RULES, ",".join(new_shapes)])
     if not results:
-        _frames_read.update(frames)
+        passed_shapes.update(new_shapes)
     return results

@@ -2,9 +2,11 @@
 
 import os
 import re
+from unittest.mock import patch
 
 import pytest
 from django.conf import settings
+from django.contrib.staticfiles.handlers import StaticFilesHandler
 from django.test import Client
 from playwright.sync_api import expect, sync_playwright
 
@@ -75,6 +77,20 @@ def chromium():
         yield browser
         browser.close()
     del os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"]
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _static_files_are_cached():
+    """Let the browser keep static files, as in production. It would ask for forty of them on each page."""
+    serve = StaticFilesHandler.serve
+
+    def serve_cacheable(handler, request):
+        response = serve(handler, request)
+        response["Cache-Control"] = "max-age=3600"
+        return response
+
+    with patch.object(StaticFilesHandler, "serve", serve_cacheable):
+        yield
 
 
 @pytest.fixture

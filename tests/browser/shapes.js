@@ -1,0 +1,67 @@
+// Describes what the templates of the page decide, without its data, and returns the list of those shapes.
+// Two elements with the same shape have the same accessibility faults. axe.js reads `window.shapes`.
+(() => {
+  const KEYWORDS = /^(aria-(current|expanded|hidden|invalid)|autocomplete|lang|role|scope|tabindex|type)$/;
+  const REFERENCES = /^(aria-(controls|describedby|labelledby)|for|headers)$/;
+  // The effects of these are read from the computed style.
+  const IGNORED = /^(class|style|data-.*)$/;
+  // Two rules take two thirds of axe's time, and depend on less than the structure: they have their own shapes.
+  const shapes = { structure: new Map(), "color-contrast": new Map(), "target-size": new Map() };
+
+  // FNV-1a.
+  function hash(parts, start = 2166136261) {
+    const text = parts.join();
+    let value = start;
+    for (let index = 0; index < text.length; index++) value = Math.imul(value ^ text.charCodeAt(index), 16777619);
+    return value;
+  }
+
+  function describeAttribute({ name, value }) {
+    if (KEYWORDS.test(name)) return `${name}=${value}`;
+    if (REFERENCES.test(name)) return `${name}=${value.split(" ").map((id) => document.getElementById(id)?.hasChildNodes())}`;
+    return `${name}=${Boolean(value.trim())}`;
+  }
+
+  // `markup` and `background` sum up the ancestors.
+  function visit(element, markup, background) {
+    const attributes = [...element.attributes].filter(({ name }) => !IGNORED.test(name)).map(describeAttribute);
+    const ownMarkup = hash([element.tagName, attributes], markup);
+    const style = getComputedStyle(element);
+    const paint = [style.backgroundColor, style.backgroundImage, style.opacity];
+    const ownBackground = paint.join() === "rgba(0, 0, 0, 0),none,1" ? background : hash(paint, background);
+    if (element.checkVisibility({ visibilityProperty: true })) {
+      const name = [element, ...(element.labels ?? [])].map((one) => Boolean(one.textContent.trim()));
+      const children = [...new Set([...element.children].map((child) => child.tagName))];
+      const isFirstWithId = !element.id || document.getElementById(element.id) === element;
+      const scrolls = /auto|scroll/.test(style.overflow) && [innerWidth, element.scrollWidth > element.clientWidth];
+      const link = element.tagName === "A" && [style.color, style.textDecorationLine];
+      shapes.structure.set(element, hash([name, children, isFirstWithId, scrolls, link], ownMarkup));
+      if ("value" in element || [...element.childNodes].some((node) => node.nodeValue?.trim())) {
+        shapes["color-contrast"].set(element, hash([style.color, style.fontSize, style.fontWeight], ownBackground));
+      }
+      if (element.tabIndex >= 0) {
+        const { width, height } = element.getBoundingClientRect();
+        const classes = [element, element.parentElement].map((one) => one.getAttribute("class"));
+        const size = [width, height].map((pixels) => Math.min(Math.round(pixels), 24));
+        shapes["target-size"].set(element, hash([innerWidth, classes, size], ownMarkup));
+      }
+    }
+    if (element.tagName !== "svg") for (const child of element.children) visit(child, ownMarkup, ownBackground);
+  }
+
+  // The rules about the whole page: its title, the order of its headings, its landmarks and their names.
+  function describeOutline() {
+    const find = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility());
+    const headings = find("h1, h2, h3, h4, h5, h6, [role=heading]").map((heading) => heading.tagName);
+    const landmarks = find("main, nav, aside, header, footer, form, section, [role=region], [role=search]").map(
+      (one) => one.tagName + (one.ariaLabel ?? one.ariaLabelledByElements?.[0]?.textContent.trim() ?? ""),
+    );
+    const repeated = new Set(landmarks.filter((name, index) => landmarks.indexOf(name) !== index));
+    const steps = new Set(headings.map((heading, index) => `${headings[index - 1]}${heading}`));
+    return hash([Boolean(document.title), landmarks.includes("MAIN"), ...[...steps].sort(), ...repeated]);
+  }
+
+  visit(document.documentElement);
+  window.shapes = shapes;
+  return [...new Set([describeOutline(), ...Object.values(shapes).flatMap((map) => [...map.values()])])].join();
+})();
