@@ -93,8 +93,8 @@ def _folders():
 @pytest.fixture(scope="session", autouse=True)
 def _modules_are_no_garbage(django_test_environment):
     """Freeze the objects created at import time so that the garbage collector stops scanning them."""
-    gc.collect()
     gc.freeze()
+    gc.set_threshold(20_000)  # The default of 700 allocations starts several collections in each request.
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -1,7 +1,7 @@
 """Test settings, with a fast password hasher and static files served from the sources."""
 
 from cms.settings.base import *
-from cms.settings.base import DATA_DIR, LOGGING, MIDDLEWARE, STORAGES, TEMPLATES, env
+from cms.settings.base import DATA_DIR, DATABASES, LOGGING, MIDDLEWARE, STORAGES, TEMPLATES, env
 from tests.guards import UndefinedVariable
 
 SECRET_KEY = "only-for-the-tests-only-for-the-tests-only-for-the-tests"  # noqa: S105
@@ -24,6 +24,9 @@ STORAGES = STORAGES | {
     "staticfiles": {"BACKEND": "tests.guards.CheckedStaticFilesStorage"},
 }
 WHITENOISE_AUTOREFRESH = True
+if DATABASES["default"]["ENGINE"].endswith("sqlite3"):
+    # One connection runs the statements of the whole product, and would prepare each of them again and again.
+    DATABASES["default"]["OPTIONS"]["cached_statements"] = 4000
 
 # The guards of tests/guards.py see every request of the suite.
 MIDDLEWARE = ["tests.guards.RequestGuardMiddleware", *MIDDLEWARE]
