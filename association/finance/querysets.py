@@ -133,12 +133,11 @@ class InvoiceLineQuerySet(QuerySet):
 
 class PaymentQuerySet(CustomerRecordQuerySet):
     def for_staff(self, user: User) -> Self:
-        """Leave out the payments of dues, unless the user sees the whole ledger."""
-        return (
-            self
-            if user.has_perm(WHOLE_LEDGER_PERMISSION)
-            else self.exclude(allocations__invoice__source=Source.DUES)
-        )
+        """Leave out the payments of dues and their refunds, unless the user sees the whole ledger."""
+        if user.has_perm(WHOLE_LEDGER_PERMISSION):
+            return self
+        payments = self.exclude(allocations__invoice__source=Source.DUES)
+        return payments.exclude(refunded_payment__allocations__invoice__source=Source.DUES)
 
     def received(self) -> Self:
         """Return the money received: neither refunds nor cancelled entries."""
