@@ -1,5 +1,7 @@
 """Downloads of a group's documents, for its current members and for staff."""
 
+from django.db.models import QuerySet
+from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 from django.utils.text import slugify
 from django.views.generic import View
@@ -11,12 +13,23 @@ from association.people.espace.pages import PersonalAreaMixin
 from cms.backoffice.uploaded_documents import document_response
 
 
+def get_downloadable_documents(request: HttpRequest) -> QuerySet[GroupDocument]:
+    """Return the documents of the user's groups, or all of them for the coordination team."""
+    if request.user.has_perm("groups.view_groupdocument") and can_use_roles(request):
+        return GroupDocument.objects.all()
+    return GroupDocument.objects.filter(group__in=get_accessible_groups(request.user).values("pk"))
+
+
+def get_meetings_with_minutes(request: HttpRequest) -> QuerySet[GroupMeeting]:
+    """Return the meetings whose minutes the user may download."""
+    can_view_all = request.user.has_perm("groups.change_groupmeeting") and can_use_roles(request)
+    meetings = GroupMeeting.objects.all() if can_view_all else get_accessible_meetings(request.user)
+    return meetings.exclude(minutes="")
+
+
 class DocumentDownloadView(PersonalAreaMixin, View):
     def get(self, request, pk):
-        documents = GroupDocument.objects.all()
-        if not (request.user.has_perm("groups.view_groupdocument") and can_use_roles(request)):
-            documents = documents.filter(group__in=get_accessible_groups(request.user).values("pk"))
-        document = get_object_or_404(documents, pk=pk)
+        document = get_object_or_404(get_downloadable_documents(request), pk=pk)
         return document_response(document.file, slugify(document.title) or "document")
 
 
@@ -24,9 +37,7 @@ class MinutesDownloadView(PersonalAreaMixin, View):
     """The download of a meeting's minutes, for the members of its group, its invitees and staff."""
 
     def get(self, request, pk):
-        can_view_all = request.user.has_perm("groups.change_groupmeeting") and can_use_roles(request)
-        meetings = GroupMeeting.objects.all() if can_view_all else get_accessible_meetings(request.user)
-        meeting = get_object_or_404(meetings.exclude(minutes="").select_related("group"), pk=pk)
+        meeting = get_object_or_404(get_meetings_with_minutes(request).select_related("group"), pk=pk)
         return document_response(
             meeting.minutes, f"compte-rendu-{meeting.group.slug}-{meeting.starts_at:%Y-%m-%d}"
         )
