@@ -1,0 +1,246 @@
+"""Tests of which convocations, documents, decisions and ballots Mon espace shows to whom."""
+
+import pytest
+
+from association.governance.espace_menu import has_governance_role
+from association.governance.meetings.agenda_materials import get_agenda_materials, get_readable_documents
+from association.governance.meetings.convocation import Convocation
+from association.governance.meetings.espace import my_meetings
+from association.governance.meetings.espace.convocation import MinutesDownloadView
+from association.governance.meetings.services.approvals import (
+    get_decisions_to_carry_out,
+    get_pending_approvals,
+)
+from association.governance.meetings.services.officers import get_eligible_assessors
+from association.governance.models import AgendaItem, Participant
+from association.governance.votes.espace import (
+    get_ballots_to_count,
+    get_participants_represented_now,
+    has_pending_vote,
+)
+from tests import factories
+from tests.association.governance import rows
+from tests.association.scoping import (
+    account,
+    day,
+    matching,
+    membership,
+    noon,
+    open_view,
+    period,
+    represent,
+    request_by,
+)
+
+pytestmark = pytest.mark.django_db
+
+
+def test_user_sees_the_sent_convocations_of_own_organisations_seats_and_invitations():
+    anne, other, meeting = account(), account(), rows.meeting()
+    hospital = represent(anne)
+    own = {
+        rows.participant(meeting, organisation=hospital),
+        rows.participant(meeting, organisation=represent(anne, kind="deputy")),
+        rows.participant(meeting, seat=rows.mandate(anne).seat),
+        rows.participant(meeting, seat=rows.mandate(anne, kind="deputy").seat),
+        rows.guest(anne, meeting),
+    }
+    rows.participant(meeting, organisation=represent(anne), invited_at=None)
+    rows.participant(meeting, organisation=represent(other), person=anne)
+    rows.participant(meeting, organisation=represent(anne, membership(end=0).organisation))
+    rows.participant(meeting, organisation=represent(anne, membership(status="candidate").organisation))
+    rows.participant(meeting, seat=rows.mandate(other).seat, organisation=hospital)
+    rows.guest(other, meeting, organisation=hospital)
+    assert set(Participant.objects.visible_to(anne.user)) == own
+
+
+@pytest.mark.parametrize(
+    ("in_days", "state", "applicable_day"), [(10, "convened", 10), (-1, "open", -1), (-10, "closed", 0)]
+)
+def test_convocation_is_for_the_term_on_the_day_of_the_meeting_or_today_once_it_is_over(
+    in_days, state, applicable_day
+):
+    def convene(**dates):
+        return {
+            rows.participant(meeting, organisation=represent(anne, **dates)),
+            rows.participant(meeting, seat=rows.mandate(anne, **dates).seat),
+        }
+
+    anne, meeting = account(), rows.meeting(in_days=in_days, state=state)
+    visible = convene(**period(start=applicable_day)) | convene(**period(end=applicable_day + 1))
+    convene(**period(start=applicable_day + 1))
+    convene(**period(end=applicable_day))
+    assert set(Participant.objects.visible_to(anne.user)) == visible
+
+
+def test_deputy_answers_only_if_there_is_no_holder():
+    def convene(own_kind, other_kind):
+        organisation = represent(account(), represent(anne, kind=own_kind), kind=other_kind)
+        seat = rows.mandate(anne, kind=own_kind).seat
+        if other_kind != own_kind:
+            rows.mandate(account(), seat, kind=other_kind)
+        return {rows.participant(meeting, organisation=organisation), rows.participant(meeting, seat=seat)}
+
+    anne, meeting = account(), rows.meeting()
+    answerable = convene("holder", "deputy") | convene("deputy", "deputy")
+    answerable.add(rows.guest(anne, meeting, organisation=represent(account())))
+    convene("deputy", "holder")
+    assert matching(Participant.objects.with_right_to_answer(anne.user), "can_answer") == answerable
+
+
+def test_meeting_is_past_once_it_is_held_or_its_day_is_over_unless_it_is_still_open():
+    def invite(in_days, state):
+        return rows.guest(anne, rows.meeting(in_days=in_days, state=state))
+
+    anne = account()
+    still_open, today = invite(-1, "open"), invite(0, "convened")
+    held, elapsed = invite(0, "closed"), invite(-1, "convened")
+    rows.guest(account())
+    assert list(my_meetings.get_upcoming_participations(anne.user)) == [still_open, today]
+    assert list(my_meetings.get_past_participations(anne.user)) == [held, elapsed]
+
+
+def test_menu_entry_is_for_representatives_invited_guests_and_whoever_had_a_mandate():
+    representative, former_holder, guest, outsider = (account() for _ in range(4))
+    represent(representative)
+    rows.mandate(former_holder, end_on=day(0))
+    rows.guest(guest)
+    represent(outsider, end_on=day(0))
+    rows.guest(outsider, invited_at=None)
+    rows.participant(person=outsider)
+    people = (representative, former_holder, guest, outsider)
+    assert [has_governance_role(request_by(person.user)) for person in people] == [True, True, True, False]
+
+
+def test_guest_reads_public_items_only_and_nobody_reads_confidential_ones_beforehand():
+    anne, meeting = account(), rows.meeting(minutes="minutes.pdf")
+    documents, texts = {}, {}
+    for audience in AgendaItem.Audience:
+        item = rows.item(meeting, audience=audience)
+        documents[audience] = item.documents.create(title=audience, file="note.pdf")
+        texts[audience] = rows.resolution(item, "prepared")
+        rows.resolution(item, "withdrawn")
+    rows.item(audience="everyone").documents.create(title="D’une autre séance", file="note.pdf")
+    for participant, readable in (
+        (rows.guest(anne, meeting), ["everyone"]),
+        (rows.participant(meeting, organisation=represent(anne)), ["everyone", "body"]),
+    ):
+        audiences = Convocation(participant, anne).audiences
+        assert list(get_readable_documents(meeting, audiences)) == [documents[name] for name in readable]
+        ((_, items),) = get_agenda_materials(meeting, audiences, str)
+        assert [text for item in items for text in item.texts] == [texts[name] for name in readable]
+        titles = [title for item in items for title, _ in item.documents]
+        assert [title for title in titles if title != "Un document"] == readable
+        minutes = open_view(MinutesDownloadView, anne, participant=participant.pk).minutes
+        assert bool(minutes) != participant.is_guest
+
+
+def test_agenda_does_not_name_a_candidate_who_withdrew():
+    election = rows.resolution(state="prepared", kind="election")
+    standing, _ = (
+        election.candidates.create(person=factories.person(), withdrawn=flag) for flag in (False, True)
+    )
+    ((_, (item,)),) = get_agenda_materials(election.item.meeting, ["body"], str)
+    assert item.texts[0].active_candidates == [standing]
+
+
+def test_president_follows_own_bodies_and_the_networks_president_the_assembly_too():
+    def decide(body, **fields):
+        return rows.resolution(rows.item(rows.meeting(body), **fields), due_on=day(9))
+
+    board, committee = rows.body("board"), rows.body()
+    president, chair = (
+        rows.mandate(on=rows.seat(body, office="president")).person for body in (board, committee)
+    )
+    treasurer = rows.mandate(on=rows.seat(board, office="treasurer")).person
+    of_network, of_committee = {decide(board), decide(rows.body("assembly"))}, {decide(committee)}
+    decide(board, audience="confidential")
+    followed = [set(get_decisions_to_carry_out(person)) for person in (president, chair, treasurer)]
+    assert followed == [of_network, of_committee, set()]
+
+
+def test_approval_is_pending_while_its_agenda_or_minutes_are_a_draft():
+    def request(subject, state, **fields):
+        approvals = rows.meeting(state=state).approvals
+        return approvals.create(subject=subject, person=factories.person(), requested_at=noon(0), **fields)
+
+    pending = {request("agenda", "draft"), request("minutes", "drafted")}
+    request("agenda", "drafted")
+    request("minutes", "draft")
+    request("agenda", "draft", approved_at=noon(0))
+    assert set(get_pending_approvals()) == pending
+
+
+def attend(participant, person, **fields):
+    participant.presences.create(person=person, arrived_at=noon(-1), **fields)
+    return participant
+
+
+def appoint(person, meeting, role="assessor", until=None, left_at=None, **fields):
+    presence = attend(rows.participant(meeting, **fields), person, left_at=left_at).presences.get()
+    return meeting.officers.create(
+        role=role, presence=presence, name=str(person), since=noon(-1), until=until
+    )
+
+
+def test_assessor_must_be_present_for_a_voting_member_with_a_verified_active_account():
+    meeting = rows.meeting(in_days=0, state="open")
+    eligible = appoint(account(), meeting)
+    appoint(account(), meeting, "secretary")
+    appoint(account(), meeting, until=noon(0))
+    appoint(account(), meeting, left_at=noon(0))
+    appoint(account(), meeting, vote_weight=0)
+    appoint(account(to_confirm="identity"), meeting)
+    appoint(factories.person(user=factories.UserFactory(is_active=False)), meeting)
+    assert set(get_eligible_assessors()) == {eligible}
+
+
+def test_assessor_sees_only_the_secret_ballots_being_counted_in_own_open_meeting():
+    anne = account()
+    own, closed, other = (rows.meeting(in_days=0, state=state) for state in ("open", "closed", "open"))
+    for person, meeting in ((anne, own), (anne, closed), (account(), other)):
+        appoint(person, meeting)
+    to_count, *_ = (rows.ballot(meeting, secret=True, state="counting") for meeting in (own, closed, other))
+    rows.ballot(own, secret=False, state="counting")
+    rows.ballot(own, secret=True, state="open")
+    assert set(get_ballots_to_count(anne.user)) == {to_count}
+
+
+def test_user_votes_for_the_participants_they_attend_for_with_a_term_on_the_day():
+    def convene(at=None, **dates):
+        return rows.participant(at or meeting, organisation=represent(anne, **dates), person=anne)
+
+    anne, other, meeting = account(), account(), rows.meeting(in_days=0, state="open")
+    attended = {
+        attend(convene(**period(start=0)), anne),
+        attend(convene(**period(end=0)), anne),
+        attend(convene(), None),
+        attend(rows.participant(meeting, seat=rows.mandate(anne).seat), anne),
+        attend(rows.guest(anne, meeting), anne),
+    }
+    convene()
+    attend(convene(), other)
+    attend(convene(), anne, left_at=noon(0))
+    attend(convene(**period(start=1)), anne)
+    attend(convene(**period(end=-1)), anne)
+    attend(convene(rows.meeting(in_days=0, state="closed")), anne)
+    attend(rows.participant(meeting, organisation=represent(anne, kind="deputy"), person=other), None)
+    attend(rows.participant(meeting, organisation=represent(other)), anne)
+    attend(rows.participant(meeting, seat=rows.mandate(other).seat), anne)
+    assert set(get_participants_represented_now(anne.user)) == attended
+
+
+def test_vote_is_pending_only_for_its_caster_in_an_open_ballot_by_phone():
+    def call(caster, voted=False, **fields):
+        ballot = rows.ballot(meeting, **{"by_phone": True} | fields)
+        ballot.electors.create(participant=caster, caster=caster, box_index=0, voted=voted)
+
+    anne, meeting = account(), rows.meeting(in_days=0, state="open")
+    own = attend(rows.participant(meeting, organisation=represent(anne)), anne)
+    call(own, voted=True)
+    call(own, state="closed")
+    call(own, by_phone=False)
+    call(rows.participant(meeting))
+    assert not has_pending_vote(anne.user)
+    call(own)
+    assert has_pending_vote(anne.user)

@@ -1,0 +1,99 @@
+"""Tests of who may open a group and its meetings, and of the status and members of groups on a day."""
+
+import pytest
+
+from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
+from tests import factories
+from tests.association.groups.making import Role, invitee, meeting, role
+from tests.association.scoping import account, annotated, day, for_each_period, period
+
+pytestmark = pytest.mark.django_db
+
+
+def test_every_role_but_guest_opens_a_group_and_only_a_lead_leads_it():
+    anne = account()
+    groups = {name: role(person=anne, role=name).group for name in Role}
+    role(groups[Role.MEMBER], account(), Role.LEAD)
+    role(groups[Role.GUEST], account())
+    assert set(WorkingGroup.objects.visible_to(anne.user)) == set(groups.values()) - {groups[Role.GUEST]}
+    assert set(WorkingGroup.objects.led_by(anne.user)) == {groups[Role.LEAD]}
+
+
+def test_role_opens_a_group_from_its_first_to_its_last_day():
+    anne = account()
+    current = for_each_period(lambda **dates: role(person=anne, role=Role.LEAD, **dates).group)
+    assert set(WorkingGroup.objects.visible_to(anne.user)) == current
+    assert set(WorkingGroup.objects.led_by(anne.user)) == current
+    assert not WorkingGroup.objects.visible_to(anne.user, day(-91))
+
+
+def test_user_sees_the_meetings_of_own_groups_and_those_of_own_invitations():
+    anne = account()
+    own = meeting(role(person=anne).group, day(5))
+    other_group = role(person=anne, role=Role.GUEST).group
+    invited, not_sent, for_another = (meeting(other_group, day(5)) for _ in range(3))
+    invitee(invited, anne, role=Role.GUEST)
+    invitee(not_sent, anne, role=Role.GUEST, invited=False)
+    invitee(for_another, account(), role=Role.GUEST)
+    assert set(GroupMeeting.objects.visible_to(anne.user)) == {own, invited}
+
+
+def test_members_invitation_needs_a_role_on_the_day_of_the_meeting_that_has_not_ended():
+    group = factories.working_group()
+    past, upcoming = meeting(group, day(-5)), meeting(group, day(5))
+
+    def invite(to, start=-90, end=None, group=group, **fields):
+        return invitee(to, role(group, **period(start, end), **fields).person)
+
+    valid = {invite(upcoming, start=5), invite(upcoming, end=6), invite(past, end=1)}
+    invite(upcoming, start=6)
+    invite(upcoming, end=5)
+    invite(upcoming, role=Role.GUEST)
+    invite(upcoming, group=factories.working_group())
+    left_today = invite(past, end=0)
+    assert set(Invitee.objects.still_valid()) == valid
+    assert set(Invitee.objects.still_valid(day(-1))) == valid | {left_today}
+
+
+def test_status_of_a_group_is_that_of_its_period_on_the_day():
+    suspended, closed, future = (factories.WorkingGroupFactory() for _ in range(3))
+    suspended.periods.create(**period(end=0))
+    suspended.periods.create(status="suspended", **period(0))
+    closed.periods.create(**period(end=0))
+    future.periods.create(**period(1))
+    groups = WorkingGroup.objects
+    assert annotated(groups.with_status().with_last_status(), "status", "last_status") == {
+        suspended: ("suspended", "suspended"),
+        closed: (None, None),
+        future: (None, "active"),
+    }
+    assert set(groups.running()) == {suspended}
+    assert set(groups.running(day(-1))) == set(groups.started()) == {suspended, closed}
+    assert set(groups.started(day(1))) == {suspended, closed, future}
+
+
+def test_group_counts_each_current_member_once_and_names_its_current_leads():
+    group, other = factories.working_group(), role().group
+    leads = for_each_period(lambda **dates: role(group, role=Role.LEAD, **dates))
+    role(group, role(group).person, Role.EXPERT)
+    role(group, role=Role.GUEST)
+    groups = WorkingGroup.objects.with_member_count().with_leads()
+    assert {row: (row.member_count, set(row.leads)) for row in groups} == {
+        group: (3, leads),
+        other: (1, set()),
+    }
+
+
+def test_role_is_held_for_its_own_organisation_or_else_the_main_current_workplace():
+    association, anne = factories.OrganisationFactory(), factories.person()
+    factories.affiliation(anne, main=True, **period(-5, 0))
+    hospital = factories.affiliation(anne).organisation
+    expected = {
+        role(person=anne, organisation=association): association.pk,
+        role(person=anne): hospital.pk,
+        role(): None,
+    }
+    assert (
+        annotated(GroupRole.objects.with_represented_organisation(), "represented_organisation_id")
+        == expected
+    )

@@ -1,0 +1,87 @@
+"""Tests of which profiles are public, and of what their page, the search and the list of experts show."""
+
+import pytest
+
+from association.people.experts import get_experts, get_listed_specialties
+from association.people.models import Person, Profession, PublicProfile, Specialty
+from association.people.public_profile import get_profile_lines
+from association.people.search import get_profile_entries
+from association.people.services.consents import record_consent
+from association.people.services.public_profiles import (
+    VISIBILITY_FIELDS,
+    get_published_profile,
+    get_published_profiles,
+)
+from tests import factories
+from tests.association.scoping import day, period, profile
+
+pytestmark = pytest.mark.django_db
+
+PHONE = "05 61 00 00 00"
+
+
+def test_profile_is_public_only_if_published_with_consent_for_a_confirmed_and_present_person():
+    public, unpublished, withdrawn, unconfirmed, changed, departed = (profile() for _ in range(6))
+    PublicProfile.objects.filter(pk=unpublished.pk).update(published=False)
+    record_consent(person=withdrawn.person, purpose="public_profile", given=False, source="paper")
+    PublicProfile.objects.filter(pk=withdrawn.pk).update(published=True)
+    record_consent(person=withdrawn.person, purpose="newsletters", given=True, source="paper")
+    Person.objects.filter(public_profile=unconfirmed).update(to_confirm="identity")
+    Person.objects.filter(public_profile=changed).update(to_confirm="work")
+    Person.objects.filter(public_profile=departed).update(departed_on=day(0))
+    PublicProfile.objects.create(person=factories.person(), slug="sans-accord", published=True)
+    other = profile()
+    assert set(get_published_profiles()) == {public, other}
+    assert [get_published_profile(row.slug) for row in (public, other, withdrawn)] == [public, other, None]
+    ids = PublicProfile.objects.exclude(pk=other.pk).values("pk")
+    assert [entry.record_id for entry in get_profile_entries(ids)] == [public.pk]
+
+
+def test_profile_shows_only_the_chosen_lines_and_the_search_never_has_the_phone():
+    person = factories.person(title="dr", phone=PHONE)
+    profession, specialty = Profession.objects.get(code="10"), Specialty.objects.get(code="SM36")
+    person.professions.add(profession)
+    person.specialties.add(specialty)
+    hospital = factories.affiliation(person, **period(0)).organisation
+    factories.affiliation(person, **period(end=0))
+    group = factories.group_role(person=person).group
+    factories.group_role(factories.working_group(is_published=False), person)
+    lines = {
+        "show_title": [],
+        "show_professions": [("Profession", [str(profession)])],
+        "show_specialties": [("Spécialités", [str(specialty)])],
+        "show_affiliations": [("Exerce à", [str(hospital)])],
+        "show_groups": [("Groupes de travail", [group.name])],
+        "show_phone": [("Téléphone", [PHONE])],
+        "show_presentation": [("Présentation", ["Bonjour"])],
+    }
+    for name in VISIBILITY_FIELDS:
+        row = profile(person=person, presentation="Bonjour", **{name: True})
+        assert get_profile_lines(row) == lines[name], name
+        (entry,) = get_profile_entries([row.pk])
+        assert entry.title.startswith("Dr") == (name == "show_title")
+        assert bool(entry.text) == (name not in ("show_title", "show_phone"))
+
+
+def test_profile_omits_the_groups_while_their_module_is_off(switch_off):
+    row = profile(person=factories.group_role().person, show_groups=True)
+    switch_off("groups")
+    assert get_profile_lines(row) == []
+
+
+def test_experts_are_those_who_publish_the_specialty_and_are_never_all_listed():
+    def create_expert(specialty, published=True, shown=True):
+        row = profile(published, show_specialties=shown)
+        row.person.specialties.add(specialty)
+        return row
+
+    oncology, surgery, undisclosed = Specialty.objects.all()[:3]
+    oncologist = create_expert(oncology)
+    create_expert(surgery)
+    for specialty in (oncology, undisclosed):
+        create_expert(specialty, published=False)
+        create_expert(specialty, shown=False)
+    profile(show_specialties=True)
+    assert set(get_listed_specialties()) == {oncology, surgery}
+    assert list(get_experts(oncology)) == [oncologist]
+    assert not get_experts(None)

@@ -1,0 +1,125 @@
+"""Tests of the selections of people, of the addresses that identify them, and of who reads a declaration."""
+
+import pytest
+
+from association.people.models import InterestDeclaration, Person, PersonEmail
+from association.people.models.interests import hash_declarant_email
+from association.people.services.declarations import get_own_declarations
+from cms.core.errors import BusinessRuleError
+from tests import factories
+from tests.association.scoping import account, annotated, day, for_each_period, noon, period, site_of
+
+pytestmark = pytest.mark.django_db
+
+
+def test_search_needs_every_word_in_any_order_and_ignores_accents():
+    eva, hugo = (factories.person(first_name=name, last_name="Durand") for name in ("Éva", "Hugo"))
+    assert set(Person.objects.matching("DURAND eva")) == {eva}
+    assert set(Person.objects.matching(None)) == {eva, hugo}
+
+
+def test_person_is_known_from_the_record_or_from_the_first_affiliation():
+    recorded, affiliated = factories.person(), factories.affiliation(start_on=day(-5)).person
+    Person.objects.filter(pk=recorded.pk).update(created_at=noon(-5))
+    recent = factories.person()
+    assert not Person.objects.known(day(-6))
+    assert set(Person.objects.known(day(-5))) == {recorded, affiliated}
+    assert set(Person.objects.known()) == {recorded, affiliated, recent}
+
+
+def test_erased_person_cannot_be_locked_for_a_change():
+    _, anne, erased = (
+        factories.person(last_name="Abel"),
+        factories.person(),
+        factories.person(source=Person.ERASED),
+    )
+    assert Person.objects.locked(anne) == anne
+    with pytest.raises(BusinessRuleError, match="effacée ou fusionnée"):
+        Person.objects.locked(erased)
+
+
+def test_address_book_leaves_out_the_general_public_without_account_or_affiliation():
+    source = Person.GENERAL_PUBLIC
+    visitor = factories.person(source=source)
+    listed = {
+        factories.person(),
+        account(source=source),
+        factories.affiliation(factories.person(source=source)).person,
+    }
+    assert set(Person.objects.general_public()) == {visitor}
+    assert set(Person.objects.in_address_book()) == listed
+
+
+def test_people_work_at_an_organisation_or_its_sites_during_their_affiliation():
+    hospital = factories.OrganisationFactory()
+    staff = for_each_period(lambda **dates: factories.affiliation(None, hospital, **dates).person)
+    staff.add(factories.affiliation(None, site_of(hospital)).person)
+    factories.affiliation(None, site_of(factories.OrganisationFactory()))
+    assert set(Person.objects.working_at(hospital)) == staff
+
+
+def test_verified_staff_exclude_those_who_declared_their_own_unconfirmed_identity():
+    verified = {account(), account(to_confirm="work"), factories.person(to_confirm="identity")}
+    unverified = {
+        account(to_confirm="identity"),
+        factories.person(to_confirm="identity", source=Person.SIGNED_UP),
+    }
+    hospital = factories.OrganisationFactory()
+    for person in verified | unverified:
+        factories.affiliation(person, hospital)
+    assert set(Person.objects.verified_working_at(hospital)) == verified
+
+
+def test_main_affiliation_is_the_persons_own_on_that_day():
+    eva, unaffiliated = factories.person(), factories.person()
+    factories.affiliation(eva, function="Interne", main=True, **period(end=0))
+    factories.affiliation(eva, function="Oncologue", main=True, **period(0))
+    factories.affiliation(eva, function="Vacataire", **period(-1))
+    for on, function in ((day(-1), "Interne"), (None, "Oncologue")):
+        people = Person.objects.with_main_affiliation(on)
+        assert annotated(people, "main_function") == {eva: function, unaffiliated: None}
+
+
+def test_unverified_address_identifies_nobody_if_self_entered_or_outranked():
+    def add(person, name, source="", **fields):
+        return PersonEmail.objects.create(
+            person=person, address=f"{name}@chu.invalid", source=source, **fields
+        )
+
+    eva, hugo = factories.person(), factories.person()
+    reliable = {
+        add(eva, "staff"),
+        add(eva, "own-verified", PersonEmail.FROM_SPACE, verified_at=noon(-1)),
+        add(eva, "given-verified", PersonEmail.FROM_TRAINING, verified_at=noon(-1)),
+    }
+    add(eva, "given", PersonEmail.FROM_TRAINING)
+    preferred = add(eva, "given-preferred", PersonEmail.FROM_APPLICATION, preferred=True)
+    add(hugo, "own", PersonEmail.FROM_SPACE)
+    only_one = add(hugo, "given-alone", PersonEmail.FROM_TRAINING)
+    assert set(PersonEmail.objects.reliable()) == reliable
+    assert set(PersonEmail.objects.trusted()) == reliable | {only_one}
+    assert set(PersonEmail.objects.in_use()) == reliable | {only_one, preferred}
+    owners = [set(Person.objects.with_email(f"{name}@CHU.invalid")) for name in ("staff", "given", "own")]
+    assert owners == [{eva}, set(), set()]
+
+
+def test_declaration_is_read_by_the_account_or_address_that_made_it_and_only_for_its_person():
+    def declare(person, source="paper", address=None, recorded_by=None):
+        return InterestDeclaration.objects.create(
+            person=person,
+            declared_on=day(0),
+            valid_until=day(365),
+            source=source,
+            recorded_by=recorded_by,
+            declarant_email_hash=hash_declarant_email(address),
+        )
+
+    eva = account()
+    own = {declare(eva, address=eva.user.email), declare(eva, "space", recorded_by=eva.user)}
+    declare(eva, address="autre@chu.invalid")
+    declare(eva, recorded_by=eva.user)
+    declare(eva, "space", recorded_by=factories.UserFactory())
+    declare(eva, "space")
+    declare(factories.person(), address=eva.user.email)
+    assert set(get_own_declarations(eva.user)) == own
+    assert not InterestDeclaration.objects.readable_by_declarant([None, ""])
