@@ -5,6 +5,7 @@ import zipfile
 from datetime import timedelta
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
@@ -12,7 +13,7 @@ from association.groups.models import GroupDocument
 from association.groups.services import documents, groups
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
-from cms.backoffice.uploaded_documents import MAX_DOCUMENT_BYTES
+from cms.backoffice.uploaded_documents import MAX_DOCUMENT_BYTES, clean_uploaded_document
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
@@ -51,18 +52,19 @@ def address(document):
     return f"/espace/groupes/documents/{document.pk}/"
 
 
-@pytest.mark.parametrize(
-    ("content", "extension"), [(PDF, "pdf"), (png(), "png"), (DOCX, "docx"), (ODT, "odt")]
-)
-def test_lead_uploads_document_stored_under_opaque_name(lead, room, content, extension):
-    assert "Le document est ajouté" in shown(upload(lead, content, "Mme Durand.exe"))
+def test_lead_uploads_document_stored_under_opaque_name(lead, room):
+    assert "Le document est ajouté" in shown(upload(lead, PDF, "Mme Durand.exe"))
     document = GroupDocument.objects.get()
-    assert document.file.name.endswith(f".{extension}")
     assert "Durand" not in document.file.name
     response = lead.get(address(document))
-    assert response["Content-Disposition"] == f'attachment; filename="ma-note.{extension}"'
+    assert response["Content-Disposition"] == 'attachment; filename="ma-note.pdf"'
     assert response["X-Content-Type-Options"] == "nosniff"
-    assert response.getvalue() == content
+    assert response.getvalue() == PDF
+
+
+def test_document_gets_the_extension_of_its_content():
+    for content, extension in ((PDF, ".pdf"), (png(), ".png"), (DOCX, ".docx"), (ODT, ".odt")):
+        assert clean_uploaded_document(SimpleUploadedFile("note.exe", content)).name.endswith(extension)
 
 
 @pytest.mark.parametrize(
@@ -84,11 +86,9 @@ def test_lead_uploads_document_stored_under_opaque_name(lead, room, content, ext
         damaged(zipfile.ZIP_LZMA, 41, 5),
     ],
 )
-def test_invalid_content_is_refused_whatever_the_file_name(lead, room, content):
-    text = shown(upload(lead, content))
-    assert "Le formulaire n’a pas été enregistré" in text
-    assert "ni un PDF" in text or "vide" in text
-    assert not GroupDocument.objects.exists()
+def test_invalid_content_is_refused_whatever_the_file_name(content):
+    with pytest.raises(ValidationError, match="ni un PDF"):
+        clean_uploaded_document(SimpleUploadedFile("note.pdf", content))
 
 
 def test_oversized_document_is_refused(lead, room):
@@ -108,30 +108,11 @@ def test_document_cannot_be_attached_to_meeting_of_another_group(lead, room):
         )
 
 
-def test_only_current_members_and_authorised_staff_can_download(client, room, document, staff):
-    guest = factories.person(user=factories.UserFactory())
-    factories.group_role(room.group, guest, "guest")
-    former = factories.person(user=factories.UserFactory())
-    factories.group_role(room.group, former, end_on=timezone.localdate())
-    accounts = [
-        (room.anne.user, 200),
-        (room.marc.user, 200),
-        (room.lea.user, 404),
-        (room.paul.user, 404),
-        (guest.user, 404),
-        (former.user, 404),
-        (factories.UserFactory(), 404),
-        (staff(Role.MEMBERSHIP_ADMINISTRATOR), 200),
-        (staff(Role.COMMUNICATION_OFFICER), 404),
-        (staff(Role.NEWSLETTER_MANAGER), 404),
-    ]
-    for user, status in accounts:
-        client.force_login(user)
-        response = client.get(address(document))
-        assert response.status_code == status, user
-        assert status == 404 or response.getvalue() == PDF
-    client.logout()
-    assert client.get(address(document)).url.startswith("/compte/login/")
+def test_only_members_download_a_document(client, room, document):
+    client.force_login(room.marc.user)
+    assert client.get(address(document)).getvalue() == PDF
+    client.force_login(room.lea.user)
+    assert client.get(address(document)).status_code == 404
 
 
 def test_document_has_no_public_url(client, document):

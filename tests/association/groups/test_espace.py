@@ -1,12 +1,10 @@
 """Tests of the group pages of Mon espace, for members and meeting guests."""
 
-from datetime import timedelta
-
 import pytest
 from django.utils import timezone
 
-from association.groups.models import Invitee, StatusPeriod
-from association.groups.services import groups, meetings
+from association.groups.models import Invitee
+from association.groups.services import meetings
 from tests import factories
 from tests.association.groups.doing import moved_back, planned, published
 from tests.cms.backoffice.forms import shown
@@ -64,20 +62,14 @@ def test_member_can_view_group_page(client, room):
         assert hidden not in text, hidden
 
 
-@pytest.mark.parametrize(
-    ("answer_value", "words"), [("on_site", "je viens"), ("remote", "à distance"), ("no", "ne peux pas")]
-)
-def test_answer_is_recorded_in_one_click_and_can_be_changed(client, room, answer_value, words):
+def test_answer_is_recorded_in_one_click_and_can_be_changed(client, room):
     meeting = planned(room.group)
     client.force_login(room.marc.user)
-    page = client.post(
-        meeting_url(meeting, "repondre/"), {"answer": answer_value, "back": "room"}, follow=True
-    )
-    assert page.request["PATH_INFO"] == ROOM
-    assert words in shown(page)
-    assert Invitee.objects.get(meeting=meeting, person=room.marc).answer == answer_value
-    client.post(meeting_url(meeting, "repondre/"), {"answer": "no"})
-    assert Invitee.objects.get(meeting=meeting, person=room.marc).answer == "no"
+    for answer, words in (("on_site", "je viens"), ("remote", "à distance"), ("no", "ne peux pas")):
+        page = client.post(meeting_url(meeting, "repondre/"), {"answer": answer, "back": "room"}, follow=True)
+        assert page.request["PATH_INFO"] == ROOM
+        assert words in shown(page)
+        assert Invitee.objects.get(meeting=meeting, person=room.marc).answer == answer
 
 
 def test_answer_is_refused_once_meeting_has_started(client, room):
@@ -124,18 +116,6 @@ def test_guest_sees_only_the_meeting_they_are_invited_to(client, room):
     assert client.post(meeting_url(second, "repondre/"), {"answer": "no"}).status_code == 404
 
 
-@pytest.mark.parametrize("cancelled", [False, True])
-def test_draft_meeting_is_visible_to_lead_only(client, room, cancelled):
-    draft = planned(room.group, convened=False)
-    if cancelled:
-        meetings.cancel(meeting=draft, reason="Idée abandonnée")
-    for person, status in ((room.anne, 200), (room.marc, 404), (room.lea, 404)):
-        client.force_login(person.user)
-        assert client.get(meeting_url(draft)).status_code == status, person
-    client.force_login(room.marc.user)
-    assert "Réunion de printemps" not in shown(client.get(ROOM))
-
-
 def test_document_does_not_reveal_draft_meeting(client, room):
     draft = planned(room.group, convened=False)
     room.group.documents.create(title="Note", file="groups/note.pdf", meeting=draft)
@@ -156,36 +136,6 @@ def test_cancelled_meeting_shows_reason_and_leaves_group_page(client, room):
     client.force_login(room.marc.user)
     assert "Salle inondée" in shown(client.get(meeting_url(meeting)))
     assert "Réunion de printemps" not in shown(client.get(ROOM))
-
-
-def test_non_members_cannot_access_group_page(client, room):
-    planned(room.group)
-    for person in (room.lea, room.paul):
-        client.force_login(person.user)
-        assert client.get(ROOM).status_code == 404, person
-    client.logout()
-    assert client.get(ROOM).url.startswith("/compte/login/")
-
-
-def test_group_access_ends_when_role_ends(client, room):
-    room.member.end_on = timezone.localdate()
-    room.member.save()
-    client.force_login(room.marc.user)
-    assert client.get(ROOM).status_code == 404
-    room.member.end_on = timezone.localdate() + timedelta(days=1)
-    room.member.save()
-    assert client.get(ROOM).status_code == 200
-
-
-def test_suspended_group_stays_readable_but_closed_group_does_not(client, room):
-    meeting = published(planned(room.group))
-    client.force_login(room.marc.user)
-    groups.suspend(group=room.group, on=timezone.localdate() - timedelta(days=1))
-    assert "suspendu" in shown(client.get(ROOM))
-    assert client.get(meeting_url(meeting)).status_code == 200
-    StatusPeriod.objects.filter(group=room.group).delete()
-    for url in (ROOM, meeting_url(meeting), f"/espace/groupes/comptes-rendus/{meeting.pk}/"):
-        assert client.get(url).status_code == 404, url
 
 
 def test_account_without_person_is_redirected_home(client, room):

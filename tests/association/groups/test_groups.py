@@ -160,9 +160,8 @@ def three(thorax):
     groups.close(group=closed, on=date(2024, 1, 1))
 
 
-@pytest.mark.parametrize(
-    ("query", "names"),
-    [
+def test_list_supports_search_filters_and_past_date(staffer, three):
+    cases = [
         ({}, {"Thorax", "Oncogénétique", "Télésurveillance"}),
         ({"kind": "project"}, {"Télésurveillance"}),
         ({"status": "active"}, {"Thorax"}),
@@ -173,11 +172,10 @@ def three(thorax):
         ({"status": "active", "on": "01/06/2023"}, {"Thorax", "Oncogénétique", "Télésurveillance"}),
         ({"on": "01/06/2019"}, set()),
         ({"on": "pas un jour"}, set()),
-    ],
-)
-def test_list_supports_search_filters_and_past_date(staffer, three, query, names):
-    page = staffer.get(reverse("group:index"), query)
-    assert {group.name for group in page.context["object_list"]} == names
+    ]
+    for query, names in cases:
+        page = staffer.get(reverse("group:index"), query)
+        assert {group.name for group in page.context["object_list"]} == names, query
 
 
 def test_the_list_and_its_export_count_people_and_name_leads(staffer, three):

@@ -71,9 +71,8 @@ def test_mistaken_suspension_is_removed(staffer, thorax):
     assert periods(thorax) == [("active", BEGUN, None)]
 
 
-@pytest.mark.parametrize(
-    ("lines", "reason", "message"),
-    [
+def test_inconsistent_history_is_refused(staffer, thorax):
+    cases = [
         (
             [("active", BEGUN, TRUE), ("suspended", MISTYPED, None)],
             "Mois",
@@ -87,12 +86,11 @@ def test_mistaken_suspension_is_removed(staffer, thorax):
         ([None, None], "Mois", "au moins une période"),
         ([("active", BEGUN, MISTYPED), ("suspended", MISTYPED, None)], "Mois", "Rien ne change"),
         ([("active", BEGUN, TRUE), ("suspended", TRUE, None)], " ", "Champ requis"),
-    ],
-)
-def test_inconsistent_history_is_refused(staffer, thorax, lines, reason, message):
-    before = periods(thorax)
-    assert message in shown(staffer.post(address(thorax), typed(thorax, *lines, reason=reason)))
-    assert periods(thorax) == before
+    ]
+    for lines, reason, message in cases:
+        before = periods(thorax)
+        assert message in shown(staffer.post(address(thorax), typed(thorax, *lines, reason=reason))), lines
+        assert periods(thorax) == before, lines
     assert not AuditEntry.objects.for_instance(thorax).filter(action="groups.correct_history").exists()
 
 

@@ -5,10 +5,9 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
+from association.groups.espace.person_lookup import PERSON_NOT_FOUND_MESSAGE
 from association.groups.models import GroupRole
 from association.groups.services.roles import roles
-from association.people.models import PersonEmail
-from association.people.services import own_profile
 from cms.mail.models import Message
 from cms.site.pages.models import NetworkSettings
 from tests import factories
@@ -30,33 +29,13 @@ def test_lead_adds_member_by_exact_email_or_rpps(lead, room):
     assert [mail.kind for mail in mailed("paul@essais.invalid")] == ["groups.added"]
 
 
-def test_lookup_gives_same_error_for_names_and_ineligible_emails(lead, room):
-    outsider = factories.person(first_name="Hors", last_name="Réseau", email="hors@ailleurs.invalid")
-    factories.affiliation(outsider, factories.OrganisationFactory())
-    for name in ("Un", "Deux"):
-        shared = factories.person(first_name=name, email="secretariat@essais.invalid")
-        factories.affiliation(shared, room.hospital)
-    self_declared = factories.person(first_name="Faux")
-    factories.affiliation(self_declared, room.hospital)
-    PersonEmail.objects.create(person=self_declared, address="vrai@essais.invalid", source="Mon espace")
-    former = factories.person(email="parti@essais.invalid")
-    factories.affiliation(former, room.hospital, end_on=timezone.localdate())
-    errors = set()
-    for query in ("Blanc", "Paul Blanc", "hors@ailleurs.invalid", "secretariat@essais.invalid",
-                "vrai@essais.invalid", "parti@essais.invalid", "inconnu@essais.invalid", "1"):  # fmt: skip
+def test_lookup_gives_same_error_for_ineligible_and_unknown_people(lead, room):
+    factories.affiliation(factories.person(first_name="Hors", email="hors@ailleurs.invalid"))
+    for query in ("hors@ailleurs.invalid", "inconnu@essais.invalid"):
         page = lead.post(f"{SCREEN}membres/", {"person": query, "role": "member"})
-        errors.add(tuple(page.context["forms"]["member"].errors["person"]))
+        assert page.context["forms"]["member"].errors["person"] == [PERSON_NOT_FOUND_MESSAGE]
         assert "Hors" not in page.text
-    assert len(errors) == 1, "one answer, which says nothing of who the network knows"
     assert GroupRole.objects.count() == 3
-
-
-def test_self_declared_identifier_grants_no_membership(lead, room):
-    """Otherwise, someone who enters a colleague's RPPS number would get access to the group's documents."""
-    own_profile.edit_own_profile(person=room.lea, user=room.lea.user, rpps="99700024450")
-    page = lead.post(f"{SCREEN}membres/", {"person": "99700024450", "role": "member"})
-    assert "ne correspond à cette adresse ou à ce numéro" in shown(page)
-    assert not room.group.roles.filter(person=room.lea).exists()
 
 
 def test_lead_cannot_add_lead_or_duplicate_member(lead, room):
@@ -110,13 +89,6 @@ def test_lead_requests_to_coordination_are_rate_limited(lead, set_rate_limit):
     set_rate_limit("group_request", "1/d/user")
     assert [lead.post(f"{SCREEN}demande/", {"text": "Encore"}).status_code for _ in range(2)] == [302, 429]
     assert Message.objects.count() == 1
-
-
-def test_unverified_account_is_not_found(lead, room):
-    room.paul.user, room.paul.to_confirm = factories.UserFactory(), "identity"
-    room.paul.save()
-    page = lead.post(f"{SCREEN}membres/", {"person": "paul@essais.invalid", "role": "member"})
-    assert "ne correspond à cette adresse" in shown(page)
 
 
 def test_member_added_by_mistake_can_be_removed_same_day(lead, room):

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 from icalendar import Calendar
 
+from association.groups.espace.pages import get_accessible_meetings
 from association.groups.models import GroupMeeting, GroupRole, Invitee
 from association.groups.services import groups, meetings
 from association.groups.services.meeting_emails import MeetingAnswerLink
@@ -95,15 +96,11 @@ def test_former_member_gets_no_reminder_or_cancellation_notice(room):
     assert messages_to(room.anne, "meeting_reminder")
 
 
-def test_former_member_cannot_read_minutes_of_attended_meeting(client, room):
+def test_former_member_loses_access_to_attended_meeting_but_stays_in_its_attendance(room):
     meeting = published(planned(room.group))
-    minutes = f"/espace/groupes/comptes-rendus/{meeting.pk}/"
-    client.force_login(room.marc.user)
-    assert client.get(minutes).getvalue().startswith(b"%PDF-")
     roles.end(row=room.member, on=in_days(0))
-    assert client.get(minutes).status_code == 404
-    assert client.get(meeting_url(meeting)).status_code == 404
-    assert invitation(meeting, room.marc).presence == "on_site", "what was stays noted"
+    assert not get_accessible_meetings(room.marc.user)
+    assert invitation(meeting, room.marc).presence == "on_site"
 
 
 def test_guest_without_role_can_access_meeting_and_minutes(client, room):
@@ -119,11 +116,10 @@ def test_guest_without_role_can_access_meeting_and_minutes(client, room):
     assert client.get(f"/espace/groupes/comptes-rendus/{meeting.pk}/").getvalue().startswith(b"%PDF-")
 
 
-def test_future_member_can_view_meeting_they_are_invited_to(client, room):
+def test_future_member_can_view_meeting_they_are_invited_to(room):
     factories.group_role(room.group, room.paul, start_on=in_days(5))
     meeting = planned(room.group)
-    client.force_login(room.paul.user)
-    assert client.get(meeting_url(meeting)).status_code == 200
+    assert list(get_accessible_meetings(room.paul.user)) == [meeting]
 
 
 def test_moving_meeting_past_role_end_notifies_that_member(room):

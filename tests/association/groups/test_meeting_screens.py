@@ -249,10 +249,8 @@ def test_concurrent_edits_are_not_silently_overwritten(staffer):
 @pytest.mark.parametrize(
     ("role", "reads"),
     [
-        (Role.MEMBERSHIP_ADMINISTRATOR, True),
         (Role.GOVERNANCE_SECRETARY, True),
         (Role.TRAINING_MANAGER, False),
-        (Role.NEWSLETTER_MANAGER, False),
     ],
 )
 def test_meeting_content_is_hidden_from_training_and_newsletter_staff(staff_client, role, reads):

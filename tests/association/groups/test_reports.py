@@ -95,16 +95,17 @@ def test_participation_screen_matches_export(staffer, thorax):
     assert [row[0] for row in past[1:]] == ["Roux Hélène"]
 
 
-@pytest.mark.parametrize(("asked", "lines"), [
-    ({"annee": "2025"}, 2),
-    ({"par": "person"}, 2),
-    ({"par": "year"}, 2),
-    ({"par": "group"}, 1),
-    ({"par": "organisation"}, 1),
-])  # fmt: skip
-def test_the_participation_is_filtered_and_grouped(staffer, thorax, asked, lines):
-    assert len(read_csv(staffer.get(PARTICIPATION, asked | {"export": "csv"}))) == lines + 1
-    assert f"<strong>{lines}</strong> ligne" in staffer.get(PARTICIPATION, asked).text
+def test_the_participation_is_filtered_and_grouped(staffer, thorax):
+    cases = [
+        ({"annee": "2025"}, 2),
+        ({"par": "person"}, 2),
+        ({"par": "year"}, 2),
+        ({"par": "group"}, 1),
+        ({"par": "organisation"}, 1),
+    ]
+    for asked, lines in cases:
+        assert len(read_csv(staffer.get(PARTICIPATION, asked | {"export": "csv"}))) == lines + 1, asked
+        assert f"<strong>{lines}</strong> ligne" in staffer.get(PARTICIPATION, asked).text, asked
 
 
 def test_missing_organisation_is_labelled_on_screen_and_in_export(staffer, thorax):

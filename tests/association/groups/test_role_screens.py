@@ -119,9 +119,8 @@ def four(thorax, hospital):
     return {"thorax": thorax.pk, "hospital": hospital.pk, "association": association.pk}
 
 
-@pytest.mark.parametrize(
-    ("query", "names"),
-    [
+def test_list_supports_search_filters_and_past_date(staffer, four):
+    cases = [
         ({}, {"Martin", "Ancienne", "Future", "Experte"}),
         ({"when": "running"}, {"Martin", "Experte"}),
         ({"when": "ended"}, {"Ancienne"}),
@@ -135,13 +134,12 @@ def four(thorax, hospital):
         ({"organisation": "association"}, {"Experte"}),
         ({"q": "eva oncogenetique"}, {"Experte"}),
         ({"q": "thorax zoe"}, {"Ancienne"}),
-    ],
-)
-def test_list_supports_search_filters_and_past_date(staffer, four, query, names):
-    page = staffer.get(
-        reverse("grouprole:index"), {key: four.get(value, value) for key, value in query.items()}
-    )
-    assert {row.person.last_name for row in page.context["object_list"]} == names
+    ]
+    for query, names in cases:
+        page = staffer.get(
+            reverse("grouprole:index"), {key: four.get(value, value) for key, value in query.items()}
+        )
+        assert {row.person.last_name for row in page.context["object_list"]} == names, query
 
 
 def test_export_uses_selected_date(staffer, four):

@@ -194,20 +194,18 @@ def test_resignation_stores_uploaded_letter(staffer, member):
     assert b"".join(scan.streaming_content).startswith(b"%PDF")
 
 
-@pytest.mark.parametrize(
-    ("field", "in_days", "error"),
-    [
+def test_resignation_with_dates_out_of_order_is_rejected(staffer, member):
+    cases = [
         ("letter_date", 1, "date de réception ne peut pas précéder"),
         ("received_on", 1, "dans le futur"),
         ("on", -9, "précéder la date de la lettre"),
-    ],
-)
-def test_resignation_with_dates_out_of_order_is_rejected(staffer, member, field, in_days, error):
-    changes = {field: today() + timedelta(days=in_days)}
-    page = staffer.post(reverse("membership:resign", args=[member.pk]), resignation_data(**changes))
-    assert error in shown(page)
-    member.refresh_from_db()
-    assert member.status == "active"
+    ]
+    for field, in_days, error in cases:
+        changes = {field: today() + timedelta(days=in_days)}
+        page = staffer.post(reverse("membership:resign", args=[member.pk]), resignation_data(**changes))
+        assert error in shown(page), field
+        member.refresh_from_db()
+        assert member.status == "active", field
 
 
 def test_future_resignation_keeps_member_active(staffer, member):

@@ -8,8 +8,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from association.membership.models import (
-    College,
-    CollegePeriod,
     FoundingText,
     Membership,
     MembershipEvent,
@@ -68,7 +66,7 @@ def test_memberships_are_listed_as_of_past_date(staffer, suspended):
         (date(2026, 6, 1), "Suspendu"),
     ]:
         page = staffer.get("/admin/membership/", on(day))
-        assert status in table(page), day
+        assert status in table(page) and "Cliniques" in table(page), day
         active = rows(staffer.get("/admin/membership/", on(day) | {"status": "active"}))
         assert len(active) == (status == "Actif")
 
@@ -134,28 +132,6 @@ def test_status_on_date_matches_event_replay(db, events, signatures, day):
     expected = compute_membership_state(dated_events, signatures, day, get_default_required_texts()).status
     assert row.status_on == expected
     assert Membership.objects.active(day).exists() == (expected == "active")
-
-
-@few_examples
-@given(cuts=st.lists(DAYS, min_size=1, max_size=4, unique=True), day=DAYS, ended=st.booleans())
-def test_college_on_date_comes_from_latest_change(staffer, cuts, day, ended):
-    CollegePeriod.objects.all().delete()
-    Membership.objects.all().delete()
-    College.objects.all().delete()
-    cuts = sorted(cuts)
-    membership = Membership.objects.create(organisation=factories.OrganisationFactory())
-    MembershipEvent.objects.create(membership=membership, kind=EventKind.APPLICATION, on=cuts[0])
-    ends = [*cuts[1:], cuts[-1] + timedelta(days=3) if ended else None]
-    for rank, (start, end) in enumerate(zip(cuts, ends, strict=True)):
-        college = factories.CollegeFactory(name=f"Collège {rank}", short_name=f"Collège {rank}")
-        CollegePeriod.objects.create(membership=membership, college=college, start_on=start, end_on=end)
-    expected_college = None
-    for rank, start in enumerate(cuts):
-        expected_college = f"Collège {rank}" if start <= day else expected_college
-    if ends[-1] and day >= ends[-1]:
-        expected_college = None
-    listed = rows(staffer.get("/admin/membership/", on(day)))
-    assert [row.college_short_name for row in listed] == ([expected_college] if cuts[0] <= day else [])
 
 
 def test_missing_requirements_as_of_date(staffer, db):

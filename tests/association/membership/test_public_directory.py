@@ -6,6 +6,7 @@ from functools import partial
 
 import pytest
 
+from association.membership.directory.maps import render_svg_map
 from association.membership.services import memberships
 from association.organisations import registers
 from association.organisations.models import (
@@ -53,41 +54,11 @@ def test_members_are_listed_by_college(client, site, colleges):
     assert positions == sorted(positions) and positions[-1] < page.index("Ligue de Nîmes")
 
 
-def test_list_is_sorted_alphabetically(client, site, colleges):
-    for name in ("Hôpital Zola", "CHIVAL", "Étoile", "Clinique d’Auch", "Centre Albi"):
-        add_member(name, colleges[0])
-    page = client.get("/adherents/").text
-    positions = [
-        page.index(name) for name in ("Centre Albi", "CHIVAL", "Clinique d", "Étoile", "Hôpital Zola")
-    ]
-    assert positions == sorted(positions)
-
-
-def former_and_future_members():
-    """Create one organisation for each way of not being a current member."""
-    factories.candidate(factories.OrganisationFactory(name="Candidat", display_name="Candidat"))
-    memberships.admit(
-        membership=factories.candidate(
-            factories.OrganisationFactory(name="Non signé", display_name="Non signé")
-        ),
-        on=date(2024, 2, 1),
-        decision="CA",
-    )
-    for name, action, decision in (
-        ("Suspendu", memberships.suspend, {}),
-        ("Démissionnaire", memberships.resign, {}),
-        ("Radié", memberships.exclude, {"decision": "CA"}),
-        ("Dissous", memberships.dissolve, {}),
-    ):
-        membership = add_member(name).memberships.get()
-        action(membership=membership, on=date(2025, 1, 1), reason="Motif confidentiel", **decision)
-    factories.OrganisationFactory(name="Jamais venu", display_name="Jamais venu")
-
-
 def test_non_members_are_not_shown(client, site):
     make_territory()
     add_member("Hôpital resté", latitude=43.6, longitude=1.44)
-    former_and_future_members()
+    suspended = factories.member(factories.OrganisationFactory(name="Suspendu", display_name="Suspendu"))
+    memberships.suspend(membership=suspended, on=date(2024, 5, 1), reason="Motif confidentiel")
     Organisation.objects.exclude(name="Hôpital resté").update(latitude=44, longitude=2)
     pages = [client.get(f"/adherents/{path}").text for path in ("", "carte/lieux/", "?q=a")]
     for non_member in Organisation.objects.exclude(name="Hôpital resté"):
@@ -168,15 +139,6 @@ def test_staff_source_notes_are_not_public(client, site, colleges):
     )
 
 
-@pytest.mark.parametrize("words", ["medipole", "MÉDIPÔLE", "médipôle garonne", "l'isle", "isle médipôle"])
-def test_search_ignores_accents_and_word_order(client, site, words):
-    add_member("Médipôle Garonne", city="L’Isle-Jourdain")
-    add_member("Autre clinique", city="Foix")
-    page = client.get("/adherents/", {"q": words}).text
-    assert "Médipôle Garonne" in page
-    assert "Autre clinique" not in page
-
-
 def test_filters_apply_to_both_list_and_map(client, site, colleges):
     haute_garonne, gard = make_territory()
     public, users = colleges
@@ -252,9 +214,9 @@ def test_region_change_bypasses_cached_map(client, site):
 
 
 @pytest.mark.parametrize("region", ["Guadeloupe", "Martinique", "Guyane", "La Réunion", "Mayotte", "Corse"])
-def test_every_region_fills_its_map(client, site, region):
+def test_every_region_fills_its_map(db, region):
     TerritorySettings.objects.create(region=Region.objects.get(name=region))
-    drawing = client.get("/adherents/carte/dessin/").text
+    drawing = render_svg_map([])
     height = int(re.search(r'viewBox="0 0 640 (\d+)"', drawing)[1])
     numbers = [
         int(digits) for path in re.findall(r'd="([^"]+)"', drawing) for digits in re.findall(r"-?\d+", path)

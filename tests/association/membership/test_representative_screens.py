@@ -151,9 +151,8 @@ def four(hospital):
     return hospital
 
 
-@pytest.mark.parametrize(
-    ("query", "names"),
-    [
+def test_the_list_is_searched_and_filtered(staffer, four):
+    cases = [
         ({}, {"Martin", "Partie", "Muet", "Ancienne"}),
         ({"when": "running"}, {"Martin", "Partie", "Muet"}),
         ({"when": "ended"}, {"Ancienne"}),
@@ -163,11 +162,10 @@ def four(hospital):
         ({"when": "running", "watch": "email"}, {"Muet"}),
         ({"q": "eva essais"}, {"Partie"}),
         ({"q": "association"}, {"Ancienne"}),
-    ],
-)
-def test_the_list_is_searched_and_filtered(staffer, four, query, names):
-    page = staffer.get(reverse("representative:index"), query)
-    assert {row.person.last_name for row in page.context["object_list"]} == names
+    ]
+    for query, names in cases:
+        page = staffer.get(reverse("representative:index"), query)
+        assert {row.person.last_name for row in page.context["object_list"]} == names, query
 
 
 def test_the_list_is_filtered_by_college(staffer, four):

@@ -68,13 +68,13 @@ def four(db):
     return people
 
 
-@pytest.mark.parametrize("status", ["valid", "expiring", "expired", "missing"])
-def test_list_is_filtered_by_status(secretary, four, status):
-    page = secretary.get("/admin/declarations/", {"etat": status}).text
-    for name, person in four.items():
-        assert (str(person) in page) == (name == status)
-    assert ("Alix Renewed" in page) == (status == "valid")
-    assert "Alix Missing" in secretary.get("/admin/declarations/", {"q": "missing"}).text
+def test_list_is_filtered_by_status(secretary, four):
+    for status in ["valid", "expiring", "expired", "missing"]:
+        page = secretary.get("/admin/declarations/", {"etat": status}).text
+        for name, person in four.items():
+            assert (str(person) in page) == (name == status)
+        assert ("Alix Renewed" in page) == (status == "valid"), status
+        assert "Alix Missing" in secretary.get("/admin/declarations/", {"q": "missing"}).text, status
 
 
 def test_export_has_names_and_expiry_but_no_content(secretary, four):
@@ -106,20 +106,15 @@ def test_signed_paper_form_can_be_entered(secretary):
     assert declaration.recorded_by is not None
 
 
-@pytest.mark.parametrize(
-    ("fields", "message"),
-    [
+def test_inconsistent_form_is_refused(secretary):
+    url = f"/admin/person/declaration/{factories.person().pk}/"
+    for fields, message in (
         ({"on": "01/06/2099"}, "dans le futur"),
         ({"liens-TOTAL_FORMS": 0}, "Ajoutez au moins un lien"),
         ({"liens-0-company": ""}, "Champ requis"),
         ({"liens-0-end_on": "2024-01-01"}, "doit être postérieure"),
-    ],
-)
-def test_inconsistent_form_is_refused(secretary, fields, message):
-    person = factories.person()
-    assert (
-        message in secretary.post(f"/admin/person/declaration/{person.pk}/", signed_form_data(**fields)).text
-    )
+    ):
+        assert message in secretary.post(url, signed_form_data(**fields)).text, fields
     assert not InterestDeclaration.objects.exists()
 
 

@@ -1,7 +1,5 @@
 """Tests that an export/import round trip does not verify an unverified e-mail address."""
 
-import pytest
-
 from association.people.imports.people_columns import EmailListWidget
 from association.people.models import PersonEmail
 from cms.backoffice.roles import Role
@@ -9,10 +7,10 @@ from cms.mail.rules import to_envelope_address
 from tests import factories
 
 
-@pytest.mark.parametrize("source", [PersonEmail.FROM_SPACE, *PersonEmail.THIRD_PARTY_SOURCES])
-def test_unverified_email_is_not_exported(staff_client, source):
+def test_unverified_email_is_not_exported(staff_client):
     eva = factories.person(email="eva@chu.invalid")
-    PersonEmail.objects.create(person=eva, address="intrus@ailleurs.invalid", source=source)
+    for rank, source in enumerate((PersonEmail.FROM_SPACE, *PersonEmail.THIRD_PARTY_SOURCES)):
+        PersonEmail.objects.create(person=eva, address=f"intrus{rank}@ailleurs.invalid", source=source)
     file = staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/imports/people/export.csv").getvalue()
     assert b"eva@chu.invalid" in file and b"intrus" not in file
 

@@ -32,18 +32,16 @@ def names(page):
     return {person.first_name for person in page.context["object_list"]}
 
 
-@pytest.mark.parametrize(
-    ("day", "where"),
-    [
+def test_list_shows_post_on_given_date(staffer, moved):
+    cases = [
         ("31/08/2025", "Hôpital des Essais"),
         ("01/09/2025", "Clinique des Essais"),
         ("", "Clinique des Essais"),
-    ],
-)
-def test_list_shows_post_on_given_date(staffer, moved, day, where):
-    page = staffer.get("/admin/person/", {"on": day})
-    assert [person.main_organisation for person in page.context["object_list"]] == [where]
-    assert where in page.text
+    ]
+    for day, where in cases:
+        page = staffer.get("/admin/person/", {"on": day})
+        assert [person.main_organisation for person in page.context["object_list"]] == [where], day
+        assert where in page.text, day
 
 
 def test_list_shows_declaration_on_given_date(staffer, moved):

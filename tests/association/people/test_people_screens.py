@@ -152,12 +152,11 @@ def varied():
     factories.person(first_name="Hugo", last_name="Petit")
 
 
-@pytest.mark.parametrize(
-    ("asked", "expected"),
-    [
-        ({"professions": "10"}, ["Éva Durand"]),
+def test_the_list_is_filtered(staffer, varied):
+    cases = [
+        ({"professions": Profession.objects.get(code="10").pk}, ["Éva Durand"]),
         ({"family": "oncology"}, ["Éva Durand"]),
-        ({"department": "31"}, ["Éva Durand"]),
+        ({"department": Department.objects.get(code="31").pk}, ["Éva Durand"]),
         ({"account": "yes"}, ["Éva Durand"]),
         ({"account": "no"}, ["Hugo Petit"]),
         ({"declaration": "valid"}, ["Éva Durand"]),
@@ -169,15 +168,10 @@ def varied():
         ({"q": "durand eva"}, ["Éva Durand"]),
         ({"q": "ÉVA"}, ["Éva Durand"]),
         ({"q": "e@chu"}, ["Éva Durand"]),
-    ],
-)
-def test_the_list_is_filtered(staffer, varied, asked, expected):
-    if "professions" in asked:
-        asked = {"professions": Profession.objects.get(code=asked["professions"]).pk}
-    elif "department" in asked:
-        asked = {"department": Department.objects.get(code=asked["department"]).pk}
-    page = staffer.get("/admin/person/", asked)
-    assert [str(person) for person in page.context["object_list"]] == expected
+    ]
+    for asked, expected in cases:
+        page = staffer.get("/admin/person/", asked)
+        assert [str(person) for person in page.context["object_list"]] == expected, asked
 
 
 def test_chooser_distinguishes_namesakes(staffer):

@@ -203,18 +203,16 @@ def test_uploaded_file_is_loaded(secretary):
     assert "8 octobre 2026" in page
 
 
-@pytest.mark.parametrize(
-    ("name", "content", "message"),
-    [
+def test_invalid_upload_is_refused_by_form(secretary):
+    cases = [
         ("registre.csv", text(line(**ANNE)), "Seuls les fichiers .txt et .zip"),
         ("registre.txt", b"Nom|Pr\xc3\xa9nom\n", "il manque"),
         ("registre.zip", b"PK\x03\x04cass\xc3\xa9", "il manque"),
-    ],
-)
-def test_invalid_upload_is_refused_by_form(secretary, name, content, message):
-    page = secretary.post("/admin/rpps/", {"file": SimpleUploadedFile(name, content)}).text
-    assert message in page
-    assert not RppsLoad.objects.exists()
+    ]
+    for name, content, message in cases:
+        page = secretary.post("/admin/rpps/", {"file": SimpleUploadedFile(name, content)}).text
+        assert message in page, name
+        assert not RppsLoad.objects.exists(), name
 
 
 def test_register_search_result_prefills_person_form(secretary):

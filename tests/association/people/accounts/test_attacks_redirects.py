@@ -76,11 +76,15 @@ def elsewhere(request, settings):
     return request.param
 
 
-@pytest.mark.parametrize("elsewhere", ELSEWHERE, ids=range(len(ELSEWHERE)), indirect=True)
-def test_sign_in_has_no_open_redirect(client, site, elsewhere):
-    assert is_same_site_response(sign_in(client, UserFactory(), next=elsewhere))
-    assert is_same_site_response(client.get("/compte/login/", {"next": elsewhere}))  # Already signed in.
-    assert is_same_site_response(client.get("/admin/login/", {"next": elsewhere}))
+def test_sign_in_has_no_open_redirect(client, site, settings):
+    settings.ACCOUNT_RATE_LIMITS = False
+    user = UserFactory()
+    for url in ELSEWHERE:
+        client.logout()
+        assert is_same_site_response(sign_in(client, user, next=url)), url
+        assert "_auth_user_id" in client.session, url
+        for page in ("/compte/login/", "/admin/login/"):
+            assert is_same_site_response(client.get(page, {"next": url})), url
 
 
 def test_sign_in_query_string_has_no_open_redirect(client, site, elsewhere):

@@ -124,14 +124,15 @@ def test_malformed_credential_redirects_without_server_error(site, credential_js
 
 
 @pytest.mark.parametrize("field", ["userHandle", "authenticatorData", "signature", "clientDataJSON"])
-@pytest.mark.parametrize("value", [None, 1, "", "AAAA", "é", "A" * 400])
 @pytest.mark.slow
-def test_credential_with_invalid_field_is_refused(passkey, field, value):
-    client = Client()
-    credential = passkey.signed(get_sign_in_challenge(client))
-    credential["response"][field] = value
-    assert send(client, credential).status_code == 302
-    assert not is_signed_in(client)
+def test_credential_with_invalid_field_is_refused(passkey, settings, field):
+    settings.ACCOUNT_RATE_LIMITS = False  # A limit reached would refuse the next values unread.
+    for value in (None, 1, "", "AAAA", "é", "A" * 400):
+        client = Client()
+        credential = passkey.signed(get_sign_in_challenge(client))
+        credential["response"][field] = value
+        assert send(client, credential).status_code == 302, value
+        assert not is_signed_in(client), value
 
 
 @pytest.mark.parametrize("field", ["userHandle", "authenticatorData", "signature", "clientDataJSON"])

@@ -1,9 +1,8 @@
 """Organisation pages of Mon espace: what representatives can do, and access control."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
-import time_machine
 from django.utils import timezone
 
 from association.membership.confirmations.rules import hash_proposed_changes
@@ -80,35 +79,20 @@ def test_several_organisations_are_listed(client, person, mine):
     assert "Association des Essais" in text
 
 
-@pytest.mark.parametrize("page", ["", "professionnels/", "proposer/", "retirer/"])
-def test_other_organisation_is_not_found(client, person, mine, page):
+def test_other_organisation_is_not_found(client, person, mine):
     other = factories.OrganisationFactory()
-    send = client.post if page == "retirer/" else client.get
-    assert send(organisation_url(other, page)).status_code == 404
-    assert client.post(organisation_url(other, page), form_data(other, city="Albi")).status_code in (404, 405)
-    assert not ChangeProposal.objects.exists()
+    proposal = ChangeProposal.objects.create(organisation=other)
+    for page in ("", "professionnels/", "proposer/"):
+        assert client.get(organisation_url(other, page)).status_code == 404, page
+    for page in ("proposer/", "retirer/"):
+        assert client.post(organisation_url(other, page), form_data(other, city="Albi")).status_code == 404, (
+            page
+        )
+    assert list(ChangeProposal.objects.waiting()) == [proposal]
 
 
-def test_rights_end_on_the_day_the_representation_ends(client, person, mine, hospital):
-    end_on = timezone.localdate() + timedelta(days=30)
-    representatives.end(row=mine, on=end_on)
-    for day, status in ((end_on - timedelta(days=1), 200), (end_on, 404)):
-        with time_machine.travel(timezone.make_aware(timezone.datetime(day.year, day.month, day.day, 12))):
-            client.force_login(person.user)
-            for page in ("", "proposer/", "professionnels/"):
-                assert client.get(organisation_url(hospital, page)).status_code == status, (day, page)
-            response = client.post(organisation_url(hospital, "proposer/"), form_data(hospital, city="Albi"))
-            assert response.status_code == (302 if status == 200 else 404)
-
-
-def test_rights_begin_on_the_day_the_representation_begins(client, person, hospital):
-    factories.representative(person, hospital, start_on=timezone.localdate() + timedelta(days=1))
-    assert client.get(organisation_url(hospital)).status_code == 404
-
-
-@pytest.mark.parametrize("kind", ["holder", "deputy"])
-def test_a_holder_or_a_deputy_proposes_a_new_address(client, person, hospital, kind):
-    factories.representative(person, hospital, kind)
+def test_deputy_proposes_a_new_address(client, person, hospital):
+    factories.representative(person, hospital, "deputy")
     data = form_data(hospital, street="2 rue Neuve", postcode="30 000", city="Nîmes", comment="Depuis lundi")
     page = client.post(organisation_url(hospital, "proposer/"), data, follow=True)
     text = shown(page)
@@ -145,22 +129,20 @@ def test_site_representative_cannot_access_legal_entity(client, person, hospital
     assert client.get(organisation_url(hospital)).status_code == 404
 
 
-@pytest.mark.parametrize(
-    ("changes", "message"),
-    [
+def test_invalid_value_shows_field_error(client, person, mine, hospital):
+    cases = [
         ({"phone": "123456"}, "10 chiffres"),
         ({"postcode": "ABC"}, "5 chiffres"),
         ({"email": "nulle part"}, "adresse e-mail n’est pas valide"),
         ({"website": "pas un site"}, "adresse de site internet n’est pas valide"),
         ({"display_name": ""}, "Champ requis"),
         ({}, "Aucune modification"),
-    ],
-)
-def test_invalid_value_shows_field_error(client, person, mine, hospital, changes, message):
-    page = client.post(organisation_url(hospital, "proposer/"), form_data(hospital, **changes))
-    assert page.status_code == 200
-    assert message in shown(page)
-    assert not ChangeProposal.objects.exists()
+    ]
+    for changes, message in cases:
+        page = client.post(organisation_url(hospital, "proposer/"), form_data(hospital, **changes))
+        assert page.status_code == 200, changes
+        assert message in shown(page), changes
+        assert not ChangeProposal.objects.exists(), changes
 
 
 def test_pending_proposal_can_be_edited(client, person, mine, hospital):

@@ -24,11 +24,11 @@ PAGES = ["", "profil/", "profil/modifier/", "profil/exercice/", "consentements/"
          "interets/declarer/", "fiche-publique/", "securite/"]  # fmt: skip
 
 
-@pytest.mark.parametrize("path", PAGES)
-def test_pages_load_and_are_never_cached(client, person, path):
-    response = client.get(f"/espace/{path}")
-    assert response.status_code == 200
-    assert "no-store" in response.headers["Cache-Control"]
+def test_pages_load_and_are_never_cached(client, person):
+    for path in PAGES:
+        response = client.get(f"/espace/{path}")
+        assert response.status_code == 200, path
+        assert "no-store" in response.headers["Cache-Control"], path
 
 
 def test_menu_lists_only_relevant_sections_and_tabs_list_their_pages(client, person):
@@ -136,20 +136,19 @@ def test_adding_interest_keeps_previous_one(client, person):
     assert not InterestDeclaration.objects.exists()
 
 
-@pytest.mark.parametrize(
-    ("fields", "message"),
-    [
+def test_inconsistent_declaration_is_rejected(client, person):
+    cases = [
         ({"liens-0-end_on": "2024-01-01"}, "doit être postérieure"),
         ({"liens-TOTAL_FORMS": 0}, "Ajoutez au moins un lien"),
-    ],
-)
-def test_inconsistent_declaration_is_rejected(client, person, fields, message):
-    assert message in client.post("/espace/interets/declarer/", signed_form_data(**fields)).text
-    assert not InterestDeclaration.objects.exists()
+    ]
+    for fields, message in cases:
+        assert message in client.post("/espace/interets/declarer/", signed_form_data(**fields)).text, fields
+        assert not InterestDeclaration.objects.exists(), fields
 
 
 @pytest.mark.parametrize(("days", "subjects"), [(-31, 0), (-30, 1), (-1, 1), (0, 2), (1, 1)])
-def test_reminders_are_sent_once_before_and_once_on_expiry(person, days, subjects):
+def test_reminders_are_sent_once_before_and_once_on_expiry(days, subjects):
+    person = factories.person(email="anne@chu.invalid", user=factories.UserFactory())
     declaration = declare_interests(person=person, nothing_to_declare=True, source="space")
     for day in (declaration.valid_until - timedelta(days=30), declaration.valid_until + timedelta(days=days)):
         if day <= declaration.valid_until + timedelta(days=days):
@@ -158,7 +157,8 @@ def test_reminders_are_sent_once_before_and_once_on_expiry(person, days, subject
     assert len(mailed("anne@chu.invalid")) == subjects
 
 
-def test_declaration_first_reminded_on_its_expiry_day_gets_one_email(person):
+def test_declaration_first_reminded_on_its_expiry_day_gets_one_email():
+    person = factories.person(email="anne@chu.invalid", user=factories.UserFactory())
     declaration = declare_interests(person=person, nothing_to_declare=True, source="space")
     declarations.send_declaration_reminders(declaration.valid_until)
     assert len(mailed("anne@chu.invalid")) == 1
