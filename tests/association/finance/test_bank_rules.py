@@ -100,3 +100,88 @@ def test_payment_entered_by_hand_comes_before_the_invoice(days, is_sure):
     payment = replace(INVOICES[0], number="R2025-0001", on=DAY - timedelta(days), is_payment=True)
     [match] = match_transactions([transfer("F2025-0001")], [*INVOICES, payment])
     assert (match.suggestions[0], match.is_sure) == ((payment,), is_sure)
+
+
+def get_match(line, candidates=INVOICES):
+    """Return (the keys of the best suggestion, whether it is sure)."""
+    [match] = match_transactions([line], candidates)
+    return [item.pk for item in match.suggestions[0]], match.is_sure
+
+
+def get_suggested(line, candidates=INVOICES):
+    return [item.pk for (item,) in match_transactions([line], candidates)[0].suggestions]
+
+
+def test_transaction_stored_from_another_format_hides_one_that_shares_a_word_or_names_nobody():
+    stored, other = [transfer("CH DAX")], transfer("CLINIQUE DU PARC")
+    assert get_new_transactions([other, transfer("TRESORERIE DAX")], [], stored) == [other]
+    assert get_new_transactions([transfer("VIREMENT")], [], stored) == []
+
+
+def test_customer_is_recognised_by_any_of_its_names():
+    candidates = [replace(INVOICES[0], names=("Centre hospitalier de Dax", "Hôpital Borda")), *INVOICES[1:]]
+    assert get_match(transfer("HOPITAL BORDA"), candidates) == ([1], True)
+    assert get_suggested(transfer("CLINIQUE BORDA", 100), candidates) == [1]
+
+
+def test_only_sure_matches_compete_and_one_shared_invoice_is_enough():
+    def get_sureness(*lines):
+        return [match.is_sure for match in match_transactions(lines, INVOICES)]
+
+    assert get_sureness(transfer("F2025-0001"), transfer("F2025-0001", 200)) == [True, False]
+    assert get_sureness(transfer("F2025-0003 F2025-0004", 680), transfer("F2025-0004", 180)) == [False, False]
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        (transfer("CH DAX F2025-0001 F2025-0002", 1000), ([1, 2], True)),
+        (transfer("F2025-0001 F2025-0099"), ([1], False)),
+        (transfer("CH DAX POUR CLINIQUE ST ETIENNE", 180), ([4], False)),
+        (transfer("CH DAX", on=INVOICES[0].on), ([1], True)),
+    ],
+)
+def test_match_is_sure_if_every_number_is_known_and_one_customer_is_named(line, expected):
+    assert get_match(line) == expected
+
+
+def test_match_by_name_is_not_sure_if_two_invoices_fit_or_one_was_issued_after_the_transfer():
+    assert get_match(transfer("CH DAX"), [*INVOICES, invoice(6, "Centre hospitalier de Dax")]) == ([1], False)
+    candidates = [INVOICES[2], replace(INVOICES[3], on=DAY + timedelta(1))]
+    assert get_match(transfer("CLINIQUE ST ETIENNE", 680), candidates) == ([3, 4], False)
+
+
+@pytest.mark.parametrize(
+    ("line", "unpaid_amounts", "expected"),
+    [
+        (transfer("F2025-0001", on=DAY + timedelta(7)), [], ([9], True)),
+        (transfer("F2025-0001", on=DAY + timedelta(8)), [], ([9], False)),
+        (transfer("F2025-0001", on=DAY - timedelta(45)), [], ([9], False)),
+        (transfer("F2025-0001", on=DAY - timedelta(46)), [], ([1], False)),
+        (transfer("F2025-0001", 499), [], ([1], False)),
+        (transfer("CH DAX"), [180], ([9], True)),
+        (transfer("CH DAX"), [180, 500], ([9], False)),
+        (transfer("CH DAX F2025-0001"), [500], ([9], True)),
+        (transfer("CH DAX F2025-0006"), [500], ([6], False)),
+        (transfer("CLINIQUE DE DAX"), [], ([2], True)),
+    ],
+)
+def test_payment_entered_by_hand_needs_the_same_amount_a_close_date_and_its_number_or_name(
+    line, unpaid_amounts, expected
+):
+    """Payment 9 has settled invoice 1, and its customer may have other unpaid invoices."""
+    payment = replace(INVOICES[0], pk=9, number="R2025-0001", on=DAY, is_payment=True)
+    unpaid = [invoice(rank, *payment.names, amount) for rank, amount in enumerate(unpaid_amounts, start=6)]
+    assert get_match(line, [replace(INVOICES[0], amount=0), INVOICES[1], *unpaid, payment]) == expected
+
+
+@pytest.mark.parametrize(("amount", "ranks"), [(180, [4, 3]), (900, [3, 4]), (901, [3])])
+def test_similar_names_are_suggested_same_amount_first_unless_the_transfer_is_far_larger(amount, ranks):
+    assert get_suggested(transfer("TRESORERIE ETIENNE", amount)) == ranks
+
+
+@pytest.mark.parametrize(("count", "suggested"), [(6, 6), (7, 0)])
+def test_invoices_that_share_only_the_amount_are_suggested_if_they_are_few(count, suggested):
+    assert (
+        len(get_suggested(transfer("VIR"), [invoice(rank, "CH Pau") for rank in range(count)])) == suggested
+    )

@@ -1,5 +1,6 @@
 """Proxy validity, compared with a brute-force count for up to six members."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -9,6 +10,7 @@ from association.governance.meetings.rules.proxies import (
     ProxyRule,
     RollMember,
     UncountedReason,
+    choose_blank_proxy_holders,
     get_proxy_denial_reason,
     partition_proxies,
 )
@@ -66,3 +68,67 @@ def test_proxy_cannot_be_subdelegated():
     counted, uncounted = partition_proxies(ROLL, {"c"}, [GivenProxy("a", "b"), GivenProxy("b", "c")], ONE)
     assert counted == [GivenProxy("b", "c")]
     assert uncounted == [(GivenProxy("a", "b"), UncountedReason.HOLDER_ABSENT)]
+
+
+#: « x » has no vote, and « z » is not on the roll.
+WIDER_ROLL = ROLL | {"x": RollMember("x", 1, vote_weight=0)}
+
+
+@pytest.mark.parametrize(
+    ("giver", "holder", "present", "reason"),
+    [
+        ("b", None, "a", UncountedReason.BLANK),
+        ("b", "b", "a", UncountedReason.SELF),
+        ("b", "c", "bc", UncountedReason.GIVER_PRESENT),
+        ("x", "c", "c", UncountedReason.GIVER_WITHOUT_VOTE),
+        ("z", "c", "c", UncountedReason.GIVER_WITHOUT_VOTE),
+        ("b", "x", "x", UncountedReason.HOLDER_WITHOUT_VOTE),
+        ("b", "z", "z", UncountedReason.HOLDER_WITHOUT_VOTE),
+        ("e", "a", "a", UncountedReason.COLLEGE),
+        ("b", "a", "a", UncountedReason.CAP),
+    ],
+)
+def test_uncounted_proxy_comes_with_its_first_obstacle(giver, holder, present, reason):
+    earlier, proxy = GivenProxy("d", "a"), GivenProxy(giver, holder)
+    assert partition_proxies(WIDER_ROLL, {"a", *present}, [earlier, proxy], ONE) == (
+        [earlier],
+        [(proxy, reason)],
+    )
+
+
+@pytest.mark.parametrize(
+    ("giver", "holder", "rule", "reason"),
+    [
+        ("b", None, ONE, None),
+        ("b", None, ProxyRule(cap=0, same_college=False), ProxyDenialReason.NONE_ALLOWED),
+        ("x", "a", ONE, ProxyDenialReason.GIVER),
+        ("z", "a", ONE, ProxyDenialReason.GIVER),
+        ("b", "x", ONE, ProxyDenialReason.HOLDER),
+        ("b", "z", ONE, ProxyDenialReason.HOLDER),
+        ("b", "e", ONE, ProxyDenialReason.COLLEGE),
+        ("b", "e", ProxyRule(cap=1, same_college=False), None),
+    ],
+)
+def test_proxy_is_given_only_between_voting_members_as_the_statutes_allow(giver, holder, rule, reason):
+    assert get_proxy_denial_reason(WIDER_ROLL, [], GivenProxy(giver, holder), rule) == reason
+
+
+def test_blank_proxies_go_in_turn_to_the_eligible_attendee_who_holds_the_fewest():
+    blank = [GivenProxy(giver, None) for giver in "cde"]
+    assert choose_blank_proxy_holders(ROLL, "ab", blank, ProxyRule(2, same_college=True)) == {
+        "c": "a",
+        "d": "b",
+    }
+
+
+@pytest.mark.parametrize(
+    ("proxy", "present", "holders"),
+    [
+        (GivenProxy("c", "b", auto_assigned=True), "a", {"c": "a"}),
+        (GivenProxy("c", "b", auto_assigned=True), "ab", {}),
+        (GivenProxy("c", "b"), "a", {}),
+        (GivenProxy("c", None), "ac", {}),
+    ],
+)
+def test_proxy_is_assigned_only_if_its_giver_is_absent_and_chose_no_holder(proxy, present, holders):
+    assert choose_blank_proxy_holders(ROLL, present, [proxy], ONE) == holders

@@ -140,3 +140,24 @@ def test_explanation_figures_add_up():
 )
 def test_explanation_wording_for_each_kind_of_quorum_rule(members, present, rule, expected):
     assert read(members, present, rule=rule) == expected
+
+
+def test_quorum_per_college_needs_every_college_but_not_the_ex_officio_seats():
+    roll = [RollMember(1, "H"), RollMember(2, "L"), RollMember(3, None)]
+    rule = QuorumRule(RequiredFraction(1, 4), per_college=True)
+    reached = [
+        compute_quorum(roll, present, [], rule=rule, proxies=TWO).reached for present in ({1, 2}, {1, 3})
+    ]
+    assert reached == [True, False]
+
+
+def test_member_who_voted_ahead_is_represented_and_attendee_without_a_vote_is_not_counted():
+    roll = [RollMember(1, "H"), RollMember(2, "H"), RollMember(3, "H", vote_weight=0)]
+    count = compute_quorum(roll, {1, 3}, [], rule=QUARTER, proxies=TWO, written=[1, 2]).whole
+    assert (count.present, count.represented, count.entitled) == (1, 1, 2)
+
+
+def test_written_consultation_is_explained_by_who_took_part():
+    rule = QuorumRule(RequiredFraction(1, 4), is_consultation=True)
+    result = compute_quorum([RollMember(1, "H")], {1}, [], rule=rule, proxies=TWO)
+    assert "1 a pris part au vote" in explain_quorum(result, rule=rule, names=NAMES)

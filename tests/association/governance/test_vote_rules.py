@@ -8,16 +8,19 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from association.governance.bodies.rules.shares import RequiredFraction
+from association.governance.meetings.rules.proxies import ProxyRule, RollMember
 from association.governance.votes.redo_result import allocate_list_seats
 from association.governance.votes.rules.decisions import BallotOutcome, decide_outcome
-from association.governance.votes.rules.elections import absolute_majority, elect
-from association.governance.votes.rules.electorate import get_electorate
+from association.governance.votes.rules.elections import ElectionResult, absolute_majority, elect
+from association.governance.votes.rules.electorate import VotingRight, get_electorate
 from association.governance.votes.rules.majorities import MajorityBase, MajorityRule
-from association.governance.votes.rules.seat_allocation import allocate_seats
+from association.governance.votes.rules.seat_allocation import ElectionMethod, allocate_seats
 from association.governance.votes.rules.secrecy import (
+    ALL_VOTERS_LABEL,
     MIN_VOTERS_FOR_SECRECY,
     can_publish_per_ballot_box,
     get_publishable_tallies,
+    get_secrecy_warning,
     group_into_ballot_boxes,
 )
 from association.governance.votes.rules.tallies import (
@@ -251,3 +254,103 @@ def test_an_urn_holds_votes_of_one_weight_and_hides_small_colleges(room, rule, s
 def test_impossible_tally_requires_recount(counted_tally, max_choices, expected):
     error = get_tally_error(counted_tally, remaining_electors=6, max_choices=max_choices)
     assert error is None if expected is None else expected in error
+
+
+def test_tie_for_the_last_seat_leaves_only_that_seat_unfilled():
+    assert elect({"a": 5, "b": 3, "c": 3}, seats=2) == ElectionResult(("a",), ("b", "c"), 1)
+
+
+def test_lists_without_any_vote_get_no_seat():
+    assert not allocate_seats({"a": 0, "b": 0}, seats=2, method=ElectionMethod.REMAINDER).won
+
+
+def test_only_the_members_of_a_college_elect_its_representatives():
+    roll = [RollMember(1, "H"), RollMember(2, "L")]
+    electorate = get_electorate(roll, {1, 2}, [], proxies=ProxyRule(1, same_college=False), colleges={"L"})
+    assert [vote.member.key for vote in electorate] == [2]
+
+
+@pytest.mark.parametrize(
+    ("share", "label"),
+    [
+        (RequiredFraction(2, 3), "deux tiers"),
+        (RequiredFraction(1, 2, strict=True), "plus de la moitié"),
+        (RequiredFraction(1, 3, strict=True), "plus d’un tiers"),
+    ],
+)
+def test_strict_majority_is_described_as_more_than_its_share(share, label):
+    assert MajorityRule(share, MajorityBase.CAST).fraction_label == label
+
+
+def test_tallies_add_up_blank_and_void_ballots():
+    assert Tally(5, 1, 2, {FOR: 2}) + Tally(4, 2, 1, {FOR: 1}) == Tally(9, 3, 3, {FOR: 3})
+
+
+def test_count_may_be_complete_and_all_blank_but_gives_no_candidate_more_than_the_valid_ballots():
+    assert get_tally_error(Tally(3, blank=3), remaining_electors=3, max_choices=1) is None
+    error = get_tally_error(Tally(3, votes={"a": 4, "b": 1}), remaining_electors=3, max_choices=2)
+    assert error.startswith("Un candidat a plus de voix")
+
+
+@pytest.mark.parametrize(
+    ("groups", "secret", "names"),
+    [
+        ([("H", 1, 5), ("L", 1, 5)], False, [ALL_VOTERS_LABEL]),
+        ([("H", 2, 5), ("L", 1, 4)], False, ["Hôpitaux", "Libéraux"]),
+        ([("H", 2, 5), ("L", 1, 5)], True, ["Hôpitaux", "Libéraux"]),
+        (
+            [("H", 2, 5), ("L", 1, 4)],
+            True,
+            [f"{ALL_VOTERS_LABEL}, {weight} voix chacun" for weight in (2, 1)],
+        ),
+    ],
+)
+def test_colleges_vote_apart_if_their_weights_differ_and_secrecy_allows(groups, secret, names):
+    votes = [
+        VotingRight(RollMember(0, college, weight), 0)
+        for college, weight, size in groups
+        for _ in range(size)
+    ]
+    boxes, _ = group_into_ballot_boxes(votes, {"H": "Hôpitaux", "L": "Libéraux"}, secret=secret)
+    assert [box.name for box in boxes] == names
+
+
+@pytest.mark.parametrize(
+    ("people_by_weight", "warning"),
+    [
+        ({1: 5, 2: 5}, "Le décompte des voix sera publié"),
+        ({1: 4, 5: 1}, "Un membre a plus de voix que tous les autres"),
+        ({1: 5, 5: 1}, "Seul le résultat sera publié"),
+        ({1: 11, 4: 1}, "Seul le résultat sera publié"),
+        ({2: 20, 3: 1}, "Seul le résultat sera publié"),
+        ({1: 12, 3: 1, 4: 1}, "si la minorité réunit au moins 8 voix"),
+    ],
+)
+def test_secrecy_warning_announces_what_will_be_published(people_by_weight, warning):
+    assert warning in get_secrecy_warning([BallotBox("", *pair) for pair in people_by_weight.items()])
+
+
+def test_equal_weights_need_no_secrecy_warning():
+    assert get_secrecy_warning([BallotBox("", 2, 3), BallotBox("", 2, 1)]) == ""
+
+
+def split(for_, against):
+    return Tally(for_ + against, votes={FOR: for_, AGAINST: against})
+
+
+@pytest.mark.parametrize(
+    ("counts", "published"),
+    [
+        ([(1, split(3, 0))], [("Urne", split(3, 0))]),
+        ([(1, split(3, 2)), (2, split(2, 3))], [("Urne", split(3, 2)), ("Urne", split(2, 3))]),
+        ([(2, split(3, 2)), (2, split(2, 2))], [(ALL_VOTERS_LABEL, split(5, 4))]),
+        ([(1, split(3, 2)), (2, split(4, 1))], [(f"{ALL_VOTERS_LABEL}, en voix", split(11, 4))]),
+        ([(1, split(6, 6)), (4, split(1, 0))], [(f"{ALL_VOTERS_LABEL}, en voix", split(10, 6))]),
+        ([(1, split(7, 5)), (4, split(1, 0))], []),
+        ([(1, Tally(12, votes={"a": 12, "b": 6})), (4, Tally(1, votes={"a": 1}))], []),
+    ],
+)
+def test_secret_ballot_is_published_in_the_finest_detail_that_hides_each_vote(counts, published):
+    boxes = [BallotBox("Urne", weight, tally.ballots) for weight, tally in counts]
+    shown = get_publishable_tallies(boxes, [tally for _, tally in counts])
+    assert [(box.name, tally) for box, tally in shown] == published

@@ -1,5 +1,6 @@
 """Tests of the rules for pro rata dues and vote suspension."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 
@@ -9,7 +10,11 @@ from hypothesis import strategies as st
 
 from association.membership.dues.rules import (
     ArrearsRule,
+    DueAccount,
+    DueImportResult,
+    ImportedDue,
     UnpaidDue,
+    compare_imported_due,
     evaluate_voting_right,
     prorate,
 )
@@ -72,3 +77,78 @@ def test_longer_grace_period_never_suspends_vote(overdue, grace):
 def test_amounts_use_french_formatting():
     assert euros(Decimal("1250")) == "1\u202f250,00 €"
     assert round_to_cents(0.30000000000000004) == Decimal("0.30")
+
+
+def test_due_is_overdue_from_the_day_after_its_deadline_and_suspends_only_if_the_statutes_say_so():
+    rule, day_after = ArrearsRule(suspends=True), OWED.due_on + timedelta(days=1)
+    assert evaluate_voting_right([OWED], rule, OWED.due_on).overdue == []
+    assert not evaluate_voting_right([OWED], rule, day_after).may_vote
+    right = evaluate_voting_right([OWED], ArrearsRule(), day_after)
+    assert (right.may_vote, right.overdue) == (True, [OWED])
+
+
+def day(offset):
+    return TODAY + timedelta(days=offset)
+
+
+def compare(recorded, college_rate=Decimal(600), **row):
+    return compare_imported_due(
+        recorded, ImportedDue(**row), college_rate=college_rate, payment_days=30, today=TODAY
+    )
+
+
+PREPARED = DueAccount(Decimal(500))
+CALLED = DueAccount(Decimal(500), paid=Decimal(100), called_on=day(-60), due_on=day(-10))
+
+
+@pytest.mark.parametrize(
+    ("recorded", "row", "expected"),
+    [
+        # The amount, then the dates of the call and of the deadline, then the payment and its date.
+        (None, {}, (600,)),
+        (PREPARED, {}, (500,)),
+        (PREPARED, {"amount": 400}, (400,)),
+        (None, {"amount": 0, "called_on": day(-9)}, (0,)),
+        (None, {"called_on": TODAY}, (600, TODAY, day(30))),
+        (None, {"called_on": day(-9), "due_on": day(-9)}, (600, day(-9), day(-9))),
+        (None, {"settled": True}, (600, TODAY, day(30), 600, TODAY)),
+        (None, {"paid_on": day(-9)}, (600, day(-9), day(21), 600, day(-9))),
+        (
+            None,
+            {"paid": 200, "paid_on": day(-9), "due_on": day(-20)},
+            (600, day(-20), day(-20), 200, day(-9)),
+        ),
+        (CALLED, {}, (500, day(-60), day(-10))),
+        (
+            CALLED,
+            {"amount": 500, "called_on": day(-60), "due_on": day(-10), "paid": 100},
+            (500, day(-60), day(-10)),
+        ),
+        (CALLED, {"paid": 500}, (500, day(-60), day(-10), 400, TODAY)),
+        (replace(CALLED, amount=0, paid=0), {}, (0, day(-60), day(-10))),
+    ],
+)
+def test_imported_row_completes_the_due_without_overwriting_what_is_recorded(recorded, row, expected):
+    assert compare(recorded, **row) == DueImportResult(*expected)
+
+
+@pytest.mark.parametrize(
+    ("recorded", "row", "message"),
+    [
+        (None, {"college_rate": None, "paid": 100}, "Indiquez le montant"),
+        (CALLED, {"amount": 400}, "déjà appelée ou réduite"),
+        (replace(PREPARED, is_reduced=True), {"amount": 400}, "déjà appelée ou réduite"),
+        (CALLED, {"called_on": day(-59)}, "L’appel est enregistré au 16/04/2026"),
+        (CALLED, {"due_on": day(-9)}, "L’échéance est enregistrée au 05/06/2026"),
+        (None, {"due_on": day(9)}, "précisez aussi la date de l’appel"),
+        (None, {"called_on": day(1)}, "La date de l’appel ne peut pas être dans le futur"),
+        (None, {"called_on": day(-9), "due_on": day(-10)}, "ne peut pas précéder"),
+        (CALLED, {"paid": 99}, "ont déjà été reçus"),
+        (CALLED, {"paid_on": day(1)}, "La date du paiement ne peut pas être dans le futur"),
+        (CALLED, {"paid": 501}, "Le paiement dépasse les 500"),
+        (replace(CALLED, written_off=Decimal(50)), {"paid": 451}, "Le paiement dépasse les 450"),
+    ],
+)
+def test_imported_row_that_contradicts_the_due_is_rejected_with_one_reason(recorded, row, message):
+    [error] = compare(recorded, **row).errors
+    assert message in error

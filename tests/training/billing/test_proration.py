@@ -1,0 +1,15 @@
+"""The share of a price that is due for the hours attended."""
+
+from decimal import Decimal
+
+import pytest
+
+from training.billing.rules import prorate
+
+
+@pytest.mark.parametrize(
+    ("attended", "planned", "due"),
+    [(0, 7, "0"), (2, 7, "28.57"), (7, 7, "100"), (8, 7, "100"), (0, 0, "100")],
+)
+def test_price_is_prorated_to_the_cent_and_never_exceeded(attended, planned, due):
+    assert prorate(Decimal(100), Decimal(attended), Decimal(planned)) == Decimal(due)
