@@ -31,21 +31,27 @@ def get_user_submissions(user: User) -> QuerySet[Submission]:
     )
 
 
+def get_user_report_deliveries(user: User) -> QuerySet[EditionDelivery]:
+    """Return the deliveries of published reports to the organisations that a user represents."""
+    deliveries = EditionDelivery.objects.filter(
+        organisation__in=Organisation.objects.represented_by(user).values("pk"),
+        edition__kind=Edition.Kind.REPORT,
+        edition__published_on__isnull=False,
+    )
+    return (
+        deliveries.select_related("edition", "organisation")
+        .defer("page", "edition__content")
+        .order_by("-edition__year", "pk")
+    )
+
+
 class DataAndReportsView(PersonalAreaMixin, TemplateView):
     title = "Données et rapports"
     template_name = "observatory/espace/data.html"
 
     def get_context_data(self, **kwargs):
         user = self.request.user
-        sent = EditionDelivery.objects.filter(
-            organisation__in=Organisation.objects.represented_by(user).values("pk"),
-            edition__kind=Edition.Kind.REPORT,
-            edition__published_on__isnull=False,
-        )
-        sent = sent.select_related("edition", "organisation").defer("page", "edition__content")
-        latest = {
-            (row.edition.year, row.organisation_id): row for row in sent.order_by("-edition__year", "pk")
-        }
+        latest = {(row.edition.year, row.organisation_id): row for row in get_user_report_deliveries(user)}
         return super().get_context_data(**kwargs) | {
             "returns": [(row, SubmissionLink(row, user.person).path) for row in get_user_submissions(user)],
             "observatory": ObservatoryPage.address(),

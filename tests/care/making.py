@@ -1,6 +1,6 @@
 """Test factories for tumour boards, facilities and directory contacts."""
 
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from django.utils import timezone
 
@@ -23,6 +23,7 @@ from care.models import (
     Change,
     DirectoryContact,
     DirectorySettings,
+    Entry,
     FacilitiesPage,
     HelpPage,
     TumorBoard,
@@ -38,6 +39,11 @@ MENDE = {"city": "Mende", "postcode": "48000", "department_id": "48"}
 def at(*when):
     """Return an aware datetime in French local time."""
     return timezone.make_aware(datetime(*when))  # noqa: DTZ001
+
+
+def day(offset):
+    """Return the date that is `offset` days after today."""
+    return factories.today() + timedelta(days=offset)
 
 
 def pages(home):
@@ -91,6 +97,31 @@ def values(
         "code": BoardCode.objects.get(code=code).pk,
         "quorum": parse_quorum(quorum),
     } | others
+
+
+def entry(model=TumorBoard, organisation=None, sites=(), **fields):
+    """Insert a validated entry directly, which is much quicker than through the services."""
+    slug = f"fiche-{Entry.objects.count()}"
+    defaults = {"title": slug, "validated_on": LONG_AGO}
+    if model is CareService:
+        defaults["kind"] = "soins-de-support"
+    new_entry = model.objects.create(
+        directory=model._meta.model_name,
+        slug=slug,
+        organisation=organisation or facility(),
+        **defaults | fields,
+    )
+    if sites:
+        new_entry.sites.set(TumourSite.objects.filter(code__in=sites))
+    return new_entry
+
+
+def unlisted_entries(model=TumorBoard, organisation=None, **fields):
+    """Insert the entries that no directory may list: one that is not validated, and one that closed today."""
+    return [
+        entry(model, organisation, **fields | reason)
+        for reason in ({"validated_on": None}, {"closed_on": day(0)})
+    ]
 
 
 def draft(*args, **fields):
@@ -153,8 +184,8 @@ def fresh(entry):
     return type(entry).objects.get(pk=entry.pk)
 
 
-def session(board, *day):
-    return board.sessions.get(planned_on=date(*day))
+def session(board, *when):
+    return board.sessions.get(planned_on=date(*when))
 
 
 def days_held(board, year, month):

@@ -1,0 +1,219 @@
+"""Which figures and reports count, which the site shows, and which a user of Mon espace may see."""
+
+from datetime import date
+
+import pytest
+
+from observatory.espace import get_user_report_deliveries, get_user_submissions
+from observatory.models import (
+    Collection,
+    Cycle,
+    Edition,
+    Extract,
+    FortnightTotal,
+    Indicator,
+    IndicatorValue,
+    Lesson,
+    MeetingCount,
+    ObservatoryPage,
+    PracticeAudit,
+    PracticeMeasure,
+    Sentinel,
+    Submission,
+)
+from observatory.reports.public_views import ReportRequestView
+from observatory.reports.services.deliveries import MemberReportLink
+from observatory.search import get_edition_entries
+from observatory.uploads import espace as uploads_espace
+from observatory.uploads import views as uploads_views
+from tests import factories
+from tests.care import making as care
+from tests.care.making import LONG_AGO, day, facility
+from tests.public_site import reserve
+from tests.routes import filter_found, get_route_context, make_request
+
+pytestmark = pytest.mark.django_db
+
+
+def edition(year=2025, number=1, kind="rapport", published=True):
+    content = {"title": f"{kind} {year} v{number}", "headlines": [], "chapters": [], "annexes": []}
+    return Edition.objects.create(
+        kind=kind, year=year, number=number, content=content, published_on=day(0) if published else None
+    )
+
+
+def extract():
+    return Extract.objects.create(first_on=LONG_AGO, last_on=LONG_AGO, meetings=0, cases=0)
+
+
+def submission(organisation=None, **fields):
+    collection = Collection.objects.create(
+        title=Collection.objects.count(), year=2025, due_on=day(0), closed_on=fields.pop("closed_on", None)
+    )
+    return collection.submissions.create(organisation=organisation or facility(), **fields)
+
+
+def test_edition_is_superseded_only_by_a_later_published_one_of_its_kind_and_year():
+    corrected = edition()
+    edition(number=2)
+    edition(number=3, published=False)
+    edition(number=4, kind="tableau")
+    edition(2024, number=4)
+    assert {row for row in Edition.objects.with_superseded() if row.superseded} == {corrected}
+
+
+def test_site_lists_and_serves_only_published_editions(site):
+    page = ObservatoryPage.objects.get()
+    corrected, latest, draft = edition(), edition(number=2), edition(number=3, published=False)
+    editions = [corrected, latest, draft]
+    assert list(get_route_context(page)["editions"]) == [latest]
+    assert set(get_route_context(page, "rapports/")["page_obj"]) == {corrected, latest}
+    assert filter_found(lambda row: get_route_context(page, f"rapports/{row.pk}/"), editions) == {
+        corrected,
+        latest,
+    }
+    assert [get_route_context(page, f"rapports/{row.pk}/")["later"] for row in editions[:2]] == [latest, None]
+    assert not filter_found(lambda row: page.edition_file(make_request(), row.pk, "pdf"), [draft])
+
+
+def test_published_edition_is_searchable_and_can_be_requested_while_the_observatory_is_public(site):
+    editions = [edition(), edition(number=2), edition(number=3, published=False)]
+    ids = [row.pk for row in editions]
+    edition(2024)
+    assert [entry.title for entry in get_edition_entries(ids)] == ["rapport 2025 v2"]
+    assert filter_found(ReportRequestView().load_object, ids) == set(ids[:2])
+    reserve(ObservatoryPage.objects.get())
+    assert list(get_edition_entries(ids)) == []
+    assert not filter_found(ReportRequestView().load_object, ids)
+
+
+def test_site_lists_and_serves_only_published_syntheses(site):
+    page = ObservatoryPage.objects.get()
+    published = Cycle.objects.create(opened_on=day(-14), published_on=day(0))
+    draft = Cycle.objects.create(opened_on=day(0))
+    assert get_route_context(page)["synthesis"] == published
+    assert list(get_route_context(page, "sentinelles/")["page_obj"]) == [published]
+    served = filter_found(lambda row: get_route_context(page, f"sentinelles/{row.pk}/"), [published, draft])
+    assert served == {published}
+
+
+@pytest.mark.parametrize(
+    ("compliant_count", "sample", "has_sample"),
+    [(4, 50, False), (5, 50, True), (45, 50, True), (46, 50, False)],
+)
+def test_audit_result_is_published_without_a_sample_that_reveals_fewer_than_five_cases(
+    compliant_count, sample, has_sample
+):
+    result = PracticeMeasure(compliant_count=compliant_count, sample=sample).public_result
+    assert result.startswith(f"{2 * compliant_count}\u00a0%")
+    assert (str(sample) in result) is has_sample
+
+
+def test_audit_of_fewer_than_five_cases_publishes_no_result():
+    assert PracticeMeasure(compliant_count=4, sample=4).public_result == "Trop peu de dossiers"
+    assert PracticeMeasure(compliant_count=5, sample=5).public_result.startswith("100")
+
+
+def test_representative_gets_the_published_reports_sent_to_their_organisation():
+    user, report = factories.UserFactory(), edition()
+    own = factories.representative(factories.person(user=user)).organisation
+    delivery = report.deliveries.create(to="member", organisation=own)
+    of_other_member = report.deliveries.create(to="member", organisation=facility())
+    dashboard = edition(kind="tableau").deliveries.create(to="member", organisation=own)
+    edition(2024, published=False).deliveries.create(to="member", organisation=own)
+    report.deliveries.create(to="request", address="curieux@exemple.invalid")
+    assert list(get_user_report_deliveries(user)) == [delivery]
+    assert set(MemberReportLink.get_queryset()) == {delivery, of_other_member, dashboard}
+
+
+def test_contact_sees_the_submissions_of_their_organisation_and_of_its_sites():
+    hospital = facility()
+    own = {submission(hospital), submission(facility(kind="site", parent=hospital))}
+    submission()
+    assert set(get_user_submissions(care.secretary(hospital))) == own
+
+
+def test_contact_uploads_for_their_own_validated_boards_and_staff_for_all_validated_boards():
+    own, other = care.entry(), care.entry()
+    care.entry(organisation=own.organisation, validated_on=None)
+    request = make_request(care.secretary(own.organisation))
+    assert set(uploads_espace.UploadCountsView(request=request).get_allowed_boards()) == {own}
+    assert set(uploads_views.UploadCountsView(request=request).get_allowed_boards()) == {own, other}
+
+
+def test_submission_is_pending_while_it_is_to_send_and_its_collection_is_open():
+    pending = {submission(), submission(state="sent_back")}
+    for reason in ({"state": "submitted"}, {"state": "validated"}, {"closed_on": day(0)}):
+        submission(**reason)
+    assert set(Submission.objects.pending()) == pending
+
+
+def test_sentinel_is_in_office_until_their_term_ends_they_leave_or_their_organisation_closes():
+    def sentinel(organisation=None, person=None, start_on=LONG_AGO, **fields):
+        return Sentinel.objects.create(
+            organisation=organisation or facility(),
+            person=person or factories.person(),
+            start_on=start_on,
+            **fields,
+        )
+
+    new, lasting = sentinel(start_on=day(0)), {sentinel(end_on=day(1)), sentinel(facility(closed_on=day(1)))}
+    until_yesterday = {sentinel(end_on=day(0)), sentinel(facility(closed_on=day(0)))}
+    sentinel(person=factories.person(departed_on=day(-9)))
+    assert set(Sentinel.objects.in_office()) == {new, *lasting}
+    assert set(Sentinel.objects.in_office(day(-1))) == lasting | until_yesterday
+
+
+def test_only_the_latest_cycle_accepts_answers_until_its_figures_are_frozen():
+    assert Cycle.objects.current() is None
+    _, latest = (Cycle.objects.create(opened_on=day(offset)) for offset in (-14, 0))
+    assert Cycle.objects.current() == latest
+    Cycle.objects.filter(pk=latest.pk).update(figures={"answers": 3})
+    assert Cycle.objects.current() is None
+
+
+def test_self_evaluation_lists_the_current_actions_about_ended_audits_and_public_indicators():
+    def lesson(action="Former", **fields):
+        return Lesson.objects.create(action=action, **{"noted_on": date(2025, 6, 1)} | fields)
+
+    ended, later = (
+        PracticeAudit.objects.create(ended_on=on) for on in (date(2025, 12, 31), date(2026, 1, 1))
+    )
+    public, internal = (Indicator.objects.create(code=f"essai.{flag}", public=flag) for flag in (1, 0))
+    listed = [
+        lesson(audit=ended, done_on=date(2025, 1, 1)),
+        lesson(indicator=public, noted_on=date(2026, 12, 31)),
+    ]
+    lesson(audit=later)
+    lesson(audit=ended, action="")
+    lesson(audit=ended, done_on=date(2024, 12, 31))
+    lesson(indicator=internal)
+    lesson(indicator=public, noted_on=date(2027, 1, 1))
+    assert list(Lesson.objects.for_self_evaluation(2025)) == listed
+
+
+def test_corrected_value_is_not_current():
+    values = Indicator.objects.create(code="essai").values
+    correction = values.create(year=2025, numerator=2, corrects=values.create(year=2025, numerator=1))
+    assert list(IndicatorValue.objects.current()) == [correction]
+
+
+def test_meetings_and_totals_overlap_a_period_if_they_have_a_day_in_it_and_are_not_replaced():
+    def count(on, until=None, **fields):
+        return MeetingCount.objects.create(on=on, until=until, **source, **fields)
+
+    source = {"board": care.entry(), "extract": extract()}
+    overlapping = {count(day(0)), count(day(9)), count(day(-365), until=day(0))}
+    count(day(-1))
+    count(day(10))
+    count(day(-30), until=day(-1))
+    count(day(5), replaced_by=extract())
+    assert set(MeetingCount.objects.overlapping(day(0), day(9))) == overlapping
+
+
+def test_fortnight_is_delivered_if_its_total_is_complete_and_not_replaced():
+    total = {"board": care.entry(), "extract": extract(), "days": 0, "is_complete": True}
+    delivered = FortnightTotal.objects.create(fortnight=1, **total)
+    FortnightTotal.objects.create(fortnight=2, **total | {"is_complete": False})
+    FortnightTotal.objects.create(fortnight=3, replaced_by=extract(), **total)
+    assert list(FortnightTotal.objects.delivered()) == [delivered]
