@@ -75,36 +75,30 @@ def test_results_are_sorted_by_open_to_all_then_free_nearby_then_distance(client
     assert len(search_titles(client, "pour=x&type=x&departement=x&page=x&commune=x")) == 6
 
 
-@pytest.mark.parametrize(
-    "typed",
-    [
+def test_help_page_shows_emergency_numbers_and_no_advice_whatever_is_typed(client):
+    making.service(care="activite-physique")
+    for typed in [
         "",
         "essoufflée et fatiguée, douleur dans la poitrine",
         "je crache du sang",
         "39 de température et très fatiguée",
         "ma mère va mourir",
         "garder mes enfants",
-    ],
-)
-def test_help_page_shows_emergency_numbers_and_no_advice_whatever_is_typed(client, typed):
-    making.service(care="activite-physique")
-    page = client.get("/aide/", {"besoin": typed} if typed else {}).text
-    assert page.index('href="tel:15"') < page.index('href="tel:3114"') < page.index("<h1")
-    assert page.count('href="tel:3114"') == 1 and 'class="alert' not in page[page.index("<main") :]
+    ]:
+        page = client.get("/aide/", {"besoin": typed} if typed else {}).text
+        assert page.index('href="tel:15"') < page.index('href="tel:3114"') < page.index("<h1"), typed
+        assert page.count('href="tel:3114"') == 1 and 'class="alert' not in page[page.index("<main") :], typed
 
 
-@pytest.mark.parametrize(
-    ("contacts", "numbers"),
-    [
+def test_empty_result_gives_the_number_of_the_network_and_of_cancer_info(client):
+    for contacts, numbers in [
         ({"phone": "", "helpline_number": ""}, []),
         ({"phone": "0536490001", "helpline_number": ""}, ["+33536490001"]),
         ({"phone": "0536490001", "helpline_number": "0536490002"}, ["+33536490002"]),
-    ],
-)
-def test_empty_result_gives_the_number_of_the_network_and_of_cancer_info(client, contacts, numbers):
-    NetworkSettings.objects.update_or_create(defaults=contacts)
-    page = client.get("/aide/?besoin=mon+bras+a+gonflé").text
-    assert re.findall(r'class="button" href="tel:([^"]+)"', page) == [*numbers, "0805123124"]
+    ]:
+        NetworkSettings.objects.update_or_create(defaults=contacts)
+        page = client.get("/aide/?besoin=mon+bras+a+gonflé").text
+        assert re.findall(r'class="button" href="tel:([^"]+)"', page) == [*numbers, "0805123124"], contacts
 
 
 @pytest.mark.parametrize(
@@ -134,14 +128,15 @@ def test_site_search_always_shows_emergency_numbers_and_links_to_help(client):
     assert 'href="/aide/?pour=image"' in client.get("/recherche/?q=je+perd+mes+cheveux").text
 
 
-@pytest.mark.parametrize(
-    ("typed", "offered"),
-    [("mande", "Mende (48000)"), ("a coté de mende", "Mende (48000)"), ("barjac", "Barjac (48000)")],
-)
-def test_misspelt_town_offers_suggestions(client, typed, offered):
+def test_misspelt_town_offers_suggestions(client):
     making.service()
-    for path in ("/aide/", "/etablissements/"):
-        assert offered in client.get(path, {"commune": typed}).text
+    for typed, offered in [
+        ("mande", "Mende (48000)"),
+        ("a coté de mende", "Mende (48000)"),
+        ("barjac", "Barjac (48000)"),
+    ]:
+        for path in ("/aide/", "/etablissements/"):
+            assert offered in client.get(path, {"commune": typed}).text, typed
 
 
 def test_coverage_map_shows_the_chosen_care_and_accounts_for_every_inhabitant(staff_client):

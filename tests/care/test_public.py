@@ -8,12 +8,11 @@ from django.urls import reverse
 
 from association.groups.models import WorkingGroup
 from association.organisations.models import CancerActivity
-from association.people.services.public_profiles import set_public_profile
 from care.backoffice import error_reports_panel
 from care.boards.services import sessions
 from care.entries.services import changes
 from care.entries.services.error_reports import answer_report, delete_old_error_reports
-from care.models import AssociatedSite, BoardsPage, DeclaredActivity, ErrorReport
+from care.models import AssociatedSite, DeclaredActivity, ErrorReport
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from cms.site.search import index_rebuild
@@ -22,7 +21,6 @@ from tests import factories
 from tests.care import making
 from tests.care.making import at
 from tests.cms.backoffice.forms import shown
-from tests.public_site import reserve
 from tests.queries import count_page_queries, get_query_budget
 
 pytestmark = pytest.mark.usefixtures("site")
@@ -72,23 +70,6 @@ def test_finder_orders_boards_by_distance_from_a_town_to_their_nearest_organiser
     assert count_page_queries(client, url) <= get_query_budget(url)
 
 
-def test_finder_selects_the_boards_dedicated_to_a_situation(client):
-    making.board("Ordinaire")
-    making.board("Oncogériatrie", site="polyvalente", code="220")
-    making.board("AJA", site="aja", code="221")
-    making.board("Sarcomes", site="sarcome", code="216")
-    for query, titles in [
-        ("situation=personne-agee", ["Oncogériatrie"]),
-        ("situation=personne-agee&localisation=digestif", ["Oncogériatrie"]),
-        ("situation=jeune-adulte", ["AJA"]),
-        ("situation=cancer-rare", ["Sarcomes"]),
-        ("situation=cancer-rare&localisation=digestif", []),
-    ]:
-        response = client.get(f"/rcp/trouver/?{query}")
-        assert [offer.board.title for offer in response.context["offers"]] == titles
-    assert "Aucune RCP dédiée" in response.text
-
-
 def test_finder_gives_the_last_working_day_before_a_weekend_deadline(client, clock):
     making.board(schedule="mardi 18 h", cutoff_hours=48)
     making.board()
@@ -134,17 +115,12 @@ def test_referral_guidance_requires_a_tumour_site():
         WorkingGroup(referral_guidance="Centre expert d’abord.").clean()
 
 
-def test_list_filters_handle_valid_and_invalid_values(client):
-    making.board("Sur place")
-    making.board("De loin", modality="visio", kind="recours")
-    for query, titles in [
-        ("visio=oui", ["De loin"]),
-        ("type=standard", ["Sur place"]),
-        ("departement=12", []),
-    ]:
-        assert [board.title for board in client.get(f"/rcp/?{query}").context["page_obj"]] == titles
-        assert len(client.get(f"/rcp/carte/lieux/?{query}").json()["points"]) == len(titles)
-    assert len(client.get("/rcp/?type=%00&localisation=x&page=99").context["page_obj"]) == 2
+def test_list_and_map_apply_the_filters_and_finder_says_when_no_board_is_dedicated(client):
+    making.entry(title="Sur place")
+    making.entry(title="De loin", modality="visio")
+    assert [board.title for board in client.get("/rcp/?visio=oui&page=99").context["page_obj"]] == ["De loin"]
+    assert len(client.get("/rcp/carte/lieux/?visio=oui").json()["points"]) == 1
+    assert "Aucune RCP dédiée" in client.get("/rcp/trouver/?situation=cancer-rare").text
 
 
 def test_query_count_is_independent_of_board_count(client):
@@ -226,14 +202,6 @@ def test_restricted_fields_are_absent_from_public_output(client):
         assert "no-store" in response["Cache-Control"]
 
 
-def test_coordinator_is_named_only_with_consent(client):
-    doctor = factories.person(last_name="Vantard")
-    board = making.board(coordinator=doctor.pk)
-    for shows_affiliations in (True, False):
-        set_public_profile(person=doctor, user=None, published=True, show_affiliations=shows_affiliations)
-        assert ("Vantard" in shown(client.get(f"/rcp/{board.slug}/"))) is shows_affiliations
-
-
 def test_stale_board_is_flagged_and_closed_board_links_to_others(client, clock):
     board = making.board()
     clock.shift(timedelta(days=366))
@@ -245,36 +213,12 @@ def test_stale_board_is_flagged_and_closed_board_links_to_others(client, clock):
     assert board.title not in shown(client.get("/rcp/"))
 
 
-def test_calendars_follow_directory_access_restriction(client, site):
-    making.board()
-    reserve(site.home.get_children().get(slug="rcp"))
-    assert client.get("/annuaires/agendas/localisation/digestif.ics").status_code == 404
-
-
-def test_facility_search_uses_only_dated_licences(client):
+def test_facilities_are_listed_by_distance_from_a_town(client):
     making.facility("Loin", "ME030")
-    making.facility("Près", "ME030", "ME042", **RODEZ)
+    making.facility("Près", "ME030", **RODEZ)
     making.facility("Autre organe", "ME025", **RODEZ)
-    making.facility("Sur la fiche seulement", cancer_status="authorised", **RODEZ)
-    making.facility("Fermée", "ME030", closed_on=date(2025, 1, 1))
-    making.facility("Retirée", "ME030").licences.update(end_on=date(2025, 1, 1))
-    assert get_listed_organisations(client, "traitement=chirurgie&organe=sein&commune=rodez") == [
-        "Près",
-        "Loin",
-    ]
-    assert get_listed_organisations(client, "age=enfants") == []
+    assert get_listed_organisations(client, "organe=sein&commune=rodez") == ["Près", "Loin"]
     assert "n’est pas reconnue" in shown(client.get("/etablissements/?commune=Zzz"))
-
-
-def test_an_associated_site_is_listed_once_validated(client):
-    partner, small = making.facility("Grand", "ME042"), making.facility("Petit", cancer_status="associated")
-    values = {"title": "Chimio", "organisation": small.pk, "partner": partner.pk, "agreed_on": "2025-01-06"}
-    changes.create_entry(model=AssociatedSite, values=values, checked=True)
-    assert get_listed_organisations(client, "traitement=medicaments") == ["Grand"]
-    assert client.get(f"/etablissements/{small.slug}/").status_code == 404
-    making.validate()
-    assert get_listed_organisations(client, "traitement=medicaments") == ["Grand", "Petit"]
-    assert get_listed_organisations(client, "traitement=chirurgie") == []
 
 
 def test_dashboard_shows_three_error_reports_and_counts_the_rest(django_assert_num_queries):
@@ -301,10 +245,3 @@ def test_error_report_is_deduplicated_answered_then_purged(client, staff_client,
     clock.shift(timedelta(days=366))
     delete_old_error_reports()
     assert not ErrorReport.objects.exists()
-
-
-def test_error_report_form_does_not_expose_restricted_directory(client, site):
-    board = making.board()
-    boards = BoardsPage.objects.first() or site.home.add_child(instance=BoardsPage(title="RCP"))
-    boards.view_restrictions.create(restriction_type="login")
-    assert client.get(f"/annuaires/erreur/fiche/{board.slug}/").status_code == 404

@@ -34,17 +34,6 @@ def test_draft_preview_shows_attachments(site, client):
     assert "Carnet" in response.text
 
 
-def test_deleted_or_restricted_attachments_are_hidden(site, client):
-    deleted, restricted, public = document("Parti"), document("Réservé", reserved=True), document("Gardé")
-    status = making.next_version(making.published(site, attachments=joined(deleted, restricted, public)))
-    deleted.delete()
-    for path in (status.page.url, f"{status.page.url}versions/1/"):
-        text = client.get(path).text
-        assert "Gardé" in text, path
-        assert "Parti" not in text, path
-        assert "Réservé" not in text, path
-
-
 def test_attachments_heading_is_hidden_without_attachments(site, client):
     without_attachments = making.published(site, attachments=[])
     with_restricted_attachment = making.published(

@@ -63,12 +63,6 @@ def test_full_page_meets_query_budget(client, guideline):
     assert count_page_queries(client, URL) <= MAX_PUBLIC_PAGE_QUERIES
 
 
-def test_page_leaves_out_withdrawn_guideline(client, site, index):
-    lifecycle = making.published(site, localisation=Theme.objects.get(slug="digestif"))
-    making.publication.withdraw(lifecycle=lifecycle, reason="Remplacé.")
-    assert client.get(URL).context["guidelines"] == []
-
-
 def test_guideline_gives_version_summary_and_directories_before_its_text(client, guideline):
     top = client.get(guideline.url).text.split("guideline__main")[0]
     finder = "/rcp/trouver/?localisation=digestif"

@@ -76,16 +76,16 @@ def add(client, name, content, url_name="wagtaildocs:add", title="Guide"):
     return client.post(reverse(url_name), data | {"file": SimpleUploadedFile(name, content)})
 
 
-@pytest.mark.parametrize("what", DISGUISED)
-def test_file_with_misleading_extension_is_rejected(officer, media, what):
-    name, content = DISGUISED[what]
-    response = add(officer, name, content)
-    assert response.status_code == 200
-    extension = name.rpartition(".")[2]
-    assert f"Le contenu de ce fichier n’est pas celui d’un fichier .{extension}" in response.text
-    assert "extension de fichier" not in response.text, "refused once, for one reason"
-    assert not Document.objects.exists()
-    assert not list(media.iterdir())
+def test_file_with_misleading_extension_is_rejected(officer, media):
+    for what in DISGUISED:
+        name, content = DISGUISED[what]
+        response = add(officer, name, content)
+        assert response.status_code == 200, what
+        extension = name.rpartition(".")[2]
+        assert f"Le contenu de ce fichier n’est pas celui d’un fichier .{extension}" in response.text, what
+        assert "extension de fichier" not in response.text, "refused once, for one reason"
+        assert not Document.objects.exists(), what
+        assert not list(media.iterdir()), what
 
 
 @pytest.mark.parametrize("name", SINCERE)
@@ -98,15 +98,13 @@ def test_file_matching_its_extension_is_accepted(officer, media, name):
         assert stored.read() == SINCERE[name]
 
 
-@pytest.mark.parametrize(
-    "name", ["page.html", "logo.svg", "virus.exe", "script.js", "guide.pdf.html", "guide"]
-)
-def test_unsupported_file_type_is_rejected(officer, media, name):
-    response = add(officer, name, files.HTML)
-    assert response.status_code == 200
-    assert "w-field__errors" in response.text
-    assert not Document.objects.exists()
-    assert not list(media.iterdir())
+def test_unsupported_file_type_is_rejected(officer, media):
+    for name in ["page.html", "logo.svg", "virus.exe", "script.js", "guide.pdf.html", "guide"]:
+        response = add(officer, name, files.HTML)
+        assert response.status_code == 200, name
+        assert "w-field__errors" in response.text, name
+        assert not Document.objects.exists(), name
+        assert not list(media.iterdir()), name
 
 
 def test_file_name_is_not_accepted_as_title(officer, media):
@@ -177,11 +175,11 @@ def test_oversized_video_is_rejected(officer, media, settings):
     assert not Document.objects.exists()
 
 
-@pytest.mark.parametrize("url_name", ["wagtaildocs:add", "wagtaildocs:add_multiple", "resources:add"])
-def test_upload_form_states_its_limits(officer, db, url_name):
-    page = officer.get(reverse(url_name)).text
-    assert "20 Mo au plus" in page
-    assert "une vidéo MP4 ou WebM, 300 Mo, soit une vingtaine de minutes" in page
+def test_upload_form_states_its_limits(officer, db):
+    for url_name in ["wagtaildocs:add", "wagtaildocs:add_multiple", "resources:add"]:
+        page = officer.get(reverse(url_name)).text
+        assert "20 Mo au plus" in page, url_name
+        assert "une vidéo MP4 ou WebM, 300 Mo, soit une vingtaine de minutes" in page, url_name
 
 
 @given(st.binary(max_size=300), st.sampled_from(sorted(SINCERE)))

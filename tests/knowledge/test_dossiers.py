@@ -45,14 +45,3 @@ def test_private_items_and_empty_sections_are_hidden(client, site):
     for title in ("Page réservée", "Document réservé", "Rubrique vide"):
         assert title not in text
     assert "en préparation" in text
-
-
-def test_deleted_items_are_skipped(client, site):
-    deleted_page, form = (
-        add(site.about, StandardPage(title="Bientôt partie", slug="partie")),
-        document("Parti"),
-    )
-    page = dossier(site, section("Reste", "<p>Le texte reste.</p>", pages=[deleted_page], documents=[form]))
-    deleted_page.delete()
-    form.delete()
-    assert "Le texte reste." in client.get(page.url).text

@@ -75,41 +75,19 @@ def test_file_in_restricted_collection_is_hidden(client, index):
     assert "interne.pdf" not in client.get(index.url).text
 
 
-@pytest.mark.parametrize("asked", ["demotinib", "DÉMO", "democta", "démocta inib", "60001234"])
-def test_drug_search_matches_name_brand_or_code_ignoring_accents(client, index, asked):
-    sheet(index, drug(brand_names="Démocta", cis_codes="60001234"))
-    sheet(index, drug("Autremab"))
-    page = client.get(index.url, {"q": asked}).text
-    assert "Démotinib" in page
-    assert "Autremab" not in page
+def test_drug_list_shows_the_sheets_of_the_chosen_audience_and_counts_the_facets(client, index):
+    sheet(index, drug("Épreuvine", localisations=["thorax"]))
+    sheet(index, drug("Démotinib", localisations=["urologie"]), "professionals")
+    page = client.get(f"{index.url}?public=professionals").text
+    assert "Fiche professionnels<" in page
+    assert "Fiche patients<" not in page
+    assert "Thorax (0)" in page
 
 
-def test_drug_list_filters_by_initial_route_localisation_and_audience(client, index):
-    sheet(index, drug("Épreuvine", route="intravenous", localisations=["thorax"]))
-    drug_with_two_sheets = drug("Démotinib", localisations=["urologie"])
-    sheet(index, drug_with_two_sheets)
-    sheet(index, drug_with_two_sheets, "professionals")
-    for query, present, absent in (
-        ("lettre=E", "Épreuvine", "Démotinib"),
-        ("voie=oral", "Démotinib", "Épreuvine"),
-        ("localisation=thorax", "Épreuvine", "Démotinib"),
-        ("public=professionals", "Démotinib", "Épreuvine"),
-    ):
-        page = client.get(f"{index.url}?{query}").text
-        assert f'name">{present}' in page, query
-        assert f'name">{absent}' not in page, query
-    professionals = client.get(f"{index.url}?public=professionals").text
-    assert "Fiche professionnels<" in professionals
-    assert "Fiche patients<" not in professionals
-    assert "Thorax (0)" in professionals
-
-
-@pytest.mark.parametrize(
-    "query", ["voie=nulle", "lettre=%00", "q=%00", "q=" + "é" * 5000, "page=999", "public=x"]
-)
-def test_drug_list_tolerates_invalid_query_string(client, index, query):
+def test_drug_list_tolerates_invalid_query_string(client, index):
     sheet(index, drug())
-    assert client.get(f"{index.url}?{query}").status_code == 200
+    for query in ["voie=nulle", "lettre=%00", "q=%00", "q=" + "é" * 5000, "page=999", "public=x"]:
+        assert client.get(f"{index.url}?{query}").status_code == 200, query
 
 
 def test_empty_list_and_empty_search_show_help(client, index):

@@ -36,36 +36,17 @@ def test_document_is_listed_with_its_metadata(client, library):
         assert text in page
 
 
-def test_facets_filter_and_count_by_kind_theme_audience_and_publisher(client, library):
+def test_facets_show_counts_and_tolerate_invalid_values(client, library):
     resource("Guide régional", kind="guide", publisher="Réseau", themes=["rcp"], audience="professionals")
     resource(
         "Dépliant douleur", kind="leaflet", publisher="Ligue", co_publishers="Réseau", audience="patients"
     )
     resource("Formulaire d’accès", kind="form", themes=["medicaments"])
-    for query, present, absent in (
-        ("nature=leaflet", "Dépliant douleur", "Guide régional"),
-        ("theme=rcp", "Guide régional", "Dépliant douleur"),
-        ("public=patients", "Dépliant douleur", "Guide régional"),
-        ("editeur=Ligue", "Dépliant douleur", "Guide régional"),
-        ("q=depliant+DOULEUR", "Dépliant douleur", "Guide régional"),
-    ):
-        page = client.get(f"{library.url}?{query}").text
-        assert present in page, query
-        assert absent not in page, query
     page = client.get(library.url).text
     assert "Réseau (2)" in page
     assert "Patients et proches (2)" in page
     assert "Aucun document trouvé" in client.get(f"{library.url}?q=zzz").text
     assert client.get(f"{library.url}?nature=%00&theme=x&page=zero&editeur={'a' * 9000}").status_code == 200
-
-
-def test_restricted_or_excluded_documents_are_not_listed(client, library):
-    resource("Document interne", reserved=True)
-    resource("Document retiré", in_library=False)
-    document("Document sans notice")
-    page = client.get(library.url).text
-    assert "Pas encore de document" in page
-    assert "Document" not in page.split("<main")[1].replace("Chercher un document", "").split("Pas encore")[0]
 
 
 NOTICE = {

@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 
-import pytest
 from dateutil.relativedelta import relativedelta
 from django.core.files.base import ContentFile
 from django.core.files.images import ImageFile
@@ -41,12 +40,10 @@ def test_list_filters_by_each_facet_with_counts(site, client):
     assert "Côlon" in client.get(f"{index}?public=professionals").text
 
 
-@pytest.mark.parametrize(
-    "query", ["localisation=zzz", "etat=%00", "page=9999", "page=x", "theme=" + "é" * 5000, "public=[]"]
-)
-def test_invalid_query_string_is_tolerated(site, client, query):
+def test_invalid_query_string_is_tolerated(site, client):
     making.published(site)
-    assert client.get(f"{making.index(site).url}?{query}").status_code == 200
+    for query in ["localisation=zzz", "etat=%00", "page=9999", "page=x", "theme=" + "é" * 5000, "public=[]"]:
+        assert client.get(f"{making.index(site).url}?{query}").status_code == 200, query
 
 
 def test_private_guideline_is_hidden_on_every_route(site, client):

@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 
 from association.organisations.models import OrganisationType
 from knowledge.guidelines.rules import Author, PracticeSetting, Workplace, get_missing_practices
+from knowledge.guidelines.services.practices import get_missing_practice_warnings
 from knowledge.models import GuidelineAuthor
 from tests import factories
 from tests.knowledge import making
@@ -50,23 +51,25 @@ def test_self_employed_author_always_counts_as_private_practice(post):
     assert post.practice == PracticeSetting.PRIVATE
 
 
-def written_by(site, *practices):
-    """Create a guideline that states each author's practice, and return (status record, authors)."""
-    people = [making.author() for _ in practices]
+def get_warnings(*authors):
+    """Return the warnings about a text whose authors are these (person, stated practice) pairs."""
+    content = {"authors": [{"person": person.pk, "practice": practice} for person, practice in authors]}
+    warnings = " ".join(get_missing_practice_warnings(content))
+    return {warning for warning in (NO_PRIVATE, NO_HOSPITAL) if warning in warnings}
+
+
+def test_detail_page_warns_of_unrepresented_practice(site, editor):
     status = making.draft(site, authors=[])
     page = status.page.get_latest_revision_as_object()
-    for person, practice in zip(people, practices, strict=True):
-        page.authors.add(GuidelineAuthor(person=person, practice=practice))
+    page.authors.add(GuidelineAuthor(person=making.author(), practice="hospital"))
     page.save_revision()
-    return making.get_guideline_status(page), people
-
-
-def detail_page(editor, lifecycle):
-    return editor.get(reverse("guideline:inspect", args=[lifecycle.pk])).text
+    text = editor.get(reverse("guideline:inspect", args=[status.pk])).text
+    assert NO_PRIVATE in text
+    assert NO_HOSPITAL not in text
 
 
 @pytest.mark.parametrize(
-    ("written", "entered_practice"),
+    ("practices", "warnings"),
     [
         (["hospital"] * 7, {NO_PRIVATE}),
         (["private"], {NO_HOSPITAL}),
@@ -75,41 +78,33 @@ def detail_page(editor, lifecycle):
         ([], set()),
     ],
 )
-def test_detail_page_lists_unrepresented_practices(site, editor, written, entered_practice):
-    status, _ = written_by(site, *written)
-    page = detail_page(editor, status)
-    assert {warning for warning in (NO_PRIVATE, NO_HOSPITAL) if warning in page} == entered_practice
+def test_each_practice_that_no_author_states_gives_a_warning(db, practices, warnings):
+    assert get_warnings(*((factories.person(), practice) for practice in practices)) == warnings
 
 
-def test_workplace_takes_precedence_over_stated_practice(site, editor):
-    status, (public_author, private_author) = written_by(site, "hospital", "hospital")
-    factories.affiliation(public_author, factories.OrganisationFactory(sector="public"))
-    factories.affiliation(private_author, factories.OrganisationFactory(sector="private"))
-    page = detail_page(editor, status)
-    assert NO_PRIVATE not in page
-    assert NO_HOSPITAL not in page
+def test_workplace_takes_precedence_over_stated_practice(db):
+    authors = [
+        factories.affiliation(organisation=factories.OrganisationFactory(sector=sector)).person
+        for sector in ("public", "private")
+    ]
+    assert get_warnings(*((author, "hospital") for author in authors)) == set()
 
 
-def test_hospital_author_also_self_employed_represents_private_practice(site, editor):
-    status, (author,) = written_by(site, "hospital")
+def test_hospital_author_also_self_employed_represents_private_practice(db):
+    author = factories.person()
     factories.affiliation(author, factories.OrganisationFactory(sector="public"), practice_mode="S")
     factories.affiliation(author, practice_mode="L", function="Consultation")
-    assert NO_PRIVATE not in detail_page(editor, status)
+    assert get_warnings((author, "hospital")) == set()
 
 
-def test_ended_post_and_patient_association_represent_no_practice(site, editor):
-    status, (author,) = written_by(site, "hospital")
-    clinic = factories.OrganisationFactory(sector="private")
-    patients = OrganisationType.objects.get(code="association-patients")
-    factories.affiliation(author, clinic, end_on=date(2023, 1, 1))
+def test_ended_post_and_patient_association_represent_no_practice(db):
+    author, patients = factories.person(), OrganisationType.objects.get(code="association-patients")
+    factories.affiliation(author, factories.OrganisationFactory(sector="private"), end_on=date(2023, 1, 1))
     factories.affiliation(author, factories.OrganisationFactory(sector="private", type=patients))
-    assert NO_PRIVATE in detail_page(editor, status)
+    assert get_warnings((author, "hospital")) == {NO_PRIVATE}
 
 
-def test_author_at_site_of_clinic_represents_private_practice(site, editor):
-    status, (author,) = written_by(site, "hospital")
+def test_author_at_site_of_clinic_represents_private_practice(db):
     clinic = factories.OrganisationFactory(type=OrganisationType.objects.get(code="clinique"))
-    factories.affiliation(author, factories.OrganisationFactory(kind="site", parent=clinic))
-    page = detail_page(editor, status)
-    assert NO_PRIVATE not in page
-    assert NO_HOSPITAL in page
+    post = factories.affiliation(organisation=factories.OrganisationFactory(kind="site", parent=clinic))
+    assert get_warnings((post.person, "hospital")) == {NO_HOSPITAL}

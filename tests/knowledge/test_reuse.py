@@ -192,10 +192,11 @@ def test_api_list_query_count_is_bounded(site, client, count, django_assert_max_
         assert len(client.get("/api/v2/images/").json()["items"]) == count
 
 
-@pytest.mark.parametrize("name", ["version", "state", "validated_on", "pdf", "items", "drug"])
-@pytest.mark.parametrize(
-    "kind", ["knowledge.GuidelinePage", "knowledge.DrugSheetPage", "editorial.CrisisPage"]
-)
-def test_api_filtering_and_ordering_never_cause_server_error(site, client, kind, name):
-    for query in ({name: "x"}, {"order": name}, {"fields": name}):
-        assert client.get("/api/v2/pages/", {"type": kind} | query).status_code in (200, 400)
+def test_api_filtering_and_ordering_never_cause_server_error(site, client):
+    for name in ["version", "state", "validated_on", "pdf", "items", "drug"]:
+        for kind in ["knowledge.GuidelinePage", "knowledge.DrugSheetPage", "editorial.CrisisPage"]:
+            for query in ({name: "x"}, {"order": name}, {"fields": name}):
+                assert client.get("/api/v2/pages/", {"type": kind} | query).status_code in (200, 400), (
+                    name,
+                    kind,
+                )

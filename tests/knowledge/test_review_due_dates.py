@@ -29,24 +29,18 @@ def four(site):
     due(site, "Dans six mois et un jour", today() + relativedelta(months=6) + timedelta(days=1))
 
 
-@pytest.mark.parametrize(
-    ("terms", "expected"),
-    [
+def test_list_filters_by_review_due_date(four, editor):
+    for terms, expected in [
         ("due=late", {"Dépassé hier"}),
         ("due=1", {"Le dernier jour"}),
         ("due=3", {"Le dernier jour", "Dans trois mois"}),
         ("due=6", {"Le dernier jour", "Dans trois mois"}),
         ("due=late&due=1", {"Dépassé hier", "Le dernier jour"}),
         ("", {"Dépassé hier", "Le dernier jour", "Dans trois mois", "Dans six mois et un jour"}),
-    ],
-)
-def test_list_filters_by_review_due_date(four, editor, terms, expected):
-    page = editor.get(f"{LIST}?{terms}").text
-    titles = ("Dépassé hier", "Le dernier jour", "Dans trois mois", "Dans six mois et un jour")
-    assert {title for title in titles if title in page} == expected
-
-
-def test_invalid_due_date_filter_is_tolerated(four, editor):
+    ]:
+        page = editor.get(f"{LIST}?{terms}").text
+        titles = ("Dépassé hier", "Le dernier jour", "Dans trois mois", "Dans six mois et un jour")
+        assert {title for title in titles if title in page} == expected, terms
     assert editor.get(f"{LIST}?due=zzz").status_code == 200
 
 

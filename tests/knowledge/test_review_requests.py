@@ -4,11 +4,11 @@ import re
 from datetime import timedelta
 
 import pytest
-from django.urls import reverse
+from django.urls import resolve, reverse
 
 from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
-from association.people.models import PersonEmail
+from association.people.models import Person, PersonEmail
 from association.people.services.declaration_requests import DeclarationLink
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
@@ -46,6 +46,10 @@ def link():
     """Return the URL in the last e-mail."""
     email = Message.objects.filter(**REQUESTS).order_by("pk").last()
     return re.search(r"/avis/relecture/[^\s\"<]+", email.text)[0]
+
+
+def is_valid(url):
+    return ReviewLink.load(resolve(url).kwargs["token"]) is not None
 
 
 def again(review):
@@ -113,22 +117,20 @@ class TestAnswering:
         reviews.close_review(lifecycle=status)
         assert making.get_guideline_status(review.page).state == "external_review"
 
-    @pytest.mark.parametrize("answer", ["remarks", "unfavourable"])
-    @pytest.mark.parametrize("comment", ["", "   ", "\u200b"])
-    def test_requested_changes_require_a_comment(self, review, client, answer, comment):
-        response = client.post(link(), {"answer": answer, "comment": comment})
-        assert response.status_code == 200
-        assert "Indiquez les corrections à apporter." in response.text
-        assert again(review).answered_on is None
+    def test_requested_changes_require_a_comment(self, review, client):
+        for answer in ["remarks", "unfavourable"]:
+            for comment in ["", "   ", "\u200b"]:
+                response = client.post(link(), {"answer": answer, "comment": comment})
+                assert response.status_code == 200, (answer, comment)
+                assert "Indiquez les corrections à apporter." in response.text, (answer, comment)
+                assert again(review).answered_on is None, (answer, comment)
 
-    @pytest.mark.parametrize(
-        "form_data", [{}, {"answer": "zzz"}, {"answer": "remarks", "comment": "x" * 6000}]
-    )
-    def test_invalid_answer_redisplays_form(self, review, client, form_data):
-        assert client.post(link(), form_data).status_code == 200
-        assert again(review).answered_on is None
+    def test_invalid_answer_redisplays_form(self, review, client):
+        for form_data in [{}, {"answer": "zzz"}, {"answer": "remarks", "comment": "x" * 6000}]:
+            assert client.post(link(), form_data).status_code == 200, form_data
+            assert again(review).answered_on is None, form_data
 
-    def test_answer_to_request_withdrawn_meanwhile_is_rejected(self, review, client):
+    def test_answer_to_request_withdrawn_meanwhile_is_rejected(self, review):
         with pytest.raises(BusinessRuleError, match="n’est plus valide"):
             GuidelineReview.objects.filter(pk=review.pk).update(withdrawn_on=today())
             review_requests.answer_by_link(review=review, answer="favourable")
@@ -153,56 +155,60 @@ class TestLinkExpiry:
         review_requests.withdraw_request(lifecycle=review.page.lifecycle, review=review)
         self.dead(client, url)
 
-    def test_new_request_does_not_revive_old_link(self, review, client):
+    def test_new_request_does_not_revive_old_link(self, review):
         url, status = link(), making.get_guideline_status(review.page)
         review_requests.withdraw_request(lifecycle=status, review=review)
         asked(status, review.person)
-        self.dead(client, url)
-        assert client.get(link()).status_code == 200
+        assert not is_valid(url)
+        assert is_valid(link())
 
-    def test_link_expires_when_reviewer_email_changes(self, review, client):
+    def test_link_expires_when_reviewer_email_changes(self, review):
         PersonEmail.objects.filter(person=review.person).update(address="autre@exemple.invalid")
-        self.dead(client, link())
+        assert not is_valid(link())
 
-    def test_link_expires_when_resent_to_another_address(self, review, client):
+    def test_link_expires_when_resent_to_another_address(self, review):
         url = link()
         PersonEmail.objects.filter(person=review.person).update(preferred=False)
         PersonEmail.objects.create(person=review.person, address="neuve@exemple.invalid", preferred=True)
         review_requests.resend_review_link(lifecycle=review.page.lifecycle, review=review)
-        self.dead(client, url)
-        assert client.get(link()).status_code == 200
+        assert not is_valid(url)
+        assert is_valid(link())
 
-    def test_link_expires_after_deadline(self, review, client):
+    def test_link_expires_after_deadline(self, review):
         GuidelineReview.objects.filter(pk=review.pk).update(expires_on=today() - timedelta(days=1))
-        self.dead(client, link())
+        assert not is_valid(link())
 
-    def test_link_is_valid_on_its_last_day(self, review, client):
+    def test_link_is_valid_on_its_last_day(self, review):
         GuidelineReview.objects.filter(pk=review.pk).update(expires_on=today())
-        assert client.get(link()).status_code == 200
+        assert is_valid(link())
 
-    def test_link_expires_when_review_closes(self, review, client):
-        client.post(link(), {"answer": "favourable", "comment": ""})
-        assert client.get(link()).status_code == 200
+    def test_link_expires_when_review_closes(self, review):
+        review_requests.answer_by_link(review=review, answer="favourable")
+        assert is_valid(link())
         reviews.close_review(lifecycle=making.get_guideline_status(review.page))
-        self.dead(client, link())
+        assert not is_valid(link())
 
-    def test_link_expires_when_text_is_sent_back_to_authors(self, review, client):
+    def test_link_expires_when_text_is_sent_back_to_authors(self, review):
         reviews.send_back(lifecycle=making.get_guideline_status(review.page), reason="À reprendre")
-        self.dead(client, link())
+        assert not is_valid(link())
 
-    def test_link_expires_when_guideline_is_withdrawn(self, site, client):
+    def test_link_expires_when_guideline_is_withdrawn(self, site):
         status = making.published(site)
         making.publication.revise(lifecycle=status, trigger="due", reason="Échéance")
         reviews.submit(lifecycle=making.get_guideline_status(status.page))
         asked(making.get_guideline_status(status.page))
         making.publication.withdraw(lifecycle=status, reason="Abandonné")
-        self.dead(client, link())
+        assert not is_valid(link())
 
-    def test_link_expires_when_reviewer_is_erased(self, review, client):
+    def test_link_expires_when_reviewer_is_erased(self, review):
         url = link()
         erase_person(person=review.person, user=None)
-        self.dead(client, url)
+        assert not is_valid(url)
         assert again(review).address == ""
+
+    def test_link_expires_when_reviewer_leaves(self, review):
+        Person.objects.filter(pk=review.person_id).update(departed_on=today())
+        assert not is_valid(link())
 
     def test_tampered_or_foreign_token_is_rejected(self, review, client):
         good = ReviewLink(review).token

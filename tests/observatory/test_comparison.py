@@ -3,7 +3,6 @@
 import csv
 from datetime import date, timedelta
 
-import pytest
 from django.urls import reverse
 
 from observatory.activity.comparison import MEASURES, PeriodActivity, PeriodComparison, format_value
@@ -112,16 +111,13 @@ def test_export_gives_the_totals_and_the_evolution_of_the_yearly_report(manager)
     )
 
 
-@pytest.mark.parametrize(
-    ("query", "message"),
-    [
+def test_screen_explains_missing_counts_and_invalid_parameters(manager):
+    for query, message in [
         ({}, "0 RCP sur 0"),
         ({"du": "2026-02-01", "au": "2026-01-01", "export": "csv"}, "La date de fin doit être postérieure"),
         ({"du": "hier", "perimetre": "3c-0"}, "Saisissez une date valide"),
-    ],
-)
-def test_screen_explains_missing_counts_and_invalid_parameters(manager, query, message):
-    assert message in read(manager, reverse("observatory_activity"), query)
+    ]:
+        assert message in read(manager, reverse("observatory_activity"), query), query
 
 
 def test_slightly_longer_period_is_cut_unless_both_are_whole_months(site):

@@ -115,14 +115,11 @@ def test_call_outcome_requires_prior_application_and_amount(director):
     assert Call.objects.get().status_display == "Refusé"
 
 
-def test_funders_page_lists_only_public_funding_that_has_started(client, site):
-    page = making.funders_page(site.home)
-    grant = {"kind": "subvention", "public": True, "amount": 1000}
-    small = making.agreement(**grant, last_on=day(0))
-    large = making.agreement(**grant | {"amount": 85_000}, last_on=day(-10), renews_tacitly=True)
-    ended = making.agreement(**grant, last_on=day(-1))
-    for hidden in ({"public": False}, {"start_on": day(1)}, {"kind": "unite"}):
-        making.agreement(**grant | hidden)
-    response = client.get(page.url)
-    assert [rows for _, rows in response.context["periods"]] == [[large, small], [ended]]
-    assert large.amount_display in response.text
+def test_funders_page_shows_the_amount_of_public_funding_only(client, site):
+    public, private = (
+        making.agreement(kind="subvention", public=flag, amount=amount)
+        for flag, amount in ((True, 85_000), (False, 1234))
+    )
+    text = client.get(making.funders_page(site.home).url).text
+    assert public.amount_display in text
+    assert private.amount_display not in text

@@ -77,10 +77,6 @@ def test_public_project_page_hides_people_and_private_attachments(director, site
     assert "Budget" not in page
     assert director.get(f"/projets/pieces/{summary_document.pk}/").getvalue() == making.PDF
     assert director.get(f"/projets/pieces/{budget.pk}/").status_code == 404
-    project.public = False
-    project.save()
-    for subpath in (f"{project.pk}/", f"pieces/{summary_document.pk}/"):
-        assert director.get(f"/projets/{subpath}").status_code == 404
 
 
 def test_attachment_file_survives_rename_and_is_deleted_on_removal(

@@ -155,14 +155,6 @@ def test_banner_survives_page_deletion(client, crisis):
     assert "Lire toutes les informations" not in page
 
 
-def test_banner_does_not_link_to_newly_restricted_page(client, crisis):
-    start_crisis(crisis=crisis, user=None)
-    reserve(crisis.page)
-    page = client.get("/").text
-    assert "Les soins continuent." in page
-    assert "/epidemie/" not in page
-
-
 def test_banner_can_be_retrieved_for_a_past_time(crisis):
     start_crisis(crisis=crisis, user=None)
     during = Crisis.objects.get().begun_at

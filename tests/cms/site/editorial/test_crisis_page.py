@@ -55,22 +55,19 @@ def test_items_are_grouped_by_month_newest_first(client, site):
     assert text.index("Consigne 15<") < text.index("Mars 2020") < text.index("Consigne 14<")
 
 
-@pytest.mark.parametrize(
-    ("query", "shown", "hidden"),
-    [
+def test_items_can_be_filtered(client, site):
+    crisis_page(site, 6)
+    for query, shown, hidden in [
         ("organisme=INCa", "Consigne 1<", "Consigne 0<"),
         ("public=patients", "Consigne 1<", "Consigne 2<"),
         ("public=patients", "Consigne 0<", "Consigne 5<"),  # Items for everyone are included.
         ("theme=prevention-depistage", "Consigne 0<", "Consigne 1<"),
         ("theme=prevention-depistage&organisme=INCa", "Consigne 4<", "Consigne 0<"),
-    ],
-)
-def test_items_can_be_filtered(client, site, query, shown, hidden):
-    crisis_page(site, 6)
-    text = client.get(f"/epidemie/?{query}").text
-    assert shown in text
-    assert hidden not in text
-    assert "Tout revoir" in text
+    ]:
+        text = client.get(f"/epidemie/?{query}").text
+        assert shown in text, query
+        assert hidden not in text, query
+        assert "Tout revoir" in text, query
 
 
 def test_items_can_be_grouped_by_theme(client, site):
@@ -86,13 +83,17 @@ def test_filter_without_results_shows_message(client, site):
     assert "Aucun résultat" in text
 
 
-@pytest.mark.parametrize(
-    "query",
-    ["organisme=x", "public=²", "theme=%00", "page=9999", "par=%F0%9F%98%80", "theme=" + "a" * 10_000],
-)
-def test_invalid_query_string_still_shows_items(client, site, query):
+def test_invalid_query_string_still_shows_items(client, site):
     crisis_page(site, 2)
-    assert "Consigne 1" in client.get(f"/epidemie/?{query}").text
+    for query in [
+        "organisme=x",
+        "public=²",
+        "theme=%00",
+        "page=9999",
+        "par=%F0%9F%98%80",
+        "theme=" + "a" * 10_000,
+    ]:
+        assert "Consigne 1" in client.get(f"/epidemie/?{query}").text, query
 
 
 def test_empty_page_shows_placeholder(client, site):

@@ -1,7 +1,5 @@
 """Tests of the account pages: French text, site layout, and no account enumeration."""
 
-import pytest
-
 from tests.cms.mail.reading import link_in, mailed
 from tests.factories import UserFactory
 
@@ -50,19 +48,17 @@ def test_invalid_reset_link_shows_helpful_error(client, site):
     assert "Ce lien n’est plus valable" in page.text
 
 
-@pytest.mark.parametrize("path", ["password/change/", "email/", "logout/"])
-def test_signed_in_account_pages_use_site_layout(client, site, path):
+def test_signed_in_account_pages_use_site_layout(client, site):
     user = UserFactory()
     client.force_login(user)
-    page = client.get(f"/compte/{path}")
-    assert page.status_code == 200
-    assert "Réseau d’essai" in page.text
+    for path in ["password/change/", "email/", "logout/"]:
+        page = client.get(f"/compte/{path}")
+        assert page.status_code == 200, path
+        assert "Réseau d’essai" in page.text, path
 
 
-@pytest.mark.parametrize(
-    "path", ["inactive/", "confirm-email/", "confirm-email/abc/", "password/reset/done/"]
-)
-def test_rare_account_pages_use_site_layout(client, site, path):
-    page = client.get(f"/compte/{path}")
-    assert page.status_code in (200, 404)
-    assert "Réseau d’essai" in page.text
+def test_rare_account_pages_use_site_layout(client, site):
+    for path in ["inactive/", "confirm-email/", "confirm-email/abc/", "password/reset/done/"]:
+        page = client.get(f"/compte/{path}")
+        assert page.status_code in (200, 404), path
+        assert "Réseau d’essai" in page.text, path

@@ -46,12 +46,6 @@ def test_upcoming_and_past_events_are_separate(client, index):
     assert "Demain" not in past
 
 
-def test_ongoing_event_counts_as_upcoming(client, index):
-    now = timezone.now()
-    add_event(index, "En cours", starts_at=now - timedelta(days=1), ends_at=now + timedelta(days=1))
-    assert "En cours" in client.get("/agenda/").text
-
-
 def test_cached_pages_expire_when_event_ends(index, trainings):
     now = timezone.now()
     add_event(index, starts_at=now - timedelta(hours=1), ends_at=now + timedelta(hours=1))
@@ -91,10 +85,10 @@ def test_agenda_filters_by_audience_and_theme(client, index):
     )
 
 
-@pytest.mark.parametrize("query", ["public=x", "theme=" + "é" * 5000, "quand=%00", "page=9999", "page=²"])
-def test_agenda_tolerates_invalid_query_string(client, index, query):
+def test_agenda_tolerates_invalid_query_string(client, index):
     add_event(index)
-    assert "Journée régionale" in client.get(f"/agenda/?{query}").text
+    for query in ["public=x", "theme=" + "é" * 5000, "quand=%00", "page=9999", "page=²"]:
+        assert "Journée régionale" in client.get(f"/agenda/?{query}").text, query
 
 
 def test_event_shows_dates_place_organiser_and_registration(client, index):

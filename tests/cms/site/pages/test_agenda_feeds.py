@@ -140,9 +140,7 @@ def test_feed_omits_private_events_and_restricted_agenda_has_none(client, index,
 
 
 @FILES
-@pytest.mark.parametrize(
-    "query", ["public=x", "theme=" + "é" * 5000, "theme=%00", "categorie=%00", "quand=%00"]
-)
-def test_feed_tolerates_invalid_query_string(client, index, file, query):
+def test_feed_tolerates_invalid_query_string(client, index, file):
     add_event(index)
-    assert "Journée régionale" in client.get(f"/agenda/{file}?{query}").content.decode()
+    for query in ["public=x", "theme=" + "é" * 5000, "theme=%00", "categorie=%00", "quand=%00"]:
+        assert "Journée régionale" in client.get(f"/agenda/{file}?{query}").content.decode(), query

@@ -118,16 +118,14 @@ def test_signed_in_user_gets_only_public_content(site, read, client, admin_user)
     read(f"pages/{site.missions.pk}/", status=404)
 
 
-@pytest.mark.parametrize(
-    "field", ["owner", "owner_id", "locked_by", "latest_revision", "draft_title", "url_path"]
-)
-def test_page_author_is_not_exposed(site, read, field, admin_user):
+def test_page_author_is_not_exposed(site, read, admin_user):
     site.missions.owner = admin_user
     site.missions.save_revision(user=admin_user).publish()
     assert admin_user.email not in str(read(f"pages/{site.missions.pk}/", fields="*"))
-    read(f"pages/{site.missions.pk}/", status=400, fields=field)
-    read("pages/", status=400, **{field: 1})
-    read("pages/", status=400, order=field)
+    for field in ["owner", "owner_id", "locked_by", "latest_revision", "draft_title", "url_path"]:
+        read(f"pages/{site.missions.pk}/", status=400, fields=field)
+        read("pages/", status=400, **{field: 1})
+        read("pages/", status=400, order=field)
 
 
 def test_private_collection_documents_are_excluded(site, read):
@@ -156,9 +154,8 @@ def test_only_public_images_are_exposed_as_webp_renditions(site, read, client):
     read(f"images/{hidden.pk}/", status=404)
 
 
-@pytest.mark.parametrize(
-    "query",
-    [
+def test_invalid_query_is_rejected(read):
+    for query in [
         {"limit": "51"},
         {"limit": "-1"},
         {"limit": "x"},
@@ -182,29 +179,27 @@ def test_only_public_images_are_exposed_as_webp_renditions(site, read, client):
         {"type": "pages.EventPage", "starts_at": "2026-13-45"},
         {"first_published_at": "hier"},
         {"type": "pages.NewsPage", "review_due": "hier"},
-    ],
-)
-def test_invalid_query_is_rejected(read, query):
-    assert read("pages/", status=400, **query)["message"]
+    ]:
+        assert read("pages/", status=400, **query)["message"], query
 
 
-@pytest.mark.parametrize("kind", ["pages", "documents", "images"])
-@pytest.mark.parametrize("question", ['"""', '"*', "(", "NEAR(", "", "😀"])
-def test_punctuation_only_search_finds_nothing(read, kind, question):
-    assert read(f"{kind}/", search=question)["items"] == []
+def test_punctuation_only_search_finds_nothing(read):
+    for kind in ["pages", "documents", "images"]:
+        for question in ['"""', '"*', "(", "NEAR(", "", "😀"]:
+            assert read(f"{kind}/", search=question)["items"] == [], (kind, question)
 
 
-@pytest.mark.parametrize("question", ['"Missions', "(missions)", "missions*", 'mis"sions missions'])
-def test_search_extracts_words_from_punctuation(read, question):
-    items = read("pages/", search=question, search_operator="or")["items"]
-    assert "Missions" in {item["title"] for item in items}
+def test_search_extracts_words_from_punctuation(read):
+    for question in ['"Missions', "(missions)", "missions*", 'mis"sions missions']:
+        items = read("pages/", search=question, search_operator="or")["items"]
+        assert "Missions" in {item["title"] for item in items}, question
 
 
-@pytest.mark.parametrize("key", ["x", "9" * 30])
-def test_invalid_id_finds_no_page(read, key):
-    for kind in ("pages", "documents", "images"):
-        payload = read(f"{kind}/find/", status=400 if key == "x" else 404, id=key)
-        assert "message" in payload
+def test_invalid_id_finds_no_page(read):
+    for key in ["x", "9" * 30]:
+        for kind in ("pages", "documents", "images"):
+            payload = read(f"{kind}/find/", status=400 if key == "x" else 404, id=key)
+            assert "message" in payload, key
 
 
 def test_other_site_is_not_exposed(read):

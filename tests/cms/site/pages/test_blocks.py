@@ -207,14 +207,15 @@ def test_query_count_does_not_grow_with_blocks(client, site):
 # Block chooser
 
 
-@pytest.mark.parametrize(("name", "block"), [*BODY_BLOCKS, *DRUG_SHEET_BLOCKS, *CONTACT_BLOCKS])
-def test_every_block_has_an_icon_and_a_preview(officer, site, name, block):
-    assert block.meta.icon != "placeholder"
-    assert block.is_previewable
-    response = officer.get("/admin/block-preview/", {"id": block.definition_prefix})
-    assert response.status_code == 200
-    assert "css/site.css" in response.text
-    assert (f"<h2>{block.heading}</h2>" if hasattr(block, "heading") else 'class="') in response.text
+def test_every_block_has_an_icon_and_a_preview(officer, site):
+    for name, block in [*BODY_BLOCKS, *DRUG_SHEET_BLOCKS, *CONTACT_BLOCKS]:
+        assert block.meta.icon != "placeholder", name
+        assert block.is_previewable, name
+        response = officer.get("/admin/block-preview/", {"id": block.definition_prefix})
+        assert response.status_code == 200, name
+        assert "css/site.css" in response.text, name
+        expected = f"<h2>{block.heading}</h2>" if hasattr(block, "heading") else 'class="'
+        assert expected in response.text, name
 
 
 def test_sample_page_contains_every_block_type():

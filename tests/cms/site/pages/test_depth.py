@@ -79,11 +79,9 @@ def test_page_in_unpublished_section_keeps_url(client, site):
     assert "Sous la rubrique" in client.get(page.url).text
 
 
-@pytest.mark.parametrize(
-    "path", ["/ressources/" * 2, "/missions/", "/le-reseau/missions/x/", "/x" * 300 + "/"]
-)
-def test_valid_slugs_in_wrong_path_return_404(client, site, path):
-    assert client.get(path).status_code == 404
+def test_valid_slugs_in_wrong_path_return_404(client, site):
+    for path in ["/ressources/" * 2, "/missions/", "/le-reseau/missions/x/", "/x" * 300 + "/"]:
+        assert client.get(path).status_code == 404, path
 
 
 def test_moved_page_is_served_at_new_url_only(client, site):

@@ -61,22 +61,19 @@ def test_bad_request_page_makes_no_query(django_db_blocker):
     assert (page.status_code, "Demande incorrecte" in page.text) == (400, True)
 
 
-@pytest.mark.parametrize(
-    "path",
-    [
+def test_malformed_url_returns_404_without_logging_an_error(client, site, caplog):
+    for path in [
         "/avis/referentiel/99999999999999999999/",
         "/avis/referentiel/99999999999999999999/merci/",
         "/documents/99999999999999999999/a.pdf",
         "/documents/1/a%00b",
         "/media/images/a%00b.webp",
         "/media/images/../x",
-    ],
-)
-def test_malformed_url_returns_404_without_logging_an_error(client, site, path, caplog):
-    page = client.get(path)
-    assert page.status_code == 404
-    assert "Page introuvable" in page.text
-    assert not [record for record in caplog.records if record.levelname == "ERROR"]
+    ]:
+        page = client.get(path)
+        assert page.status_code == 404, path
+        assert "Page introuvable" in page.text, path
+        assert not [record for record in caplog.records if record.levelname == "ERROR"], path
 
 
 def test_maintenance_page_makes_no_query(client, settings):
@@ -94,6 +91,6 @@ def test_demo_notice_is_on_every_page(client, site, settings):
         assert '<meta name="robots" content="noindex">' in page
 
 
-@pytest.mark.parametrize("path", ["original_images/x.png", "documents/x.pdf", "images/../documents/x.pdf"])
-def test_media_url_serves_no_original_image_or_document(client, site, path):
-    assert client.get(f"/media/{path}").status_code in (400, 404)
+def test_media_url_serves_no_original_image_or_document(client, site):
+    for path in ["original_images/x.png", "documents/x.pdf", "images/../documents/x.pdf"]:
+        assert client.get(f"/media/{path}").status_code in (400, 404), path

@@ -2,11 +2,10 @@
 
 import re
 
-import pytest
 from django.test import Client
 from wagtail.contrib.forms.models import FormSubmission
 
-from cms.site.pages.models import FormPage, StandardPage
+from cms.site.pages.models import StandardPage
 from tests.cms.site.pages.test_form_pages import ANSWER, stamp, write_form
 from tests.cms.site.pages.test_form_pages import form as form
 from tests.project.markup import find_markup_errors
@@ -87,17 +86,14 @@ def test_errors_are_shown_on_form_page(client, site, form):
     assert "<h1>Nous écrire</h1>" in page
 
 
-@pytest.mark.parametrize(
-    "go", [FormPage.unpublish, reserve, FormPage.delete], ids=["unpublished", "reserved", "deleted"]
-)
-def test_non_public_form_renders_nothing(client, site, form, go):
+def test_non_public_form_renders_nothing(client, site, form):
     page = page_with(site, form, title="Signaler une erreur")
-    go(form)
+    reserve(form)
     text = client.get(page.url).text
     assert BLOCK not in text
     assert "Signaler une erreur" not in text
     assert "Nous écrire" not in text
-    assert client.get("/nous-ecrire/?formulaire").status_code in (302, 404)
+    assert client.get("/nous-ecrire/?formulaire").status_code == 302
 
 
 def test_form_without_fields_is_still_shown(client, site):

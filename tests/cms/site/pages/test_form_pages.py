@@ -223,11 +223,11 @@ def test_timestamp_is_rejected_when_too_recent_or_over_a_day_old():
             assert SpamGuardForm({"passage": timestamp}, page_key=1).verdict() is verdict
 
 
-@pytest.mark.parametrize("junk", [{}, {"message": "x" * 10_000}, {"vous_etes": "Autre"}, {"email": "\x00@é"}])
-def test_malformed_submission_shows_validation_errors(client, form, junk):
-    response = client.post(form.url, {"passage": stamp(form)} | junk)
-    assert response.status_code == 200
-    assert "à corriger" in response.text
+def test_malformed_submission_shows_validation_errors(client, form):
+    for junk in [{}, {"message": "x" * 10_000}, {"vous_etes": "Autre"}, {"email": "\x00@é"}]:
+        response = client.post(form.url, {"passage": stamp(form)} | junk)
+        assert response.status_code == 200, junk
+        assert "à corriger" in response.text, junk
 
 
 # Admin and retention

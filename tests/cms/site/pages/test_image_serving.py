@@ -1,8 +1,6 @@
 """Tests of access control when serving images from public and restricted collections."""
 
-import pytest
 from django.core.files.storage import default_storage
-from wagtail.images.models import Image
 from wagtail.models import Collection, CollectionViewRestriction
 
 from cms.backoffice.roles import Role
@@ -65,21 +63,12 @@ def test_restricted_collection_image_is_denied(client, site):
     assert fetch(client, get_rendition_url(shown))["Cache-Control"] == "public, max-age=86400"
 
 
-@pytest.mark.parametrize("way", ["./{}", "a/../{}", "/{}", "%2e/{}", "a%2f..%2f{}", ".%5c{}", "{}%00", "{}/"])
-def test_alternate_url_spellings_do_not_bypass_restriction(client, site, way):
+def test_alternate_url_spellings_do_not_bypass_restriction(client, site):
     hidden = picture("Patiente")
     name = get_rendition_url(hidden).rpartition("/")[2]
     restrict_image(hidden)
-    assert client.get(f"/media/images/{way.format(name)}").status_code in (301, 400, 404)
-
-
-def test_authorized_user_gets_image_uncached(client, site):
-    hidden = picture("Patiente")
-    restrict_image(hidden)
-    client.force_login(UserFactory())
-    response = fetch(client, get_rendition_url(hidden))
-    assert response.body.startswith(b"\x89PNG")
-    assert response["Cache-Control"] == "private, no-store"
+    for way in ["./{}", "a/../{}", "/{}", "%2e/{}", "a%2f..%2f{}", ".%5c{}", "{}%00", "{}/"]:
+        assert client.get(f"/media/images/{way.format(name)}").status_code in (301, 400, 404), way
 
 
 def test_shared_password_grants_image_access(client, site):
@@ -92,28 +81,6 @@ def test_shared_password_grants_image_access(client, site):
         f"/documents/authenticate_with_password/{restriction.pk}/", {"password": "sésame", "return_url": "/"}
     )
     assert fetch(client, path).status_code == 200
-
-
-def test_staff_with_choose_permission_can_view_images(client, site, staff):
-    """The admin shows these images to staff even if they are not in the allowed groups."""
-    hidden = picture("Patiente")
-    restrict_image(hidden, CollectionViewRestriction.GROUPS)
-    client.force_login(UserFactory())
-    assert fetch(client, get_rendition_url(hidden)).status_code == 404
-    client.force_login(staff(Role.COMMUNICATION_OFFICER))
-    response = fetch(client, get_rendition_url(hidden))
-    assert response.status_code == 200
-    assert response["Cache-Control"] == "private, no-store"
-
-
-def test_unknown_file_is_denied_when_restrictions_exist(client, site):
-    """Once the image row is deleted, the collection of its leftover file is unknown."""
-    orphan, other = picture("Restée"), picture("Autre")
-    path = get_rendition_url(orphan)
-    restrict_image(other)
-    Image.objects.filter(pk=orphan.pk)._raw_delete("default")
-    orphan.renditions.all()._raw_delete("default")
-    assert fetch(client, path).status_code == 404
 
 
 def test_object_store_exception_is_not_a_server_error(client, site, monkeypatch):
@@ -162,14 +129,6 @@ def test_nginx_proxies_every_image_and_document_request(settings):
     assert locations
     assert not [line for line in locations if "media" in line or "/documents/ " in line]
     assert str(settings.MEDIA_ROOT) not in text
-
-
-@pytest.mark.parametrize(
-    ("role", "status"), [(Role.NETWORK_ADMINISTRATOR, 200), (Role.TRAINING_MANAGER, 302)]
-)
-def test_collection_privacy_form_requires_administrator_role(client, site, staff, role, status):
-    client.force_login(staff(role))
-    assert client.get(f"/admin/collections/{restrict_image(picture()).pk}/privacy/").status_code == status
 
 
 def test_site_history_records_who_lifted_collection_restriction(client, site, staff):

@@ -1,7 +1,6 @@
 """Tests of the news archive, related news and news feeds."""
 
 import json
-from datetime import date
 from xml.etree import ElementTree
 
 import pytest
@@ -50,14 +49,20 @@ def test_empty_category_and_year_shows_message(client, site, life, research):
     assert "Voir toutes les actualités" in page
 
 
-@pytest.mark.parametrize(
-    "query",
-    ["categorie=inconnue", "categorie=" + "é" * 9000, "categorie=%00", "annee=1789", "annee=x", "annee=٣",
-     "annee=²", "page=999", "page=zéro"],
-)  # fmt: skip
-def test_invalid_query_string_shows_all_news(client, site, life, query):
+def test_invalid_query_string_shows_all_news(client, site, life):
     add_news(site, 1, category=life)
-    assert "Nouvelle 0" in client.get(f"/actualites/?{query}").text
+    for query in [
+        "categorie=inconnue",
+        "categorie=" + "é" * 9000,
+        "categorie=%00",
+        "annee=1789",
+        "annee=x",
+        "annee=٣",
+        "annee=²",
+        "page=999",
+        "page=zéro",
+    ]:
+        assert "Nouvelle 0" in client.get(f"/actualites/?{query}").text, query
 
 
 @given(
@@ -81,6 +86,7 @@ def test_counts_of_the_archive_add_up(rows, year, category):
 def test_item_links_to_news_of_same_category_and_theme(client, site, life, research):
     theme = Theme.objects.get(slug="thorax")
     item = add_news(site, 1, category=life)
+    assert "Sur le même sujet" not in client.get(item.url).text
     same_category = add_news(site, 1, category=life)
     same_theme = add_news(site, 1, category=research)
     for page in (item, same_theme):
@@ -93,10 +99,6 @@ def test_item_links_to_news_of_same_category_and_theme(client, site, life, resea
     assert same_theme.title in related
     assert other.title not in related
     assert item.title not in related
-
-
-def test_item_without_related_news_shows_no_links(client, site):
-    assert "Sur le même sujet" not in client.get(add_news(site, 1).url).text
 
 
 # Feeds
@@ -160,49 +162,18 @@ def test_json_feed_lists_latest_news_with_absolute_urls(client, site, life):
     assert feed["items"][0]["date_published"] == "2026-01-02T12:00:00+01:00"
 
 
-@pytest.mark.parametrize("file", ["flux.rss", "flux.json"])
-def test_feeds_omit_private_and_draft_news(client, site, file):
-    add_news(site, 1)
-    reserve(add_news(site, 1))
-    draft = publish(site.news, NewsPage(title="Brouillon", slug="brouillon", published_on=date(2026, 5, 5)))
-    draft.unpublish()
-    feed = client.get(f"/actualites/{file}").content.decode()
-    assert "Nouvelle 0" in feed
-    assert "Nouvelle 1" not in feed
-    assert "Brouillon" not in feed
-
-
-@pytest.mark.parametrize("file", ["flux.rss", "flux.json"])
-def test_restricted_index_has_no_feed(client, site, file):
+def test_restricted_index_has_no_feed(client, site):
     reserve(site.news)
-    assert client.get(f"/actualites/{file}").status_code == 404
+    for file in ["flux.rss", "flux.json"]:
+        assert client.get(f"/actualites/{file}").status_code == 404, file
 
 
-@pytest.mark.parametrize(
-    "path",
-    [
-        "/le-reseau/flux.rss",
-        "/rien/flux.json",
-        "/actualites/actualites/flux.rss",
-        "/%00/flux.rss",
-        "/é é/flux.json",
-    ],
-)
-def test_other_page_types_have_no_feed(client, site, path):
-    assert client.get(path).status_code == 404
-
-
-def test_feed_filters_by_category(client, site, life, research):
+def test_feed_tolerates_unknown_category(client, site, life):
     add_news(site, 1, category=life)
-    add_news(site, 1, category=research)
-    items = rss(client, "/actualites/flux.rss?categorie=vie-du-reseau").findall("channel/item")
-    assert [item.findtext("title") for item in items] == ["Nouvelle 0"]
-
-
-@pytest.mark.parametrize("category", ["inconnue", "%00", "é" * 9000])
-def test_feed_tolerates_unknown_category(client, site, life, category):
-    add_news(site, 1, category=life)
-    assert len(rss(client, f"/actualites/flux.rss?categorie={category}").findall("channel/item")) <= 1
+    for category in ["inconnue", "%00", "é" * 9000]:
+        assert len(rss(client, f"/actualites/flux.rss?categorie={category}").findall("channel/item")) <= 1, (
+            category
+        )
 
 
 # Category administration

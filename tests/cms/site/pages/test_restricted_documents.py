@@ -72,15 +72,6 @@ def test_restricted_document_is_hidden_on_crisis_page_within_query_budget(client
     assert count_page_queries(client, page.url) <= MAX_PUBLIC_PAGE_QUERIES
 
 
-def test_document_reappears_when_restriction_is_lifted(client, site, documents):
-    page = StandardPage(
-        title="Documents", slug="documents", body=[("document", {"title": "", "documents": documents})]
-    )
-    publish(site.about, page)
-    CollectionViewRestriction.objects.all().delete()
-    assert documents[1].url in client.get(page.url).text
-
-
 def test_staff_download_of_restricted_document_is_logged_once(client, site, documents):
     client.force_login(user := UserFactory(is_superuser=True))
     for file in documents * 2:

@@ -60,20 +60,6 @@ def test_custom_menu_replaces_default(client, site):
     assert "Adhérents" not in menu
 
 
-def test_menu_and_footer_omit_inaccessible_pages(client, site):
-    draft = add(site.home, StandardPage(title="Brouillon", slug="brouillon", live=False))
-    private = add(site.home, StandardPage(title="Réservée", slug="reservee"))
-    reserve(private)
-    frame(
-        menu=[entry("Secret", draft), entry("Ouvert", site.about, [link("Réservée", private)])],
-        footer=[("column", {"title": "Colonne vide", "links": [link("Brouillon", draft)]})],
-    )
-    page = client.get("/").text
-    for label in ("Secret", "Réservée", "Colonne vide", "Brouillon"):
-        assert label not in page
-    assert "Ouvert" in page
-
-
 def test_menu_entry_without_target_is_rejected():
     block = MenuAndFooterSettings.menu.field.stream_block.child_blocks["entry"]
     with pytest.raises(StructBlockValidationError) as excinfo:

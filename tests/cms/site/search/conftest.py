@@ -23,15 +23,3 @@ def index():
 def now(django_capture_on_commit_callbacks):
     """Return a context manager that runs the `on_commit` callbacks on exit."""
     return lambda: django_capture_on_commit_callbacks(execute=True)
-
-
-@pytest.fixture
-def search_titles(client):
-    """Return a function that searches and returns the titles on the first page of results, in order."""
-
-    def ask(**query):
-        response = client.get("/recherche/", query)
-        assert response.status_code == 200
-        return [result["entry"].title for result in response.context["results"]]
-
-    return ask

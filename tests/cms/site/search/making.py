@@ -1,9 +1,15 @@
 """A fake search source whose entries are defined by each test."""
 
+from urllib.parse import urlencode
+
+from django.http import QueryDict
+
 from cms.site.pages.search_kinds import NEWS_SEARCH_KIND, PAGE_SEARCH_KIND, SearchKind
 from cms.site.search import indexing
 from cms.site.search.models import SearchEntry
+from cms.site.search.ranking import run_search
 from cms.site.search.registry import Entry, Source
+from cms.site.search.views import SearchParameters, build_result_items
 
 GUIDELINES = SearchKind("referentiels", "Référentiels", order=10)
 KINDS = {kind.slug: kind for kind in (NEWS_SEARCH_KIND, PAGE_SEARCH_KIND, GUIDELINES)}
@@ -11,6 +17,12 @@ KINDS = {kind.slug: kind for kind in (NEWS_SEARCH_KIND, PAGE_SEARCH_KIND, GUIDEL
 
 def entry(title):
     return SearchEntry.objects.get(title=title)
+
+
+def search_titles(**query):
+    """Search with the parameters of a query string, and return the titles of the results, in order."""
+    results = run_search(SearchParameters.from_query_string(QueryDict(urlencode(query, doseq=True))))
+    return [item["entry"].title for item in build_result_items(results.ids, results.interpretation)]
 
 
 class FakeSearchSource:

@@ -7,7 +7,7 @@ import pytest
 from cms.site.pages.models import Theme
 from cms.site.search import document_source
 from knowledge.models import Resource
-from tests.cms.site.search.making import entry
+from tests.cms.site.search.making import entry, search_titles
 from tests.cms.site.search.test_page import choices
 from tests.knowledge.making import published
 from tests.knowledge.sheets import document, drug, drug_index, sheet
@@ -58,7 +58,7 @@ def test_one_theme_gathers_guidelines_drugs_and_documents(client, library, diges
     assert choices(response, "themes")[digestive.name] == 4
 
 
-def test_audience_facet_finds_its_content(search_titles, library):
+def test_audience_facet_finds_its_content(library):
     assert search_titles(q="traitement", theme="digestif", public="patients") == [
         "Traitement du côlon",
         "Traitement par démotinib, pour vous",
@@ -70,13 +70,13 @@ def test_audience_facet_finds_its_content(search_titles, library):
     ]
 
 
-def test_facets_combine(search_titles, library):
+def test_facets_combine(library):
     assert search_titles(type="documents", theme="digestif", public="patients") == ["Traitement à domicile"]
     assert search_titles(type=["medicaments", "documents"], theme="thorax") == ["Traitement par autramab"]
     assert search_titles(q="traitement", type="documents", theme="thorax") == []
 
 
-def test_document_is_indexed_with_library_metadata_and_date(client, search_titles, leaflet, index):
+def test_document_is_indexed_with_library_metadata_and_date(client, leaflet, index):
     index()
     for query in ("zirconium", "ligue", "retour chez soi", "dépliant", "notice"):
         assert search_titles(q=query) == ["Traitement à domicile"], query
@@ -125,7 +125,7 @@ def test_drug_sheets_follow_drug_indications(sheets, now):
     assert set(entry("Démotinib, pour vous").themes) == {"thorax", "digestif"}
 
 
-def test_library_record_does_not_expose_private_document(search_titles, digestive, index):
+def test_library_record_does_not_expose_private_document(digestive, index):
     secret = Resource.objects.create(
         document=document("Document canari", "secret.pdf", reserved=True), description="kryptonite"
     )

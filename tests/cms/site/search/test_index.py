@@ -15,6 +15,7 @@ from cms.ops.jobs.registry import get_jobs
 from cms.site.pages.models import Theme
 from cms.site.search import indexing, vocabulary
 from cms.site.search.models import SearchEntry, SearchWord
+from tests.cms.site.search.making import search_titles
 from tests.examples import few_examples
 from tests.public_site import add_news, document
 from tests.queries import CapturedQueries
@@ -83,7 +84,7 @@ def test_entries_without_source_are_removed(shelf, index):
     assert get_word_counts() == {}
 
 
-def test_renamed_theme_finds_pages_by_new_name(site, index, search_titles):
+def test_renamed_theme_finds_pages_by_new_name(site, index):
     theme = Theme.objects.first()
     item = add_news(site, 1)
     item.themes.set([theme])

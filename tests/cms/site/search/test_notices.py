@@ -39,7 +39,7 @@ def test_guideline_is_dated_by_its_validation(site, client, index):
     assert entry("Cancer du côlon").notice == ""
 
 
-def test_withdrawn_guideline_is_labelled_and_ranked_last(site, client, search_titles, now):
+def test_withdrawn_guideline_is_labelled_and_ranked_last(site, client, now):
     with now():
         current, withdrawn = guideline(site, "Cancer du côlon"), published(site, title="Cancer du côlon")
     assert {row.notice for row in SearchEntry.objects.filter(title="Cancer du côlon")} == {""}

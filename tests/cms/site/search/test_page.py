@@ -5,7 +5,7 @@ import pytest
 from cms.site.pages.audiences import Audience
 from cms.site.pages.models import Theme
 from cms.site.search.models import SearchEntry
-from tests.cms.site.search.making import GUIDELINES, NEWS_SEARCH_KIND
+from tests.cms.site.search.making import GUIDELINES, NEWS_SEARCH_KIND, search_titles
 from tests.public_site import add_news
 from tests.queries import count_page_queries
 
@@ -47,7 +47,7 @@ def test_facets_show_result_counts(client, library, themes):
     assert choices(response, "themes") == {themes[0].name: 2, themes[1].name: 2}
 
 
-def test_each_facet_filters_results(search_titles, library, themes):
+def test_each_facet_filters_results(library, themes):
     def letters(**query):
         return "".join(sorted(title[-1] for title in search_titles(q="traitement", **query)))
 
@@ -66,7 +66,7 @@ def test_selected_facet_keeps_counts_of_other_values(client, library):
     assert 'value="pages" checked' in response.text
 
 
-def test_facet_without_query_lists_all_its_entries(search_titles, library):
+def test_facet_without_query_lists_all_its_entries(library):
     assert search_titles(type="referentiels") == ["Traitement A"]
 
 
@@ -137,13 +137,13 @@ HOSTILE = [
 ]
 
 
-@pytest.mark.parametrize("query", HOSTILE, ids=range(len(HOSTILE)))
-def test_any_query_gets_a_clear_page(client, library, query):
-    for path in ("/recherche/", "/recherche/suggestions/"):
-        response = client.get(f"{path}?{query}")
-        assert response.status_code == 200
-        assert "<script>alert" not in response.text
-        assert len(response.content) < 40_000
+def test_any_query_gets_a_clear_page(client, library):
+    for query in HOSTILE:
+        for path in ("/recherche/", "/recherche/suggestions/"):
+            response = client.get(f"{path}?{query}")
+            assert response.status_code == 200, query
+            assert "<script>alert" not in response.text, query
+            assert len(response.content) < 40_000, query
 
 
 def test_long_query_is_truncated_with_notice(client, library):
@@ -197,7 +197,7 @@ def test_entry_of_unregistered_kind_is_hidden(client, shelf):
     assert client.get("/recherche/suggestions/?q=fiche").json() == {"suggestions": []}
 
 
-def test_title_is_found_in_any_unicode_normalization(site, shelf, search_titles):
+def test_title_is_found_in_any_unicode_normalization(site, shelf):
     shelf.put("Te\u0301le\u0301radio\u00adlogie")
     shelf.store()
     assert (

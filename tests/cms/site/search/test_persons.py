@@ -32,11 +32,11 @@ def test_a_name_finds_the_person(client, people):
     assert len(get_result_titles(client.get("/recherche/?q=iris"))) == PER_PAGE
 
 
-@pytest.mark.parametrize("query", ["type=personnes", "type=personnes&page=2", "public=patients"])
-def test_empty_query_lists_nobody(client, people, query):
-    response = client.get(f"/recherche/?{query}")
-    assert response.status_code == 200
-    assert "Canari" not in response.text
+def test_empty_query_lists_nobody(client, people):
+    for query in ["type=personnes", "type=personnes&page=2", "public=patients"]:
+        response = client.get(f"/recherche/?{query}")
+        assert response.status_code == 200, query
+        assert "Canari" not in response.text, query
 
 
 def test_person_filter_without_query_asks_for_one(client, people):

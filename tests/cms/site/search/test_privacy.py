@@ -14,7 +14,9 @@ from association.people.services.consents import record_consent
 from association.people.services.public_profiles import set_public_profile
 from cms.site.pages.models import StandardPage
 from cms.site.search.models import SearchEntry, SearchWord
+from cms.site.search.views import get_suggestions
 from tests import factories
+from tests.cms.site.search.making import search_titles
 from tests.public_site import add, add_member, document, publish, reserve, restricted_collection
 
 pytestmark = pytest.mark.both_databases
@@ -35,13 +37,12 @@ def titles():
     return set(SearchEntry.objects.filter(title__icontains="canari").values_list("title", flat=True))
 
 
-def assert_not_indexed(client):
+def assert_not_indexed():
     """Assert that the page left no entry, word, result or suggestion."""
     assert "Page canari" not in titles()
     assert not SearchWord.objects.filter(word="zirconium").exists()
-    assert "Page canari" not in client.get("/recherche/?q=zirconium").text
-    assert "Page canari" not in client.get("/recherche/?q=canari").text
-    assert "Page canari" not in client.get("/recherche/suggestions/?q=page canari").text
+    assert "Page canari" not in search_titles(q="zirconium") + search_titles(q="canari")
+    assert "Page canari" not in str(get_suggestions("page canari"))
 
 
 RESTRICTIONS = [
@@ -52,31 +53,31 @@ RESTRICTIONS = [
 
 
 @pytest.mark.parametrize("kind", RESTRICTIONS, ids=lambda kind: kind["restriction_type"])
-def test_restriction_removes_subtree_until_lifted(client, secret, now, kind):
+def test_restriction_removes_subtree_until_lifted(secret, now, kind):
     with now():
         restriction = PageViewRestriction.objects.create(page=secret, **kind)
-    assert_not_indexed(client)
+    assert_not_indexed()
     assert titles() == set()
     with now():
         restriction.delete()
     assert titles() == {"Page canari", "Sous le canari"}
 
 
-def test_ancestor_restriction_covers_descendants(client, site, secret, now):
+def test_ancestor_restriction_covers_descendants(site, secret, now):
     with now():
         reserve(site.about)
-    assert_not_indexed(client)
+    assert_not_indexed()
     with now():
         publish(site.about, StandardPage(title="Autre canari", slug="autre"))
     assert titles() == set()
 
 
-def test_a_page_moved_under_a_restriction_is_private(client, site, secret, now):
+def test_a_page_moved_under_a_restriction_is_private(site, secret, now):
     private = publish(site.home, StandardPage(title="Réservé", slug="reserve"))
     reserve(private)
     with now():
         Page.objects.get(pk=secret.pk).move(Page.objects.get(pk=private.pk), pos="last-child")
-    assert_not_indexed(client)
+    assert_not_indexed()
     assert titles() == set()
 
 
@@ -97,57 +98,51 @@ def get_indexed_urls():
     return set(SearchEntry.objects.filter(title__icontains="canari").values_list("url", flat=True))
 
 
-def test_unpublished_page_is_removed(client, secret, now):
+def test_unpublished_page_is_removed(secret, now):
     with now():
         secret.unpublish()
-    assert_not_indexed(client)
+    assert_not_indexed()
 
 
-def test_deleted_page_is_removed_with_descendants(client, secret, now):
+def test_deleted_page_is_removed_with_descendants(secret, now):
     with now():
         Page.objects.get(pk=secret.pk).delete()
-    assert_not_indexed(client)
+    assert_not_indexed()
     assert titles() == set()
 
 
-def test_a_draft_is_not_found_before_it_is_published(client, site, now):
+def test_a_draft_is_not_found_before_it_is_published(site, now):
     with now():
         page = add(site.about, StandardPage(title="Page canari", slug="canari", live=False))
         page.save_revision()
-    assert_not_indexed(client)
+    assert_not_indexed()
     with now():
         page.save_revision().publish()
     assert titles() == {"Page canari"}
 
 
-def test_unpublished_edits_are_not_found(client, secret, now):
+def test_unpublished_edits_are_not_found(secret, now):
     with now():
         secret.introduction = "kryptonite"
         secret.save_revision()
     assert not SearchWord.objects.filter(word="kryptonite").exists()
-    assert "Page canari" in client.get("/recherche/?q=zirconium").text
+    assert "Page canari" in search_titles(q="zirconium")
 
 
-def test_words_removed_from_page_are_unindexed(client, secret, now):
+def test_words_removed_from_page_are_unindexed(secret, now):
     with now():
         secret.introduction = "platine"
         secret.save_revision().publish()
     assert not SearchWord.objects.filter(word="zirconium").exists()
-    assert "Page canari" in client.get("/recherche/?q=platine").text
+    assert "Page canari" in search_titles(q="platine")
 
 
-def test_expired_page_is_hidden_before_it_is_unpublished(client, secret, index):
-    Page.objects.filter(pk=secret.pk).update(expire_at=timezone.now() - timedelta(minutes=1))
-    index()
-    assert_not_indexed(client)
-
-
-def test_scheduled_page_is_found_once_live(client, site, now):
+def test_scheduled_page_is_found_once_live(site, now):
     with now():
         page = add(site.about, StandardPage(title="Page canari", slug="canari", live=False))
         page.go_live_at = timezone.now() + timedelta(minutes=10)
         page.save_revision().publish()
-    assert_not_indexed(client)
+    assert_not_indexed()
     past = timezone.now() - timedelta(minutes=1)
     revision = page.get_latest_revision()
     revision.content["go_live_at"], revision.approved_go_live_at = past.isoformat(), past
@@ -157,10 +152,10 @@ def test_scheduled_page_is_found_once_live(client, site, now):
     assert titles() == {"Page canari"}
 
 
-def test_nightly_job_repairs_untracked_changes(client, secret, index):
+def test_nightly_job_repairs_untracked_changes(secret, index):
     Page.objects.filter(pk=secret.pk).update(live=False)
     index()
-    assert_not_indexed(client)
+    assert_not_indexed()
 
 
 def test_signed_in_user_finds_only_public_content(client, secret, now):

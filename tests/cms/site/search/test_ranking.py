@@ -10,7 +10,7 @@ from cms.site.search.models import SearchEntry, SearchSettings
 from cms.site.search.ranking import run_search
 from cms.site.search.views import SearchParameters
 from knowledge.search_kinds import CANCER_SEARCH_KIND
-from tests.cms.site.search.making import GUIDELINES, NEWS_SEARCH_KIND
+from tests.cms.site.search.making import GUIDELINES, NEWS_SEARCH_KIND, search_titles
 
 pytestmark = pytest.mark.both_databases
 
@@ -27,9 +27,8 @@ def library(shelf):
     return shelf
 
 
-@pytest.mark.parametrize(
-    ("asked", "title"),
-    [
+def test_accents_plurals_prefixes_and_apostrophes_are_ignored(library):
+    for asked, title in [
         ("depistage", "Dépistage organisé"),
         ("DÉPISTAGE", "Dépistage organisé"),
         ("dépistages", "Dépistage organisé"),
@@ -41,53 +40,45 @@ def library(shelf):
         ("l'hôpital", "Préparer une consultation"),
         ("l’hopital d’evry", "Préparer une consultation"),
         ("hopital EVRY !", "Préparer une consultation"),
-    ],
-)
-def test_accents_plurals_prefixes_and_apostrophes_are_ignored(library, search_titles, asked, title):
-    assert search_titles(q=asked) == [title]
+    ]:
+        assert search_titles(q=asked) == [title], asked
 
 
-@pytest.mark.parametrize(
-    ("asked", "title"),
-    [
-        ("qui dirige", "Instances"),
-        ("président", "Instances"),
-        ("subvention", "Financement des formations"),
-        ("qui paie ?", "Financement des formations"),
-        ("aide rodez", "Se faire aider"),
-        ("chimiothérapie orale", "Un traitement par voie orale"),
-    ],
-)
-def test_everyday_words_find_results(shelf, search_titles, asked, title):
+def test_everyday_words_find_results(shelf):
     shelf.put("Instances", "Une assemblée, un conseil, un bureau.")
     shelf.put("Financement des formations", "Combien, et pour quoi.")
     shelf.put("Se faire aider", "Un lieu d’écoute à Rodez.")
     shelf.put("Un traitement par voie orale")
     shelf.put("Le président reçoit une subvention", kind=NEWS_SEARCH_KIND)
     shelf.store()
-    assert title in search_titles(q=asked)[:2]
+    for asked, title in [
+        ("qui dirige", "Instances"),
+        ("président", "Instances"),
+        ("subvention", "Financement des formations"),
+        ("qui paie ?", "Financement des formations"),
+        ("aide rodez", "Se faire aider"),
+        ("chimiothérapie orale", "Un traitement par voie orale"),
+    ]:
+        assert title in search_titles(q=asked)[:2], asked
 
 
-@pytest.mark.parametrize(
-    ("asked", "titles"),
-    [
-        ("je suis fatiguée", {"Vivre avec la fatigue"}),
-        ("cancer du sain", {"Cancer du sein"}),
-        ("cancer du sien", {"Cancer du sein"}),
-        ("chimio effets secondaires", {"Démotinib : fiche patients"}),
-        ("leucémie enfant", {"Cancers du sang", "RCP pédiatrique"}),
-    ],
-)
-def test_patients_wording_finds_only_fitting_content(shelf, search_titles, asked, titles):
+def test_patients_wording_finds_only_fitting_content(shelf):
     for title in ("Vivre avec la fatigue", "Cancer du sein", "Cancers du sang", "RCP pédiatrique"):
         shelf.put(title)
     shelf.put("Démotinib : fiche patients", "Prendre ce médicament.")
     shelf.put("Saint-Gaudens", "Le plan suit.")
     shelf.store()
-    assert set(search_titles(q=asked)) == titles
+    for asked, titles in [
+        ("je suis fatiguée", {"Vivre avec la fatigue"}),
+        ("cancer du sain", {"Cancer du sein"}),
+        ("cancer du sien", {"Cancer du sein"}),
+        ("chimio effets secondaires", {"Démotinib : fiche patients"}),
+        ("leucémie enfant", {"Cancers du sang", "RCP pédiatrique"}),
+    ]:
+        assert set(search_titles(q=asked)) == titles, asked
 
 
-def test_valid_word_absent_from_site_is_not_corrected(shelf, client, search_titles):
+def test_valid_word_absent_from_site_is_not_corrected(shelf, client):
     shelf.put("Présentation du réseau")
     shelf.put("Fertilité et cancer")
     shelf.store()
@@ -98,15 +89,15 @@ def test_valid_word_absent_from_site_is_not_corrected(shelf, client, search_titl
     assert search_titles(q="préservations") == []
 
 
-@pytest.mark.parametrize("asked", ["mamographie", "mammograhpie", "mammografie", "mamographies"])
-def test_typo_is_corrected_and_correction_is_shown(library, client, search_titles, asked):
-    assert search_titles(q=asked) == ["Dépistage organisé"]
-    page = client.get("/recherche/", {"q": f"{asked}"}).text
-    assert f"Aucun résultat pour «&nbsp;{asked}&nbsp;»" in page
-    assert "pour «&nbsp;mammographie&nbsp;»" in page
+def test_typo_is_corrected_and_correction_is_shown(library, client):
+    for asked in ["mamographie", "mammograhpie", "mammografie", "mamographies"]:
+        assert search_titles(q=asked) == ["Dépistage organisé"], asked
+        page = client.get("/recherche/", {"q": asked}).text
+        assert f"Aucun résultat pour «&nbsp;{asked}&nbsp;»" in page, asked
+        assert "pour «&nbsp;mammographie&nbsp;»" in page, asked
 
 
-def test_title_match_outranks_text_match_and_guideline_outranks_news(library, search_titles):
+def test_title_match_outranks_text_match_and_guideline_outranks_news(library):
     assert search_titles(q="cancer du sein") == [
         "Cancer du sein",
         "Le cancer du sein en chiffres",
@@ -127,35 +118,32 @@ def test_ties_are_ordered_by_kind(shelf):
     assert get_result_kinds("chirurgie") == ["referentiels", "pages", "actualites"]
 
 
-@pytest.mark.parametrize("asked", ["prostate", "cancer de la prostate", "k prostate"])
-def test_the_word_cancer_is_not_required(shelf, search_titles, asked):
+def test_the_word_cancer_is_not_required(shelf):
     shelf.put("Chirurgie de la prostate")
     shelf.put("Cancer de la prostate")
     shelf.put("Cancer du sein")
     shelf.store()
-    assert search_titles(q=asked) == ["Cancer de la prostate", "Chirurgie de la prostate"]
+    for asked in ["prostate", "cancer de la prostate", "k prostate"]:
+        assert search_titles(q=asked) == ["Cancer de la prostate", "Chirurgie de la prostate"], asked
     assert len(search_titles(q="cancer")) == 2
 
 
-@pytest.mark.parametrize(
-    ("asked", "titles"),
-    [
+def test_synonyms_match_whole_expressions_in_their_direction(shelf):
+    SearchSettings.objects.create(synonyms="PAC = chambre implantable\r\npostiche > prothèse capillaire")
+    for title in ("Le PAC", "Les chambres implantables", "Chambre seule", "Postiche", "Prothèse capillaire"):
+        shelf.put(title)
+    shelf.store()
+    for asked, titles in [
         ("pac", {"Le PAC", "Les chambres implantables"}),
         ("une chambre implantable", {"Le PAC", "Les chambres implantables"}),
         ("chambre", {"Les chambres implantables", "Chambre seule"}),
         ("postiches", {"Postiche", "Prothèse capillaire"}),
         ("prothèse capillaire", {"Prothèse capillaire"}),
-    ],
-)
-def test_synonyms_match_whole_expressions_in_their_direction(shelf, search_titles, asked, titles):
-    SearchSettings.objects.create(synonyms="PAC = chambre implantable\r\npostiche > prothèse capillaire")
-    for title in ("Le PAC", "Les chambres implantables", "Chambre seule", "Postiche", "Prothèse capillaire"):
-        shelf.put(title)
-    shelf.store()
-    assert set(search_titles(q=asked)) == titles
+    ]:
+        assert set(search_titles(q=asked)) == titles, asked
 
 
-def test_cancer_page_comes_first_only_when_its_title_answers_the_search(shelf, search_titles):
+def test_cancer_page_comes_first_only_when_its_title_answers_the_search(shelf):
     shelf.put("Second avis, côlon")
     shelf.put("Cancers digestifs", "Demander un avis.", kind=CANCER_SEARCH_KIND)
     shelf.store()
@@ -163,7 +151,7 @@ def test_cancer_page_comes_first_only_when_its_title_answers_the_search(shelf, s
     assert search_titles(q="avis côlon") == ["Second avis, côlon", "Cancers digestifs"]
 
 
-def test_patients_come_before_professionals_and_newsletters_come_last(shelf, search_titles):
+def test_patients_come_before_professionals_and_newsletters_come_last(shelf):
     shelf.put("Démotinib", kind=NEWSLETTER_SEARCH_KIND)
     shelf.put("Démotinib : prendre", audience=Audience.PATIENTS)
     shelf.put("Démotinib : prescrire", audience=Audience.PROFESSIONALS)
@@ -173,7 +161,7 @@ def test_patients_come_before_professionals_and_newsletters_come_last(shelf, sea
     assert titles == ["Démotinib : prendre", "Démotinib : prescrire", "Brève", "Démotinib"]
 
 
-def test_the_latest_news_come_first(shelf, search_titles):
+def test_the_latest_news_come_first(shelf):
     shelf.put("Congrès 2024", kind=NEWS_SEARCH_KIND, date=date(2024, 5, 1))
     shelf.put("Congrès 2026", kind=NEWS_SEARCH_KIND, date=date(2026, 5, 1))
     shelf.put("Congrès 2025", kind=NEWS_SEARCH_KIND, date=date(2025, 5, 1))
@@ -181,19 +169,19 @@ def test_the_latest_news_come_first(shelf, search_titles):
     assert search_titles(q="congres") == ["Congrès 2026", "Congrès 2025", "Congrès 2024"]
 
 
-def test_unknown_word_is_reported_and_others_are_searched(library, client, search_titles):
+def test_unknown_word_is_reported_and_others_are_searched(library, client):
     assert search_titles(q="mammographie xylophone") == ["Dépistage organisé"]
     page = client.get("/recherche/?q=mammographie+xylophone").text
     assert "Aucun contenu ne mentionne «&nbsp;xylophone&nbsp;»" in page
 
 
-def test_search_falls_back_to_any_word_when_no_entry_has_all(library, client, search_titles):
+def test_search_falls_back_to_any_word_when_no_entry_has_all(library, client):
     assert sorted(search_titles(q="mammographie oncogeriatrie")) == ["Dépistage organisé", "Oncogériatrie"]
     page = client.get("/recherche/?q=mammographie+oncogeriatrie").text
     assert "Aucun contenu ne contient tous ces mots" in page
 
 
-def test_rare_word_close_to_common_one_suggests_it(shelf, client, search_titles):
+def test_rare_word_close_to_common_one_suggests_it(shelf, client):
     for number in range(12):
         shelf.put(f"Radiothérapie {number}")
     shelf.put("Radiothérapeie", "Une faute dans un titre.")
@@ -203,14 +191,14 @@ def test_rare_word_close_to_common_one_suggests_it(shelf, client, search_titles)
     assert 'href="?q=radioth%C3%A9rapie"' in page
 
 
-def test_keywords_match_without_being_displayed(shelf, client, search_titles):
+def test_keywords_match_without_being_displayed(shelf, client):
     shelf.put("Compte rendu", "Un texte.", keywords="sarcome")
     shelf.store()
     assert search_titles(q="sarcome") == ["Compte rendu"]
     assert "sarcome" not in client.get("/recherche/?q=sarcomes").text.replace("sarcomes", "")
 
 
-def test_numbers_and_short_words_are_found(shelf, search_titles):
+def test_numbers_and_short_words_are_found(shelf):
     shelf.put("Protocole 5-FU", "Version 12")
     shelf.store()
     assert search_titles(q="5 fu") == ["Protocole 5-FU"]

@@ -15,6 +15,7 @@ from cms.site.pages.models.base import BasePage
 from cms.site.search.models import SearchWord
 from cms.site.search.page_source import get_searchable_page_types
 from tests.cms.site.editorial.crises import crisis_page
+from tests.cms.site.search.making import search_titles
 from tests.knowledge.making import published
 from tests.public_site import add, add_event, publish
 
@@ -72,7 +73,7 @@ def test_excluded_fields_exist_and_are_not_indexed(label, name):
     assert name not in model.searched_fields
 
 
-def test_question_and_answer_find_faq_page(site, index, search_titles):
+def test_question_and_answer_find_faq_page(site, index):
     pairs = [{"question": "Faut-il une ordonnance ?", "answer": "<p>Non, aucun justificatif.</p>"}]
     publish(
         site.home,
@@ -84,7 +85,7 @@ def test_question_and_answer_find_faq_page(site, index, search_titles):
     assert search_titles(q="ordonnance") == search_titles(q="justificatif") == ["Questions"]
 
 
-def test_crisis_item_finds_crisis_page(site, index, search_titles):
+def test_crisis_item_finds_crisis_page(site, index):
     page = crisis_page(site)
     page.contacts = [("contact", {"label": "Reporter une séance", "phone": "0536490000"})]
     page.items.add(
@@ -101,14 +102,14 @@ def test_crisis_item_finds_crisis_page(site, index, search_titles):
         assert search_titles(q=query) == ["Épidémie"], query
 
 
-def test_crisis_page_is_indexed_under_item_themes(site, index, search_titles):
+def test_crisis_page_is_indexed_under_item_themes(site, index):
     page = crisis_page(site, 2)
     index()
     for item in page.items.all():
         assert search_titles(q="consigne", theme=item.theme.slug) == ["Épidémie"]
 
 
-def test_links_people_and_releases_are_indexed_without_phone_numbers(site, index, search_titles):
+def test_links_people_and_releases_are_indexed_without_phone_numbers(site, index):
     link = {
         "label": "Registre national",
         "url": "https://exemple.invalid/",
@@ -133,7 +134,7 @@ def test_links_people_and_releases_are_indexed_without_phone_numbers(site, index
     assert search_titles(q="0536490099") == []
 
 
-def test_event_is_found_by_place_and_organizer(site, client, index, search_titles):
+def test_event_is_found_by_place_and_organizer(site, client, index):
     agenda = add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
     day = datetime(2031, 7, 1, 8, 0, tzinfo=UTC)
     place = {"place": "Salle des fêtes de Revel", "organiser": "Ligue d’essai"}
@@ -146,7 +147,7 @@ def test_event_is_found_by_place_and_organizer(site, client, index, search_title
     assert "Annulé</span>" in page
 
 
-def test_guideline_is_indexed_without_author_names(site, index, search_titles):
+def test_guideline_is_indexed_without_author_names(site, index):
     tree = ("tree", {"title": "Bilan", "image": None, "text": "<p>Si obstruction, opérer.</p>"})
     source = {"title": "Thésaurus", "level": "national", "publisher": "INCa", "year": 2024, "url": ""}
     published(site, title="Cancer du côlon", trees=[tree], sources=[("source", source)])

@@ -158,18 +158,15 @@ def test_each_table_exports_without_formula_injection(officer, read_site):
     assert months[2] == ["01/02/2024", "5", "7", "22000", ""]
 
 
-@pytest.mark.parametrize(
-    "query",
-    [
+def test_export_with_invalid_parameters_returns_400(officer, site):
+    for query in [
         {"export": "csv"},
         {"export": "csv", "tableau": "autre"},
         {"export": "exe", "tableau": "pages"},
         {"export": "csv", "tableau": "pages", "periode": "1789"},
         {"export": "csv", "tableau": "pages", "periode": "x" * 10_000},
-    ],
-)
-def test_export_with_invalid_parameters_returns_400(officer, site, query):
-    assert officer.get(REPORT, query).status_code == 400
+    ]:
+        assert officer.get(REPORT, query).status_code == 400, query
 
 
 def test_unknown_period_shows_message(officer, site):

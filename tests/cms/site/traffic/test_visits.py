@@ -100,14 +100,16 @@ def test_origin_header_is_used_without_fetch_metadata(site, visit):
     assert visits() == {site.home.pk: 1}
 
 
-@pytest.mark.parametrize("body", [
-    b"", b"page=", b"page=0", b"page=-1", b"page=1e3", b"page=12345678901", b"page=1&page=2", b"PAGE=1",
-    b"page=1\np 5 2026-11-24", b"\xff\xfe\x00", "page=١٢".encode(), b'{"page": 1}',
-])  # fmt: skip
-@pytest.mark.parametrize("content_type", ["text/plain", "application/json", "multipart/form-data", "x"])
-def test_invalid_payload_is_rejected(client, db, body, content_type):
+def test_invalid_payload_is_rejected(client, db):
     headers = {"Sec-Fetch-Site": "same-origin"}
-    assert client.post("/mesure/", body, content_type=content_type, headers=headers).status_code == 400
+    bodies = [
+        b"", b"page=", b"page=0", b"page=-1", b"page=1e3", b"page=12345678901", b"page=1&page=2", b"PAGE=1",
+        b"page=1\np 5 2026-11-24", b"\xff\xfe\x00", "page=١٢".encode(), b'{"page": 1}',
+    ]  # fmt: skip
+    for body in bodies:
+        for content_type in ("text/plain", "application/json", "multipart/form-data", "x"):
+            response = client.post("/mesure/", body, content_type=content_type, headers=headers)
+            assert response.status_code == 400, (body, content_type)
     assert visits() == {}
 
 
