@@ -85,6 +85,12 @@ class TestBoards:
         shown = filter_found(lambda row: get_route_context(page, f"{row.slug}/"), [board, draft, closed])
         assert shown == {board, closed}
 
+    def test_official_code_is_shown_only_if_the_board_has_one(self):
+        code = making.BoardCode.objects.get(code="202")
+        for board, shown in ((entry(code=code), [str(code)]), (entry(), [])):
+            details = get_board_details(board, professional=False)
+            assert [text for label, text, _ in details if label == "Code officiel"] == shown
+
     def test_coordinator_is_named_only_if_verified_present_and_consenting(self):
         def coordinator(published=True, show_affiliations=True, **fields):
             person = factories.person(**fields)
@@ -148,6 +154,10 @@ class TestServices:
             ({"besoin": "zebulon"}, {visiting, for_professionals}),
         ]:
             assert self.find(**query) == services, query
+
+    def test_need_is_met_by_a_kind_of_service_as_well_as_by_a_type_of_care(self):
+        trial, _ = entry(CareService, kind="essais"), service()
+        assert self.find(pour="essai") == {trial}
 
     def test_trial_is_listed_for_its_tumour_sites_or_for_all_if_it_names_none(self):
         thorax, anywhere, _ = (
@@ -280,6 +290,7 @@ def test_cancer_page_counts_only_what_the_directories_list_for_that_cancer():
         for site in ("thorax", "digestif"):
             entry(model, sites=[site], **fields)
         unlisted_entries(model, sites=["thorax"], **fields)
+    entry(CareService, kind="tumorotheques")
     offer = get_care_offer(TumourSite.objects.get(code="thorax"), "thorax")
     assert (offer.facility_count, offer.board_count) == (2, 1)
     assert [(kind.code, count) for kind, count in offer.services] == [("essais", 1)]

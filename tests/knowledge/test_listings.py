@@ -142,7 +142,9 @@ class TestCancerPages:
         add_hidden_guidelines(site)
         sheet(index, drug("Autremab", ["thorax"]))
         add_hidden_pages(index, DrugSheetPage, drug=listed_sheet.drug, variant="professionals")
-        context = self.cancer(cancers).get_context(make_request())
+        page = self.cancer(cancers)
+        context = page.get_context(make_request())
+        assert context["page"] == page
         assert (context["guidelines"], context["sheets"]) == ([listed_guideline], [listed_sheet])
         assert CancerPage().get_related_pages() == []
 

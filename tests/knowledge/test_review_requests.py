@@ -206,6 +206,10 @@ class TestLinkExpiry:
         assert not is_valid(url)
         assert again(review).address == ""
 
+    def test_review_that_was_not_requested_by_email_has_no_valid_link(self, review):
+        GuidelineReview.objects.filter(pk=review.pk).update(address="")
+        assert ReviewLink.load(ReviewLink(again(review)).token) is None
+
     def test_link_expires_when_reviewer_leaves(self, review):
         Person.objects.filter(pk=review.person_id).update(departed_on=today())
         assert not is_valid(link())

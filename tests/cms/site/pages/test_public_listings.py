@@ -75,6 +75,10 @@ class TestPages:
         assert set(titles(get_page_entries(ids))) | {"Accueil"} == PUBLIC_TITLES
         assert get_public_page_ids([site.missions, *hidden]) == {site.missions.pk}
 
+    def test_restriction_covers_its_page_the_descendants_and_their_aliases_only(self, site, hidden):
+        pages = [site.about, site.missions, *hidden]
+        assert [page for page in pages if page.get_view_restrictions()] == hidden[1:]
+
     def test_search_drops_a_page_as_soon_as_it_expires(self, site):
         for page, delay in ((site.missions, HOUR), (site.legal, -HOUR)):
             Page.objects.filter(pk=page.pk).update(expire_at=timezone.now() + delay)
@@ -168,7 +172,10 @@ class TestNavigation:
         ]
         settings.footer = [
             ("column", {"title": "Vide", "links": links(*hidden)}),
-            ("column", {"title": "Liens", "links": links(*hidden, site.news)}),
+            (
+                "column",
+                {"title": "Liens", "links": [*links(*hidden), {"label": "À lire", "page": site.news}]},
+            ),
         ]
         settings.save()
         NetworkSettings.objects.update(contact_page=hidden[0], privacy_page=hidden[1])
@@ -176,7 +183,7 @@ class TestNavigation:
         assert [(item.title, titles(item.children)) for item in frame.menu] == [
             ("Page", []), ("Liens", ["Missions", "Ailleurs"]),
         ]  # fmt: skip
-        assert [(title, titles(items)) for title, items in frame.footer] == [("Liens", ["Actualités"])]
+        assert [(title, titles(items)) for title, items in frame.footer] == [("Liens", ["À lire"])]
         assert (titles(frame.legal), frame.contact, frame.privacy) == (["Mentions légales"], None, None)
         assert frame.get_public_ids([site.about, *hidden]) == {site.about.pk}
 
@@ -195,7 +202,7 @@ class TestNavigation:
         now, page = timezone.now(), add(site.home, CrisisPage(title="Crise", slug="crise"))
         Crisis.objects.create(title="Préparée", page=page)
         Crisis.objects.create(title="Passée", page=page, state="over", begun_at=now, ended_at=now + HOUR)
-        assert get_crisis_banner(now).link_url == "/crise/"
+        assert get_crisis_banner(now).link_url == get_crisis_banner().link_url == "/crise/"
         assert get_crisis_banner(now - HOUR) is get_crisis_banner(now + HOUR) is None
         reserve(page)
         assert get_crisis_banner(now).link_url == ""
@@ -222,6 +229,7 @@ class TestBlocks:
         saved = block.bulk_to_python([{"form": page.pk if page else 0} for page in forms])
         for values in (saved, [{"form": page} for page in forms]):
             assert [block.get_context(value)["form_page"] for value in values] == [None, None, None, form]
+            assert [block.get_context(value)["title"] for value in values] == ["", "", "", "Nous écrire"]
 
 
 class TestNewsAndEvents:
