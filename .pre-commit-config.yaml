@@ -1,4 +1,5 @@
-# Enable with `.venv/bin/pre-commit install`. The hooks use the versions pinned in requirements/dev.txt.
+# Enable with `.venv/bin/pre-commit install`. The hooks use the versions pinned in requirements/dev.txt and
+# .ci/biome/, which `make check` installs.
 repos:
   - repo: local
     hooks:
@@ -17,6 +18,11 @@ repos:
         entry: .venv/bin/djhtml
         language: system
         files: ^(templates|cms/ops/jobs/templates)/.*\.html$
+      - id: biome
+        name: biome (installed by `make check`)
+        entry: .ci/biome/node_modules/.bin/biome lint --error-on-warnings --no-errors-on-unmatched
+        language: system
+        types_or: [javascript, css]
       - id: lint-imports
         name: import directions
         entry: .venv/bin/lint-imports

@@ -14,6 +14,7 @@ unexport PYTHONDONTWRITEBYTECODE
 
 VENV := .venv
 BIN := $(VENV)/bin
+BIOME := .ci/biome/node_modules/.bin/biome
 MANAGE := $(BIN)/python manage.py
 PIP_INSTALL := $(BIN)/pip install --quiet --disable-pip-version-check --require-hashes -r
 
@@ -71,10 +72,11 @@ coverage: $(VENV)/.dev ## Print the line coverage of the quick tests, by app (SU
 	@printf '%-12s %5s %%\n' total $$($(COVERAGE))
 
 .PHONY: check
-check: $(VENV)/.dev ## Check style, types, import directions, missing migrations and deployment settings
+check: $(VENV)/.dev $(BIOME) ## Check style, types, import directions, missing migrations and deployment settings; needs npm
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/djhtml --check templates cms/ops/jobs/templates
+	$(BIOME) lint --error-on-warnings
 	$(BIN)/lint-imports
 	$(TEST_ENV) $(BIN)/mypy
 	$(TEST_ENV) $(MANAGE) makemigrations --check --dry-run
@@ -233,3 +235,9 @@ $(VENV)/.docs: requirements/docs.txt | $(VENV)/bin/python
 $(VENV)/.dev: requirements/dev.txt | $(VENV)/bin/python
 	$(PIP_INSTALL) requirements/dev.txt
 	@touch $@ $(VENV)/.run
+
+$(BIOME): .ci/biome/package-lock.json
+	@command -v npm >/dev/null || \
+		{ echo "Biome, the linter of JavaScript and CSS, is installed with npm: apt-get install npm"; exit 1; }
+	npm ci --prefix .ci/biome --ignore-scripts --no-audit --no-fund
+	@touch $@

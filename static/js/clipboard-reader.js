@@ -42,7 +42,7 @@ window.clipboardReader = (() => {
   const parseDocument = (html) => {
     let css = "";
     const source = html
-      .replace(/<style\b[^>]*>([^]*?)<\/style>/gi, (_, sheet) => {
+      .replace(/<style\b[^>]*>(.*?)<\/style>/gis, (_, sheet) => {
         css += sheet;
         return "";
       })
@@ -50,7 +50,7 @@ window.clipboardReader = (() => {
     // Outside a table, the parser would ignore the tags of cells and join their texts.
     const hasBareCells = /<td\b/i.test(source) && !/<table\b/i.test(source);
     const { body } = new DOMParser().parseFromString(hasBareCells ? `<table>${source}` : source, "text/html");
-    const sheet = css.replace(/<!--|-->|\/\*[^]*?\*\//g, "").replace(/@[^{};]*\{(?:[^{}]|\{[^{}]*\})*\}/g, "");
+    const sheet = css.replace(/<!--|-->|\/\*.*?\*\//gs, "").replace(/@[^{};]*\{(?:[^{}]|\{[^{}]*\})*\}/g, "");
     const rules = [...sheet.matchAll(/([^{}]+)\{([^{}]*)\}/g)]
       .flatMap(([, selectors, text]) => selectors.split(",").map((selector) => [selector.trim(), text]))
       .filter(([selector]) => /^(?:[a-z]\w*|(?:[a-z]\w*)?\.[a-z][\w-]*)$/i.test(selector))
@@ -285,7 +285,7 @@ window.clipboardReader = (() => {
       if (node.matches("br")) return addText("\n", format);
       if (style["mso-list"] === "ignore") return readMarker(node, format);
       if (node.matches("img, svg, video, object, iframe")) return format.removal || note(changes, "image");
-      if (!node.matches(BLOCKS)) return node.childNodes.forEach((child) => readNode(child, format));
+      if (!node.matches(BLOCKS)) return readChildren(node, format);
 
       endParagraph();
       const outer = paragraph;
@@ -296,14 +296,18 @@ window.clipboardReader = (() => {
         if (rows.length) blocks.push({ rows });
       } else {
         if (node.matches("tr") && node.cells.length > 1) note(changes, "nestedTable");
-        node.childNodes.forEach((child) => readNode(child, format));
+        readChildren(node, format);
       }
       endParagraph();
       if (!paragraph.list) outer.list = undefined;
       paragraph = outer;
     };
 
-    root.childNodes.forEach((child) => readNode(child, rootFormat));
+    const readChildren = (node, format) => {
+      for (const child of node.childNodes) readNode(child, format);
+    };
+
+    readChildren(root, rootFormat);
     endParagraph();
     return blocks;
   };

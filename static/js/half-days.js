@@ -30,6 +30,6 @@ fields.querySelector("button").addEventListener("click", () => {
   const [first, last] = [...fields.querySelectorAll("input")].map((input) => input.value);
   const days = first ? workingDays(first, last || first) : [];
   for (const day of days) {
-    read("usual-hours").forEach((hours) => add(fields.dataset.formset, day, hours));
+    for (const hours of read("usual-hours")) add(fields.dataset.formset, day, hours);
   }
 });

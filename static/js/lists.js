@@ -4,7 +4,7 @@ document.addEventListener("change", ({ target }) => {
   if (!target.matches(".bo-list-check input")) return;
   const selectAll = document.querySelector("[data-select-all]");
   const boxes = [...document.querySelectorAll(".bo-list [name=selected]")];
-  if (target === selectAll) boxes.forEach((box) => (box.checked = selectAll.checked));
+  if (target === selectAll) for (const box of boxes) box.checked = selectAll.checked;
   const count = boxes.filter((box) => box.checked).length;
   selectAll.checked = count === boxes.length;
   selectAll.indeterminate = count > 0 && count < boxes.length;

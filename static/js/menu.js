@@ -2,7 +2,9 @@
 (() => {
   const submenus = [...document.querySelectorAll(".submenu")];
 
-  const fold = (except) => submenus.forEach((each) => each !== except && each.removeAttribute("open"));
+  const fold = (except) => {
+    for (const each of submenus) if (each !== except) each.removeAttribute("open");
+  };
 
   document.addEventListener("click", (event) => fold(event.target.closest(".submenu")));
   document.addEventListener("keydown", (event) => {

@@ -35,7 +35,9 @@ function follow(input, holder, source, choose) {
 
   function mark(place) {
     active = place;
-    options.forEach((option, number) => option.setAttribute("aria-selected", String(number === place)));
+    options.forEach((option, number) => {
+      option.setAttribute("aria-selected", String(number === place));
+    });
     if (place < 0) {
       input.removeAttribute("aria-activedescendant");
     } else {

@@ -43,7 +43,8 @@ function readCells(sheet, date1904) {
     const text = address.startsWith("!") ? "" : formatCell(cell, date1904);
     if (!text) continue;
     const { r, c } = XLSX.utils.decode_cell(address);
-    (rows[r] ??= [])[c] = text;
+    rows[r] ??= [];
+    rows[r][c] = text;
   }
   // A merged label applies to each of its cells, whereas a merged number must be counted once.
   const width = rows.reduce((widest, row) => Math.max(widest, row.length), 0);
@@ -51,7 +52,10 @@ function readCells(sheet, date1904) {
     const text = rows[start.r]?.[start.c];
     if (!text || isNumber(text)) continue;
     for (let r = start.r; r <= end.r && r < rows.length; r++) {
-      for (let c = start.c; c <= end.c && c < width; c++) (rows[r] ??= [])[c] = text;
+      for (let c = start.c; c <= end.c && c < width; c++) {
+        rows[r] ??= [];
+        rows[r][c] = text;
+      }
     }
   }
   return Array.from(rows, (row) => Array.from(row ?? [], (cell) => cell ?? ""));
