@@ -75,6 +75,8 @@ SCOPE = {
         "cms/site/editorial/banner.py::get_crisis_banner",
         "cms/site/pages/blocks/forms.py::FormBlock.get_context",
         "cms/site/pages/blocks/related.py",
+        "association/people/services/staff.py::_get_administrator_periods",
+        "association/people/services/staff.py::get_rank_if_active",
         "cms/site/pages/blocks/sections.py::filter_visible_links",
         "cms/site/pages/image_serving.py::*_image",
         "cms/site/pages/menu_and_footer.py::SiteFrame._*",

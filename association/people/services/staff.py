@@ -3,6 +3,7 @@
 A user's groups are derived from their role assignments, and no other code should assign them. Nobody may act
 on their own account or on one of higher rank (`rules.staff_ranks`). Staff actions are serialised by a lock,
 so two administrators who end each other's role concurrently cannot both succeed.
+No action may leave a day, today or later, on which nobody administers the network.
 
 In these functions, `user` is the account acted on and `by` is the account that acts.
 """
@@ -10,6 +11,7 @@ In these functions, `user` is the account acted on and `by` is the account that 
 from __future__ import annotations
 
 from datetime import date
+from itertools import chain
 from typing import TypeVar
 
 from allauth.account.models import EmailAddress
@@ -17,14 +19,14 @@ from allauth.usersessions.models import UserSession
 from django.contrib.auth.models import Group
 from django.core.exceptions import PermissionDenied
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from association.people.models import Invitation, RoleAssignment, User
 from association.people.rules import staff_ranks
 from cms.backoffice.roles import Role
 from cms.core import audit
-from cms.core.dated import has_ended, today
+from cms.core.dated import ends_after_q, has_ended, today
 from cms.core.errors import BusinessRuleError
 from cms.mail.services import queue_email
 from cms.security import alerts, security_log
@@ -57,11 +59,9 @@ def get_user_rank(user: User) -> int:
 
 
 def get_rank_if_active(user: User) -> int:
-    """Return the user's rank or, for a closed account, the rank it would have once reopened."""
-    if user.is_active:
-        return get_user_rank(user)
-    roles = set(user.role_assignments.active().values_list("role", flat=True))
-    return staff_ranks.get_highest_rank(roles, superuser=user.is_superuser)
+    """Return the user's highest rank from today on. A closed account is ranked as if it were reopened."""
+    roles = set(user.role_assignments.filter(ends_after_q(today())).values_list("role", flat=True))
+    return staff_ranks.get_highest_rank(roles | get_roles(user), superuser=user.is_superuser)
 
 
 def is_staff(user: User) -> bool:
@@ -71,8 +71,8 @@ def is_staff(user: User) -> bool:
 
 
 def check_not_staff(user: User | None) -> None:
-    """Raise BusinessRuleError if the user is on the staff, because their work must be handed over first."""
-    if user is not None and is_staff(user):
+    """Raise BusinessRuleError if the user is or will be on the staff: their work is handed over first."""
+    if user is not None and (is_staff(user) or (user.is_active and get_rank_if_active(user))):
         raise BusinessRuleError(
             "Cette personne travaille dans l’équipe du réseau : confiez ses tâches à quelqu’un d’autre "
             "et fermez son compte d’abord."
@@ -92,7 +92,8 @@ def grant_role(
 
     Raises:
         BusinessRuleError: The role or the user is above the rank of `by`, `by` is the user, the account is
-            closed or its name is unverified, the period is empty, or the role is already held during it.
+            closed or its name is unverified, the period is empty, the role is already held during it, or
+            its dates would leave a day without an administrator.
     """
     start_on = start_on or today()
     user, by = lock_accounts(user, by)
@@ -113,6 +114,10 @@ def grant_role(
         overlapping = overlapping.filter(start_on__lt=end_on)
     if overlapping.exists():
         raise BusinessRuleError(f"« {Role(role).label} » est déjà attribué à {user}.")
+    if role == Role.NETWORK_ADMINISTRATOR and role in _get_manually_assigned_roles(user):
+        # The user had the role without dates, and will now have it during this period only.
+        _check_administrator_remains(user, end_on=start_on)
+        _check_administrator_remains(user, start_on=end_on or date.max)
     assignment = RoleAssignment.objects.create(
         user=user, role=role, start_on=start_on, end_on=end_on, granted_by=by
     )
@@ -140,19 +145,19 @@ def end_role(*, assignment: RoleAssignment, by: User, on: date | None = None) ->
     """End a role on a date and return its holder. By default it ends today, with immediate effect.
 
     Raises:
-        BusinessRuleError: The holder is `by` or has a higher rank, the role has already ended, the date is in
-            the past, or no other network administrator or active superuser would remain.
+        BusinessRuleError: The holder is `by` or has a higher rank, the date is in the past, the role has
+            ended by then, or a day would be left without an administrator.
     """
     on = on or today()
     user, by = lock_accounts(assignment.user, by)
     assignment = RoleAssignment.objects.select_for_update().get(pk=assignment.pk)
     _check_can_manage(by, user)
-    if has_ended(assignment):
-        raise BusinessRuleError("Ce rôle est déjà terminé.")
     if on < today():
         raise BusinessRuleError("La date de fin du rôle ne peut pas être dans le passé.")
+    if has_ended(assignment, on):
+        raise BusinessRuleError("Ce rôle est déjà terminé.")
     if assignment.role == Role.NETWORK_ADMINISTRATOR:
-        _check_other_administrator_remains(user)
+        _check_administrator_remains(user, max(on, assignment.start_on), assignment.end_on)
     if on <= assignment.start_on:
         # The role never took effect, so the assignment is deleted. The group is removed here because, without
         # an assignment, it would look manually assigned.
@@ -183,15 +188,14 @@ def close_account(*, user: User, by: User) -> User:
     """Close an account, end its sessions and notify its owner.
 
     Raises:
-        BusinessRuleError: The account is that of `by`, has a higher rank, is already closed, or is the last
-            one that can manage the staff.
+        BusinessRuleError: The account is that of `by`, has a higher rank, is already closed, or is the only
+            one to administer the network on some day, today or later.
     """
     user, by = lock_accounts(user, by)
     _check_can_manage(by, user)
     if not user.is_active:
         raise BusinessRuleError("Ce compte est déjà fermé.")
-    if user.is_superuser or Role.NETWORK_ADMINISTRATOR in get_roles(user):
-        _check_other_administrator_remains(user)
+    _check_administrator_remains(user)
     return deactivate_account_and_notify(user, by)
 
 
@@ -406,11 +410,34 @@ def check_rank_allows_action(by: User, user: User) -> None:
         )
 
 
-def _check_other_administrator_remains(user: User) -> None:
-    """Raise BusinessRuleError unless another active account can manage the staff."""
-    others = User.objects.filter(is_active=True).exclude(pk=user.pk)
-    administrators = RoleAssignment.objects.active().filter(role=Role.NETWORK_ADMINISTRATOR, user__in=others)
-    if not administrators.exists() and not others.filter(is_superuser=True).exists():
+def _check_administrator_remains(user: User, start_on: date = date.min, end_on: date | None = None) -> None:
+    """Raise BusinessRuleError if only this user administers the network on a day of a period, from today on.
+
+    Args:
+        start_on: The first day on which the user would stop administering.
+        end_on: The first day after the period. None means for good.
+    """
+    periods = _get_administrator_periods()
+    day = staff_ranks.get_first_day_alone(
+        own=periods.pop(user.pk, []),
+        others=list(chain(*periods.values())),
+        during=(max(start_on, today()), end_on or date.max),
+    )
+    if day:
         raise BusinessRuleError(
-            "C’est la dernière personne qui administre le réseau : nommez-en d’abord une autre."
+            f"Plus personne n’administrerait le réseau le {day:%d/%m/%Y} : attribuez d’abord le rôle "
+            f"« {Role.NETWORK_ADMINISTRATOR.label} » à une autre personne, sans date de fin."
         )
+
+
+def _get_administrator_periods() -> dict[int, list[staff_ranks.Period]]:
+    """Return the periods during which each open account administers the network, by primary key."""
+    assignments = RoleAssignment.objects.filter(role=Role.NETWORK_ADMINISTRATOR, user__is_active=True)
+    manually_assigned = Q(groups__name=Role.NETWORK_ADMINISTRATOR.label) & ~Q(
+        pk__in=assignments.values("user")
+    )
+    undated = User.objects.filter(Q(is_superuser=True) | manually_assigned, is_active=True)
+    periods = {pk: [(date.min, date.max)] for pk in undated.values_list("pk", flat=True)}
+    for row in assignments:
+        periods.setdefault(row.user_id, []).append((row.start_on, row.end_on or date.max))
+    return periods

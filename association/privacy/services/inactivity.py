@@ -17,6 +17,7 @@ from association.people.services.account_linking import is_rpps_trusted
 from association.privacy.models import InactivityWarning
 from association.privacy.services.erasure import erase_subject
 from association.privacy.services.periods import get_period_lengths
+from cms.core.dated import ends_after_q, today
 from cms.mail.services import queue_email
 from cms.privacy.subjects import Subject
 
@@ -30,7 +31,7 @@ LAST_SEEN_AT = Coalesce("last_login", "date_joined")
 
 
 def get_non_staff_accounts() -> QuerySet[User]:
-    has_role = Exists(RoleAssignment.objects.active().filter(user=OuterRef("pk")))
+    has_role = Exists(RoleAssignment.objects.filter(ends_after_q(today()), user=OuterRef("pk")))
     return User.objects.filter(~has_role, is_superuser=False, groups=None)
 
 

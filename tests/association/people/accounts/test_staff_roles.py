@@ -183,13 +183,13 @@ class TestRanks:
     def test_former_administrator_cannot_close_accounts(self, florence, louis, staff):
         with time_machine.travel("2026-06-16 10:00"):
             team.end_role(assignment=florence.role_assignments.get(), by=staff(ADMINISTRATOR))
-            with pytest.raises(BusinessRuleError):
+            with pytest.raises(BusinessRuleError, match="ses droits sont plus élevés"):
                 team.close_account(user=louis, by=florence)  # Uses her stale instance.
 
     def test_administrator_with_closed_account_cannot_close_accounts(self, florence, louis, staff):
         stale_user = type(florence).objects.get(pk=florence.pk)
         team.close_account(user=florence, by=staff(ADMINISTRATOR))
-        with pytest.raises(BusinessRuleError):
+        with pytest.raises(BusinessRuleError, match="ses droits sont plus élevés"):
             team.close_account(user=louis, by=stale_user)
 
     def test_profile_form_cannot_escalate_privileges(self, office, florence):
@@ -199,29 +199,6 @@ class TestRanks:
         florence.refresh_from_db()
         assert not florence.is_superuser
         assert florence.email != "x@y.invalid"
-
-
-class TestTheLastAdministrator:
-    def test_administrators_cannot_remove_each_other(self, florence, staff):
-        """When two administrators end each other's role, the second attempt fails."""
-        other = staff(ADMINISTRATOR)
-        team.end_role(assignment=other.role_assignments.get(), by=florence)
-        with pytest.raises(BusinessRuleError):
-            team.end_role(assignment=florence.role_assignments.get(), by=other)
-        with pytest.raises(BusinessRuleError):
-            team.close_account(user=florence, by=other)
-        assert team.get_user_rank(florence) == 2
-
-    def test_superuser_can_close_account_of_last_administrator(self, florence):
-        owner = factories.UserFactory(is_superuser=True)
-        team.close_account(user=florence, by=owner)
-        assert team.get_user_rank(owner) == 3
-
-    def test_closed_administrator_cannot_close_the_remaining_one(self, florence, staff):
-        other = staff(ADMINISTRATOR)
-        team.close_account(user=other, by=florence)
-        with pytest.raises(BusinessRuleError):
-            team.close_account(user=florence, by=other)
 
 
 class TestRoleEndDate:

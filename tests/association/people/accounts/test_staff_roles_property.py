@@ -93,10 +93,8 @@ RANKS = range(4)
 
 
 @pytest.mark.parametrize(("actor", "role"), list(product(RANKS, Role)))
-def test_user_cannot_grant_more_than_own_permissions(actor, role):
-    if staff_ranks.can_grant_role(actor, role):
-        assert actor >= staff_ranks.NETWORK_ADMINISTRATOR
-        assert staff_ranks.get_role_rank(role) <= actor
+def test_only_administrators_and_superusers_grant_roles(actor, role):
+    assert staff_ranks.can_grant_role(actor, role) is (actor >= staff_ranks.NETWORK_ADMINISTRATOR)
 
 
 @pytest.mark.parametrize(("actor", "target"), list(product(RANKS, RANKS)))
