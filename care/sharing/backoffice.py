@@ -67,6 +67,12 @@ class PrintViewSet(RecordViewSet):
         AbsoluteDateColumn("printed_on", label="Imprimé le", sort_key="printed_on"),
         Column("changes", label="Modifications depuis l’impression"),
     ]
+    export = [
+        ("Titre", "title"),
+        ("Imprimé le", "printed_on"),
+        ("Diffusion", "distribution_note"),
+        ("Modifications depuis l’impression", "changes"),
+    ]
     sections = [
         (
             "Tirage",

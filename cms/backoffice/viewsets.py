@@ -74,7 +74,7 @@ class RecordViewSet(ModelViewSet):
     #: The relations that the list and the export display.
     select_related: Sequence[str] = ()
     #: The export columns: (heading, dotted attribute path or function of the record). An optional third item
-    #: is the permission that the column requires.
+    #: is the permission that the column requires. Without columns, the list cannot be exported at all.
     export: Sequence[tuple[str, Accessor] | tuple[str, Accessor, str]] = ()
     #: The sections of the detail page: (heading, [field name or (label, function of the record)]).
     sections: Sequence[tuple[str, Sequence[str | tuple[str, Accessor]]]] = ()

@@ -73,6 +73,12 @@ class AuditViewSet(RecordViewSet):
         "ended_on",
     ]
     list_display = ["title", AbsoluteDateColumn("ended_on", label="Terminé le", sort_key="ended_on")]
+    export = [
+        ("Titre", "title"),
+        ("Référentiel", "guideline"),
+        ("Méthode", "method"),
+        ("Terminé le", "ended_on"),
+    ]
     sections = [("Audit", ["guideline", "method", "ended_on"])]
 
 

@@ -344,6 +344,14 @@ class CollectionViewSet(RecordViewSet):
         AbsoluteDateColumn("due_on", label="Échéance"),
         AbsoluteDateColumn("closed_on", label="Close le"),
     ]
+    export = [
+        ("Collecte", str),
+        ("Ouverte le", "opened_on"),
+        ("Échéance", "due_on"),
+        ("Réponses attendues", "expected"),
+        ("Réponses", "sent"),
+        ("Close le", "closed_on"),
+    ]
     extra_views = (
         ("rendu/<int:pk>/", SubmissionReviewView, "return"),
         ("remplir/<int:pk>/", StaffSubmissionFormView, "fill"),

@@ -109,6 +109,16 @@ class ExtractViewSet(RecordViewSet):
         Column("received_by", label="Par"),
         AbsoluteDateColumn("withdrawn_on", label="Annulé le"),
     ]
+    export = [
+        ("Du", "first_on"),
+        ("Au", "last_on"),
+        ("RCP", "board_count"),
+        ("Séances", "meetings"),
+        ("Dossiers", "cases"),
+        ("Importé le", "received_on"),
+        ("Par", "received_by"),
+        ("Annulé le", "withdrawn_on"),
+    ]
     sections = [("Import", ["meetings", "cases", "received_on", "received_by", "withdrawn_on"])]
     extra_views = (
         ("deposer/", UploadCountsView, "deposit"),

@@ -13,23 +13,13 @@ from django.apps import apps
 from django.conf import settings
 from django.db import models
 
-OURS = (
-    "cms.",
-    "association.",
-    "care.",
-    "knowledge.",
-    "training.",
-    "newsletter.",
-    "observatory.",
-    "steering.",
-    "demo.",
-)
-PACKAGES = [prefix.rstrip(".") for prefix in OURS]
+from tests.packages import PACKAGES, is_ours
+
 ROOT = Path(settings.BASE_DIR)
 
 
 def our_models():
-    return [model for model in apps.get_models() if model.__module__.startswith(OURS)]
+    return [model for model in apps.get_models() if is_ours(model)]
 
 
 def sources(*patterns):

@@ -15,7 +15,8 @@ from django.urls import get_resolver
 from wagtail.admin.views.bulk_action import BulkAction
 
 from cms.patches import patch
-from tests.project.test_architecture import OURS, ROOT, sources
+from tests.packages import PACKAGES
+from tests.project.test_architecture import ROOT, sources
 
 FRAMEWORKS = ("django", "wagtail", "allauth", "willow")
 MAX_PATCHES = 15
@@ -27,7 +28,7 @@ def is_ours(path):
 
 
 def parse_product_modules():
-    for path in sources(*(f"{package.rstrip('.')}/*.py" for package in OURS)):
+    for path in sources(*(f"{package}/*.py" for package in PACKAGES)):
         if not path.is_relative_to(ROOT / "cms/patches"):
             yield path.relative_to(ROOT), list(ast.walk(ast.parse(path.read_text())))
 

@@ -10,6 +10,7 @@ from association.governance.meetings.services import arrival_code, badge_codes
 from cms.mail import bounces
 from cms.ops.backup import signature
 from newsletter.audiences.services import links
+from tests.packages import PRODUCT_PACKAGES
 
 MEETING = SimpleNamespace(pk=7)
 NEW = "a new key drawn after a leak, a new key drawn after a leak"
@@ -57,16 +58,7 @@ SHORT_LIVED = {
 def test_no_other_module_reads_secret_keys():
     """A signature made outside cms/security/keys.py would not survive a key rotation."""
     references = set()
-    for package in (
-        "cms",
-        "association",
-        "care",
-        "knowledge",
-        "training",
-        "newsletter",
-        "observatory",
-        "steering",
-    ):
+    for package in PRODUCT_PACKAGES:
         for path in (settings.BASE_DIR / package).rglob("*.py"):
             relative_path = path.relative_to(settings.BASE_DIR).as_posix()
             if (

@@ -9,7 +9,8 @@ from fnmatch import translate
 import grimp
 
 from cms.core import discovery
-from tests.project.test_architecture import PACKAGES, sources
+from tests.packages import PACKAGES
+from tests.project.test_architecture import sources
 
 APPS = [app.name for app in discovery.get_project_apps()]
 #: Modules that Django, Wagtail or the project load because of their name or folder.

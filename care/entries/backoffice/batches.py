@@ -171,6 +171,13 @@ class BatchViewSet(RecordViewSet):
         AbsoluteDateColumn("decided_on", label="Réponse du"),
         Column("signatory", label="Signée par"),
     ]
+    export = [
+        ("Lot", str),
+        ("Préparé le", "created_on"),
+        ("Lien envoyé le", "sent_on"),
+        ("Réponse du", "decided_on"),
+        ("Signée par", "signatory"),
+    ]
     sections = [
         (
             "Envoi et réponse",

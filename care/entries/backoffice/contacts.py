@@ -51,6 +51,12 @@ class DirectoryContactViewSet(RecordViewSet):
         PERIOD_PANEL,
     ]
     list_display = ["person", Column("organisation", label="3C ou établissement"), *PERIOD_COLUMNS]
+    export = [
+        ("Personne", "person"),
+        ("3C ou établissement", "organisation"),
+        ("À partir du", "start_on"),
+        ("Jusqu’au", "end_on"),
+    ]
     sections = [("Accès", ["person", "organisation", "start_on", "end_on"])]
 
     def after_save(self, contact, user):

@@ -51,6 +51,14 @@ class ErrorReportViewSet(RecordViewSet):
         AbsoluteDateColumn("received_on", label="Reçu le", sort_key="received_on"),
         AbsoluteDateColumn("answered_on", label="Traité le", sort_key="answered_on"),
     ]
+    export = [
+        ("Signalement", str),
+        ("Type d’erreur", "get_topic_display"),
+        ("Message", "message"),
+        ("Reçu le", "received_on"),
+        ("Traité le", "answered_on"),
+        ("Réponse", "answer"),
+    ]
     sections = [
         (
             "Signalement",

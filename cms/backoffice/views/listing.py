@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 from django.contrib.admin.utils import quote
 from django.db.models import Model, QuerySet
 from django.forms import BoundField
-from django.http import HttpResponseBase, QueryDict
+from django.http import Http404, HttpResponseBase, QueryDict
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
@@ -190,6 +190,8 @@ class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
 
     def as_spreadsheet(self, queryset: QuerySet, spreadsheet_format: str) -> HttpResponseBase:
         """Export every column, or those of the screen if the URL has `shown` or a selection."""
+        if not self.viewset.export:
+            raise Http404
         is_selection = SELECTION_PARAM in self.request.GET
         if is_selection:
             queryset = filter_selected(queryset, self.request.GET)

@@ -334,6 +334,14 @@ class IndicatorViewSet(RecordViewSet):
             ),
         ),
     ]
+    export = [
+        ("Indicateur", "label"),
+        ("Code", "code"),
+        ("Unité", "get_unit_display"),
+        ("Chapitre du rapport", "get_topic_display"),
+        ("Public", "public"),
+        ("Suivi", "in_use"),
+    ]
     extra_views = (
         ("usuels/", actions.InstallDefaultsView, "install"),
         ("grille/", actions.ImportGridView, "grid"),

@@ -344,6 +344,7 @@ class ReportViewSet(RecordViewSet):
         AbsoluteDateColumn("frozen_on", label="Validé le"),
         AbsoluteDateColumn("published_on", label="Publié le"),
     ]
+    export = [("Rapport", str), ("Validé le", "frozen_on"), ("Publié le", "published_on")]
     transitions = (AttachAnnexView, DetachAnnexView)
     extra_views = (
         ("chapitre/<int:pk>/", EditChapterView, "chapter"),

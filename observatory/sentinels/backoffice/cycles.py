@@ -332,6 +332,12 @@ class CycleViewSet(RecordViewSet):
         Column("answers", label="Réponses", accessor=lambda cycle: f"{cycle.answered} sur {cycle.asked}"),
         AbsoluteDateColumn("published_on", label="Synthèse publiée le"),
     ]
+    export = [
+        ("Ouverte le", "opened_on"),
+        ("Sentinelles interrogées", "asked"),
+        ("Réponses", "answered"),
+        ("Synthèse publiée le", "published_on"),
+    ]
     extra_views = (("reponse/<int:pk>/", PhoneAnswerView, "call"),)
 
     def get_queryset(self, request):

@@ -2,6 +2,8 @@
 
 from django.apps import apps
 
+from tests.packages import is_ours
+
 #: Audit tables, whose rows an undo never removes.
 LOGS = ("core.AuditEntry", "merging.Merge")
 
@@ -11,8 +13,7 @@ def snapshot():
     tables = [
         model
         for model in apps.get_models(include_auto_created=True)
-        if model.__module__.startswith(("association.", "cms.", "knowledge."))
-        and model._meta.label not in LOGS
+        if is_ours(model) and model._meta.label not in LOGS
     ]
     by_table = {model._meta.label: {row[model._meta.pk.attname]: row for row in model._base_manager.values()}
              for model in tables}  # fmt: skip

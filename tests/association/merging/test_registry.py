@@ -9,17 +9,7 @@ from association.merging import registry
 from association.merging.services.merging import get_reverse_relations, merge
 from association.people.models import Consent, ConsentText, Person
 from tests import factories
-
-OURS = (
-    "association.",
-    "care.",
-    "cms.",
-    "knowledge.",
-    "training.",
-    "newsletter.",
-    "observatory.",
-    "steering.",
-)
+from tests.packages import is_ours
 
 
 def find_unregistered_relations(kind):
@@ -44,7 +34,7 @@ def find_unregistered_key_columns():
     return sorted(
         f"{model._meta.label}.{field.name}"
         for model in apps.get_models()
-        if model.__module__.startswith(OURS)
+        if is_ours(model)
         for field in model._meta.concrete_fields
         if looks_like_a_key(field)
         and (model._meta.label_lower, field.name) not in generic
@@ -107,7 +97,7 @@ def test_no_generic_relation_is_overlooked(kind):
     generic_models = {
         model._meta.label_lower
         for model in apps.get_models()
-        if model.__module__.startswith(OURS) and not issubclass(model, apps.get_model("wagtailcore.Page"))
+        if is_ours(model) and not issubclass(model, apps.get_model("wagtailcore.Page"))
         for field in model._meta.concrete_fields
         if isinstance(field, models.ForeignKey) and field.related_model is ContentType
     }

@@ -14,10 +14,9 @@ from cms.backoffice.roles import Role
 from cms.core import audit
 from cms.core.models import AuditEntry, ImmutableAuditLogError
 from tests.factories import OrganisationFactory, UserFactory, candidate, person
+from tests.packages import is_ours
 
 pytestmark = pytest.mark.django_db
-
-OURS = ("association.", "cms.", "knowledge.", "newsletter.", "training.")
 
 
 @pytest.fixture
@@ -126,9 +125,8 @@ WITHOUT_RECORDS = {"full_export", "jobs", "links", "search"}
 
 def test_project_models_other_than_pages_use_the_audit_log():
     for model in apps.get_models():
-        is_project_model = model.__module__.startswith(OURS)
         if (
-            not is_project_model
+            not is_ours(model)
             or issubclass(model, (Page, AuditEntry))
             or model._meta.app_label in WITHOUT_RECORDS
         ):

@@ -9,6 +9,7 @@ import io
 import openpyxl
 import pytest
 from django.urls import NoReverseMatch, reverse
+from wagtail.admin.views.bulk_action.registry import bulk_action_registry
 from wagtail.admin.viewsets import viewsets
 from wagtail.admin.viewsets.chooser import ChooserViewSet
 from wagtail.admin.viewsets.model import ModelViewSet
@@ -18,7 +19,7 @@ from wagtail.users.views.groups import GroupViewSet
 from wagtail.users.views.users import UserViewSet
 
 from association.membership.models import College
-from association.organisations.models import Organisation
+from care.facilities.models import DeclaredActivity
 from cms.backoffice.choosers import RecordChooserViewSet
 from cms.backoffice.roles import Role
 from cms.backoffice.viewsets import RecordViewSet
@@ -26,11 +27,15 @@ from cms.core.models import AuditEntry
 from tests.cms.backoffice.forms import edit_data
 from tests.cms.backoffice.test_list_costs import LISTS
 from tests.factories import CollegeFactory, OrganisationFactory, UserFactory
+from tests.packages import is_ours
 from tests.queries import CapturedQueries
 
 pytestmark = pytest.mark.django_db
 
-OURS = ("association.", "cms.", "knowledge.", "newsletter.", "training.")
+NOT_EXPORTED = {
+    "declaredactivity": "Facilities declare these figures on the promise that they stay in the back office.",
+    "edition": "It has no list: editions are shown, and downloaded, on the page of their report.",
+}
 
 
 def our_viewsets(kind):
@@ -39,7 +44,7 @@ def our_viewsets(kind):
         viewset
         for viewset in viewsets.viewsets
         if isinstance(viewset, kind)
-        and type(viewset).__module__.startswith(OURS)
+        and is_ours(type(viewset))
         and not isinstance(viewset, UserViewSet | GroupViewSet)  # These are Wagtail's own, with added checks.
     ]
 
@@ -53,20 +58,47 @@ def test_all_record_viewsets_share_base_class():
     assert our_viewsets(ModelViewSet)
     for viewset in our_viewsets(ModelViewSet):
         assert isinstance(viewset, RecordViewSet), viewset
-        assert viewset.export, f"{viewset} has no export"
         assert viewset.inspect_view_enabled
         assert not viewset.copy_view_enabled
         assert not issubclass(viewset.model, RevisionMixin), "autosaved onto the live row (trap 3)"
+
+
+def test_every_list_has_an_export_or_a_reason_to_have_none():
+    assert {viewset.name for viewset in our_viewsets(RecordViewSet) if not viewset.export} == set(
+        NOT_EXPORTED
+    )
+
+
+def test_list_without_export_columns_neither_offers_nor_serves_an_export(client):
+    client.force_login(UserFactory(is_superuser=True))
+    activity = DeclaredActivity._meta.get_field("activity").related_model.objects.first()
+    declared = DeclaredActivity.objects.create(
+        organisation=OrganisationFactory(), activity=activity, year=2025, count=12
+    )
+    url = reverse("declaredactivity:index")
+    assert "Exporter" not in client.get(url).text
+    for query in ("", "&shown=1", f"&selected={declared.pk}"):
+        assert client.get(f"{url}?export=csv{query}").status_code == 404
 
 
 def test_trap_2_organisation_list_has_no_bulk_action(administrator):
     OrganisationFactory.create_batch(3)
     page = administrator.get(reverse("organisation:index")).content.decode()
     assert "data-bulk-action" not in page
-    for action in ("delete", "publish"):
-        response = administrator.get(f"/admin/bulk/members/organisation/{action}/?id=all")
-        assert response.status_code in (302, 404)
-    assert Organisation.objects.count() == 3
+
+
+def test_trap_2_records_have_no_bulk_action_of_wagtail(client):
+    client.force_login(UserFactory(is_superuser=True))
+
+    def request_deletion(record):
+        url = reverse("wagtail_bulk_action", args=[record._meta.app_label, record._meta.model_name, "delete"])
+        return client.get(url, {"id": record.pk})
+
+    assert request_deletion(UserFactory()).status_code == 200, "the URL works where there is such an action"
+    assert request_deletion(OrganisationFactory()).status_code == 404
+    for viewset in our_viewsets(RecordViewSet):
+        options = viewset.model._meta
+        assert not bulk_action_registry.get_bulk_actions_for_model(options.app_label, options.model_name)
 
 
 def test_trap_3_autosave_is_disabled_for_records(administrator):

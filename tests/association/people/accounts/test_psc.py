@@ -10,6 +10,7 @@ from allauth.socialaccount.models import SocialAccount
 from cryptography.hazmat.primitives.asymmetric import rsa
 from django.test import Client
 
+from association.people.accounts.psc.adapter import SocialAccountAdapter
 from association.people.models import Person, User
 from association.people.services import own_profile
 from cms.backoffice.roles import Role
@@ -302,63 +303,88 @@ class TestTampering:
     def known(self, service):
         return account()
 
+    @pytest.fixture(autouse=True)
+    def failures(self, monkeypatch):
+        """Record why each sign-in failed, because the visitor is shown the same page whatever the reason."""
+        failures, log_failure = [], SocialAccountAdapter.on_authentication_error
+
+        def record(adapter, request, provider, error=None, exception=None, extra_context=None):
+            is_state_unknown = "state_id" in (extra_context or {})
+            failures.append(
+                "unknown state" if is_state_unknown else f"{exception} {exception and exception.__cause__}"
+            )
+            log_failure(adapter, request, provider, error, exception, extra_context)
+
+        monkeypatch.setattr(SocialAccountAdapter, "on_authentication_error", record)
+        return failures
+
+    @pytest.fixture
+    def assert_refused(self, client, failures):
+        def check(callback_url, reason):
+            assert_psc_callback_refused(client, callback_url)
+            assert len(failures) == 1
+            assert reason in failures[0]
+
+        return check
+
     @pytest.mark.parametrize("state", ["", "&state=invente"])
-    def test_missing_or_wrong_state_is_refused(self, client, state):
+    def test_missing_or_wrong_state_is_refused(self, client, state, assert_refused):
         code = parse_qs(urlsplit(authorize_at_psc(client)).query)["code"][0]
-        assert_psc_callback_refused(client, f"{LOGIN}callback/?code={code}{state}")
+        assert_refused(f"{LOGIN}callback/?code={code}{state}", "unknown state")
 
-    def test_another_users_callback_is_refused(self, client):
+    def test_another_users_callback_is_refused(self, assert_refused):
         """The victim's browser opens a callback URL that holds the attacker's code and state."""
-        assert_psc_callback_refused(client, authorize_at_psc(Client()))
+        assert_refused(authorize_at_psc(Client()), "unknown state")
 
-    def test_replayed_callback_is_refused(self, client):
+    def test_replayed_callback_is_refused(self, client, assert_refused):
         callback_url = authorize_at_psc(client)
         client.get(callback_url)
         client.post("/compte/logout/")
         SocialAccount.objects.all().delete()
-        assert_psc_callback_refused(client, callback_url)
+        assert_refused(callback_url, "unknown state")
 
-    def test_code_from_another_session_is_refused(self, client):
+    def test_code_from_another_session_is_refused(self, client, assert_refused):
         """With PKCE, a stolen code is useless without the code verifier of the session that requested it."""
         stolen = parse_qs(urlsplit(authorize_at_psc(Client())).query)["code"][0]
         state = parse_qs(urlsplit(authorize_at_psc(client)).query)["state"][0]
-        assert_psc_callback_refused(client, f"{LOGIN}callback/?code={stolen}&state={state}")
+        assert_refused(f"{LOGIN}callback/?code={stolen}&state={state}", "invalid_grant")
 
     @pytest.mark.parametrize(
-        "token",
+        ("token", "reason"),
         [
-            {"nonce": ""},
-            {"nonce": "d-une-autre-visite"},
-            {"nonce": None},
-            {"aud": "quelqu-un-d-autre"},
-            {"aud": ["maillage", "autre"], "azp": "autre"},
-            {"aud": ["maillage", "autre"]},
-            {"iss": "https://evil.example"},
-            {"exp": 1},
-            {"sub": "un autre"},
+            ({"nonce": ""}, "not made for this visit"),
+            ({"nonce": "d-une-autre-visite"}, "not made for this visit"),
+            ({"nonce": None}, "not made for this visit"),
+            ({"aud": "quelqu-un-d-autre"}, "Audience doesn't match"),
+            ({"aud": ["maillage", "autre"], "azp": "autre"}, "made for another client"),
+            ({"aud": ["maillage", "autre"]}, "made for another client"),
+            ({"iss": "https://evil.example"}, "Invalid issuer"),
+            ({"exp": 1}, "Signature has expired"),
+            ({"sub": "un autre"}, "not about the subject"),
         ],
     )
-    def test_id_token_with_invalid_claim_is_refused(self, client, service, token):
+    def test_id_token_with_invalid_claim_is_refused(self, client, service, token, reason, assert_refused):
         service.tokens = token
-        assert_psc_callback_refused(client, authorize_at_psc(client))
+        assert_refused(authorize_at_psc(client), reason)
 
-    def test_id_token_signed_with_another_key_is_refused(self, client, service):
+    def test_id_token_signed_with_another_key_is_refused(self, client, service, assert_refused):
         service.signing_key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
-        assert_psc_callback_refused(client, authorize_at_psc(client))
+        assert_refused(authorize_at_psc(client), "Signature verification failed")
 
-    def test_discovery_document_of_another_issuer_is_refused(self, client, service):
+    def test_discovery_document_of_another_issuer_is_refused(self, client, service, failures):
         service.configured = {"issuer": "https://evil.example"}
         assert client.post(LOGIN).status_code != 302
         assert service.visits == []
+        assert "of another issuer" in failures[0]
 
     def test_requests_to_provider_do_not_follow_redirects(self, client, service):
         redirecting_url = client.post(LOGIN).headers["Location"]
         with pytest.raises(requests.TooManyRedirects):
             get_adapter().get_requests_session().get(redirecting_url)
 
-    def test_userinfo_with_another_subject_is_refused(self, client, service):
+    def test_userinfo_with_another_subject_is_refused(self, client, service, assert_refused):
         service.userinfo = {"sub": "f:550dc1c8:quelqu-un"}
-        assert_psc_callback_refused(client, authorize_at_psc(client))
+        assert_refused(authorize_at_psc(client), "not about the subject")
 
     def test_cancelled_authorization_signs_nobody_in(self, client):
         client.post(LOGIN)
