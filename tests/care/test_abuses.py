@@ -12,7 +12,7 @@ from care.entries.services import batches, changes
 from care.models import CentreAttachment, TumorBoard
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
-from cms.imports.undo import undo
+from cms.imports.undo import ImportUndoBlockedError, undo
 from cms.mail.models import Message
 from tests import factories
 from tests.care import making
@@ -39,8 +39,9 @@ def test_import_reads_day_and_hour_and_cannot_be_undone_after_rejection():
     )
     assert days_held(TumorBoard.objects.get(), 2027, 3) == [4, 11, 18, 25]
     making.validate({batches.get_next_batch_lines().get().pk: "Non"})
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
         undo(batch=batch, user=None)
+    assert "dans un lot soumis à l’autorité" in blocked.value.reasons[0]
 
 
 def test_staff_edit_does_not_verify_draft_and_url_omits_initial_name():

@@ -6,10 +6,9 @@ import pytest
 
 from care.entries.services import batches
 from care.models import TumorBoard
-from cms.core.errors import BusinessRuleError
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
-from cms.imports.undo import undo
+from cms.imports.undo import ImportUndoBlockedError, undo
 from tests import factories
 from tests.care import making
 from tests.cms.imports.files import imported, join_row_messages, staged, states, upload
@@ -75,8 +74,9 @@ def test_room_change_is_immediate_kind_change_pending_both_undoable(hospital):
 def test_import_under_authority_review_cannot_be_undone():
     batch = imported("boards", LINE)
     batches.make_batch()
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
         undo(batch=batch, user=None)
+    assert "dans un lot soumis à l’autorité" in blocked.value.reasons[0]
 
 
 def test_reimporting_export_changes_nothing(hospital):

@@ -83,10 +83,10 @@ def test_author_cannot_be_external_reviewer(site):
 
 def test_validation_is_refused_in_draft_and_during_internal_review(site):
     status = making.draft(site)
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="statut « en rédaction »"):
         publication.validate(lifecycle=status, body="CS")
     reviews.submit(lifecycle=status)
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="statut « en relecture interne »"):
         publication.validate(lifecycle=status, body="CS")
 
 
@@ -208,8 +208,8 @@ def test_withdrawn_guideline_is_flagged_and_unlisted(site, client):
 
 def test_repeated_transition_is_rejected(site):
     status = making.published(site)
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="statut « publié »"):
         publication.publish(lifecycle=status)
     publication.withdraw(lifecycle=status, reason="Faux")
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="statut « retiré »"):
         publication.withdraw(lifecycle=status, reason="Faux")

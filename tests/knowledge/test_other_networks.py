@@ -201,7 +201,7 @@ def test_content_of_another_maillage_site_is_imported_with_attribution(site, oth
     assert not page.live and page.source_url == item.url and page.derivation == "adopted"
     text = str(page.body)
     assert "Faire le bilan." in text and item.credit in text and item.licence in text
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="déjà reprise dans une page"):
         import_as_draft(item=item, user=staff(Role.EDITOR_IN_CHIEF))
 
     GuidelineLifecycle.objects.filter(pk=status.pk).update(state="withdrawn", withdrawn_on="2026-01-05")

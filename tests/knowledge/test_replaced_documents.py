@@ -138,7 +138,7 @@ def test_each_replacement_adds_a_restorable_version(guide, client):
     restore_version(version=guide.versions.get(number=1), user=None)
     assert read(client, guide.url) == OLD
     assert guide.versions.count() == 4
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="déjà la version en ligne"):
         restore_version(version=guide.versions.get(number=1), user=None)
 
 

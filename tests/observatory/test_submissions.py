@@ -105,7 +105,7 @@ def test_submission_sent_back_then_corrected_late_counts_as_on_time(manager, sub
     assert "2 100 ou 210" in read(Client(), making.get_submission_link(submission))
     clock.move_to(care.at(2027, 4, 2, 9).timestamp())
     post(submission)
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="ont été modifiées ou déjà vérifiées"):
         services.validate_submission(submission=submission, revision=submission.revision - 1)
     services.validate_submission(submission=submission, revision=submission.revision)
     pps = figure("pps.remis")

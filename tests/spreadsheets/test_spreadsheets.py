@@ -1,5 +1,7 @@
 """Tests that upload each sample spreadsheet to its import page and check the result."""
 
+import re
+
 import pytest
 
 from cms.core.errors import BusinessRuleError
@@ -71,6 +73,5 @@ def check(row, described, expected):
 @pytest.mark.django_db
 @pytest.mark.parametrize("file", other_files.FILES, ids=lambda file: file.made)
 def test_unsupported_file_with_spreadsheet_extension_is_rejected(file):
-    with pytest.raises(BusinessRuleError) as excinfo:
+    with pytest.raises(BusinessRuleError, match=r"\s".join(map(re.escape, file.refusal.split()))):
         upload("people", file.content, name=file.file_name)
-    assert file.refusal in str(excinfo.value).replace("\u00a0", " ")

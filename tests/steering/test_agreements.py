@@ -63,10 +63,16 @@ def test_renewal_continues_agreement_and_stops_alerts(director):
     )
 
 
-@pytest.mark.parametrize("dates", [{"start_on": -800}, {"start_on": 5, "last_on": 2}])
-def test_a_renewal_with_impossible_dates_changes_nothing(db, dates):
+@pytest.mark.parametrize(
+    ("dates", "message"),
+    [
+        ({"start_on": -800}, "choisissez une date ultérieure"),
+        ({"start_on": 5, "last_on": 2}, "postérieure à la date de début"),
+    ],
+)
+def test_a_renewal_with_impossible_dates_changes_nothing(db, dates, message):
     agreement = making.agreement(last_on=day(20))
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match=message):
         services.renew_agreement(agreement=agreement, **{name: day(days) for name, days in dates.items()})
     assert Agreement.objects.get().last_on == day(20)
 

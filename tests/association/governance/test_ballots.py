@@ -267,7 +267,7 @@ def test_multiple_votes_are_cast_atomically():
     with pytest.raises(BusinessRuleError, match="vote secret ne peut pas être modifié"):
         votes(ballot, meeting, "Hôpitaux 1", FOR, for_=represented)
     assert ballot.electors.filter(voted=True).count() == 1
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="au nom de qui vous votez"):
         voting.cast_phone_vote(
             ballot=ballot, casters=[get_participant(meeting, "Hôpitaux 1")], electors=[], choice=[FOR]
         )

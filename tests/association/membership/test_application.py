@@ -44,7 +44,7 @@ def test_application_waits_for_email_confirmation(visitor, staffer):
     assert set(application.texts.values_list("kind", flat=True)) == {"founding_agreement", "network_charter"}
     page = staffer.get(accepting(application), follow=True)
     assert "pas encore confirmé" in shown(page)
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="pas encore confirmé son adresse"):
         applications.refuse(application=application, answer="Non", user=None)
     assert "Confirmez votre adresse" in shown(visitor.get(link))
     application.refresh_from_db()

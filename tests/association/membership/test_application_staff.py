@@ -123,7 +123,7 @@ def test_rejection_is_notified_with_reason(visitor, staffer):
 def test_applicant_can_withdraw(visitor):
     application, link = confirmed(visitor)
     assert "Vous avez retiré" in shown(visitor.post(f"{link}retirer/", follow=True))
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="maintenant « retirée »"):
         accepted(application)
 
 

@@ -198,7 +198,7 @@ def test_only_non_respondents_are_reminded_once_per_fortnight(clinic):
     assert confirmations.send_confirmation_reminders(campaign=campaign) == 1
     assert Message.objects.get().address == "contact@clinique.invalid"
     assert "Rappel" in Message.objects.get().subject
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="une relance au plus tous les 14 jours"):
         confirmations.send_confirmation_reminders(campaign=campaign)
 
 

@@ -109,10 +109,10 @@ def test_notice_period_is_enforced_and_configurable(procedure):
 
 def test_member_cannot_be_excluded_before_hearing(procedure):
     arguments = {"decided_on": today(), "on": today(), "decision": "CA", "user": None}
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="statut « ouverte »"):
         services.exclude_member(procedure=procedure, **arguments)
     summoned(procedure)
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="statut « convoquée »"):
         services.exclude_member(procedure=procedure, **arguments)
     with pytest.raises(BusinessRuleError, match="attendez"):
         services.record_hearing(procedure=procedure, attended=False, hearing_report="", user=None)
@@ -139,7 +139,7 @@ def test_dropping_procedure_cancels_hearing(procedure):
     assert "METHOD:CANCEL" in bytes(mail.attachments.get().content).decode()
     procedure.membership.refresh_from_db()
     assert procedure.membership.status == "active"
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="statut « abandonnée »"):
         services.drop_procedure(procedure=procedure, reason="Encore", user=None)
 
 
@@ -159,7 +159,7 @@ def test_only_one_procedure_can_be_open_per_member(procedure, member):
 
 
 def test_procedure_cannot_be_opened_against_candidate(db):
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="ne peut pas faire l’objet d’une radiation"):
         services.open_procedure(membership=factories.candidate(), reason="x", on=today(), user=None)
 
 
@@ -167,7 +167,7 @@ def test_member_who_left_meanwhile_is_not_excluded(procedure, member, staffer):
     later(summoned(procedure))
     services.record_hearing(procedure=procedure, attended=True, hearing_report="", user=None)
     memberships.resign(membership=member, on=today())
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="Cette adhésion est terminée"):
         services.exclude_member(procedure=procedure, decided_on=today(), on=today(), decision="CA", user=None)
     assert "sans objet" in shown(staffer.get(procedure.get_backoffice_url()))
 

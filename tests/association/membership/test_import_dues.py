@@ -150,7 +150,7 @@ def test_row_adds_data_and_never_overwrites(clinic):
     ):
         assert expected in join_row_messages(staged("dues", line(organisation, **cells)).rows.get())
     cancel_payment(payment=Payment.objects.latest("pk"), reason="Chèque sans provision")
-    with pytest.raises(ImportUndoBlockedError):
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis"):
         undo(batch=batch, user=None)
 
 

@@ -253,10 +253,10 @@ def test_duplicate_row_in_file_adds_nothing(network):
 def test_change_since_preview_blocks_confirmation(network):
     batch = staged(line(network))
     candidate(network, on=date(2024, 5, 1))
-    with pytest.raises(StaleRowsError):
+    with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=None)
     assert Membership.objects.count() == 1
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="rien à importer"):
         confirm(batch=batch, user=None)
 
 
@@ -277,7 +277,7 @@ def test_undo_is_refused_after_later_membership_changes(network, touch):
     batch = imported(line(network, **ADMITTED, **SIGNED))
     touch(Membership.objects.get())
     before = everything()
-    with pytest.raises(ImportUndoBlockedError) as blocked:
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
         undo(batch=batch, user=None)
     assert "Ligne 2" in blocked.value.reasons[0]
     assert everything() == before

@@ -25,5 +25,5 @@ def test_only_dues_called_after_import_block_undo(network, called_since):
     batch = imported(line(network, **{"Collège": "Usagers", "Collège depuis le": "01/01/2025"}))
     if called_since:
         call(year=2025)
-    with pytest.raises(ImportUndoBlockedError) if called_since else nullcontext():
+    with pytest.raises(ImportUndoBlockedError, match="changé depuis") if called_since else nullcontext():
         undo(batch=batch, user=None)

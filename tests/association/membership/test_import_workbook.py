@@ -103,7 +103,7 @@ def test_value_entered_since_preview_is_not_overwritten():
     imported("memberships", MEMBER)
     batch = staged("memberships", MEMBER | {"Sigle": "CHD"})
     Organisation.objects.filter(city="Dax").update(short_name="CH Dax")
-    with pytest.raises(StaleRowsError):
+    with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=None)
     confirm(batch=batch, user=None)
     assert Organisation.objects.get(city="Dax").short_name == "CHD"
@@ -113,7 +113,7 @@ def test_later_change_blocks_undo_of_every_part():
     batch = imported("memberships", FULL)
     Organisation.objects.get(city="Dax").save()
     before = count_records()
-    with pytest.raises(ImportUndoBlockedError):
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis"):
         undo(batch=batch, user=None)
     assert count_records() == before
 

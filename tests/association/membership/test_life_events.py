@@ -63,7 +63,7 @@ def test_new_director_leaves_another_holder_in_place(member):
 
 def test_change_of_director_before_the_predecessor_arrived_changes_nothing(member, director):
     successor = factories.person()
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="Ce poste commence le 03/01/2022"):
         life_events.change_director(
             membership=member,
             person=successor,

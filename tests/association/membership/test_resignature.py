@@ -182,9 +182,9 @@ def test_closing_campaign_revokes_links_and_keeps_signatures(campaign, members):
     )
     assert Client().post(beta_url).status_code == 404
     assert members[0].signatures.filter(text=campaign.text).exists()
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="maintenant « close »"):
         campaigns.remind(campaign=campaign, user=None)
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="maintenant « close »"):
         campaigns.close_campaign(campaign=campaign, user=None)
 
 

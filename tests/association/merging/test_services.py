@@ -216,7 +216,7 @@ def test_row_modified_since_merge_blocks_undo(twice):
     (reason,) = preview_undo(merge_record).blockers
     assert "Interne" in reason
     assert "jusqu’au" in reason
-    with pytest.raises(UndoBlockedError):
+    with pytest.raises(UndoBlockedError, match="Interne.* a changé depuis"):
         undo(merge=merge_record, user=None)
     Affiliation.objects.filter(pk=post.pk).delete()
     assert preview_undo(merge_record).blockers == ["Une ligne (poste) n’existe plus."]
@@ -242,7 +242,7 @@ def test_chained_merges_are_undone_in_reverse_order(twice):
     assert get_absorbed_pks(final_survivor) == sorted([survivor.pk, absorbed.pk])
     (reason,) = preview_undo(first).blockers
     assert "plus récente" in reason
-    with pytest.raises(UndoBlockedError):
+    with pytest.raises(UndoBlockedError, match="Une fusion plus récente"):
         undo(merge=first, user=None)
     undo(merge=second, user=None)
     undo(merge=first, user=None)

@@ -255,7 +255,7 @@ def test_field_is_cleared_only_by_vide_keyword(hospital):
 def test_person_created_since_preview_blocks_confirmation(hospital):
     batch = staged(EVA | POST)
     factories.person(first_name="Éva", last_name="Durand", rpps=rpps(1))
-    with pytest.raises(StaleRowsError):
+    with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=None)
     assert Person.objects.count() == 1
     assert not Affiliation.objects.exists()
@@ -284,7 +284,7 @@ def test_undo_is_refused_after_later_activity_on_person(hospital, touch):
     batch = imported(EVA | POST)
     touch(Person.objects.get())
     before = snapshot_people()
-    with pytest.raises(ImportUndoBlockedError) as blocked:
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
         undo(batch=batch, user=None)
     assert "Ligne 2" in blocked.value.reasons[0]
     assert snapshot_people() == before

@@ -75,7 +75,9 @@ class TestRemovingAnAdministrator:
             remove(user, by=user)
 
     @pytest.mark.parametrize(("start", "first_day_alone"), [(-100, 30), (30, 30), (45, 45)])
-    def test_temporary_administrator_cannot_remove_the_only_one_after_them(self, remove, start, first_day_alone):
+    def test_temporary_administrator_cannot_remove_the_only_one_after_them(
+        self, remove, start, first_day_alone
+    ):
         with raises_nobody_on(first_day_alone):
             remove(make_account(start), by=make_account(end=30))
 
@@ -162,7 +164,9 @@ def test_staff_check_refuses_open_accounts_with_present_or_future_access():
     for user in (None, factories.UserFactory(), make_account(end=0), make_account(is_active=False)):
         staff.check_not_staff(user)
     in_custom_group = factories.UserFactory()
-    in_custom_group.groups.create(name="Stage").permissions.add(Permission.objects.get(codename="access_admin"))
+    in_custom_group.groups.create(name="Stage").permissions.add(
+        Permission.objects.get(codename="access_admin")
+    )
     for user in (make_account(end=1), make_account(start=1, role=MANAGER), in_custom_group):
         with pytest.raises(BusinessRuleError, match="travaille dans l’équipe"):
             staff.check_not_staff(user)

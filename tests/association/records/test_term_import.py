@@ -234,7 +234,7 @@ def test_change_since_preview_blocks_confirmation(term_format, anne, eva):
         "start_on": date(2024, 1, 1),
     }
     term_format.service.designate(person=person, **values)
-    with pytest.raises(StaleRowsError):
+    with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=None)
     assert term_format.rows.get().person == person
 
@@ -247,7 +247,7 @@ def test_import_can_be_undone_only_while_unmodified(term_format, anne, eva):
     assert list(term_format.rows.values()) == before
     batch = term_format.imported(*lines)
     term_format.service.end(row=term_format.rows.get(person=eva), on=date(2025, 1, 1))
-    with pytest.raises(ImportUndoBlockedError) as blocked:
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
         undo(batch=batch, user=None)
     assert "a été modifié depuis" in " ".join(blocked.value.reasons)
     assert term_format.rows.count() == 2

@@ -1,17 +1,19 @@
 """Unsafe files are rejected before parsing, with an actionable message."""
 
+import re
 import zipfile
 
 import pytest
 
 from cms.core.errors import BusinessRuleError
-from cms.imports.bounded_reading import LIMITS_EXCEEDED_MESSAGE, MEGABYTE, ResourceLimits
+from cms.imports.bounded_reading import MEGABYTE, ResourceLimits
 from cms.imports.file_validation import check_file
 from cms.imports.workbooks import read_worksheet
 from tests import files
 from tests.cms.imports.corpus import rezipped
 from tests.cms.imports.files import xlsx_bytes
 
+BINARY_TARGET = b'<Relationships><Relationship Target="data.bin"/></Relationships>'
 FIRST, TEXTS = "xl/worksheets/sheet1.xml", "xl/sharedStrings.xml"
 WORKSHEET = b"<worksheet><sheetData>%s</sheetData></worksheet>"
 LAST, FAR, VAST = (b'<c r="%s"><v>1</v></c>' % place for place in (b"XFD1", b"ALL100000", b"GR60000"))
@@ -25,11 +27,9 @@ def workbook_with(parts):
     return rezipped(xlsx_bytes([["A"], ["1"]]), parts)
 
 
-def get_rejection_message(name, content):
-    with pytest.raises(BusinessRuleError) as refused:
+def assert_rejected(name, content, message):
+    with pytest.raises(BusinessRuleError, match=re.escape(message)):
         check_file(name, content, LITTLE)
-    assert str(refused.value) != LIMITS_EXCEEDED_MESSAGE, "it is refused for a reason, before it costs"
-    return str(refused.value)
 
 
 def test_a_plain_workbook_and_a_plain_csv_pass():
@@ -55,7 +55,7 @@ def test_a_plain_workbook_and_a_plain_csv_pass():
     ],
 )
 def test_unsupported_file_types_are_rejected(name, content, expected_message):
-    assert expected_message in get_rejection_message(name, content)
+    assert_rejected(name, content, expected_message)
 
 
 @pytest.mark.parametrize(
@@ -79,7 +79,7 @@ def test_unsupported_file_types_are_rejected(name, content, expected_message):
     ],
 )
 def test_unsafe_file_contents_are_rejected(parts, expected_message):
-    assert expected_message in get_rejection_message("a.xlsx", workbook_with(parts))
+    assert_rejected("a.xlsx", workbook_with(parts), expected_message)
 
 
 def test_a_long_namespace_is_not_copied_for_each_element():
@@ -91,36 +91,45 @@ def test_a_long_namespace_is_not_copied_for_each_element():
 def test_an_encrypted_archive_is_refused():
     content = workbook_with({})
     content = content.replace(b"PK\x01\x02\x14\x03\x14\x00\x00", b"PK\x01\x02\x14\x03\x14\x00\x01")
-    assert "mot de passe" in get_rejection_message("a.xlsx", content)
+    assert_rejected("a.xlsx", content, "mot de passe")
 
 
 def test_a_zip_that_is_no_workbook_is_refused():
-    assert "n’est pas un classeur" in get_rejection_message("a.xlsx", files.archive("readme.txt"))
+    assert_rejected("a.xlsx", files.archive("readme.txt"), "n’est pas un classeur")
 
 
 def test_zip_bomb_is_rejected_by_declared_size():
     content = workbook_with({"xl/bomb.xml": b" " * (60 * 1024 * 1024)})
     assert len(content) < 200_000
-    assert "Une fois décompressé" in get_rejection_message("a.xlsx", content)
+    assert_rejected("a.xlsx", content, "Une fois décompressé")
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
 def test_zip_bomb_with_false_size_is_not_decompressed(method):
     content = files.bomb("xl/styles.xml", method, "[Content_Types].xml", "xl/workbook.xml")
-    assert "endommagé" in get_rejection_message("a.xlsx", content)
+    assert_rejected("a.xlsx", content, "endommagé")
 
 
 @pytest.mark.parametrize(
-    "parts",
+    ("parts", "message"),
     [
-        {FIRST: WORKSHEET % b'<row><c x=">" r="XFD1048576"><v>1</v></c></row>'},
-        {FIRST: b'<a-b:worksheet xmlns:a-b="u"><a-b:c r="ALL100000"><a-b:v/></a-b:c></a-b:worksheet>'},
-        {"xl/data.xml": WORKSHEET % FAR},
-        {FIRST: b"<!DOCTYPE x>" + WORKSHEET % b""},
-        {FIRST: WORKSHEET % VAST},
-        {FIRST: b"<c " * 16_000},
-        {"xl/_rels/workbook.xml.rels": b'<Relationships><Relationship Target="data.bin"/></Relationships>'},
-        {"xl/sharedStrings.xml": b"<sst><si><t>%s</t><c/></si></sst>" % (b"a" * 500_000)},
+        ({FIRST: WORKSHEET % b'<row><c x=">" r="XFD1048576"><v>1</v></c></row>'}, "1048576 lignes"),
+        (
+            {FIRST: b'<a-b:worksheet xmlns:a-b="u"><a-b:c r="ALL100000"><a-b:v/></a-b:c></a-b:worksheet>'},
+            "100000 lignes",
+        ),
+        ({"xl/data.xml": WORKSHEET % FAR}, "100000 lignes"),
+        ({FIRST: b"<!DOCTYPE x>" + WORKSHEET % b""}, "endommagé"),
+        ({FIRST: WORKSHEET % VAST}, "presque vides"),
+        ({FIRST: b"<c " * 16_000}, "endommagé"),
+        (
+            {"xl/_rels/workbook.xml.rels": BINARY_TARGET},
+            "endommagé",
+        ),
+        (
+            {"xl/sharedStrings.xml": b"<sst><si><t>%s</t><c/></si></sst>" % (b"a" * 500_000)},
+            "dépasse 32767 caractères",
+        ),
     ],
     ids=[
         "quoted bracket",
@@ -133,9 +142,9 @@ def test_zip_bomb_with_false_size_is_not_decompressed(method):
         "nested",
     ],
 )
-def test_disguised_huge_grid_is_rejected_before_resource_limits(parts):
+def test_disguised_huge_grid_is_rejected_before_resource_limits(parts, message):
     content = workbook_with(parts)
-    assert get_rejection_message("a.xlsx", content)
+    assert_rejected("a.xlsx", content, message)
 
 
 def test_polyglot_workbook_is_not_parsed_as_embedded_format():

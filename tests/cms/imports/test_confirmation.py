@@ -63,7 +63,7 @@ def test_record_changed_since_preview_aborts_and_reanalyses(user):
 def test_record_created_since_preview_is_not_duplicated(user):
     batch = upload("organisations", rows("A", "B"))
     Organisation.objects.create(name="A", finess="310781406", kind="site", phone="05 61 00 00 00")
-    with pytest.raises(StaleRowsError):
+    with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=user)
     assert states(batch) == {"unchanged": 1, "new": 1}
 
@@ -73,7 +73,7 @@ def test_record_deleted_since_preview_triggers_reanalysis(user):
     site = Organisation.objects.create(name="A", finess="310781406")
     batch = upload("organisations", rows("A"))
     site.delete()
-    with pytest.raises(StaleRowsError):
+    with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=user)
     assert states(batch) == {"new": 1}
 

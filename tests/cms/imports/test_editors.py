@@ -57,7 +57,7 @@ def test_rows_reanalysed_by_colleague_must_be_reviewed(secretary, staff):
     edited_person = factories.person()
     batch = staged("people", make_person_row(edited_person) | {"Téléphone": "05 61 00 00 01"})
     Person.objects.filter(pk=edited_person.pk).update(phone="05 61 00 00 02", updated_at=timezone.now())
-    with pytest.raises(StaleRowsError):
+    with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirmation.confirm(batch=batch, user=staff(Role.NETWORK_ADMINISTRATOR))
     response = secretary.post(reverse("imports:confirm", args=[batch.pk]), {"vu": 0}, follow=True)
     assert "vient de modifier cet aperçu" in shown(response)

@@ -59,6 +59,6 @@ def check_rows(case, batch):
             "the same file changes nothing"
         )
     else:
-        with pytest.raises(BusinessRuleError):
+        with pytest.raises(BusinessRuleError, match="rien à importer"):
             confirm(batch=batch, user=None)
     assert Organisation.objects.count() == valid_count

@@ -132,5 +132,5 @@ class TestRedirections:
 def test_small_file_with_many_headers_and_rows_is_rejected():
     content = (";".join(map(str, range(200))) + "\n" + "a\n" * 32_000).encode()
     assert not check_file("liste.csv", content).is_small
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="textes trop longs"):
         read_table("csv", content)

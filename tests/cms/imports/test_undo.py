@@ -144,7 +144,7 @@ def given_a_contact(site):
 def test_undo_is_refused_after_record_changes(imported, touch, expected_message):
     touch(Organisation.objects.get(name="A"))
     before = dump_organisations()
-    with pytest.raises(ImportUndoBlockedError) as blocked:
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
         undo(batch=imported, user=None)
     assert any("Ligne 2" in reason and expected_message in reason for reason in blocked.value.reasons)
     assert dump_organisations() == before

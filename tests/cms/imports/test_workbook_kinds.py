@@ -77,7 +77,7 @@ def test_opendocument_is_read_with_merged_cells_and_without_hidden_rows():
     ids=["text", "excel", "billions of cells"],
 )
 def test_invalid_opendocument_is_rejected(content):
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="Ce classeur .ods est endommagé"):
         upload("organisations", content, name="liste.ods")
 
 
@@ -98,6 +98,6 @@ def test_another_worksheet_can_be_chosen_even_if_first_is_unreadable(first_headi
         sheet.append([f"Clinique {sheet.title}", "Albi"])
     workbook.save(file)
     batch = upload("organisations", file.getvalue(), name="liste.xlsx")
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="Cette feuille ne peut pas être choisie"):
         choose_sheet(batch=batch, name="2027")
     assert choose_sheet(batch=batch, name="2026").rows.get().title == "Clinique 2026"

@@ -93,11 +93,11 @@ def test_person_is_quoted_only_once_unless_fee_changes(session):
 def test_only_attendees_are_invoiced_and_only_once(session):
     organisation, _ = employer()
     first, _ = register_employees(organisation, session, 2)
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="figurent déjà sur une facture"):
         make(session, "invoice")
     mark_attended(first)
     assert make(session, "invoice").total == 180
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="figurent déjà sur une facture"):
         make(session, "invoice")
     with pytest.raises(BusinessRuleError, match="déjà facturée"):
         correct_fee(fee=first.fee, price=Decimal(0))

@@ -203,7 +203,7 @@ def test_document_is_refused_if_payer_name_changed_since_display(session):
     register(session=session, person=person, fee={"payer": "person", "billed_to": "1 rue X\nAlbi"})
     [displayed_payer] = get_session_payers(session)
     Person.objects.filter(pk=person.pk).update(last_name="CHU de Toulouse")
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="Le payeur a été modifié"):
         issue(session=session, payer=displayed_payer.key, kind="quote")
 
 
@@ -263,7 +263,7 @@ def test_document_is_refused_if_price_changed_since_display(session):
     register_employees(employer()[0], session)
     [displayed_payer] = get_session_payers(session)
     Fee.objects.update(price=1)
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="Le payeur a été modifié"):
         issue(session=session, payer=displayed_payer.key, kind="quote")
 
 

@@ -296,12 +296,12 @@ def test_undo_is_refused_after_later_edits(institute):
     batch = imported(line())
     course = Course.objects.get()
     making.line(course, making.funder())
-    with pytest.raises(ImportUndoBlockedError) as blocked:
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
         undo(batch=batch, user=None)
     assert "Dossier de financement" in " ".join(blocked.value.reasons)
     assert FundingCharter.objects.get().lines.exists()
     making.session(course)
-    with pytest.raises(ImportUndoBlockedError) as blocked:
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
         undo(batch=batch, user=None)
     assert "a de nouveaux éléments liés : session" in " ".join(blocked.value.reasons)
 
@@ -309,7 +309,7 @@ def test_undo_is_refused_after_later_edits(institute):
 def test_change_since_preview_blocks_confirmation(institute):
     batch = staged(line())
     making.course(provider=institute, code="ONC-12")
-    with pytest.raises(StaleRowsError):
+    with pytest.raises(StaleRowsError, match="la ligne 2 a été actualisée"):
         confirm(batch=batch, user=None)
     assert Course.objects.count() == 1
     assert batch.rows.get().state == "changed"
@@ -358,5 +358,5 @@ def test_signed_charter_is_kept_when_never_published(institute):
         "closed",
         "draft",
     ]
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="statut « en préparation »"):
         approval.publish(charter=FundingCharter.objects.get(version=2))

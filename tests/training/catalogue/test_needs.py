@@ -40,9 +40,9 @@ def test_needs_of_other_users_are_hidden(anne, client):
 
 def test_meeting_need_requires_course_and_declining_requires_reason():
     need = services.record_need(person=factories.person(), subject="Annoncer")
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="Choisissez la formation"):
         services.settle_need(need=need, state="met")
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="Indiquez le motif"):
         services.settle_need(need=need, state="declined")
 
 

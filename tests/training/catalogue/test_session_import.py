@@ -237,7 +237,7 @@ def test_undo_reverts_import_while_unmodified(course):
     assert snapshot_database() == before
     batch = imported(*lines)
     cancel_session(session=session, reason="Salle fermée")
-    with pytest.raises(ImportUndoBlockedError) as blocked:
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
         undo(batch=batch, user=None)
     assert "a été modifiée depuis" in " ".join(blocked.value.reasons)
     assert CourseSession.objects.count() == 2

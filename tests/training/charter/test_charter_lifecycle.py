@@ -156,7 +156,7 @@ def test_unsigned_amendment_can_be_abandoned():
     making.online(course)
     amendment = open_version(course=course)
     assert abandon(charter=amendment).version == 1
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="ne peut pas être abandonnée"):
         abandon(charter=latest_charter(course))
 
 

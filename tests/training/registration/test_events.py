@@ -148,7 +148,7 @@ def test_check_in_finds_a_person_by_name_or_badge_and_records_the_arrival(worksh
 def test_replay_is_announced_once_and_shown_only_to_those_who_had_a_seat(workshop, site, client):
     seated, cancelled = signed_up(workshop, professional(1), professional(2))
     cancelling.cancel(registration=cancelled, reason="personal")
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="n’a pas eu lieu"):
         share_replay(session=workshop, replay_url="https://video.invalid/1")
     for number in (1, 2):
         share_replay(session=move_to_past(workshop), replay_url=f"https://video.invalid/{number}")

@@ -112,7 +112,7 @@ def test_row_with_unknown_reference_is_reported(session, people, cells, message)
 def test_session_cancelled_since_preview_registers_nobody(session, people):
     batch = staged(line(session, people[0]), line(session, people[1]))
     cancel_session(session=session, reason="Salle fermée")
-    with pytest.raises(StaleRowsError):
+    with pytest.raises(StaleRowsError, match="les lignes 2, 3 ont été actualisées"):
         confirm(batch=batch, user=None)
     assert signed_up() == []
     assert texts(batch.rows.first()) == ["Cette session est annulée."]
@@ -129,7 +129,7 @@ def test_undo_cancels_imported_registrations(session, people):
         ("Cleo", "cancelled"),
         ("Dora", "offered"),
     ]
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="Annulé après import"):
         undo(batch=batch, user=None)
 
 
@@ -150,7 +150,7 @@ def test_attendees_imported_afterwards_are_counted_once(session, people):
 def test_undo_is_refused_after_attendance(session, people):
     batch = imported(line(session, people[0]))
     Registration.objects.get().marks.create(slot=session.slots.first(), present=True, method="paper")
-    with pytest.raises(ImportUndoBlockedError) as blocked:
+    with pytest.raises(ImportUndoBlockedError, match="une fiche a changé depuis") as blocked:
         undo(batch=batch, user=None)
     assert "présence de" in blocked.value.reasons[0]
 

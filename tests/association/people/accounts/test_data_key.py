@@ -111,7 +111,7 @@ def test_unmatchable_opt_outs_raise_an_error(change_key, monkeypatch):
     change_key(keeps_old_key=False)
     with pytest.raises(BusinessRuleError, match="DATA_KEY_FALLBACKS"):
         check_suppression_key()
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="DATA_KEY_FALLBACKS"):
         suppress(address="autre@exemple.invalid", reason="objection")
     assert health.run_health_checks()["checks"]["objections"] == {"ok": False, "unknowable": 1}
     assert Suppression.objects.count() == 1

@@ -100,8 +100,8 @@ def test_professional_access_is_reset_from_detail_page(client, site, staff):
 def test_cannot_reset_own_or_higher_ranked_account(colleague, staff):
     administrator = staff(Role.NETWORK_ADMINISTRATOR)
     activate_totp(administrator)
-    for actor in (administrator, colleague):
-        with pytest.raises(BusinessRuleError):
+    for actor, message in ((administrator, "vos propres droits"), (colleague, "droits sont plus élevés")):
+        with pytest.raises(BusinessRuleError, match=message):
             team.remove_second_factors(user=administrator, by=actor)
     assert second_factors(administrator) == {"totp"}
 
@@ -138,8 +138,11 @@ def test_intruder_cannot_return_through_added_email(office, colleague, made_main
 
 def test_reset_refuses_foreign_email_or_actor_of_insufficient_rank(colleague, florence, staff):
     colleague.emailaddress_set.create(email=THIEF, verified=True)
-    for actor, email_to_keep in ((florence, florence.email), (staff(Role.NEWSLETTER_MANAGER), THIEF)):
-        with pytest.raises(BusinessRuleError):
+    for actor, email_to_keep, message in (
+        (florence, florence.email, "Aucune des adresses cochées"),
+        (staff(Role.NEWSLETTER_MANAGER), THIEF, "droits sont plus élevés"),
+    ):
+        with pytest.raises(BusinessRuleError, match=message):
             recover_account(user=colleague, confirmed_addresses=[email_to_keep], by=actor)
     assert get_sign_in_addresses(colleague) == {colleague.email, THIEF}
     assert mailed(colleague.email) == []

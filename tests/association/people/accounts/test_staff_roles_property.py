@@ -105,3 +105,8 @@ def test_user_cannot_manage_more_privileged_account(actor, target):
 
 def test_no_role_grants_superuser():
     assert max(staff_ranks.get_role_rank(role) for role in Role) < staff_ranks.SUPERUSER
+
+
+def test_user_with_several_roles_has_the_rank_of_the_highest():
+    roles = [Role.TRAINING_MANAGER, Role.NETWORK_ADMINISTRATOR]
+    assert staff_ranks.get_highest_rank(roles) == staff_ranks.NETWORK_ADMINISTRATOR

@@ -67,7 +67,7 @@ def test_import_creates_pages_and_files_and_reports_the_rest(run):
         assert reported in str(batch.notes)
     assert "/mentions-legales-2/" in str(batch.notes)
     assert not any(map(storages["private"].exists, batch.file_names))
-    with pytest.raises(BusinessRuleError):
+    with pytest.raises(BusinessRuleError, match="a déjà été faite"):
         services.start_import(batch=batch, user=batch.created_by)
 
 

@@ -1,0 +1,49 @@
+"""Tests that the lists written in pyproject.toml and the Makefile keep up with the code."""
+
+import re
+import tomllib
+
+from django.conf import settings
+
+from tests.packages import PACKAGES, PRODUCT_PACKAGES
+from tests.project.test_architecture import sources
+
+ROOT = settings.BASE_DIR
+TOOLS = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]
+CONTRACTS = {contract["name"]: contract for contract in TOOLS["importlinter"]["contracts"]}
+
+
+def get_packages(modules):
+    return sorted({name.partition(".")[0] for line in modules for name in line.split(" | ")} - {"**"})
+
+
+def test_every_list_of_packages_matches_installed_apps():
+    on_disk = sorted(path.parent.name for path in ROOT.glob("*/__init__.py"))
+    assert on_disk == sorted([*PACKAGES, "benchmarks", "tests"])
+    assert sorted(TOOLS["ruff"]["lint"]["isort"]["known-first-party"]) == on_disk
+    assert sorted(TOOLS["importlinter"]["root_packages"]) == PACKAGES
+    assert get_packages(CONTRACTS["An app knows only the apps below it"]["layers"]) == PACKAGES
+    for name in ("Models know rules, not services or screens", "Services know no screen"):
+        assert get_packages(CONTRACTS[name]["forbidden_modules"]) == PRODUCT_PACKAGES
+    assert sorted(TOOLS["mypy"]["files"]) == PRODUCT_PACKAGES
+    assert sorted(TOOLS["coverage"]["run"]["source"]) == PRODUCT_PACKAGES
+    assert re.search(r"^APPS := (.*)", (ROOT / "Makefile").read_text(), re.M)[1].split() == PRODUCT_PACKAGES
+
+
+def test_ruff_requires_a_message_for_every_kind_of_business_rule_error():
+    code = "".join(path.read_text() for path in sources(*(f"{package}/*.py" for package in PACKAGES)))
+    names = {"BusinessRuleError", *re.findall(r"class (\w+)\(BusinessRuleError\)", code)}
+    listed = TOOLS["ruff"]["lint"]["flake8-pytest-style"]["raises-extend-require-match-for"]
+    assert set(listed) == {f"*.{name}" for name in names}
+
+
+def test_mypy_exempts_only_existing_modules_and_no_sensitive_one():
+    """A name left behind by a deleted module would exempt the next module of that name."""
+    overrides = [override for override in TOOLS["mypy"]["overrides"] if override.get("ignore_errors")]
+    names = [name for override in overrides for name in override["module"]]
+    paths = [ROOT / name.removesuffix(".*").replace(".", "/") for name in names]
+    assert [path for path in paths if not (path.is_dir() or path.with_suffix(".py").exists())] == []
+    screens = re.compile(r"[\w.]+\.(backoffice|console|espace|public|views)\.\*")
+    assert [name for name in names if "*" in name and not screens.fullmatch(name)] == []
+    sensitive = re.compile(r"\b(rules|services|querysets|people\.accounts|cms\.security|ops\.backup)\b")
+    assert list(filter(sensitive.search, names)) == []
