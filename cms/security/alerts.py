@@ -71,7 +71,7 @@ def count_from_network(events: QuerySet[SecurityEvent], ip: str) -> int:
     latest = (
         events.exclude(ip=None).order_by("-created_at").values_list("ip", flat=True)[:MAX_COMPARED_EVENTS]
     )
-    return [get_ip_network(other_ip, IPV6_SITE_PREFIX_LENGTH) for other_ip in latest].count(
+    return [get_ip_network(other_ip or "", IPV6_SITE_PREFIX_LENGTH) for other_ip in latest].count(
         get_ip_network(ip, IPV6_SITE_PREFIX_LENGTH)
     )
 
@@ -107,10 +107,10 @@ def send_alert(
     if not cache.add(f"security-alert:{throttle_key}", True, ONE_HOUR.total_seconds()):
         return False
     emails = set(get_alert_recipients().values_list("email", flat=True))
-    if notify_user:
+    if notify_user and event.user:
         emails.add(event.user.email)
     for email in sorted(emails):
-        is_own_account = notify_user and email == event.user.email
+        is_own_account = notify_user and event.user is not None and email == event.user.email
         outbox.queue_email(
             kind="backoffice.security_alert",
             to=email,

@@ -1,6 +1,7 @@
 """An alert to administrators when somebody changes the bank details on which the network is paid."""
 
 import logging
+from typing import Any
 
 from allauth.core import context
 
@@ -15,9 +16,9 @@ class BankDetailsAlertMixin:
 
     bank_detail_fields: tuple[str, ...]
 
-    def save(self, *args, **kwargs):
+    def save(self: Any, *args: Any, **kwargs: Any) -> None:
         before = type(self).objects.filter(pk=self.pk).values_list(*self.bank_detail_fields).first() or ()
-        super().save(*args, **kwargs)
+        super().save(*args, **kwargs)  # type: ignore[misc]
         text = "\n".join(filter(None, (getattr(self, name) for name in self.bank_detail_fields)))
         if context.request is None or " ".join(before).split() == text.split():
             return

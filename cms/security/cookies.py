@@ -3,6 +3,8 @@
 Without HTTPS, names get no prefix.
 """
 
+from typing import Any
+
 from django.conf import settings
 from django.contrib.messages.storage import cookie, fallback, session
 
@@ -17,7 +19,7 @@ def add_secure_prefix(name: str) -> str:
     return f"__Secure-{name}" if settings.SESSION_COOKIE_SECURE else name
 
 
-def get_secure_options() -> dict[str, bool | str]:
+def get_secure_options() -> dict[str, Any]:
     """Return the `set_cookie()` arguments HttpOnly, SameSite=Lax and, if the site uses HTTPS, Secure."""
     return {"secure": settings.SESSION_COOKIE_SECURE, "httponly": True, "samesite": "Lax"}
 
@@ -26,7 +28,7 @@ class CookieStorage(cookie.CookieStorage):
     """A storage for Django's messages whose cookie name starts with "__Host-"."""
 
     @property
-    def cookie_name(self):
+    def cookie_name(self) -> str:  # type: ignore[override]
         return add_host_prefix("messages")
 
 

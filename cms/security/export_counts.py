@@ -12,7 +12,7 @@ from contextvars import ContextVar
 from cms.ops.logs import EMAIL_PATTERN
 
 #: The counter of the current request.
-export_counter = ContextVar("export_counter", default=None)
+export_counter: ContextVar[ExportCounter | None] = ContextVar("export_counter", default=None)
 
 
 class ExportCounter:
@@ -23,9 +23,10 @@ class ExportCounter:
     of names, because the same address may appear on every row.
     """
 
-    def __init__(self):
+    def __init__(self) -> None:
         self.rows = self.opaque_rows = self.min_people = 0
-        self.identities, self.names = set(), set()
+        self.identities: set[str | tuple[str, ...]] = set()
+        self.names: set[tuple[str, ...]] = set()
 
     def add(self, cells: Sequence, name_indexes: Iterable[int] = ()) -> None:
         """Count a row. `name_indexes` gives the positions of the cells that hold a person's name."""

@@ -2,11 +2,20 @@
 
 import codecs
 import secrets
+from collections.abc import Callable
 from http import HTTPStatus
+from typing import Any, cast
 
 from django.conf import settings
 from django.core.exceptions import BadRequest
-from django.http import HttpRequest, HttpResponse, HttpResponsePermanentRedirect, HttpResponseRedirect
+from django.http import (
+    HttpRequest,
+    HttpResponse,
+    HttpResponseBase,
+    HttpResponsePermanentRedirect,
+    HttpResponseRedirect,
+    StreamingHttpResponse,
+)
 from django.shortcuts import render
 from django.urls import is_valid_path
 from django.utils.deprecation import MiddlewareMixin
@@ -21,10 +30,10 @@ from cms.security.token_urls import is_token_path
 class RequestReferenceMiddleware:
     """Give each request a short reference, which appears in its log lines and on its error page."""
 
-    def __init__(self, get_response):
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
         self.get_response = get_response
 
-    def __call__(self, request):
+    def __call__(self, request: Any) -> HttpResponseBase:
         # The alphabet omits look-alike characters, so that the reference can be read out over the phone.
         request.reference = "".join(secrets.choice("ABCDEFGHJKMNPQRSTUVWXYZ23456789") for _ in range(8))
         token = request_reference.set(request.reference)
@@ -39,16 +48,16 @@ class RequestReferenceMiddleware:
 class HeadMiddleware(MiddlewareMixin):
     """Drop the streamed body of a HEAD response, which gunicorn would fetch from storage and discard."""
 
-    def process_response(self, request, response):
+    def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
         if request.method == "HEAD" and response.streaming:
-            response.streaming_content = ()
+            cast(StreamingHttpResponse, response).streaming_content = ()
         return response
 
 
 class MalformedRequestMiddleware(MiddlewareMixin):
     """Middleware that returns HTTP 400, before the view runs, for a bad charset, query or Accept header."""
 
-    def process_request(self, request):
+    def process_request(self, request: HttpRequest) -> None:
         """Reject a request whose Content-Type header declares a charset other than UTF-8.
 
         Django decodes the query string in the charset that the client names, so the page cache would store
@@ -57,7 +66,7 @@ class MalformedRequestMiddleware(MiddlewareMixin):
         if request.encoding and codecs.lookup(request.encoding).name != "utf-8":
             raise BadRequest("The charset is not UTF-8.")
 
-    def process_view(self, request, *view):
+    def process_view(self, request: HttpRequest, *view: Any) -> None:
         """Reject a request whose query string or Accept header cannot be parsed.
 
         Django only parses them when they are first read. Without this early check, the error could be raised
@@ -72,7 +81,7 @@ class MalformedRequestMiddleware(MiddlewareMixin):
 class HeavyDocumentMiddleware(MiddlewareMixin):
     """Show a 503 page when a PDF exceeds its memory or time limit, or waits too long for the typesetter."""
 
-    def process_exception(self, request, error):
+    def process_exception(self, request: HttpRequest, error: Exception) -> HttpResponseBase | None:
         return (
             render(request, "pages/too_heavy.html", status=503)
             if isinstance(error, TypesettingLimitError)
@@ -91,7 +100,7 @@ def follow_redirect(request: HttpRequest, path: str) -> HttpResponse | None:
 class RedirectMiddleware(MiddlewareMixin):
     """Apply editors' redirects, except to account URLs and to application URLs missing their final slash."""
 
-    def process_response(self, request, response):
+    def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
         is_reserved = request.path.startswith(("/.well-known/", "/compte/", "/espace/"))
         if is_reserved or response.status_code != HTTPStatus.NOT_FOUND:
             return response
@@ -109,10 +118,10 @@ class RedirectMiddleware(MiddlewareMixin):
 class MaintenanceMiddleware:
     """Answer 503 to every URL except /health/ and static files when MAINTENANCE is set."""
 
-    def __init__(self, get_response):
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
         self.get_response = get_response
 
-    def __call__(self, request):
+    def __call__(self, request: HttpRequest) -> HttpResponseBase:
         if settings.MAINTENANCE and request.path != "/health/":
             response = render(request, "503.html", status=503)
             response["Retry-After"] = "600"
@@ -128,10 +137,10 @@ class PersonalPagesMiddleware:
     CSRF check needs.
     """
 
-    def __init__(self, get_response):
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
         self.get_response = get_response
 
-    def __call__(self, request):
+    def __call__(self, request: HttpRequest) -> HttpResponseBase:
         response = self.get_response(request)
         response["Permissions-Policy"] = "camera=(), geolocation=(), microphone=(), payment=(), usb=()"
         if is_token_path(request.path):

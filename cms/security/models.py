@@ -61,5 +61,5 @@ class SecurityEvent(models.Model):
             models.Index(fields=["ip", "created_at"], name="security_event_of_ip"),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.get_kind_display()

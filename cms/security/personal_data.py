@@ -32,8 +32,8 @@ def anonymise_events(rows: QuerySet[SecurityEvent], subject: Subject) -> None:
             event.details |= {"account": user_id} if event.user_id == user_id else {"by": user_id}
         SecurityEvent.objects.bulk_update(events, ["details"])
         return
-    exports = rows.filter(kind=SecurityEvent.Kind.EXPORTED, user=user_id)
-    exports = [event for event in exports if not event.details.get("path", "").startswith(OWN_DATA_PATH)]
+    all_exports = rows.filter(kind=SecurityEvent.Kind.EXPORTED, user=user_id)
+    exports = [event for event in all_exports if not event.details.get("path", "").startswith(OWN_DATA_PATH)]
     for event in exports:
         event.details["account"] = user_id
         event.user = None

@@ -12,7 +12,7 @@ from __future__ import annotations
 import logging
 from functools import partial
 from ipaddress import ip_address
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from allauth.account.adapter import get_adapter
 from allauth.core import context
@@ -24,7 +24,7 @@ from cms.security import alerts
 from cms.security.models import SecurityEvent
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 logger = logging.getLogger("maillage.security")
@@ -33,11 +33,11 @@ logger = logging.getLogger("maillage.security")
 def record(
     kind: str,
     *,
-    user: AbstractUser | None = None,
+    user: User | None = None,
     request: HttpRequest | None = None,
     rows: int | None = None,
     people: int | None = None,
-    **details,
+    **details: Any,
 ) -> SecurityEvent:
     """Record a security event, and alert the administrators if such events are too frequent.
 

@@ -2,6 +2,7 @@
 
 import time
 from functools import partial
+from typing import Any
 
 from allauth.account.adapter import DefaultAccountAdapter
 from allauth.account.models import EmailAddress
@@ -14,7 +15,7 @@ from django.core.mail import EmailMultiAlternatives
 from django.core.validators import validate_email
 from django.db import transaction
 from django.db.models import Q
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.encoding import iri_to_uri
@@ -30,6 +31,7 @@ from association.people.accounts.middleware import (
 from association.people.accounts.sign_in_methods import describe_other_sign_in_methods
 from association.people.models import User
 from association.people.services import account_linking, staff
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.cleaners import canonical_email, strip_plus_tag
 from cms.mail.backend import KIND_HEADER, RATE_LIMIT_EXEMPT_HEADER
 from cms.mail.rendering import render_email
@@ -102,13 +104,15 @@ def _has_recently_authenticated(request: HttpRequest, user: User) -> bool:
 
 
 class AccountAdapter(DefaultAccountAdapter):
-    def render_mail(self, template_prefix, email, context, headers=None):
+    def render_mail(
+        self, template_prefix: str, email: str, context: dict[str, Any], headers: dict[str, str] | None = None
+    ) -> EmailMultiAlternatives:
         """Render an allauth e-mail from a single project template that gives the subject, HTML and text."""
         name = template_prefix.rpartition("/")[2]
         rendered = render_email(f"account/{name}", context)
         mail = EmailMultiAlternatives(rendered.subject, rendered.text, self.get_from_email(), [email])
         mail.attach_alternative(rendered.html, "text/html")
-        mail.record = context.get("user")
+        mail.record = context.get("user")  # type: ignore[attr-defined]
         is_added_address = name == "email_confirmation" and context["user"].email.lower() not in (
             "",
             email.lower(),
@@ -124,7 +128,7 @@ class AccountAdapter(DefaultAccountAdapter):
             mail.extra_headers[RATE_LIMIT_EXEMPT_HEADER] = "yes"
         return mail
 
-    def clean_email(self, email):
+    def clean_email(self, email: str) -> str:
         """Normalise an address, and remove it from any account that added it without verifying it.
 
         Otherwise its real owner would be told that they already have an account, and would set a password for
@@ -140,36 +144,36 @@ class AccountAdapter(DefaultAccountAdapter):
         ).delete()  # An address set by a superuser is not marked as primary.
         return address
 
-    def can_delete_email(self, email_address):
+    def can_delete_email(self, email_address: EmailAddress) -> bool:
         """Protect the last verified address, or allauth would give the account an unverified one."""
         others = EmailAddress.objects.filter(user=email_address.user_id, verified=True).exclude(
             pk=email_address.pk
         )
         return super().can_delete_email(email_address) and (not email_address.verified or others.exists())
 
-    def pre_authenticate(self, request, **credentials):
+    def pre_authenticate(self, request: HttpRequest, **credentials: Any) -> None:
         """Replace allauth's per-account rate limit, which would let anybody lock the owner out."""
         self.attempt = password_attempts.PasswordAttempt(request, credentials.get("email", ""))
         if not self.attempt.start():
             password_attempts.log_lockout(self.attempt.user)
             raise self.validation_error("too_many_login_attempts")
 
-    def authenticate(self, request, **credentials):
+    def authenticate(self, request: HttpRequest, **credentials: Any) -> User | None:
         user = super().authenticate(request, **credentials)
         if user is not None:
             self.attempt.record_success()
         return user
 
-    def authentication_failed(self, request, **credentials):
+    def authentication_failed(self, request: HttpRequest, **credentials: Any) -> None:
         """Log the failure without the submitted address, which may be a password in the wrong field."""
         self.attempt.record_failure()
         security_log.record(Kind.ACCESS_REFUSED, user=self.attempt.user)
 
-    def respond_user_inactive(self, request, user):
+    def respond_user_inactive(self, request: HttpRequest, user: User) -> HttpResponseBase:
         security_log.record(Kind.ACCESS_REFUSED, user=user, closed_account=True)
         return super().respond_user_inactive(request, user)
 
-    def send_mail(self, template_prefix, email, context):
+    def send_mail(self, template_prefix: str, email: str, context: dict[str, Any]) -> None:
         """Add the `next` URL, such as a course or an invitation, to the links in an e-mail, then send it.
 
         A reset request is logged for an unknown address too, so that the response time does not reveal which
@@ -204,12 +208,18 @@ class AccountAdapter(DefaultAccountAdapter):
         link = passthrough_next_redirect_url(self.request, url, "next")
         return link if len(link) - len(url) <= MAX_NEXT_PARAMETER_LENGTH else url
 
-    def send_notification_mail(self, template_prefix, user, context=None, email=None):
+    def send_notification_mail(
+        self,
+        template_prefix: str,
+        user: User,
+        context: dict[str, Any] | None = None,
+        email: str | None = None,
+    ) -> None:
         if not is_rate_limited(self.request, "account_notice", key=f"{user.pk}:{template_prefix}"):
             defaults = {"user": user, "other_ways": partial(describe_other_sign_in_methods, user)}
             super().send_notification_mail(template_prefix, user, defaults | (context or {}), email)
 
-    def get_reauthentication_methods(self, user):
+    def get_reauthentication_methods(self, user: Any) -> list[dict[str, Any]]:
         """Offer a code by e-mail only as a last resort: the mailbox is often open on the same device."""
         if not hasattr(user, "reauthentication_methods"):  # This is called several times per page.
             methods = super().get_reauthentication_methods(user)
@@ -217,14 +227,14 @@ class AccountAdapter(DefaultAccountAdapter):
             user.reauthentication_methods = others or methods
         return user.reauthentication_methods
 
-    def is_reauthentication_required(self, *, app, **kwargs):
+    def is_reauthentication_required(self, *, app: str, **kwargs: Any) -> bool:
         """Do not ask for the password again to set up a first second factor just after signing in."""
         if app == "allauth.mfa" and second_factors.can_set_up_without_reauthentication(self.request):
             return False
         return super().is_reauthentication_required(app=app, **kwargs)
 
     @transaction.atomic
-    def set_password(self, user, password):
+    def set_password(self, user: User, password: str) -> None:
         """Set the password, end the account's other sessions, and revoke the invitations it has sent.
 
         If the primary address was never verified, the account may have been created by somebody other than
@@ -253,13 +263,13 @@ class AccountAdapter(DefaultAccountAdapter):
                 "Par sécurité, vos invitations en attente ont été annulées : envoyez-les de nouveau.",
             )
 
-    def get_login_redirect_url(self, request):
+    def get_login_redirect_url(self, request: HttpRequest) -> str:
         """Send staff to the back office, and everybody else to Mon espace."""
         if request.user.has_perm("wagtailadmin.access_admin"):
             return reverse("wagtailadmin_home")
         return reverse("espace_home")
 
-    def is_safe_url(self, url):
+    def is_safe_url(self, url: str) -> bool:
         """Also reject back office URLs for users without a role, and URLs unusable in a Location header.
 
         The back office would send those users back to sign in, in an endless loop. An unusable URL would make
@@ -278,13 +288,13 @@ class AccountAdapter(DefaultAccountAdapter):
         lacks_admin_access = user.is_authenticated and not user.has_perm("wagtailadmin.access_admin")
         return not (lacks_admin_access and url.startswith(reverse("wagtailadmin_home")))
 
-    def get_signup_redirect_url(self, request):
+    def get_signup_redirect_url(self, request: HttpRequest) -> str:
         return reverse("espace_home")
 
-    def get_password_change_redirect_url(self, request):
+    def get_password_change_redirect_url(self, request: HttpRequest) -> str:
         return reverse("espace_security")
 
-    def pre_login(self, request, user, **kwargs):
+    def pre_login(self, request: HttpRequest, user: User, **kwargs: Any) -> HttpResponseBase | None:
         # The key includes the password hash, so changing the password clears a daily quota that an attacker
         # has used up.
         rate_limit_key = f"{user.pk}:{user.password}:{get_ip_key(request)}"
@@ -302,7 +312,7 @@ class AccountAdapter(DefaultAccountAdapter):
         return super().pre_login(request, user, **kwargs)
 
     @transaction.atomic
-    def confirm_email(self, request, email_address):
+    def confirm_email(self, request: HttpRequest, email_address: EmailAddress) -> bool:
         """Verify an address, and link the account to the person who has that address.
 
         The browser must also have authenticated as the account. Otherwise an attacker could add a victim's
@@ -332,7 +342,7 @@ class AccountAdapter(DefaultAccountAdapter):
                 self.send_notification_mail("account/email/email_confirm", user, added, email=user.email)
         return confirmed
 
-    def login(self, request, user):
+    def login(self, request: HttpRequest, user: User) -> None:
         """Sign in, and require the session to be listed in « Mes sessions » from now on.
 
         A sign-in that is interrupted before it is listed and logged therefore grants no access.
@@ -341,7 +351,7 @@ class AccountAdapter(DefaultAccountAdapter):
         request.session[SESSION_LISTED_KEY] = True
         request.session[SESSION_STARTED_KEY] = request.session[LAST_ACTIVITY_KEY] = int(time.time())
 
-    def post_login(self, request, user, **kwargs):
+    def post_login(self, request: AuthenticatedRequest, user: User, **kwargs: Any) -> HttpResponseBase:
         """Recheck the credentials, end the oldest sessions, and link the account to a matching person."""
         response = super().post_login(request, user, **kwargs)
         if not second_factors.is_sign_in_still_valid(request):

@@ -5,6 +5,7 @@ fido2 calls bytes() on values that should be binary. Given a number, that alloca
 
 import json
 import struct
+from typing import Any, cast
 
 from django import forms
 from fido2 import cbor
@@ -18,7 +19,7 @@ CREDENTIAL_PARSE_ERRORS = (AttributeError, LookupError, RecursionError, TypeErro
 
 
 class CredentialField(forms.JSONField):
-    def to_python(self, value):
+    def to_python(self, value: Any) -> Any:
         try:
             if not value or (len(value) <= MAX_CREDENTIAL_LENGTH and _has_valid_structure(json.loads(value))):
                 return super().to_python(value)
@@ -26,7 +27,7 @@ class CredentialField(forms.JSONField):
             pass
         raise forms.ValidationError("Cette clé n’est pas lisible.")
 
-    def bound_data(self, data, initial):
+    def bound_data(self, data: Any, initial: Any) -> Any:
         """Never render a rejected credential back into the form."""
         return initial
 
@@ -47,4 +48,6 @@ def _has_valid_structure(credential: dict) -> bool:
     if not all(isinstance(client_data[name], str) for name in ("type", "challenge", "origin")):
         return False
     attestation = response.get("attestationObject")
-    return attestation is None or isinstance(cbor.decode(websafe_decode(attestation))["authData"], bytes)
+    return attestation is None or isinstance(
+        cast(dict, cbor.decode(websafe_decode(attestation)))["authData"], bytes
+    )

@@ -3,13 +3,14 @@
 from http import HTTPStatus
 
 from django.core.exceptions import PermissionDenied
+from django.http import HttpRequest, HttpResponseBase
 from django.utils.deprecation import MiddlewareMixin
 
 
 class GroupRestrictionMiddleware(MiddlewareMixin):
     """Middleware that replaces Wagtail's redirect to sign-in, which would loop for a signed-in user."""
 
-    def process_response(self, request, response):
+    def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
         is_login_redirect = (
             getattr(request, "is_outside_group", False) and response.status_code == HTTPStatus.FOUND
         )

@@ -8,10 +8,10 @@ HASHING_LOCK = threading.Lock()
 
 
 class SerialArgon2PasswordHasher(Argon2PasswordHasher):
-    def encode(self, password, salt):
+    def encode(self, password: str, salt: str) -> str:
         with HASHING_LOCK:
             return super().encode(password, salt)
 
-    def verify(self, password, encoded):
+    def verify(self, password: str, encoded: str) -> bool:
         with HASHING_LOCK:
             return super().verify(password, encoded)

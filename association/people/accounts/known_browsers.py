@@ -10,7 +10,7 @@ from __future__ import annotations
 import secrets
 import time
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.core import signing
 from django.http import HttpRequest, HttpResponseBase
@@ -67,24 +67,24 @@ def _has_signed_in_since(request: HttpRequest, user: User, event_kinds: list[str
 def set_browser_cookie(request: HttpRequest, response: HttpResponseBase, user: User) -> None:
     """Set the cookie that marks this browser as known to the account."""
     browser, accounts = read_browser_cookie(request)
-    accounts = [(user.pk, time.time()), *(entry for entry in accounts.items() if entry[0] != user.pk)][
+    latest = [(user.pk, time.time()), *(entry for entry in accounts.items() if entry[0] != user.pk)][
         :MAX_ACCOUNTS_PER_BROWSER
     ]
     response.set_cookie(
         cookies.add_secure_prefix(COOKIE_NAME),
-        signing.dumps([browser or secrets.token_urlsafe(12), accounts], salt=KNOWN_BROWSER_SALT),
+        signing.dumps([browser or secrets.token_urlsafe(12), latest], salt=KNOWN_BROWSER_SALT),
         max_age=MAX_AGE_SECONDS,
         path="/compte/",
         **cookies.get_secure_options(),
     )
 
 
-def keep_browser_known(request: HttpRequest, user: User, **kwargs) -> None:
+def keep_browser_known(request: HttpRequest, user: User, **kwargs: Any) -> None:
     """Keep this browser known after it changes a factor, which makes all other browsers unknown."""
-    request.stays_known_to = user
+    request.stays_known_to = user  # type: ignore[attr-defined]
 
 
-def keep_known_after_password_change(request: HttpRequest, user: User, **kwargs) -> None:
+def keep_known_after_password_change(request: HttpRequest, user: User, **kwargs: Any) -> None:
     """Keep a known browser known after it sets a password. A reset link alone never makes one known."""
     if is_known_browser(request, user):
         keep_browser_known(request, user)

@@ -5,7 +5,8 @@ from __future__ import annotations
 import json
 import re
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, cast
 from urllib.parse import urlencode
 
 from allauth.account.adapter import get_adapter
@@ -24,7 +25,7 @@ from django.core.exceptions import PermissionDenied
 from django.db import transaction
 from django.db.models.signals import post_save, pre_save
 from django.dispatch import receiver
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from wagtail.admin import auth as admin_auth
@@ -78,15 +79,15 @@ PARTIAL_AUTH_KEYS = (RECENT_AUTH_KEY, CLAIMED_EMAIL_KEY, "_password_reset_key", 
 class SessionAgeMiddleware:
     """Middleware that signs out a session that is too old, idle for too long, or no longer listed."""
 
-    def __init__(self, get_response):
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
         self.get_response = get_response
 
-    def __call__(self, request):
+    def __call__(self, request: HttpRequest) -> HttpResponseBase:
         # Key rotation is disabled on two paths. After a change of SECRET_KEY Django rotates the key, but the
         # response to nginx's subrequest never reaches the browser. Wagtail's preferences page rotates it
         # without asking for the password, so a stolen copy of the session would survive the owner's sign-out.
         if request.path in ("/peut-envoyer/", "/admin/account/"):
-            request.session.cycle_key = lambda: None
+            request.session.cycle_key = lambda: None  # type: ignore[method-assign]
         if request.user.is_authenticated:
             now = int(time.time())
             session = request.session
@@ -119,7 +120,7 @@ class SessionAgeMiddleware:
         known_browsers.refresh_browser_cookie(request, response)
         return response
 
-    def process_view(self, request, *view):
+    def process_view(self, request: HttpRequest, *view: Any) -> HttpResponseBase | None:
         """Sign out a session that makes too many reauthentication attempts.
 
         It would otherwise use up the account's attempts, and the owner could then neither reauthenticate nor
@@ -151,7 +152,7 @@ class SessionAgeMiddleware:
 
 
 @receiver(post_save, sender=UserSession)
-def mark_session_listed(instance, **kwargs):
+def mark_session_listed(instance: UserSession, **kwargs: Any) -> None:
     request = context.request
     if request is not None and request.session.session_key == instance.session_key:
         request.session[SESSION_LISTED_KEY] = True
@@ -163,7 +164,7 @@ def lock_own_account(request: HttpRequest) -> None:
     Raises:
         PermissionDenied: The account's access changed, or the session was ended, after the request began.
     """
-    staff.lock_accounts(request.user, request.user)
+    staff.lock_accounts(cast("User", request.user), cast("User", request.user))
     session = request.session
     if (
         session.get(SESSION_LISTED_KEY)
@@ -174,7 +175,9 @@ def lock_own_account(request: HttpRequest) -> None:
 
 @receiver(post_save, sender=Authenticator)
 @receiver(post_save, sender=SocialAccount)
-def reject_credential_added_after_reset(instance, created, **kwargs):
+def reject_credential_added_after_reset(
+    instance: Authenticator | SocialAccount, created: bool, **kwargs: Any
+) -> None:
     """Delete a factor or Pro Santé Connect link added by a request that began before an access reset."""
     user = getattr(context.request, "user", None)
     if not created or user is None or user.pk != instance.user_id:
@@ -190,7 +193,7 @@ def reject_credential_added_after_reset(instance, created, **kwargs):
 @receiver(pre_save, sender=Authenticator)
 @receiver(pre_save, sender=EmailAddress)
 @receiver(pre_save, sender=SocialAccount)
-def mark_existing_instance(instance, **kwargs):
+def mark_existing_instance(instance: Authenticator | EmailAddress | SocialAccount, **kwargs: Any) -> None:
     """Record whether the instance came from the database, which Django no longer shows after saving.
 
     reject_reinserted_row() reads this flag.
@@ -201,7 +204,9 @@ def mark_existing_instance(instance, **kwargs):
 @receiver(post_save, sender=Authenticator)
 @receiver(post_save, sender=EmailAddress)
 @receiver(post_save, sender=SocialAccount)
-def reject_reinserted_row(instance, created, **kwargs):
+def reject_reinserted_row(
+    instance: Authenticator | EmailAddress | SocialAccount, created: bool, **kwargs: Any
+) -> None:
     """Delete a row that save() recreated after a concurrent deletion (a failed UPDATE becomes an INSERT)."""
     if created and instance.was_read:
         type(instance).objects.filter(pk=instance.pk).delete()
@@ -237,7 +242,7 @@ def update_listed_session_key(request: HttpRequest, former_key: str | None) -> N
 
 
 @receiver(authentication_step_completed)
-def prune_authentication_records(request, **kwargs):
+def prune_authentication_records(request: HttpRequest, **kwargs: Any) -> None:
     """Keep only the latest record of each authentication method. allauth would append them without limit."""
     records = request.session[AUTHENTICATION_METHODS_SESSION_KEY]
     latest = {(record["method"], record.get("type"), record.get("id")): record for record in records}
@@ -247,7 +252,7 @@ def prune_authentication_records(request, **kwargs):
 
 
 @receiver(authentication_step_completed)
-def renew_session_key(request, reauthenticated=False, **kwargs):
+def renew_session_key(request: HttpRequest, reauthenticated: bool = False, **kwargs: Any) -> None:
     """Rotate the session key after the user reauthenticates or sets up a factor (ASVS 7.2.4)."""
     former_key = request.session.session_key
     if former_key and (reauthenticated or kwargs.get("type") == "set_up"):
@@ -256,7 +261,9 @@ def renew_session_key(request, reauthenticated=False, **kwargs):
 
 
 @receiver(authenticator_added)
-def end_password_only_sessions(request, user, authenticator, **kwargs):
+def end_password_only_sessions(
+    request: HttpRequest, user: User, authenticator: Authenticator, **kwargs: Any
+) -> None:
     """End an account's other sessions when its first second factor is added.
 
     A session opened with the password alone may be an attacker's, who could read the recovery codes in it.
@@ -270,7 +277,7 @@ def can_use_roles(request: HttpRequest) -> bool:
 
     As for the back office, no role may have expired, and any required second factor must have been used.
     """
-    user = request.user
+    user = cast("User", request.user)
     if not user.is_superuser and staff.get_expired_role_groups(user):
         return False
     return not second_factors.needs_second_factor(user) or second_factors.has_passed_second_factor(request)
@@ -298,11 +305,11 @@ def get_reauthentication_redirect(request: HttpRequest, next_url: str | None = N
 class ReauthenticationRequiredMixin:
     """A mixin that protects views that grant access or erase a person from stolen or unattended sessions."""
 
-    def get(self, request, *args, **kwargs):
-        return get_reauthentication_redirect(request) or super().get(request, *args, **kwargs)
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        return get_reauthentication_redirect(request) or super().get(request, *args, **kwargs)  # type: ignore[misc]
 
-    def post(self, request, *args, **kwargs):
-        return get_reauthentication_redirect(request) or super().post(request, *args, **kwargs)
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        return get_reauthentication_redirect(request) or super().post(request, *args, **kwargs)  # type: ignore[misc]
 
 
 def reauthenticate_for_account_change(request: HttpRequest) -> HttpResponse | None:
@@ -348,11 +355,11 @@ class PendingFormMiddleware:
     stolen session could otherwise leave a form there for the owner's password to confirm.
     """
 
-    def __init__(self, get_response):
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
         self.get_response = get_response
         self.cookie = f"{settings.SESSION_COOKIE_NAME}-form"
 
-    def __call__(self, request):
+    def __call__(self, request: HttpRequest) -> HttpResponseBase:
         before = self.sign_pending_form(request)
         if before and not matches_any_signature(request.COOKIES.get(self.cookie, ""), [before]):
             del request.session[STATE_SESSION_KEY]
@@ -360,7 +367,7 @@ class PendingFormMiddleware:
         response = self.get_response(request)
         if request.method == "POST" and not can_store_pending_form(request.session.get(STATE_SESSION_KEY)):
             del request.session[STATE_SESSION_KEY]
-        if (after := self.sign_pending_form(request)) not in (None, before):
+        if (after := self.sign_pending_form(request)) is not None and after != before:
             response.set_cookie(self.cookie, after, **cookies.get_secure_options())
         return response
 
@@ -376,10 +383,10 @@ class PendingFormMiddleware:
 class StaffAccessMiddleware:
     """Middleware that requires a current role, and a second factor if configured, for the back office."""
 
-    def __init__(self, get_response):
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
         self.get_response = get_response
 
-    def __call__(self, request):
+    def __call__(self, request: HttpRequest) -> HttpResponseBase:
         if response := self.get_denial_response(request) or reauthenticate_for_account_change(request):
             return response
         if not is_user_admin_write(request):

@@ -34,24 +34,24 @@ MIN_DISTINCT_CHARACTERS = 6
 
 
 class MaximumLengthValidator:
-    def validate(self, password, user=None):
+    def validate(self, password: str, user: User | None = None) -> None:
         if len(password) > MAX_PASSWORD_LENGTH:
             raise ValidationError(
                 f"Ce mot de passe est trop long : {MAX_PASSWORD_LENGTH} caractères au plus."
             )
 
-    def get_help_text(self):
+    def get_help_text(self) -> str:
         return f"Votre mot de passe ne doit pas dépasser {MAX_PASSWORD_LENGTH} caractères."
 
 
 class StaffLengthValidator:
     """A validator that requires a longer password from staff."""
 
-    def validate(self, password, user=None):
+    def validate(self, password: str, user: User | None = None) -> None:
         if user is not None and user.pk and user.has_perm("wagtailadmin.access_admin"):
             validate_staff_password_length(password)
 
-    def get_help_text(self):
+    def get_help_text(self) -> str:
         return (
             f"Pour les membres de l’équipe, il doit contenir au moins {MIN_STAFF_PASSWORD_LENGTH} "
             "caractères. Vous pouvez utiliser une phrase."
@@ -64,7 +64,7 @@ class GuessableWordsValidator:
     The names of regions, departments and prefectures count as guessable words.
     """
 
-    def validate(self, password, user=None):
+    def validate(self, password: str, user: User | None = None) -> None:
         normalised = normalize_for_search(password).replace(" ", "")
         if len(set(password.casefold())) < MIN_DISTINCT_CHARACTERS:
             raise ValidationError("Ce mot de passe répète les mêmes caractères.")
@@ -77,7 +77,7 @@ class GuessableWordsValidator:
         ):
             raise ValidationError("Ce mot de passe est composé de mots trop faciles à deviner.")
 
-    def get_help_text(self):
+    def get_help_text(self) -> str:
         return "Il ne doit pas se limiter à des mots faciles à deviner, comme « cancérologie » ou « azerty »."
 
 

@@ -2,10 +2,11 @@
 
 from collections.abc import Callable
 from functools import wraps
+from typing import Any
 
 from allauth.mfa.recovery_codes import views
 from django.contrib import messages
-from django.http import HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.views.generic.edit import FormView
 
@@ -17,7 +18,7 @@ def redirect_if_codes_unreadable(view: Callable[..., HttpResponseBase]) -> Calla
     """Wrap a view to redirect to code generation when the existing codes cannot be decrypted."""
 
     @wraps(view)
-    def answer(request, *args, **kwargs):
+    def answer(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         try:
             return view(request, *args, **kwargs)
         except SecretDecryptionError:
@@ -30,7 +31,7 @@ def redirect_if_codes_unreadable(view: Callable[..., HttpResponseBase]) -> Calla
 
 
 class GenerateCodesView(LockAccountMixin, views.GenerateRecoveryCodesView):
-    def get_context_data(self, **kwargs):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         try:
             return super().get_context_data(**kwargs)
         except SecretDecryptionError:

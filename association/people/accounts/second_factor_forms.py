@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from allauth.core import context
@@ -37,7 +37,7 @@ def record_rejected_passkey(user: User | None) -> None:
 
 
 @contextmanager
-def log_factor_failures(user: User | None, record_failure: Callable[[User | None], None]) -> Iterator[None]:
+def log_factor_failures(user: User | None, record_failure: Callable[[Any], None]) -> Iterator[None]:
     """Rate limit a second-factor check, and log the lockout or failure if it raises ValidationError."""
     try:
         with code_attempts.separate_known_browser_limit(user):
@@ -67,10 +67,13 @@ def validate_credential_origin(credential: dict) -> None:
 class SingleUseCodeMixin:
     """A form mixin that limits and logs wrong codes, and rejects a TOTP code that was already used."""
 
-    def clean_code(self):
+    user: User
+    authenticator: Authenticator
+
+    def clean_code(self) -> str:
         with log_factor_failures(self.user, code_attempts.record_wrong_code):
             code_attempts.check_wrong_code_limit(self.user)
-            code = super().clean_code()
+            code = super().clean_code()  # type: ignore[misc]
             is_totp = self.authenticator.type == Authenticator.Type.TOTP
             if is_totp and second_factors.check_and_mark_code_used(self.user, code):
                 raise get_adapter().validation_error("incorrect_code")
@@ -80,9 +83,12 @@ class SingleUseCodeMixin:
 class RecoveryCodeFallbackMixin:
     """A form mixin that accepts recovery codes even if the TOTP secret can no longer be decrypted."""
 
-    def clean_code(self):
+    user: User
+    cleaned_data: dict[str, Any]
+
+    def clean_code(self) -> str:
         try:
-            return super().clean_code()
+            return super().clean_code()  # type: ignore[misc]
         except second_factors.SecretDecryptionError:
             return self._clean_recovery_code()
 
@@ -110,7 +116,7 @@ class ReauthenticateForm(SingleUseCodeMixin, RecoveryCodeFallbackMixin, codes.Re
 
 
 class ActivateAuthenticatorAppForm(ActivateTOTPForm):
-    def clean_code(self):
+    def clean_code(self) -> str:
         """Mark the activation code as used, so that it cannot also be used to sign in."""
         code = super().clean_code()
         second_factors.check_and_mark_code_used(self.user, code)
@@ -120,12 +126,14 @@ class ActivateAuthenticatorAppForm(ActivateTOTPForm):
 class PasskeyCheckMixin(ValidatedCredentialForm):
     """A form mixin that checks a passkey's origin, prevents challenge replay, and logs failures."""
 
-    def clean_credential(self):
+    user: User | None
+
+    def clean_credential(self) -> Authenticator:
         with log_factor_failures(self.user, record_rejected_passkey):
             validate_credential_origin(self.cleaned_data["credential"])
             state = get_state()
             try:
-                key = super().clean_credential()
+                key = super().clean_credential()  # type: ignore[misc]
             except CREDENTIAL_PARSE_ERRORS:  # Its public key is first parsed here.
                 raise ValidationError("Cette clé n’est pas lisible.") from None
             # The challenge leaves the session only when the request ends, so a concurrent request could
@@ -146,7 +154,7 @@ class ReauthenticatePasskeyForm(PasskeyCheckMixin, keys.ReauthenticateWebAuthnFo
 class PasskeyLoginForm(PasskeyCheckMixin, keys.LoginWebAuthnForm):
     """The form for passwordless sign-in. A failed check is logged without a user, as none is proven."""
 
-    def clean_credential(self):
+    def clean_credential(self) -> Authenticator:
         key = super().clean_credential()
         if key.wrap().is_passwordless is False:
             record_rejected_passkey(key.user)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from typing import Any, cast
 
 from allauth.account import app_settings as account_settings
 from allauth.account.authentication import get_authentication_records
@@ -11,7 +12,7 @@ from allauth.mfa import app_settings
 from allauth.mfa.adapter import DefaultMFAAdapter
 from allauth.mfa.models import Authenticator
 from allauth.socialaccount.models import SocialAccount
-from cryptography.fernet import InvalidToken
+from cryptography.fernet import InvalidToken, MultiFernet
 from django.conf import settings
 from django.core.cache import cache
 from django.db import transaction
@@ -21,6 +22,7 @@ from django.dispatch import receiver
 from django.http import HttpRequest
 
 from association.people.models import User
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.patches.allauth_internals import normalize_user_code, record_authentication
 from cms.security.keys import get_data_keys, make_cipher
 
@@ -37,17 +39,17 @@ class SecretDecryptionError(Exception):
 
 
 class MFAAdapter(DefaultMFAAdapter):
-    def encrypt(self, text):
+    def encrypt(self, text: str) -> str:
         """Encrypt a secret, so that a copy of the database is not enough to generate codes."""
         return _get_cipher().encrypt(text.encode()).decode()
 
-    def decrypt(self, encrypted_text):
+    def decrypt(self, encrypted_text: str) -> str:
         try:
             return _get_cipher().decrypt(encrypted_text.encode()).decode()
         except InvalidToken:
             raise SecretDecryptionError from None
 
-    def can_delete_authenticator(self, authenticator):
+    def can_delete_authenticator(self, authenticator: Authenticator) -> bool:
         """Protect the last second factor of a user who needs one, unless it cannot be decrypted."""
         if authenticator.type not in SECOND_FACTOR_TYPES or not needs_second_factor(authenticator.user):
             return True
@@ -76,7 +78,7 @@ def has_passed_second_factor(request: HttpRequest) -> bool:
 
 
 @transaction.atomic
-def is_sign_in_still_valid(request: HttpRequest) -> bool:
+def is_sign_in_still_valid(request: AuthenticatedRequest) -> bool:
     """Return whether the Pro Santé Connect link or factors used for this sign-in are still sufficient.
 
     Call this once the session is listed. Removing a credential or adding a first factor ends the listed
@@ -96,7 +98,7 @@ def is_sign_in_still_valid(request: HttpRequest) -> bool:
 
 
 @receiver(post_save, sender=Authenticator)
-def trust_first_factor_in_session(instance, created, **kwargs):
+def trust_first_factor_in_session(instance: Authenticator, created: bool, **kwargs: Any) -> None:
     """Treat an account's first second factor as passed in the session that sets it up.
 
     An additional factor proves nothing, because an attacker with the password may have added it. Recovery
@@ -134,11 +136,11 @@ def reencrypt_authenticator_data(data: dict) -> dict:
 
 def _reencrypt(secret: str | list[str]) -> str | list[str]:
     if isinstance(secret, list):
-        return [_reencrypt(item) for item in secret]
+        return [cast(str, _reencrypt(item)) for item in secret]
     return _get_cipher().rotate(secret.encode()).decode()
 
 
-def can_set_up_without_reauthentication(request: HttpRequest) -> bool:
+def can_set_up_without_reauthentication(request: AuthenticatedRequest) -> bool:
     """Return whether the user can set up a first second factor without entering the password again.
 
     The account must need a second factor, its password must have been entered recently in this session, and
@@ -164,5 +166,5 @@ def check_and_mark_code_used(user: User, code: str) -> bool:
     return not cache.add(f"code-served:{user.pk}:{normalize_user_code(code)}", True, seconds)
 
 
-def _get_cipher():
+def _get_cipher() -> MultiFernet:
     return make_cipher(b"maillage second factor", get_data_keys())

@@ -3,13 +3,16 @@
 from contextlib import suppress
 from datetime import timedelta
 from functools import partial
+from typing import Any
 
 from allauth.account import app_settings as account_settings
 from allauth.account import signals as account
 from allauth.account.adapter import get_adapter
+from allauth.account.models import EmailAddress
 from allauth.mfa import signals as mfa
 from allauth.mfa.models import Authenticator
 from allauth.socialaccount import signals as social
+from allauth.socialaccount.models import SocialAccount, SocialLogin
 from django.contrib.auth.models import Group
 from django.core.cache import cache
 from django.db.models.signals import m2m_changed
@@ -29,7 +32,7 @@ Kind = SecurityEvent.Kind
 RECOVERY_CODES_TYPE = Authenticator.Type.RECOVERY_CODES
 
 
-def on_signed_in(request: HttpRequest, response: HttpResponseBase, user: User, **kwargs) -> None:
+def on_signed_in(request: HttpRequest, response: HttpResponseBase, user: User, **kwargs: Any) -> None:
     """Log a sign-in, and notify the user if the browser is new and this is not their first sign-in."""
     is_new_browser = not known_browsers.is_known_browser(request, user)
     is_old = user.date_joined < timezone.now() - timedelta(
@@ -43,7 +46,7 @@ def on_signed_in(request: HttpRequest, response: HttpResponseBase, user: User, *
     if (
         is_new_browser
         and has_signed_in_before
-        and cache.add(f"new-browser:{user.pk}:{get_ip_network(event.ip)}", True, 3600)
+        and cache.add(f"new-browser:{user.pk}:{get_ip_network(event.ip or '')}", True, 3600)
     ):
         device_label = describe_device(request.headers.get("user-agent", ""))
         get_adapter(request).send_notification_mail(
@@ -51,7 +54,7 @@ def on_signed_in(request: HttpRequest, response: HttpResponseBase, user: User, *
         )
 
 
-def on_password_reset(request, user, **kwargs):
+def on_password_reset(request: HttpRequest, user: User, **kwargs: Any) -> None:
     """Log a password reset, clear the failure counts, and notify the person's preferred address too.
 
     The account's own address may be a mailbox that they no longer read.
@@ -65,39 +68,43 @@ def on_password_reset(request, user, **kwargs):
     security_log.record(Kind.PASSWORD_RESET_DONE, user=user)
 
 
-def on_password_reauthentication(user, method, reauthenticated=False, **kwargs):
+def on_password_reauthentication(
+    user: User, method: str, reauthenticated: bool = False, **kwargs: Any
+) -> None:
     """Log a reauthentication by password, once per validity period so as not to flood the security log."""
     seconds = account_settings.REAUTHENTICATION_TIMEOUT
     if method == "password" and reauthenticated and cache.add(f"password-again:{user.pk}", True, seconds):
         security_log.record(Kind.FIRST_FACTOR_PASSED, user=user, again=True)
 
 
-def on_factor_used(user, authenticator, **kwargs):
+def on_factor_used(user: User, authenticator: Authenticator, **kwargs: Any) -> None:
     kind = Kind.RECOVERY_CODE_USED if authenticator.type == RECOVERY_CODES_TYPE else Kind.FACTOR_PASSED
     security_log.record(kind, user=user, factor=authenticator.type)
 
 
-def log_factor_change(kind, user, authenticator, **kwargs):
+def log_factor_change(kind: str, user: User, authenticator: Authenticator, **kwargs: Any) -> None:
     security_log.record(kind, user=user, factor=authenticator.type)
 
 
-def on_factor_removed(request, user, authenticator, **kwargs):
+def on_factor_removed(request: HttpRequest, user: User, authenticator: Authenticator, **kwargs: Any) -> None:
     """Log the removal and end the other sessions, because the factor may have been stolen."""
     log_factor_change(Kind.FACTOR_REMOVED, user, authenticator)
     staff.end_sessions(user=user, but=request.session.session_key)
 
 
-def on_recovery_codes_renewed(request, user, authenticator, **kwargs):
+def on_recovery_codes_renewed(
+    request: HttpRequest, user: User, authenticator: Authenticator, **kwargs: Any
+) -> None:
     """Log the renewal and end the other sessions, because the former codes may have been stolen."""
     log_factor_change(Kind.RECOVERY_CODES_RENEWED, user, authenticator)
     staff.end_sessions(user=user, but=request.session.session_key)
 
 
-def log_account_event(kind, user, **kwargs):
+def log_account_event(kind: str, user: User, **kwargs: Any) -> None:
     security_log.record(kind, user=user)
 
 
-def on_email_removed(user, email_address, **kwargs):
+def on_email_removed(user: User, email_address: EmailAddress, **kwargs: Any) -> None:
     """Log the removal, and remove a verified address from the person too so that it gets no more links."""
     security_log.record(Kind.EMAIL_CHANGED, user=user)
     person_email = PersonEmail.objects.filter(person__user=user, address=email_address.email).first()
@@ -106,16 +113,16 @@ def on_email_removed(user, email_address, **kwargs):
             emails.remove_email(email=person_email, user=user)
 
 
-def on_provider_added(sociallogin, **kwargs):
+def on_provider_added(sociallogin: SocialLogin, **kwargs: Any) -> None:
     security_log.record(Kind.PROVIDER_CHANGED, user=sociallogin.user)
 
 
-def on_provider_removed(request, socialaccount, **kwargs):
+def on_provider_removed(request: HttpRequest, socialaccount: SocialAccount, **kwargs: Any) -> None:
     security_log.record(Kind.PROVIDER_CHANGED, user=socialaccount.user)
     staff.end_sessions(user=socialaccount.user, but=request.session.session_key)
 
 
-def on_groups_changed(instance, action, reverse, pk_set, **kwargs):
+def on_groups_changed(instance: Any, action: str, reverse: bool, pk_set: set[int], **kwargs: Any) -> None:
     """Log each role granted or ended, whether by the staff pages, Wagtail's views or the periodic job."""
     kind = {"post_add": Kind.ROLE_GRANTED, "post_remove": Kind.ROLE_ENDED, "pre_clear": Kind.ROLE_ENDED}.get(
         action

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from allauth.account.decorators import reauthentication_required
 from allauth.account.views import EmailView as AllauthEmailView
 from allauth.account.views import PasswordResetView as AllauthPasswordResetView
 from allauth.mfa.adapter import get_adapter as get_mfa_adapter
+from allauth.mfa.models import Authenticator
 from allauth.mfa.totp.views import ActivateTOTPView, DeactivateTOTPView
 from allauth.mfa.webauthn.views import AddWebAuthnView, RemoveWebAuthnView
 from allauth.usersessions.models import UserSession
@@ -16,7 +17,9 @@ from django.contrib.auth import login
 from django.contrib.auth.mixins import LoginRequiredMixin
 from django.contrib.sessions.models import Session
 from django.db import IntegrityError, transaction
-from django.http import Http404, HttpRequest, HttpResponse
+from django.db.models import QuerySet
+from django.forms import BaseForm
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
@@ -31,6 +34,7 @@ from association.people.accounts.middleware import get_reauthentication_redirect
 from association.people.rules.browser_names import describe_device
 from association.people.services import first_administrator, invitations, staff
 from cms.backoffice.roles import Role
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.errors import BusinessRuleError
 from cms.core.primary_keys import parse_pk
 from cms.patches.allauth_internals import record_authentication
@@ -42,7 +46,7 @@ if TYPE_CHECKING:
 class PasswordResetView(AllauthPasswordResetView):
     """The reset request view. It ignores `next` on success, because the e-mailed link carries it."""
 
-    def get_success_url(self):
+    def get_success_url(self) -> str:
         return reverse("account_reset_password_done")
 
 
@@ -53,12 +57,12 @@ class EmailAddressesView(AllauthEmailView):
     """
 
     @transaction.atomic
-    def post(self, request, *args, **kwargs):
+    def post(self, request: AuthenticatedRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         lock_own_account(request)
         request.user.refresh_from_db()
         return super().post(request, *args, **kwargs)
 
-    def _action_primary(self, request, *args, **kwargs):
+    def _action_primary(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         """Show an error if another account signed up with this address earlier and never verified it."""
         try:
             with transaction.atomic():
@@ -81,7 +85,7 @@ class ActiveSessionsView(LoginRequiredMixin, TemplateView):
 
     template_name = "usersessions/usersession_list.html"
 
-    def get_context_data(self, **kwargs):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         unexpired_keys = Session.objects.filter(expire_date__gt=timezone.now()).values("session_key")
         sessions = UserSession.objects.filter(
             user=self.request.user, session_key__in=unexpired_keys
@@ -95,7 +99,7 @@ class ActiveSessionsView(LoginRequiredMixin, TemplateView):
         }
 
     @method_decorator(reauthentication_required)
-    def post(self, request):
+    def post(self, request: AuthenticatedRequest) -> HttpResponseBase:
         """End the selected session, or all other sessions if none is selected."""
         session_id = request.POST.get("session", "")
         if not session_id:
@@ -115,7 +119,7 @@ class AcceptInvitationView(FormView):
     form_class = InvitationForm
     template_name = "account/invitation.html"
 
-    def get_context_data(self, **kwargs):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         invitation = invitations.find_invitation(self.kwargs["key"])
         user = self.request.user
         return super().get_context_data(**kwargs) | {
@@ -127,14 +131,14 @@ class AcceptInvitationView(FormView):
             "login_url": f"{reverse('account_login')}?next={self.request.path}",
         }
 
-    def dispatch(self, request, *args, **kwargs):
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         """Require reauthentication, because joining replaces the account's password and second factors."""
         invitation = invitations.find_invitation(self.kwargs["key"])
         is_invitee = invitation and invitations.is_addressed_to(invitation, request.user)
         reauthentication = is_invitee and get_reauthentication_redirect(request)
         return reauthentication or super().dispatch(request, *args, **kwargs)
 
-    def form_valid(self, form):
+    def form_valid(self, form: BaseForm) -> HttpResponse:
         credentials = {"key": self.kwargs["key"], "password": form.cleaned_data["password1"]}
         try:
             if self.request.user.is_authenticated:
@@ -155,12 +159,12 @@ class FirstAdministratorView(FormView):
     form_class = FirstAdministratorForm
     template_name = "account/first_administrator.html"
 
-    def get_context_data(self, **kwargs):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(
             is_open=first_administrator.is_setup_key_valid(self.kwargs["key"]), **kwargs
         )
 
-    def form_valid(self, form):
+    def form_valid(self, form: BaseForm) -> HttpResponse:
         data = form.cleaned_data
         try:
             user = first_administrator.create_first_administrator(
@@ -191,10 +195,10 @@ class LockAccountMixin:
     """
 
     @transaction.atomic
-    def dispatch(self, request, *args, **kwargs):
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         if request.method == "POST" and request.user.is_authenticated:
             lock_own_account(request)
-        return super().dispatch(request, *args, **kwargs)
+        return super().dispatch(request, *args, **kwargs)  # type: ignore[misc]
 
 
 class AddAuthenticatorAppView(LockAccountMixin, ActivateTOTPView):
@@ -212,13 +216,13 @@ class RemoveAuthenticatorAppView(LockAccountMixin, DeactivateTOTPView):
 class RemovePasskeyView(LockAccountMixin, RemoveWebAuthnView):
     """The view that removes a passkey. Unlike allauth's, it protects the last required second factor."""
 
-    def get_object(self, queryset=None):
+    def get_object(self, queryset: QuerySet | None = None) -> Authenticator:
         key = super().get_object(queryset)
         if not get_mfa_adapter().can_delete_authenticator(key):
             raise BusinessRuleError("C’est votre dernier second facteur : ajoutez-en un autre d’abord.")
         return key
 
-    def dispatch(self, request, *args, **kwargs):
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         try:
             return super().dispatch(request, *args, **kwargs)
         except BusinessRuleError as error:

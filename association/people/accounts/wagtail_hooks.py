@@ -1,9 +1,11 @@
 """The URLs of the staff pages, and safeguards for Wagtail's own user management views."""
 
+from typing import Any
+
 from allauth.mfa.models import Authenticator
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
-from django.urls import include, path
+from django.urls import URLResolver, include, path
 from wagtail import hooks
 from wagtail.admin import messages
 
@@ -12,6 +14,7 @@ from association.people.accounts.second_factors import get_second_factors
 from association.people.models import User
 from association.people.services import staff
 from cms.backoffice.roles import Role
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.mail.services import queue_email
 from cms.security import security_log
 from cms.security.models import SecurityEvent
@@ -20,7 +23,7 @@ Kind = SecurityEvent.Kind
 
 
 @hooks.register("register_admin_urls")
-def register_staff_urls():
+def register_staff_urls() -> list[URLResolver]:
     return [path("equipe/", include(urlpatterns))]
 
 
@@ -49,12 +52,12 @@ hooks.register("after_edit_user", log_account_edited)
 
 
 @hooks.register("before_edit_user")
-def remember_credentials(request, user):
+def remember_credentials(request: Any, user: User) -> None:
     request.former_credentials = user.email, user.password
 
 
 @hooks.register("after_edit_user")
-def handle_changed_credentials(request, user):
+def handle_changed_credentials(request: Any, user: User) -> None:
     """Revoke existing access and notify the owner when a superuser changes an address or password.
 
     The owner must be told, because whoever made the change can now sign in as them.
@@ -91,7 +94,9 @@ def remove_passkeys(user: User) -> None:
 
 
 @hooks.register("after_bulk_action")
-def complete_bulk_activation(request, action_type, objects, action):
+def complete_bulk_activation(
+    request: AuthenticatedRequest, action_type: str, objects: list[User], action: Any
+) -> None:
     """Close or reopen accounts as the « Équipe » pages do. Wagtail's bulk action only sets `is_active`.
 
     The instances in `objects` still have their values from before the action.
@@ -106,7 +111,9 @@ def complete_bulk_activation(request, action_type, objects, action):
 
 
 @hooks.register("after_bulk_action")
-def notify_of_bulk_administrators(request, action_type, objects, action):
+def notify_of_bulk_administrators(
+    request: AuthenticatedRequest, action_type: str, objects: list[User], action: Any
+) -> None:
     if (
         action_type == "assign_role"
         and action.cleaned_form.cleaned_data["role"].name == Role.NETWORK_ADMINISTRATOR.label
@@ -116,7 +123,7 @@ def notify_of_bulk_administrators(request, action_type, objects, action):
 
 
 @hooks.register("before_edit_user")
-def prevent_editing_own_account(request, user):
+def prevent_editing_own_account(request: HttpRequest, user: User) -> HttpResponseBase | None:
     """Stop superusers from editing their own account: one about to be demoted could take a role."""
     if user.pk != request.user.pk:
         return None
@@ -125,13 +132,15 @@ def prevent_editing_own_account(request, user):
 
 
 @hooks.register("before_bulk_action")
-def prevent_assigning_own_role(request, action_type, objects, action):
+def prevent_assigning_own_role(
+    request: HttpRequest, action_type: str, objects: list[User], action: Any
+) -> HttpResponseBase | None:
     is_self_assignment = action_type == "assign_role" and request.user in objects
     return prevent_editing_own_account(request, request.user) if is_self_assignment else None
 
 
 @hooks.register("before_delete_user")
-def prevent_account_deletion(request, user):
+def prevent_account_deletion(request: HttpRequest, user: User) -> HttpResponseBase | None:
     """Block deletion, so that past actions keep their author. An account is closed or erased instead."""
     messages.error(
         request,
@@ -142,7 +151,9 @@ def prevent_account_deletion(request, user):
 
 
 @hooks.register("before_bulk_action")
-def prevent_bulk_account_deletion(request, action_type, objects, action):
+def prevent_bulk_account_deletion(
+    request: HttpRequest, action_type: str, objects: list[User], action: Any
+) -> HttpResponseBase | None:
     if action_type != "delete" or action.model is not User or not objects:
         return None
     return prevent_account_deletion(request, objects[0])

@@ -7,6 +7,7 @@ from datetime import date, timedelta
 
 from allauth.account.models import EmailAddress
 from django.conf import settings
+from django.contrib.auth.models import AnonymousUser
 from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
@@ -130,7 +131,7 @@ def is_primary_account_email(email: str) -> bool:
     return User.objects.filter(email=email).exists()
 
 
-def is_addressed_to(invitation: Invitation, user: User) -> bool:
+def is_addressed_to(invitation: Invitation, user: User | AnonymousUser) -> bool:
     """Return whether the invitation was sent to a verified e-mail address of this account."""
     confirmed = EmailAddress.objects.filter(user_id=user.pk, email=invitation.email, verified=True)
     return user.is_authenticated and confirmed.exists()

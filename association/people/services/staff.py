@@ -266,7 +266,7 @@ def revoke_sent_invitations(*, user: User) -> int:
     return sent.update(revoked_at=timezone.now())
 
 
-def end_session(*, user: User, pk: int | str) -> bool:
+def end_session(*, user: User, pk: int | None) -> bool:
     """End one of the user's sessions, and return whether it existed."""
     return _end_and_log_sessions(user, UserSession.objects.filter(user=user, pk=pk)) > 0
 

@@ -6,7 +6,7 @@ class BackupConfig(AppConfig):
     label = "backup"
     verbose_name = "Sauvegarde"
 
-    def ready(self):
+    def ready(self) -> None:
         # Importing these modules registers their system checks.
         from cms.ops.backup import bucket as bucket
         from cms.ops.backup import database_log as database_log

@@ -20,7 +20,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, fields
 from io import BytesIO
 from pathlib import Path, PurePosixPath
-from typing import BinaryIO, Self
+from typing import Any, BinaryIO, Self, cast
 
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.signature import CHUNK_BYTES, DAMAGED_MESSAGE, SigningWriter
@@ -147,7 +147,7 @@ class ArchiveWriter:
     def __init__(self, path: Path, manifest: Manifest) -> None:
         self.file = os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb")
         self.signing_writer = SigningWriter(self.file)
-        self.tar = tarfile.open(fileobj=self.signing_writer, mode="w|")  # noqa: SIM115 closed by close()
+        self.tar = tarfile.open(fileobj=cast(BinaryIO, self.signing_writer), mode="w|")  # noqa: SIM115 closed by close()
         self.manifest = manifest
         #: The number of files that were deleted between being listed and being read.
         self.skipped_count = 0
@@ -169,14 +169,14 @@ class ArchiveWriter:
             self._add(name, status.st_size, reader, status.st_mtime)
         self.manifest.members[name] = MemberDigest(status.st_size, reader.hash.hexdigest())
 
-    def _add(self, name, size, reader, mtime=0):
+    def _add(self, name: str, size: int, reader: Any, mtime: float = 0) -> None:
         tar_info = tarfile.TarInfo(name)
         tar_info.size, tar_info.mode, tar_info.mtime = size, 0o600, int(mtime)
         try:
             self.tar.addfile(tar_info, reader)
         except OSError as error:
             if error.errno is None:  # tarfile raises an OSError without errno if a file ends early.
-                self.tar.fileobj.close()
+                cast(BinaryIO, self.tar.fileobj).close()
                 self.file.close()
                 raise BackupError(f"{name} a changé pendant la sauvegarde : recommencez.") from error
             raise
@@ -218,7 +218,7 @@ class ArchiveReader:
                 or last.size > MAX_MANIFEST_BYTES
             ):
                 raise BackupError(DAMAGED_MESSAGE)
-            self.manifest = Manifest.from_json(self.tar.extractfile(last).read())
+            self.manifest = Manifest.from_json(cast(BinaryIO, self.tar.extractfile(last)).read())
             self.members = members
 
     def check_members(self, database_members: Collection[str]) -> None:
@@ -269,7 +269,7 @@ class ArchiveReader:
             target.parent.mkdir(parents=True, exist_ok=True)
             digest = hashlib.sha256()
             with _translate_read_errors():
-                source = self.tar.extractfile(member)
+                source = cast(BinaryIO, self.tar.extractfile(member))
             with target.open("xb") as file:
                 while data := source.read(CHUNK_BYTES):
                     digest.update(data)

@@ -4,18 +4,18 @@ Those versions are not encrypted and contain erased data, so `manage.py check --
 rule that expires them.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from http import HTTPStatus
 from pathlib import Path
+from typing import Any
 from urllib.error import HTTPError
 from urllib.request import urlopen
 
 from django.core.checks import Error, Tags, register
-from django.core.files.storage import storages
 from django.db import connection
 
 from cms.ops.backup.errors import BackupError
-from cms.ops.backup.storages import list_files
+from cms.ops.backup.storages import get_storage, list_files
 
 #: The maximum number of days for which a deleted file may remain as a noncurrent version.
 MAX_VERSION_RETENTION_DAYS = 31
@@ -31,9 +31,9 @@ PUBLICLY_READABLE = "Anybody can read the files of the bucket by its own address
 NOT_ENCRYPTED = "The object store is reached without HTTPS."
 
 
-def get_bucket():
+def get_bucket() -> Any:
     """Return the boto3 Bucket that holds the files, or None if they are stored on this machine."""
-    return getattr(storages["private"], "bucket", None)
+    return getattr(get_storage("private"), "bucket", None)
 
 
 def is_bucket_owner(*, claim: bool = False) -> bool:
@@ -48,7 +48,7 @@ def is_bucket_owner(*, claim: bool = False) -> bool:
     if not get_bucket():
         return True
     database_id = ":".join(str(connection.settings_dict[name]) for name in ("HOST", "PORT", "NAME")).encode()
-    storage = storages["private"]
+    storage = get_storage("private")
     if claim or not storage.exists(OWNER_MARKER_NAME):
         get_bucket().put_object(Key=f"{storage.location}/{OWNER_MARKER_NAME}", Body=database_id)
         return True
@@ -64,7 +64,7 @@ def upload_files(folder: Path) -> None:
     """
     for path in list_files(folder):
         alias, _, name = path.as_posix().partition("/")
-        storage = storages[alias]
+        storage = get_storage(alias)
         try:
             storage.bucket.upload_file(str(folder / path), f"{storage.location}/{name}")
         except Exception as error:  # noqa: BLE001  (boto3's exceptions; it is not always installed)
@@ -76,13 +76,13 @@ def upload_files(folder: Path) -> None:
 def delete_noncurrent_versions(folder: str) -> None:
     """Permanently delete the noncurrent versions in a private folder. Do nothing if there is no bucket."""
     if bucket := get_bucket():
-        for version in bucket.object_versions.filter(Prefix=f"{storages['private'].location}/{folder}/"):
+        for version in bucket.object_versions.filter(Prefix=f"{get_storage('private').location}/{folder}/"):
             if not version.is_latest:
                 version.delete()
 
 
 @register(Tags.security, deploy=True)
-def check_bucket_security(app_configs, **kwargs) -> list[Error]:
+def check_bucket_security(app_configs: object, **kwargs: Any) -> list[Error]:
     """Check that the bucket is private, uses HTTPS, keeps versions, and expires only the noncurrent ones."""
     if not (bucket := get_bucket()):
         return []
@@ -93,7 +93,7 @@ def check_bucket_security(app_configs, **kwargs) -> list[Error]:
     return [Error(problem, hint=DOCUMENTATION_HINT, id="backup.E002") for problem in problems]
 
 
-def _find_problems(bucket) -> Iterator[str]:
+def _find_problems(bucket: Any) -> Iterator[str]:
     if not bucket.meta.client.meta.endpoint_url.startswith("https://"):
         yield NOT_ENCRYPTED
     if bucket.Versioning().status != "Enabled":
@@ -108,7 +108,7 @@ def _find_problems(bucket) -> Iterator[str]:
     samples = (
         s3_object
         for alias in ("default", "private")
-        for s3_object in _list_first_object(bucket, storages[alias].location)
+        for s3_object in _list_first_object(bucket, get_storage(alias).location)
     )
     if any(_is_publicly_readable(bucket, s3_object.key) for s3_object in samples):
         yield PUBLICLY_READABLE
@@ -127,7 +127,7 @@ def has_version_expiry_rule(rules: list[dict]) -> bool:
     return False
 
 
-def _get_lifecycle_rules(bucket) -> list[dict]:
+def _get_lifecycle_rules(bucket: Any) -> list[dict]:
     try:
         return bucket.LifecycleConfiguration().rules
     except bucket.meta.client.exceptions.ClientError as error:
@@ -136,11 +136,11 @@ def _get_lifecycle_rules(bucket) -> list[dict]:
         return []
 
 
-def _list_first_object(bucket, location):
+def _list_first_object(bucket: Any, location: str) -> Iterable[Any]:
     return bucket.objects.filter(Prefix=f"{location}/").limit(1)
 
 
-def _is_publicly_readable(bucket, key: str) -> bool:
+def _is_publicly_readable(bucket: Any, key: str) -> bool:
     """Return whether an object can be downloaded from its URL without a signature."""
     signed_url = bucket.meta.client.generate_presigned_url("get_object", {"Bucket": bucket.name, "Key": key})
     try:

@@ -17,6 +17,7 @@ import psycopg2
 from django.contrib.contenttypes.models import ContentType
 from django.core.management import call_command
 from django.db import DatabaseError, connection, transaction
+from django.db.backends.utils import CursorWrapper
 from psycopg2.extras import execute_values
 
 from cms.ops.backup import postgresql, sqlite
@@ -77,7 +78,7 @@ def restore(folder: Path, tables: Mapping[str, list]) -> None:
         raise postgresql.build_restore_error(str(error)) from None
 
 
-def _create_empty_tables(cursor) -> None:
+def _create_empty_tables(cursor: CursorWrapper) -> None:
     cursor.execute("SET LOCAL lock_timeout = '10s'; SET LOCAL statement_timeout = 0;")
     cursor.execute(postgresql.DROP_ALL_SQL)
     call_command("migrate", verbosity=0)
@@ -86,7 +87,7 @@ def _create_empty_tables(cursor) -> None:
         cursor.execute(f'DELETE FROM "{table}"')
 
 
-def _copy_table(source: sqlite3.Connection, cursor, table: str) -> None:
+def _copy_table(source: sqlite3.Connection, cursor: CursorWrapper, table: str) -> None:
     """Insert the rows of a table, and check that PostgreSQL stored each value as it was given."""
     cursor.execute(COLUMN_TYPES_SQL, [table])
     names, types = zip(*cursor.fetchall(), strict=True)
@@ -114,7 +115,7 @@ def _convert(row: Sequence, types: Sequence[str], converters: Mapping) -> tuple:
     )
 
 
-def _copy_sequences(source: sqlite3.Connection, cursor) -> None:
+def _copy_sequences(source: sqlite3.Connection, cursor: CursorWrapper) -> None:
     """Continue each sequence from the last id that SQLite assigned, even if its row was deleted since."""
     last_ids = dict(source.execute("SELECT name, seq FROM sqlite_sequence WHERE seq > 0"))
     for table in last_ids.keys() & connection.introspection.table_names(cursor):

@@ -1,5 +1,7 @@
 """A deployment check (`manage.py check --deploy`) of the settings of PostgreSQL's own log."""
 
+from typing import Any
+
 from django.core.checks import Tags, Warning, register
 from django.db import OperationalError, connection
 
@@ -9,7 +11,7 @@ REQUIRED_LOG_SETTINGS = {"log_min_error_statement": "panic", "log_error_verbosit
 
 
 @register(Tags.security, deploy=True)
-def check_database_log_settings(app_configs, **kwargs) -> list[Warning]:
+def check_database_log_settings(app_configs: object, **kwargs: Any) -> list[Warning]:
     """Warn if PostgreSQL may write personal data or tokens to its log."""
     if connection.vendor != "postgresql":
         return []

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from itertools import islice
 from pathlib import Path
+from typing import Any
 
 from django.conf import settings
 from django.core.checks import Error, Tags, register
@@ -18,7 +19,7 @@ MAX_FILES_SHOWN = 5
 
 
 @register(Tags.security, deploy=True)
-def check_private_file_permissions(app_configs, **kwargs) -> list[Error]:
+def check_private_file_permissions(app_configs: object, **kwargs: Any) -> list[Error]:
     """Check that only the site's system account can read the database, the uploaded files and the backups."""
     paths = list(islice(find_exposed_files(), MAX_FILES_SHOWN))
     if not paths:

@@ -33,7 +33,9 @@ def check_backup() -> dict:
     host may back up the whole machine.
     """
     job = PeriodicJob.objects.filter(pk=BACKUP_JOB_NAME).exclude(last_finished_at=None).first()
-    age = job and round((timezone.now() - job.last_finished_at).total_seconds() / 3600)
+    age = (
+        job and job.last_finished_at and round((timezone.now() - job.last_finished_at).total_seconds() / 3600)
+    )
     failed = settings.BACKUP_DIR and job and job.last_error
     result = {"ok": not failed, "age_h": age}
     return result if is_daily_backup_configured() else result | {"advice": NO_BACKUP_ADVICE}

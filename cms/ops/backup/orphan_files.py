@@ -6,6 +6,7 @@ They may contain erased data, so the worker deletes them daily. They remain in b
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 from datetime import timedelta
+from typing import Any, cast
 
 from django.apps import apps
 from django.core.files.storage import storages
@@ -14,7 +15,7 @@ from django.utils import timezone
 
 from cms.ops.backup.bucket import is_bucket_owner
 from cms.ops.backup.errors import BackupError
-from cms.ops.backup.storages import get_storage_folders, list_files
+from cms.ops.backup.storages import get_storage, get_storage_folders, list_files
 
 #: The row of a more recent file may not be committed yet.
 MIN_ORPHAN_AGE = timedelta(days=1)
@@ -91,7 +92,7 @@ def _get_file_fields() -> dict[str, list[FileField]]:
     for model in apps.get_models():
         for field in model._meta.local_fields:
             if isinstance(field, FileField):
-                is_private = field.storage.location == storages["private"].location
+                is_private = cast(Any, field.storage).location == get_storage("private").location
                 fields_by_alias["private" if is_private else "default"].append(field)
     return fields_by_alias
 
@@ -102,7 +103,7 @@ def _get_upload_prefixes(fields: Iterable[FileField]) -> tuple[str, ...]:
 
 
 def _list_old_files(alias: str, prefixes: tuple[str, ...]) -> list[str]:
-    storage, cutoff = storages[alias], timezone.now() - MIN_ORPHAN_AGE
+    storage, cutoff = get_storage(alias), timezone.now() - MIN_ORPHAN_AGE
     if folder := get_storage_folders()[alias]:
         names = [name for path in list_files(folder) if (name := path.as_posix()).startswith(prefixes)]
         return [name for name in names if _is_still_old(alias, name)]

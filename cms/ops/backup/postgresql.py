@@ -8,10 +8,12 @@ import tempfile
 from collections.abc import Mapping
 from contextlib import closing, suppress
 from pathlib import Path
-from typing import BinaryIO
+from typing import BinaryIO, cast
 
 import psycopg2
 from django.db import connection
+from psycopg2.extensions import connection as Connection
+from psycopg2.extensions import cursor as Cursor
 from psycopg2.extensions import make_dsn
 
 from cms.ops.backup.errors import BackupError
@@ -98,7 +100,7 @@ def find_program(name: str) -> str:
     return str(installed[-1])
 
 
-def _connect():
+def _connect() -> closing[Connection]:
     password = connection.settings_dict["PASSWORD"]
     try:
         session = psycopg2.connect(
@@ -149,7 +151,7 @@ def dump(folder: Path) -> dict[str, list]:
         return _compute_checksums(cursor, row_queries)
 
 
-def _write_redacted_rows(cursor, target: Path) -> dict[str, str]:
+def _write_redacted_rows(cursor: Cursor, target: Path) -> dict[str, str]:
     """Write the rows of the redacted tables to a file, as a COPY script.
 
     Returns:
@@ -173,7 +175,7 @@ def _write_redacted_rows(cursor, target: Path) -> dict[str, str]:
     return row_queries
 
 
-def _compute_checksums(cursor, row_queries: Mapping[str, str]) -> dict[str, list]:
+def _compute_checksums(cursor: Cursor, row_queries: Mapping[str, str]) -> dict[str, list]:
     cursor.execute(LIST_TABLES_SQL)
     checksums = {}
     for (table,) in cursor.fetchall():
@@ -247,7 +249,7 @@ def restore(folder: Path, tables: Mapping[str, list]) -> None:
                 stderr=error_file,
             ) as writer,
         ):
-            is_complete = _write_restore_script(writer.stdin, folder, tables, error_file)
+            is_complete = _write_restore_script(cast(BinaryIO, writer.stdin), folder, tables, error_file)
         if writer.returncode or not is_complete:
             error_file.seek(0)
             raise build_restore_error(error_file.read().decode(errors="replace"))
@@ -296,9 +298,10 @@ def _write_dump_sections(script: BinaryIO, dump_path: Path, error_file: BinaryIO
         *(f"--section={section}" for section in sections), str(dump_path),
     ]  # fmt: skip
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=error_file) as reader:
+        dump = cast(BinaryIO, reader.stdout)
         # A newer pg_restore sets a parameter that an older server does not have.
-        script.write(reader.stdout.read(4096).replace(b"SET transaction_timeout = 0;\n", b"", 1))
-        shutil.copyfileobj(reader.stdout, script, CHUNK_BYTES)
+        script.write(dump.read(4096).replace(b"SET transaction_timeout = 0;\n", b"", 1))
+        shutil.copyfileobj(dump, script, CHUNK_BYTES)
     return reader.returncode == 0
 
 

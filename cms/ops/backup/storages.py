@@ -16,6 +16,7 @@ import shutil
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from typing import Any
 
 from django.conf import settings
 from django.core.files.storage import FileSystemStorage, storages
@@ -112,3 +113,8 @@ def _recreate_folder(folder: Path) -> None:
     if folder.exists():
         shutil.rmtree(folder)
     folder.mkdir(mode=0o700)
+
+
+def get_storage(alias: str) -> Any:
+    """Return a storage, local or S3. Django's base class has neither their `location` nor a `bucket`."""
+    return storages[alias]

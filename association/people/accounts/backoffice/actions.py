@@ -1,7 +1,10 @@
 """The staff action views: invite, grant or end a role, close or reopen an account, and reset its access."""
 
+from typing import Any
+
 from django import forms
 from django.db.models import Model
+from django.forms import BaseForm
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -18,6 +21,7 @@ from cms.backoffice import detail_buttons
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.roles import ROLE_DESCRIPTIONS, get_available_roles
 from cms.backoffice.transitions import ActionView
+from cms.backoffice.views.base import AuthenticatedRequest
 
 
 def get_grantable_role_choices(user: User) -> list[tuple[str, str]]:
@@ -36,10 +40,10 @@ def build_end_date_field() -> DatePickerField:
 class RoleDescriptionMixin:
     """Mixin for a widget that lists roles, which explains each role after its name."""
 
-    def create_option(self, name, value, label, *args, **kwargs):
+    def create_option(self, name: str, value: Any, label: Any, *args: Any, **kwargs: Any) -> dict[str, Any]:
         description = ROLE_DESCRIPTIONS[value]
         label = format_html('<span class="bo-role"><strong>{}</strong> : {}</span>', label, description)
-        return super().create_option(name, value, label, *args, **kwargs)
+        return super().create_option(name, value, label, *args, **kwargs)  # type: ignore[misc]
 
 
 class RoleCheckboxes(RoleDescriptionMixin, forms.CheckboxSelectMultiple):
@@ -66,22 +70,23 @@ class GrantRoleForm(forms.Form):
 class StaffActionView(ActionView):
     """The base view for an action on the staff pages. It returns to the staff list afterwards."""
 
+    request: AuthenticatedRequest
     model = RoleAssignment
-    permission_required = "manage"
+    permission_required = "manage"  # type: ignore[assignment]
     header_icon = "group"
-    subject_model = User
+    subject_model: type[Model] = User
 
     @cached_property
-    def subject(self):
+    def subject(self) -> Any:
         return get_object_or_404(self.subject_model, pk=self.kwargs["pk"])
 
-    def get_page_subtitle(self):
+    def get_page_subtitle(self) -> str:
         return str(self.subject)
 
-    def get_back_url(self):
+    def get_back_url(self) -> str:
         return reverse("staff")
 
-    def get_breadcrumbs_items(self):
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         staff_page = {"url": reverse("staff"), "label": "Équipe"}
         return [*self.breadcrumbs_items, staff_page, {"url": "", "label": self.label}]
 
@@ -91,15 +96,15 @@ class InviteView(ReauthenticationRequiredMixin, StaffActionView):
     form_class = InvitationForm
     success_message = "L’invitation est envoyée."
 
-    def get_page_subtitle(self):
+    def get_page_subtitle(self) -> str:
         return ""
 
-    def get_form(self, form_class=None):
+    def get_form(self, form_class: type[BaseForm] | None = None) -> Any:
         form = super().get_form(form_class)
         form.fields["roles"].choices = get_grantable_role_choices(self.request.user)
         return form
 
-    def get_consequences(self):
+    def get_consequences(self) -> list[str]:
         return [
             "Un lien à usage unique, valable sept jours, est envoyé à cette adresse.",
             (
@@ -108,14 +113,14 @@ class InviteView(ReauthenticationRequiredMixin, StaffActionView):
             ),
         ]
 
-    def perform(self, data):
+    def perform(self, data: dict[str, Any]) -> None:
         invitations.invite(by=self.request.user, **data)
 
 
 class AccountActionView(StaffActionView):
     """The base view for an action on one account."""
 
-    def get_back_url(self):
+    def get_back_url(self) -> str:
         """Return the account's page for a staff member, or the person's detail page for anybody else."""
         if get_staff_accounts().filter(pk=self.subject.pk).exists():
             return reverse("staff_account", args=[self.subject.pk])
@@ -131,12 +136,12 @@ class GrantRoleView(ReauthenticationRequiredMixin, AccountActionView):
         "La personne est prévenue par e-mail. Si c’est son premier rôle, elle doit se reconnecter."
     ]
 
-    def get_form(self, form_class=None):
+    def get_form(self, form_class: type[BaseForm] | None = None) -> Any:
         form = super().get_form(form_class)
         form.fields["role"].choices = get_grantable_role_choices(self.request.user)
         return form
 
-    def perform(self, data):
+    def perform(self, data: dict[str, Any]) -> None:
         grant_role_and_notify(
             user=self.subject, role=data["role"], end_on=data["end_on"], by=self.request.user
         )
@@ -146,13 +151,13 @@ class CloseAccountView(ReauthenticationRequiredMixin, AccountActionView):
     label, icon, is_destructive = "Fermer le compte", "cross", True
     success_message = "Le compte est fermé."
 
-    def get_consequences(self):
+    def get_consequences(self) -> list[str]:
         return [
             "Personne ne peut plus s’y connecter.",
             "Ses sessions sont fermées et la personne est prévenue par e-mail.",
         ]
 
-    def perform(self, data):
+    def perform(self, data: dict[str, Any]) -> None:
         staff.close_account(user=self.subject, by=self.request.user)
 
 
@@ -160,14 +165,14 @@ class ReopenAccountView(ReauthenticationRequiredMixin, AccountActionView):
     label, icon = "Rouvrir le compte", "check"
     success_message = "Le compte est rouvert."
 
-    def get_consequences(self):
+    def get_consequences(self) -> list[str]:
         addresses = ", ".join(sorted(email_verification.get_sign_in_addresses(self.subject)))
         return [
             "La personne peut de nouveau se connecter, avec les rôles qui n’ont pas pris fin.",
             f"Vérifiez qu’elle est la seule à avoir accès aux adresses de ce compte : {addresses}.",
         ]
 
-    def perform(self, data):
+    def perform(self, data: dict[str, Any]) -> None:
         staff.reopen_account(user=self.subject, by=self.request.user)
 
 
@@ -195,13 +200,13 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
     form_class = IdentityCheckForm
     success_message = "L’accès est réinitialisé."
 
-    def get_form(self, form_class=None):
+    def get_form(self, form_class: type[BaseForm] | None = None) -> Any:
         form = super().get_form(form_class)
         addresses = sorted(account_recovery.get_addresses_to_check(self.subject))
         form.fields["confirmed_addresses"].choices = [(address, address) for address in addresses]
         return form
 
-    def get_consequences(self):
+    def get_consequences(self) -> list[str]:
         return [
             (
                 "À faire si la personne a perdu son téléphone ou sa clé, et ses codes de secours, ou si un "
@@ -215,7 +220,7 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
             "Son mot de passe est désactivé : elle en choisira un autre avec « Mot de passe oublié ».",
         ]
 
-    def perform(self, data):
+    def perform(self, data: dict[str, Any]) -> None:
         account_recovery.recover_account(
             user=self.subject,
             confirmed_addresses=data["confirmed_addresses"],
@@ -228,7 +233,7 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
 def get_account_buttons(record: Model, user: User) -> list[Button]:
     """Return the account buttons for a person's detail page, for a lost factor or a stolen account."""
     account = record.user if isinstance(record, Person) and not record.has_departed() else None
-    if account in (None, user) or not user.has_perm("people.manage_roleassignment"):
+    if account is None or account == user or not user.has_perm("people.manage_roleassignment"):
         return []
     if account.is_superuser and not user.is_superuser:
         return []
@@ -247,17 +252,17 @@ class EndRoleView(ReauthenticationRequiredMixin, StaffActionView):
     subject_model = RoleAssignment
     success_message = "Le rôle est terminé."
 
-    def get_consequences(self):
+    def get_consequences(self) -> list[str]:
         return [f"{self.subject.user} perd dès maintenant les droits de ce rôle. Un e-mail l’en informe."]
 
-    def get_back_url(self):
+    def get_back_url(self) -> str:
         user_id = self.subject.user_id
         # A role that ends on its start date was never held. Without another role, the account is no longer
         # listed as staff.
         is_still_staff = get_staff_accounts().filter(pk=user_id).exists()
         return reverse("staff_account", args=[user_id]) if is_still_staff else super().get_back_url()
 
-    def perform(self, data):
+    def perform(self, data: dict[str, Any]) -> None:
         end_role_and_notify(assignment=self.subject, by=self.request.user)
 
 
@@ -266,10 +271,10 @@ class InviteAgainView(ReauthenticationRequiredMixin, StaffActionView):
     label, icon = "Renvoyer l’invitation", "resubmit"
     success_message = "L’invitation est renvoyée."
 
-    def get_consequences(self):
+    def get_consequences(self) -> list[str]:
         return ["Un nouveau lien est envoyé ; l’ancien n’est plus valable."]
 
-    def perform(self, data):
+    def perform(self, data: dict[str, Any]) -> None:
         invitations.resend_invitation(invitation=self.subject, by=self.request.user)
 
 
@@ -278,8 +283,8 @@ class RevokeInvitationView(StaffActionView):
     label, icon, is_destructive = "Annuler l’invitation", "cross", True
     success_message = "L’invitation est annulée."
 
-    def get_consequences(self):
+    def get_consequences(self) -> list[str]:
         return ["Le lien envoyé n’est plus valable."]
 
-    def perform(self, data):
+    def perform(self, data: dict[str, Any]) -> None:
         invitations.revoke_invitation(invitation=self.subject, by=self.request.user)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from allauth.mfa.models import Authenticator
 from django.contrib.auth.models import Group
 from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet
@@ -16,6 +18,7 @@ from association.people.models import Invitation, Person, RoleAssignment, User
 from association.people.rules import staff_ranks
 from association.people.services import staff
 from cms.backoffice.roles import Role
+from cms.backoffice.views.base import AuthenticatedRequest
 from cms.core.dated import has_ended
 
 
@@ -70,12 +73,13 @@ def describe_roles(user: User) -> str:
 
 
 class BaseStaffView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+    request: AuthenticatedRequest
     model = RoleAssignment
-    permission_required = "manage"
+    permission_required = "manage"  # type: ignore[assignment]
     header_icon = "group"
     page_title = "Équipe"
 
-    def get_breadcrumbs_items(self):
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         return [
             *self.breadcrumbs_items,
             {"url": reverse("staff"), "label": "Équipe"},
@@ -90,7 +94,7 @@ class BaseStaffView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
 class StaffListView(BaseStaffView):
     template_name = "backoffice/staff/list.html"
 
-    def get_context_data(self, **kwargs):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         pending = Invitation.objects.filter(accepted_at=None, revoked_at=None).select_related("invited_by")
         now = timezone.now()
         return super().get_context_data(**kwargs) | {
@@ -110,7 +114,7 @@ class StaffListView(BaseStaffView):
 class StaffAccountView(BaseStaffView):
     template_name = "backoffice/staff/account.html"
 
-    def get_context_data(self, **kwargs):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         account = get_object_or_404(get_staff_accounts(), pk=self.kwargs["pk"])
         own_rank = staff.get_user_rank(self.request.user)
         return super().get_context_data(**kwargs) | {
@@ -124,7 +128,7 @@ class StaffAccountView(BaseStaffView):
             "oneself": account.pk == self.request.user.pk,
         }
 
-    def get_extra_breadcrumbs(self):
+    def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
         return [{"url": "", "label": "Fiche"}]
 
 
@@ -134,11 +138,11 @@ class UnlinkedAccountsView(BaseStaffView):
     template_name = "backoffice/staff/unlinked.html"
     page_title = "Comptes sans fiche"
 
-    def get_context_data(self, **kwargs):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         sharing = Person.objects.filter(emails__address=OuterRef("email"))
         return super().get_context_data(**kwargs) | {
             "accounts": get_unlinked_accounts().annotate(known=Exists(sharing)),
         }
 
-    def get_extra_breadcrumbs(self):
+    def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
         return [{"url": "", "label": self.page_title}]

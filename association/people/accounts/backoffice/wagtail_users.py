@@ -1,7 +1,12 @@
 """Wagtail's user and group views, extended to keep role assignments and the security log in step."""
 
+from collections.abc import Callable
+from typing import Any
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.forms import BaseForm, ModelForm
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from wagtail.admin import messages
 from wagtail.users.views import groups, users
@@ -18,7 +23,10 @@ class AtomicUserFormMixin:
     On its own, Wagtail commits before it runs the hooks.
     """
 
-    def is_valid(self, form):
+    request: Any
+    object: Any
+
+    def is_valid(self, form: ModelForm) -> bool:
         """Apply the staff password length, since the validators cannot know the account is becoming staff."""
         data = form.cleaned_data if form.is_valid() else {}
         if data.get("password1") and (data.get("is_superuser") or data.get("groups")):
@@ -26,13 +34,13 @@ class AtomicUserFormMixin:
                 validate_staff_password_length(data["password1"])
             except ValidationError as error:
                 form.add_error("password1", error)
-        return super().is_valid(form)
+        return super().is_valid(form)  # type: ignore[misc]
 
     @transaction.atomic
-    def form_valid(self, form):
+    def form_valid(self, form: Any) -> HttpResponse:
         was_administrator = alerts.get_alert_recipients().filter(pk=form.instance.pk).exists()
         was_staff = form.instance.was_staff
-        response = super().form_valid(form)
+        response = super().form_valid(form)  # type: ignore[misc]
         promoted = "is_superuser" in form.changed_data and self.object.is_superuser
         renamed = {"first_name", "last_name"} & set(form.changed_data)
         if (promoted and not was_staff) or (renamed and was_staff):
@@ -47,7 +55,7 @@ class CreateUserView(AtomicUserFormMixin, users.CreateView):
 
 
 class EditUserView(AtomicUserFormMixin, users.EditView):
-    def get_form(self, form_class=None):
+    def get_form(self, form_class: type[BaseForm] | None = None) -> Any:
         form = super().get_form(form_class)
         if is_active_field := form.fields.get("is_active"):
             is_active_field.disabled, is_active_field.help_text = (
@@ -56,7 +64,7 @@ class EditUserView(AtomicUserFormMixin, users.EditView):
             )
         return form
 
-    def save_instance(self):
+    def save_instance(self) -> Any:
         """End the RoleAssignment of each unticked role, or it would restore the group within a minute."""
         previous_roles = staff.get_roles_from_groups(self.object)
         user = super().save_instance()
@@ -79,9 +87,11 @@ class ProtectRoleGroupMixin:
     A role finds its group by name, so a renamed group would keep the users whose role has ended.
     """
 
-    def post(self, request, *args, **kwargs):
+    get_object: Callable
+
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if self.get_object().name not in staff.ROLE_BY_GROUP:
-            return super().post(request, *args, **kwargs)
+            return super().post(request, *args, **kwargs)  # type: ignore[misc]
         messages.error(
             request, "Ce groupe correspond à un rôle et ne peut pas être modifié. Créez un autre groupe."
         )
@@ -89,7 +99,7 @@ class ProtectRoleGroupMixin:
 
 
 class EditGroupView(ProtectRoleGroupMixin, groups.EditView):
-    def save_instance(self):
+    def save_instance(self) -> Any:
         """Add a security log entry for each member of the group, since their permissions may change."""
         for user in self.object.user_set.all():
             security_log.record(SecurityEvent.Kind.ACCOUNT_EDITED, user=user, role=self.object.name)
@@ -100,7 +110,7 @@ class DeleteGroupView(ProtectRoleGroupMixin, groups.DeleteView):
     http_method_names = ["get", "head", "post"]
 
     @transaction.atomic
-    def delete_action(self):
+    def delete_action(self) -> None:
         self.object.user_set.clear()  # Removing the members explicitly records each one in the security log.
         super().delete_action()
 

@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 import time
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, cast
 
 from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
+from allauth.socialaccount.models import SocialAccount
 from allauth.socialaccount.providers.base.constants import AuthProcess
 from django.contrib import messages
 from django.db import IntegrityError, transaction
+from django.forms import BaseForm
 from django.http import HttpRequest
 from django.shortcuts import redirect
+from requests import Session
 
 from association.people.accounts.psc.claims import parse_psc_identity
 from association.people.accounts.psc.provider import ProSanteConnect, check_nonce, log_rejected_psc_login
@@ -35,19 +38,19 @@ SIGNUP_TIMEOUT_SECONDS = 10 * 60
 
 
 class SocialAccountAdapter(DefaultSocialAccountAdapter):
-    def get_provider(self, request, provider, client_id=None):
+    def get_provider(self, request: HttpRequest, provider: str, client_id: str | None = None) -> Provider:
         return _as_psc_provider(super().get_provider(request, provider, client_id))
 
-    def list_providers(self, request):
+    def list_providers(self, request: HttpRequest) -> list[Provider]:
         return [_as_psc_provider(provider) for provider in super().list_providers(request)]
 
-    def get_requests_session(self):
+    def get_requests_session(self) -> Session:
         """Return a session that follows no redirects, which could send our secrets to another host."""
         session = super().get_requests_session()
         session.max_redirects = 0
         return session
 
-    def pre_social_login(self, request, sociallogin):
+    def pre_social_login(self, request: HttpRequest, sociallogin: SocialLogin) -> None:
         """Reject an identity that conflicts with the account, or would give a person a second account."""
         check_nonce(sociallogin)
         number, _, _ = get_login_identity(sociallogin)
@@ -59,7 +62,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             self._check_no_existing_account(request, sociallogin, number)
             sociallogin.state["recognised_at"] = time.time()
 
-    def is_open_for_signup(self, request, sociallogin):
+    def is_open_for_signup(self, request: HttpRequest, sociallogin: SocialLogin) -> bool:
         if time.time() - sociallogin.state.get("recognised_at", 0) > SIGNUP_TIMEOUT_SECONDS:
             messages.warning(
                 request, "Le délai de dix minutes est dépassé : reconnectez-vous avec Pro Santé Connect."
@@ -67,9 +70,20 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             raise ImmediateHttpResponse(redirect("account_login"))
         return super().is_open_for_signup(request, sociallogin)
 
-    def on_authentication_error(self, request, provider, error=None, exception=None, extra_context=None):
+    def on_authentication_error(
+        self,
+        request: HttpRequest,
+        provider: Provider,
+        error: str | None = None,
+        exception: Exception | None = None,
+        extra_context: dict | None = None,
+    ) -> None:
         """Log rejected callbacks, but not cancellations or failures to redirect to the provider."""
-        if exception and request.resolver_match.url_name == "openid_connect_callback":
+        if (
+            exception
+            and request.resolver_match
+            and request.resolver_match.url_name == "openid_connect_callback"
+        ):
             log_rejected_psc_login(request)
 
     def _check_same_user(self, request: HttpRequest, sociallogin: SocialLogin) -> None:
@@ -78,7 +92,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             raise ImmediateHttpResponse(redirect("socialaccount_connections"))
 
     def _check_no_other_identity(self, request: HttpRequest, sociallogin: SocialLogin) -> None:
-        if request.user.socialaccount_set.exclude(uid=sociallogin.account.uid).exists():
+        if cast(User, request.user).socialaccount_set.exclude(uid=sociallogin.account.uid).exists():
             messages.error(request, "Une autre carte est reliée à votre compte : retirez-la d’abord.")
             raise ImmediateHttpResponse(redirect("socialaccount_connections"))
 
@@ -108,14 +122,14 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         )
         raise ImmediateHttpResponse(redirect("account_login"))
 
-    def populate_user(self, request, sociallogin, data):
+    def populate_user(self, request: HttpRequest, sociallogin: SocialLogin, data: dict[str, Any]) -> User:
         user = super().populate_user(request, sociallogin, data)
         _, user.first_name, user.last_name = get_login_identity(sociallogin)
         # An e-mail claim is not trusted: the user types their address and verifies it.
         user.email, sociallogin.email_addresses = "", []
         return user
 
-    def save_user(self, request, sociallogin, form=None):
+    def save_user(self, request: HttpRequest, sociallogin: SocialLogin, form: BaseForm | None = None) -> User:
         """Create the account atomically, since the same identity may have signed up in another browser."""
         try:
             with transaction.atomic():
@@ -124,7 +138,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             messages.warning(request, "Ce compte vient d’être créé : connectez-vous.")
             raise ImmediateHttpResponse(redirect("account_login")) from None
 
-    def get_connect_redirect_url(self, request, socialaccount):
+    def get_connect_redirect_url(self, request: HttpRequest, socialaccount: SocialAccount) -> str:
         """Link the account to its Person once a Pro Santé Connect identity is connected to it."""
         if socialaccount.pk and socialaccount.user_id == request.user.pk:
             account_linking.link_by_verified_address(user=request.user)

@@ -5,7 +5,7 @@ is not a practising professional and is rejected.
 """
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, cast
 
 from association.people.rules.rpps import clean_rpps
 
@@ -41,7 +41,7 @@ def parse_national_identifier(identifier: object) -> str:
     if not isinstance(identifier, str) or len(identifier) != 12 or not identifier.startswith("8"):
         raise NotAProfessional("Pro Santé Connect n’a pas fourni de numéro RPPS : connectez-vous autrement.")
     try:
-        return clean_rpps(identifier)
+        return cast(str, clean_rpps(identifier))
     except ValueError:
         raise NotAProfessional("Le numéro RPPS fourni par Pro Santé Connect n’est pas valable.") from None
 

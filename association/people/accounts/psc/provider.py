@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import secrets
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.socialaccount.helpers import render_authentication_error
+from allauth.socialaccount.models import SocialApp
 from allauth.socialaccount.providers.base import ProviderException
 from allauth.socialaccount.providers.base.constants import AuthProcess
 from allauth.socialaccount.providers.oauth2.client import OAuth2Error
@@ -14,7 +15,7 @@ from allauth.socialaccount.providers.openid_connect.provider import OpenIDConnec
 from allauth.socialaccount.providers.openid_connect.views import OpenIDConnectOAuth2Adapter
 from django.contrib import messages
 from django.core.cache import cache
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.crypto import constant_time_compare
@@ -38,7 +39,7 @@ class PscOAuth2Adapter(OpenIDConnectOAuth2Adapter):
     """allauth's OpenID Connect adapter, which here also checks the issuer and the ID token's signature."""
 
     @property
-    def openid_config(self):
+    def openid_config(self) -> dict[str, Any]:
         """The provider's cached discovery document. OAuth2Error is raised if it names another issuer."""
         server_url = self.get_provider().server_url
         if config := cache.get(f"psc:{server_url}"):
@@ -49,7 +50,7 @@ class PscOAuth2Adapter(OpenIDConnectOAuth2Adapter):
         cache.set(f"psc:{server_url}", config, CONFIGURATION_CACHE_SECONDS)
         return config
 
-    def _decode_id_token(self, app, id_token):
+    def _decode_id_token(self, app: SocialApp, id_token: str) -> dict[str, Any]:
         # allauth verifies the signature only if it did not fetch the token itself.
         self.did_fetch_access_token = False
         return super()._decode_id_token(app, id_token)
@@ -58,7 +59,9 @@ class PscOAuth2Adapter(OpenIDConnectOAuth2Adapter):
 class ProSanteConnect(OpenIDConnectProvider):
     oauth2_adapter_class = PscOAuth2Adapter
 
-    def redirect(self, request, process, next_url=None, data=None, **kwargs):
+    def redirect(
+        self, request: HttpRequest, process: str, next_url: str | None = None, data: Any = None, **kwargs: Any
+    ) -> HttpResponseBase:
         """Redirect to the provider with a new nonce, or render an error page if it is unreachable.
 
         The state records the signed-in user, because on a shared computer another user may be signed in when
@@ -84,7 +87,7 @@ class ProSanteConnect(OpenIDConnectProvider):
         except (RequestException, OAuth2Error) as error:
             return render_authentication_error(request, self, exception=error)
 
-    def sociallogin_from_response(self, request, response):
+    def sociallogin_from_response(self, request: HttpRequest, response: dict[str, Any]) -> SocialLogin:
         """Reject users who are not professionals, and keep only the claims that are needed.
 
         Raises:

@@ -20,7 +20,7 @@ def store(monkeypatch):
     mock_bucket.meta.client.meta.endpoint_url = "https://s3.example"
     mock_bucket.Versioning().status, mock_bucket.LifecycleConfiguration().rules = "Enabled", []
     storage = SimpleNamespace(bucket=mock_bucket, location="private")
-    monkeypatch.setattr(bucket, "storages", dict.fromkeys(("default", "private"), storage))
+    monkeypatch.setattr(bucket, "get_storage", lambda alias: storage)
     return mock_bucket
 
 
@@ -71,7 +71,7 @@ def test_local_storage_skips_bucket_check():
 
 
 def test_orphan_cleanup_refuses_bucket_of_another_database(store):
-    storage = bucket.storages["private"]
+    storage = bucket.get_storage("private")
     storage.exists, storage.open = lambda name: True, lambda name: BytesIO(b"db1:5432:maillage")
     with pytest.raises(BackupError, match="d’une autre base"):
         orphan_files.delete_orphan_files()

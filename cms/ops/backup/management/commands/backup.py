@@ -1,9 +1,10 @@
 """The command that writes one archive of the database and the files. It never leaves a partial archive."""
 
 from pathlib import Path
+from typing import Any
 
 from django.conf import settings
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import DatabaseError
 
 from cms.ops.backup import offsite
@@ -16,7 +17,7 @@ class Command(BaseCommand):
     help = "Sauvegarde la base et les fichiers dans une archive ; le site peut rester en service."
     requires_system_checks = ()
 
-    def add_arguments(self, parser):
+    def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument(
             "--to",
             type=Path,
@@ -25,7 +26,7 @@ class Command(BaseCommand):
             "BACKUP_DIR, sinon backups dans DATA_DIR",
         )
 
-    def handle(self, *, to, **options):
+    def handle(self, *, to: Path | None, **options: Any) -> None:
         try:
             folder = to or settings.BACKUP_DIR or settings.DATA_DIR / "backups"
             outcome = back_up(to=folder)

@@ -1,6 +1,8 @@
 """The command that lists or deletes the orphan files."""
 
-from django.core.management.base import BaseCommand, CommandError
+from typing import Any
+
+from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from cms.ops.backup import orphan_files
 from cms.ops.backup.errors import BackupError
@@ -9,10 +11,10 @@ from cms.ops.backup.errors import BackupError
 class Command(BaseCommand):
     help = "List the uploaded files of more than a day that no row names."
 
-    def add_arguments(self, parser):
+    def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("--delete", action="store_true", help="delete them, however many they are")
 
-    def handle(self, *args, delete, **options):
+    def handle(self, *args: Any, delete: bool, **options: Any) -> None:
         if not delete:
             for alias, name in orphan_files.find_orphan_files()[0]:
                 self.stdout.write(f"{alias}: {name}")

@@ -1,8 +1,9 @@
 """The command that verifies an archive, then restores the installation from it."""
 
 from pathlib import Path
+from typing import Any
 
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from cms.ops.backup.errors import BackupError
 from cms.ops.backup.services import check_archive, restore
@@ -12,7 +13,7 @@ class Command(BaseCommand):
     help = "Restaure une archive de « backup ». Les services doivent être arrêtés."
     requires_system_checks = ()
 
-    def add_arguments(self, parser):
+    def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("archive", type=Path)
         parser.add_argument(
             "--force", action="store_true", help="remplace une base et des fichiers qui ne sont pas vides"
@@ -26,7 +27,7 @@ class Command(BaseCommand):
             "--key", type=Path, metavar="FICHIER", help="la clé privée, pour une archive chiffrée"
         )
 
-    def handle(self, *, archive, force, check, key, **options):
+    def handle(self, *, archive: Path, force: bool, check: bool, key: Path | None, **options: Any) -> None:
         try:
             if check:
                 check_archive(archive=archive, key=key)
