@@ -10,7 +10,8 @@ from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_table
 from training.billing.models import BillingDocument, Fee
 from training.billing.services.retention import purge_billing_documents
-from training.registration.personal_data import LABOUR_CODE
+from training.registration.models import Registration
+from training.registration.personal_data import LABOUR_CODE, session_ended_before
 
 #: The blank values that replace the payer details when a fee is anonymised.
 BLANK_PAYER_DETAILS = {"billed_to": "", "billing_email": "", "fund": "", "order_number": ""}
@@ -74,9 +75,9 @@ declare_retention(
     months=60,
     minimum=36,
     basis=LABOUR_CODE,
-    find_expired=lambda cutoff: Fee.objects.filter(registration__session__ends_at__lt=cutoff).exclude(
-        **BLANK_PAYER_DETAILS
-    ),
+    find_expired=lambda cutoff: Fee.objects.filter(
+        registration__in=Registration.objects.filter(session_ended_before(cutoff))
+    ).exclude(**BLANK_PAYER_DETAILS),
     purge=lambda rows: rows.update(**BLANK_PAYER_DETAILS),
 )
 declare_retention(
