@@ -88,8 +88,7 @@ def send_alerts(now: datetime | None = None) -> int:
         The number of e-mails queued.
     """
     now = now or timezone.now()
-    SessionAlert.objects.filter(confirmed_at=None, asked_at__lt=now - ALERT_CONFIRMATION_DELAY).delete()
-    SessionAlert.objects.filter(asked_at__lt=now - ALERT_RETENTION).delete()
+    delete_expired_alerts(now)
     catalogue_url = get_catalogue_url()
     if not catalogue_url:
         return 0
@@ -101,6 +100,11 @@ def send_alerts(now: datetime | None = None) -> int:
         if session.status(now) in (SessionStatus.OPEN, SessionStatus.FEW_PLACES):
             sent_count += _announce(session, now, catalogue_url)
     return sent_count
+
+
+def delete_expired_alerts(now: datetime) -> None:
+    SessionAlert.objects.filter(confirmed_at=None, asked_at__lt=now - ALERT_CONFIRMATION_DELAY).delete()
+    SessionAlert.objects.filter(asked_at__lt=now - ALERT_RETENTION).delete()
 
 
 @transaction.atomic

@@ -311,6 +311,16 @@ def tables_with(text):
     return tables
 
 
+def get_retained_tables():
+    """Return the names of the tables that may still name a person after their erasure."""
+    tables = {
+        policy.model_class._meta.db_table for policy in get_table_policies() if policy.erasure == Erasure.KEEP
+    }
+    # The search index and the latest revision mirror the pages and files that are retained.
+    tables |= {name for name in connection.introspection.table_names() if name.startswith("wagtailsearch_")}
+    return tables | {"wagtailcore_revision"}
+
+
 def readable(value):
     if isinstance(value, (bytes, memoryview)):
         value = bytes(value).decode("utf-8", "replace")

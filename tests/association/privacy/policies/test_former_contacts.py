@@ -1,0 +1,98 @@
+"""A current or recently ended link with the network keeps a person from being purged as a former contact."""
+
+import pytest
+
+from association.privacy.services.former_contacts import erase_former_contacts, get_former_contacts
+from cms.privacy.table_policies import get_table_policies
+from tests.association.privacy.policies.making import DAY, MINUTE, make, unchanged
+
+
+def ending(column, starts=True):
+    """Return the links of a table whose `column` is the day on which a link ends, or null."""
+
+    def get_links(cutoff):
+        day = cutoff.date()
+        start = {"start_on": day - 9 * DAY} if starts else {}
+        return [start | {column: day + DAY}, start | {column: None}], [start | {column: day}]
+
+    return get_links
+
+
+def declarations(cutoff):
+    day = cutoff.date()
+    return [{"declared_on": day + DAY, "valid_until": day + 9 * DAY}], [{"declared_on": day}]
+
+
+def meetings(cutoff):
+    return ([{"meeting": make("governance.Meeting", ends_at=cutoff + gap)}] for gap in (MINUTE, -MINUTE))
+
+
+def registrations(cutoff):
+    recent, old, undated = (
+        make("catalogue.CourseSession", ends_at=ends_at)
+        for ends_at in (cutoff + MINUTE, cutoff - MINUTE, None)
+    )
+    withdrawn = [{"session": recent, "state": state} for state in ("cancelled", "refused")]
+    return [{"session": recent}, {"session": undated}], [{"session": old}, *withdrawn]
+
+
+def subscriptions(cutoff):
+    subscription = {"newsletter": make("issues.Newsletter"), "is_subscribed": True, "at": cutoff + MINUTE}
+    return [subscription], [subscription | {"at": cutoff - MINUTE}, subscription | {"is_subscribed": False}]
+
+
+#: {table: a function of the cutoff that returns (the rows that keep a person, those that do not)}
+LINKS = {
+    "audiences.SubscriptionPreference": subscriptions,
+    "care.DirectoryContact": ending("end_on"),
+    "care.TumorBoard": ending("closed_on", starts=False),
+    "catalogue.Trainer": lambda cutoff: ([{"in_use": True}], [{"in_use": False}]),
+    "governance.Mandate": ending("end_on"),
+    "governance.Participant": meetings,
+    "groups.GroupRole": ending("end_on"),
+    "knowledge.GuidelineAuthor": lambda cutoff: ([{}], []),
+    "membership.Representative": ending("end_on"),
+    "observatory.Lesson": ending("done_on", starts=False),
+    "observatory.Sentinel": ending("end_on"),
+    "people.Affiliation": ending("end_on"),
+    "people.InterestDeclaration": declarations,
+    "registration.Registration": registrations,
+    "steering.Participant": ending("last_on"),
+    "steering.Step": ending("done_on", starts=False),
+}
+POLICIES = {policy.model: policy for policy in get_table_policies() if policy.active_filter}
+
+
+def test_every_table_that_keeps_a_person_has_a_case():
+    assert LINKS.keys() == POLICIES.keys()
+
+
+@pytest.mark.parametrize("label", LINKS)
+def test_person_is_former_contact_only_once_link_has_ended(label, now):
+    cutoff, (column,) = now - 1000 * DAY, POLICIES[label].person
+
+    def make_person(link=None):
+        person = make("people.Person", created_at=cutoff - DAY, updated_at=cutoff - DAY)
+        if link is not None:
+            make(label, **link, **{column: person})
+        return person
+
+    active_links, ended_links = LINKS[label](cutoff)
+    for link in active_links:
+        make_person(link)
+    former = {make_person(), *map(make_person, ended_links)}
+    assert set(get_former_contacts(cutoff)) == former
+
+
+def test_link_without_a_person_keeps_nobody(now):
+    person = make("people.Person", created_at=now - DAY, updated_at=now - DAY)
+    make("steering.Step", responsible=None)
+    assert list(get_former_contacts(now)) == [person]
+
+
+def test_contact_with_unsent_warning_is_left_for_next_run():
+    person = make("people.Person")
+    address = make("people.PersonEmail", person=person).address
+    warning = make("outbox.Message", kind="governance.seat_changed", address=address)
+    with unchanged(person, warning):
+        assert erase_former_contacts([person]) == 0

@@ -1,0 +1,743 @@
+"""The erasure of each table that has its own functions: the subject's data goes, and a bystander's stays."""
+
+from dataclasses import replace
+
+import pytest
+from django.contrib.contenttypes.models import ContentType
+from django.contrib.sessions.backends.db import SessionStore
+from django.contrib.sessions.models import Session
+from django.core.files.base import ContentFile
+from django.core.files.storage import storages
+from wagtail.models import Page
+
+from association.people.models import Person
+from cms.mail.personal_data import ERASED_ADDRESS, get_unsent_warnings
+from cms.privacy.subjects import Subject
+from cms.privacy.table_policies import get_table_policies
+from cms.site.pages.models import ImageCredit
+from newsletter.audiences.models import Contact, Suppression
+from newsletter.audiences.personal_data import erase_contacts
+from observatory.submissions.services import SubmissionLink
+from tests.association.privacy.policies.making import (
+    DAY,
+    MINUTE,
+    assert_deleted,
+    assert_stored,
+    make,
+    read,
+    unchanged,
+)
+
+POLICIES = {policy.model: policy for policy in get_table_policies()}
+NAME, EMAIL, OTHER_EMAIL = "Zoé Canari", "zoe@chu.invalid", "paul@chu.invalid"
+MENTION, REDACTED = f"Voir {NAME}", "Voir [effacé]"
+WARNING = "governance.seat_changed"
+
+
+@pytest.fixture
+def user():
+    return make("people.User", email=EMAIL)
+
+
+@pytest.fixture
+def person(user):
+    return make("people.Person", first_name="Zoé", last_name="Canari", user=user)
+
+
+@pytest.fixture
+def subject(person):
+    return Subject(person.pk, person.user_id, emails=(EMAIL,), names=(("Zoé", "Canari"),), rpps="10001234567")
+
+
+@pytest.fixture
+def signed_in(subject):
+    """The subject of the export that a person downloads from Mon espace."""
+    return replace(subject, names=(), is_self_service=True)
+
+
+def find(label, subject):
+    return set(POLICIES[label].get_rows(subject))
+
+
+def erase(label, subject):
+    policy = POLICIES[label]
+    policy.erase_rows(policy.table.filter(pk__in=[row.pk for row in policy.get_rows(subject)]), subject)
+
+
+def get_type(label):
+    return ContentType.objects.get_by_natural_key(*label.lower().split("."))
+
+
+class TestDefaultErasure:
+    def test_linked_rows_are_deleted(self, subject, user):
+        own = [make("people.Invitation", email=EMAIL), make("people.Invitation", accepted_by=user)]
+        with unchanged(make("people.Invitation", invited_by=user)):
+            erase("people.Invitation", subject)
+        assert_deleted(*own)
+
+    def test_linked_row_is_anonymised_and_another_only_loses_the_name(self, subject, person):
+        other = make("people.Person")
+        own, mentioning = (
+            make("quality.Complaint", person=author, details=MENTION) for author in (person, other)
+        )
+        with unchanged(make("quality.Complaint", person=other, details="Voir Zoé Merle")):
+            erase("quality.Complaint", subject)
+        assert_stored(own, person=None, details=REDACTED)
+        assert_stored(mentioning, person=other.pk, details=REDACTED)
+
+    def test_accounting_record_is_found_but_kept(self, subject, person):
+        invoice = make("finance.Invoice", person=person, customer_name=NAME)
+        assert find("finance.Invoice", subject) == {invoice}
+        with unchanged(invoice):
+            erase("finance.Invoice", subject)
+
+    def test_missing_identifier_does_not_match_empty_column(self):
+        make("care.ErrorReport", email="", answered_by=None)
+        assert find("care.ErrorReport", Subject(emails=("",))) == set()
+
+    @pytest.mark.parametrize(
+        ("label", "for_member", "for_staff"),
+        [("charter.Funder", False, True), ("people.RoleAssignment", False, False),
+         ("people.PersonEmail", False, False), ("knowledge.GuidelineFeedback", True, True)],
+    )  # fmt: skip
+    def test_staff_only_handled_the_rows_that_are_not_about_their_account(self, label, for_member, for_staff):
+        answers = [POLICIES[label].is_handled_by(Subject(was_staff=was_staff)) for was_staff in (False, True)]
+        assert answers == [for_member, for_staff]
+
+
+class TestPeople:
+    def test_unreferenced_record_is_deleted(self, subject, person):
+        with unchanged(make("people.InterestDeclaration").person):
+            erase("people.Person", subject)
+        assert_deleted(person)
+
+    def test_referenced_record_is_emptied(self, subject, person):
+        Person.objects.update(phone="05 36 49 00 01", notes="Cadre", rpps=subject.rpps, title="dr")
+        make("people.InterestDeclaration", person=person)
+        erase("people.Person", subject)
+        assert_stored(person, last_name=f"Personne effacée n° {person.pk}", first_name="", title="")
+        assert_stored(person, phone="", notes="", rpps=None, user=None)
+
+    def test_declaration_is_kept_without_the_hash_of_the_address(self, subject, person):
+        own = make("people.InterestDeclaration", person=person, declarant_email_hash="a")
+        with unchanged(make("people.InterestDeclaration", declarant_email_hash="b")):
+            erase("people.InterestDeclaration", subject)
+        assert_stored(own, declarant_email_hash="")
+
+    def test_person_reads_only_the_links_that_they_declared(self, subject, signed_in, person, user):
+        own, on_paper = (
+            make(
+                "people.InterestLink", declaration=make("people.InterestDeclaration", person=person, **values)
+            )
+            for values in ({"source": "space", "recorded_by": user}, {"source": "paper"})
+        )
+        make("people.InterestLink")
+        assert find("people.InterestLink", subject) == {own, on_paper}
+        assert find("people.InterestLink", signed_in) == {own}
+
+    def test_reason_for_reading_a_declaration_loses_the_name(self, subject, person):
+        declaration = make("people.InterestDeclaration", person=person)
+        access = make("people.DeclarationAccess", declaration=declaration, reason=MENTION)
+        erase("people.DeclarationAccess", subject)
+        assert_stored(access, reason=REDACTED)
+
+    def test_rpps_entry_is_found_by_number(self, subject):
+        own, _ = (make("people.RppsEntry", number=number) for number in (subject.rpps, ""))
+        assert (find("people.RppsEntry", subject), find("people.RppsEntry", Subject())) == ({own}, set())
+
+    def test_sessions_of_the_account_or_holding_the_address_are_deleted(self, subject, user):
+        def make_session(email, user=None):
+            session = SessionStore()
+            session["email"] = email
+            session.save()
+            if user:
+                make("usersessions.UserSession", user=user, session_key=session.session_key)
+            return session.session_key
+
+        make_session("", user)
+        make_session(EMAIL)
+        kept = {make_session("", make("people.User")), make_session(f"a{EMAIL}"), make_session(f"{EMAIL}.fr")}
+        for erased in (Subject(), subject):
+            erase("sessions.Session", erased)
+        assert {session.pk for session in Session.objects.all()} == kept
+
+    def test_organisation_loses_the_name_and_address_only(self, subject):
+        values = {"custom_1": NAME, "custom_2": "Nord"}
+        own = make("organisations.Organisation", email=EMAIL, custom_values=values)
+        mentioning = make("organisations.Organisation", email=OTHER_EMAIL, notes=MENTION)
+        erase("organisations.Organisation", subject)
+        assert_stored(own, email="", custom_values={"custom_2": "Nord"})
+        assert_stored(mentioning, email=OTHER_EMAIL, notes=REDACTED)
+
+    def test_application_loses_only_the_role_that_the_person_held(self, subject):
+        contact = make("membership.Application", contact_email=EMAIL, contact_phone="05", message=MENTION)
+        deputy = make("membership.Application", deputy_email=EMAIL, deputy_first_name="Z.")
+        erase("membership.Application", subject)
+        assert_stored(contact, contact_email="efface@effacement.invalid", contact_phone="", message=REDACTED)
+        assert_stored(contact, contact_last_name="[effacé]", holder_email=contact.holder_email)
+        assert_stored(deputy, deputy_email="", deputy_first_name="", contact_email=deputy.contact_email)
+
+
+@pytest.mark.parametrize("label", ["governance.Mandate", "groups.GroupRole", "membership.Representative"])
+def test_current_term_ends_today_and_future_one_is_deleted(label, subject, person, today):
+    yesterday = today - DAY
+    current = make(label, person=person, start_on=yesterday, decision=MENTION)
+    starting = make(label, person=person, start_on=today)
+    past = make(label, person=person, start_on=yesterday - DAY, end_on=yesterday)
+    with unchanged(past, make(label, start_on=yesterday), make(label, start_on=today)):
+        erase(label, subject)
+    assert_stored(current, end_on=today)
+    assert_deleted(starting)
+    if label != "membership.Representative":  # The register of members is kept as it is.
+        assert NAME not in read(current)["decision"]
+
+
+class TestMerges:
+    def make_merge(self, survivor_id, absorbed_id, *entries, of="people.Person", **values):
+        values = {"content_type": get_type(of), "journal": {"entries": list(entries)}} | values
+        return make("merging.Merge", survivor_id=survivor_id, absorbed_id=absorbed_id, **values)
+
+    def test_journals_of_all_absorbed_records_are_deleted(self, subject, person, now):
+        own = [
+            self.make_merge(person.pk, 9_000_001),
+            self.make_merge(9_000_001, 9_000_002),
+            self.make_merge(9_000_002, 9_000_003),
+            self.make_merge(person.pk, 9_000_004, undone_at=now),
+            self.make_merge(9_000_005, person.pk, undone_at=now),
+        ]
+        with unchanged(
+            self.make_merge(9_000_004, 9_000_006),
+            self.make_merge(9_000_007, 9_000_008),
+            self.make_merge(person.pk, 9_000_007, of="organisations.Organisation"),
+        ):
+            erase("merging.Merge", subject)
+        for merge in own:
+            assert_stored(merge, journal=None)
+
+    def test_merge_of_other_people_only_loses_the_name(self, subject):
+        merge = self.make_merge(9_000_001, 9_000_002, {"before": {"notes": MENTION}})
+        erase("merging.Merge", subject)
+        assert_stored(merge, journal={"entries": [{"before": {"notes": REDACTED}}]})
+
+    def test_merge_of_organisations_keeps_only_which_row_replaced_which(self, subject, person):
+        entries = {"before": {"person_id": person.pk}, "into": 4}, {"before": {"notes": "…"}}
+        merge = self.make_merge(1, 2, *entries, of="organisations.Organisation")
+        with unchanged(
+            self.make_merge(3, 4, {"before": {"person_id": 9_000_001}}, of="organisations.Organisation"),
+            self.make_merge(5, 6, of="organisations.Organisation", journal=None),
+        ):
+            for erased in (Subject(), subject):
+                erase("merging.Merge", erased)
+        assert_stored(merge, journal={"entries": [{"before": {}, "into": 4}], "erased": True})
+
+    def test_suspected_duplicates_are_those_of_the_person(self):
+        *own, _, _ = (
+            make(
+                "merging.PossibleDuplicate",
+                content_type=get_type(of),
+                first_id=first,
+                second_id=second,
+                score=80,
+            )
+            for of, first, second in (
+                ("people.Person", 1, 2),
+                ("people.Person", 2, 3),
+                ("people.Person", 1, 3),
+                ("organisations.Organisation", 1, 2),
+            )
+        )
+        assert find("merging.PossibleDuplicate", Subject(person_id=2)) == set(own)
+
+
+class TestGovernance:
+    def test_person_leaves_upcoming_meetings_but_stays_in_past_ones(self, subject, person):
+        draft, convened, closed = (
+            make("governance.Meeting", state=state) for state in ("draft", "convened", "closed")
+        )
+        guest = {"is_guest": True, "vote_weight": 0}
+        invited = make("governance.Participant", meeting=draft, person=person, **guest)
+        member = make("governance.Participant", meeting=convened, person=person)
+        with unchanged(
+            make("governance.Participant", meeting=closed, person=person, **guest),
+            make("governance.Participant", meeting=draft, person=make("people.Person"), **guest),
+        ):
+            erase("governance.Participant", subject)
+        assert_deleted(invited)
+        assert_stored(member, person=None)
+
+    def test_meetings_are_those_created_by_the_person_or_that_name_them(self, subject, person, user):
+        convened, attended, without_minutes, unrelated = (
+            make("governance.Meeting", minutes=name) for name in ("a.pdf", "b.pdf", "", "c.pdf")
+        )
+        for meeting in (convened, without_minutes):
+            make("governance.Participant", meeting=meeting, person=person)
+        for meeting, attendee in ((attended, person), (unrelated, None)):
+            make(
+                "governance.Presence",
+                participant=make("governance.Participant", meeting=meeting),
+                person=attendee,
+            )
+        created, named = (
+            make("governance.Meeting", created_by=user),
+            make("governance.Meeting", title=MENTION),
+        )
+        assert find("governance.Meeting", subject) == {convened, attended, created, named}
+        assert find("governance.Meeting", Subject()) == set()
+        entry, _ = (make("governance.RegisterEntry", meeting=meeting) for meeting in (convened, unrelated))
+        assert find("governance.RegisterEntry", subject) == {entry}
+
+    def test_answer_for_a_member_is_shown_to_its_holder_only_after_the_meeting(
+        self, subject, signed_in, person, user, now
+    ):
+        upcoming, closed = (
+            make(
+                "governance.Answer",
+                participant=make("governance.Participant", meeting=meeting, person=person),
+            )
+            for meeting in (make("governance.Meeting"), make("governance.Meeting", closed_at=now))
+        )
+        other = {"participant": make("governance.Participant", meeting=closed.participant.meeting)}
+        as_deputy = make("governance.Answer", deputy=person, **other)
+        sent = make("governance.Answer", answered_by=user, via="space", **other)
+        make("governance.Answer", answered_by=user, via="staff", **other)
+        make("governance.Answer", via="space", **other)
+        assert find("governance.Answer", subject) == {upcoming, closed, as_deputy, sent}
+        assert find("governance.Answer", signed_in) == {closed, as_deputy, sent}
+        assert find("governance.Answer", Subject()) == set()
+
+    def test_candidate_loses_name_but_list_keeps_it_during_the_meeting(self, subject, person):
+        item = make("governance.AgendaItem", meeting=make("governance.Meeting", state="open"))
+        names = {"entered_name": "Z. Canari", "list_name": MENTION}
+        own = make("governance.Candidate", person=person, **names)
+        as_deputy = make("governance.Candidate", deputy=person, entered_name="Paul Merle")
+        running = make("governance.Candidate", resolution=make("governance.Resolution", item=item), **names)
+        with unchanged(as_deputy, running):
+            erase("governance.Candidate", subject)
+        assert_stored(own, entered_name="", list_name=REDACTED)
+
+    def test_interest_loses_its_reason_unless_person_only_recorded_it(self, subject, person, user, now):
+        as_holder = make("governance.Interest", participant=make("governance.Participant", person=person))
+        presence = make("governance.Presence", person=person, arrived_at=now - MINUTE)
+        as_deputy = make("governance.Interest", participant=presence.participant)
+        with unchanged(make("governance.Interest", declared_by=user), make("governance.Interest")):
+            erase("governance.Interest", subject)
+        for interest in (as_holder, as_deputy):
+            assert_stored(interest, reason="")
+
+    def test_person_reads_only_interests_declared_by_them_or_in_their_presence(
+        self, signed_in, person, user, now
+    ):
+        holder = make("governance.Participant", person=person)
+        make("governance.Presence", participant=holder, person=person, arrived_at=now - DAY, left_at=now)
+        make("governance.Presence", participant=holder, arrived_at=now)
+
+        def make_interest(declared_at=now - MINUTE, **values):
+            return make("governance.Interest", declared_at=declared_at, **{"participant": holder} | values)
+
+        own = {
+            make_interest(),
+            make_interest(declared_by=make("people.User", was_staff=True)),
+            make_interest(now + MINUTE, declared_by=user),
+        }
+        make_interest(now - DAY - MINUTE)
+        make_interest(now + MINUTE)
+        make_interest(declared_by=make("people.User"))
+        make_interest(participant=make("governance.Participant"))
+        assert find("governance.Interest", signed_in) == own
+        assert find("governance.Interest", Subject()) == set()
+
+
+class TestGroups:
+    def test_invitation_is_deleted_unless_meeting_was_held(self, subject, person):
+        held, planned = (make("groups.GroupMeeting", state=state) for state in ("held", "convened"))
+        invitation = make("groups.Invitee", meeting=planned, person=person)
+        with unchanged(
+            make("groups.Invitee", meeting=held, person=person), make("groups.Invitee", meeting=planned)
+        ):
+            erase("groups.Invitee", subject)
+        assert_deleted(invitation)
+
+    def test_meetings_are_those_created_by_the_person_or_that_name_them(self, subject, person, user):
+        invited, in_charge, without_minutes, unrelated = (
+            make("groups.GroupMeeting", minutes=name) for name in ("a.pdf", "b.pdf", "", "c.pdf")
+        )
+        for meeting in (invited, without_minutes):
+            make("groups.Invitee", meeting=meeting, person=person)
+        make("groups.Invitee", meeting=unrelated)
+        for meeting, owner in ((in_charge, person), (unrelated, make("people.Person"))):
+            make("groups.Action", meeting=meeting, owner=owner)
+        created, named = (
+            make("groups.GroupMeeting", created_by=user),
+            make("groups.GroupMeeting", title=MENTION),
+        )
+        assert find("groups.GroupMeeting", subject) == {invited, in_charge, created, named}
+        assert find("groups.GroupMeeting", replace(subject, include_mentions=False)) == {created}
+        assert find("groups.GroupMeeting", Subject()) == set()
+
+
+class TestDirectories:
+    def make_service(self, is_private=False, **values):
+        organisation = None if is_private else make("organisations.Organisation")
+        return make("care.CareService", directory="careservice", organisation=organisation, **values)
+
+    def test_own_practice_is_withdrawn_and_other_entries_lose_the_name(self, subject, today):
+        own = self.make_service(is_private=True, title=f"{NAME}, psychologue")
+        colleague = self.make_service(is_private=True, access=MENTION, email=OTHER_EMAIL, slug="cabinet")
+        hospital = self.make_service(title=MENTION, slug="voir-zoe-canari", email=EMAIL)
+        erase("care.Entry", subject)
+        assert_stored(own, withdrawn_on=today)
+        assert_stored(colleague, withdrawn_on=None, access=REDACTED, email=OTHER_EMAIL, slug="cabinet")
+        assert_stored(hospital, withdrawn_on=None, title=REDACTED, email="")
+        assert "canari" not in read(hospital)["slug"]
+
+    def test_managed_practice_is_withdrawn_and_hospital_service_loses_its_contact(self, subject, today):
+        own = self.make_service(is_private=True, rpps=subject.rpps)
+        colleague = self.make_service(is_private=True, summary=MENTION, contact_email=OTHER_EMAIL)
+        hospital = self.make_service(contact_email=EMAIL)
+        erase("care.CareService", subject)
+        assert_stored(own, withdrawn_on=today)
+        assert_stored(colleague, withdrawn_on=None, summary=REDACTED, contact_email=OTHER_EMAIL)
+        assert_stored(hospital, withdrawn_on=None, contact_email="")
+
+    def test_pending_change_naming_person_is_deleted_unless_it_opens_the_entry(self, subject):
+        entry = self.make_service()
+
+        def make_change(field, state, **values):
+            return make("care.Change", entry=entry, field=field, state=state, value="…", **values)
+
+        pending = make_change("place", "proposed", after=MENTION)
+        kept = make_change("", "proposed", after=MENTION), make_change("place", "accepted", after=MENTION)
+        correction = make_change("access", "proposed", before=MENTION)
+        erase("care.Change", subject)
+        assert_deleted(pending)
+        for change in kept:
+            assert_stored(change, value=None, after=REDACTED)
+        assert_stored(correction, value="…", before=REDACTED)
+
+
+class TestMessages:
+    def make_message(self, address=EMAIL, recipient=None, **values):
+        if recipient:
+            values |= {"recipient_type": get_type(recipient._meta.label), "recipient_id": recipient.pk}
+        return make("outbox.Message", address=address, **values)
+
+    def test_messages_are_found_by_record_or_address(self, subject, signed_in, person, user):
+        colleague = make("people.Person", pk=9_000_001)
+        to_person, to_account, to_address = (self.make_message(recipient=to) for to in (person, user, None))
+        warning = self.make_message(kind=WARNING)
+        to_contact = self.make_message(recipient=make("audiences.Contact", pk=9_000_002))
+        to_former_address = self.make_message(OTHER_EMAIL, person)
+        to_colleague = self.make_message(recipient=colleague)
+        self.make_message(recipient=colleague, kind=WARNING)
+        self.make_message(OTHER_EMAIL, make("audiences.Contact", pk=person.pk))
+        readable = {to_person, to_account, to_address, warning, to_contact}
+        assert find("outbox.Message", subject) == readable | {to_former_address, to_colleague}
+        assert find("outbox.Message", signed_in) == readable
+        assert find("outbox.Message", replace(signed_in, include_mentions=False)) == {to_person, to_account}
+
+    def test_only_unsent_warning_delays_an_erasure(self, subject):
+        unsent = self.make_message(kind=WARNING)
+        self.make_message(kind=WARNING, state="accepted")
+        self.make_message()
+        assert list(get_unsent_warnings(subject)) == [unsent]
+
+    def test_message_to_person_is_emptied_and_cancelled_if_unsent(self, subject):
+        sent, queued = (self.make_message(state=state, text="…") for state in ("accepted", "queued"))
+        other = self.make_message(OTHER_EMAIL, html="…")
+        (attachment, event), others = (
+            (
+                make("outbox.Attachment", message=message),
+                make("outbox.MessageEvent", message=message, detail="…"),
+            )
+            for message in (sent, other)
+        )
+        assert find("outbox.Attachment", subject) == {attachment}
+        with unchanged(other, *others):
+            erase("outbox.Message", subject)
+        assert_stored(sent, state="accepted", address=ERASED_ADDRESS, subject="", text="")
+        assert_stored(queued, state="cancelled", address=ERASED_ADDRESS)
+        assert_stored(event, detail="")
+        assert_deleted(attachment)
+
+    def test_message_about_person_loses_the_name_unless_it_is_an_unsent_warning(self, subject):
+        texts = {"text": MENTION, "html": MENTION}
+        sent = self.make_message(OTHER_EMAIL, kind=WARNING, state="accepted", **texts)
+        queued = self.make_message(OTHER_EMAIL, **texts)
+        sent_file, queued_file = (make("outbox.Attachment", message=message) for message in (sent, queued))
+        with unchanged(self.make_message(OTHER_EMAIL, kind=WARNING, **texts), queued_file):
+            erase("outbox.Message", subject)
+        for message in (sent, queued):
+            assert_stored(message, address=OTHER_EMAIL, state=message.state, text=REDACTED, html="")
+        assert_deleted(sent_file)
+
+
+class TestSecurityEvents:
+    def make_event(self, kind="signed_in", path="/admin/", **values):
+        return make("security.SecurityEvent", kind=kind, ip="192.0.2.1", details={"path": path}, **values)
+
+    def test_event_loses_account_and_ip_address_unless_it_exported_other_people(self, subject, user):
+        other, exported = make("people.User", was_staff=True), "exported"
+        own = [self.make_event(user=user), self.make_event(exported, "/espace/donnees/tout/", user=user)]
+        export = self.make_event(exported, user=user)
+        acted = self.make_event(exported, user=other, actor=user)
+        with unchanged(self.make_event(user=other)):
+            erase("security.SecurityEvent", subject)
+        for event in own:
+            assert_stored(event, user=None, ip=None, details={})
+        assert_stored(export, user=None, ip="192.0.2.1", details={"path": "/admin/", "account": user.pk})
+        assert_stored(acted, user=other.pk, actor=None, ip=None, details={"path": "/admin/"})
+
+    def test_events_of_former_staff_keep_ip_address_and_account_id(self):
+        former = make("people.User", was_staff=True)
+        own, acted = self.make_event(user=former), self.make_event(actor=former)
+        erase("security.SecurityEvent", Subject(user_id=former.pk))
+        assert_stored(own, ip="192.0.2.1", details={"path": "/admin/", "account": former.pk})
+        assert_stored(acted, ip="192.0.2.1", details={"path": "/admin/", "by": former.pk})
+
+
+class TestBackOffice:
+    def test_audit_entries_about_or_naming_person_lose_their_values(self, subject, signed_in, person):
+        def make_entry(of, object_id, **values):
+            values = {"values": {"notes": ["", "…"]}} | values
+            return make("core.AuditEntry", content_type=get_type(of), object_id=str(object_id), **values)
+
+        make("merging.Merge", survivor_id=person.pk, absorbed_id=9_000_001)
+        own, undone_import = (
+            make_entry("people.Person", person.pk, data=data)
+            for data in ({}, {"import": make("imports.ImportBatch", status="undone").pk})
+        )
+        imported = make_entry("people.Person", person.pk, data={"import": make("imports.ImportBatch").pk})
+        for_staff = [
+            undone_import,
+            make_entry("people.Person", 9_000_001),
+            make_entry("auth.Group", 1, data={"person": person.pk}),
+            make_entry("auth.Group", 1, label=MENTION),
+        ]
+        assert find("core.AuditEntry", signed_in) == {own, imported}
+        with unchanged(
+            make_entry("people.Person", 9_000_002),
+            make_entry("people.PersonEmail", 9_000_001),
+            make_entry("auth.Group", person.pk),
+            make_entry("finance.Invoice", make("finance.Invoice", person=person).pk),
+        ):
+            erase("core.AuditEntry", subject)
+        for entry in (own, imported, *for_staff):
+            assert_stored(entry, values=None, label=f"n° {entry.object_id}")
+        assert find("core.AuditEntry", subject) == set()
+
+    def test_history_is_the_persons_own_only_for_rows_that_they_see_whole(self, signed_in, person):
+        rows = person, make("people.Affiliation", person=person), make("steering.Project", lead=person)
+        *own, _ = (
+            make("core.AuditEntry", content_type=get_type(row._meta.label), object_id=str(row.pk))
+            for row in rows
+        )
+        assert find("core.AuditEntry", replace(signed_in, include_mentions=False)) == set(own)
+
+    def test_import_rows_about_or_naming_person_are_emptied(self, subject, person):
+        people, organisations = (
+            make("imports.ImportBatch", format=name) for name in ("people", "organisations")
+        )
+
+        def make_row(batch=people, **values):
+            return make("imports.ImportRow", batch=batch, **{"raw": {"Téléphone": "05"}} | values)
+
+        make("merging.Merge", survivor_id=person.pk, absorbed_id=9_000_001)
+        creating, other = make_row(), make_row(object_id=9_000_002)
+        effect, _ = (
+            make("imports.ImportEffect", row=row, object_id=pk)
+            for row, pk in ((creating, person.pk), (other, 9_000_002))
+        )
+        own = [
+            creating,
+            make_row(object_id=person.pk),
+            make_row(object_id=9_000_001),
+            make_row(organisations, raw={"Nom": "Canari", "Prénom": "Zoé"}),
+        ]
+        assert find("imports.ImportEffect", subject) == {effect}
+        with unchanged(
+            other, make_row(organisations, object_id=person.pk), make_row(object_id=make("people.Person").pk)
+        ):
+            erase("imports.ImportRow", subject)
+        for row in own:
+            assert_stored(row, raw={})
+        assert find("imports.ImportRow", subject) == set()
+
+    def test_import_naming_person_loses_its_file_and_is_abandoned_if_pending(
+        self, subject, signed_in, person, empty_storages
+    ):
+        def make_batch(status, content="Merle;Paul", **values):
+            file = storages["private"].save("import.csv", ContentFile(f"Nom;Prénom\n{content}\n".encode()))
+            return make("imports.ImportBatch", status=status, **{"file": file} | values)
+
+        pending, named = make_batch("ready", "Canari;Zoé"), make_batch("confirmed", file_name=f"{NAME}.csv")
+        with_row, unreadable = make_batch("confirmed", file=""), make_batch("ready", file="absent.csv")
+        make("imports.ImportRow", batch=with_row, raw={"Téléphone": "05"}, object_id=person.pk)
+        assert find("imports.ImportBatch", signed_in) == {with_row}
+        with unchanged(
+            make_batch("ready"),
+            make_batch("confirmed", file=""),
+            make_batch("analysing", "Canari;Zoé"),
+            make_batch("ready", file="absent.json", format="finess-plus"),
+        ):
+            erase("imports.ImportBatch", subject)
+        for batch in (pending, unreadable, named, with_row):
+            status = "abandoned" if batch.status == "ready" else "confirmed"
+            assert_stored(batch, status=status, file="", file_name=f"Fichier effacé (import n° {batch.pk})")
+        assert not storages["private"].exists(pending.file.name)
+
+    def test_only_finished_task_naming_person_is_found(self, subject):
+        failed, _, _ = (
+            make("django_tasks_database.DBTaskResult", status=status, traceback=text)
+            for status, text in (("FAILED", EMAIL), ("RUNNING", EMAIL), ("FAILED", OTHER_EMAIL))
+        )
+        assert find("django_tasks_database.DBTaskResult", subject) == {failed}
+
+
+class TestPublications:
+    def test_form_submission_is_the_persons_own_if_a_field_is_their_address(self, subject, signed_in):
+        own, mentioning, _ = (
+            make("wagtailforms.FormSubmission", form_data={"texte": text})
+            for text in (EMAIL.upper(), f"Suivie par {EMAIL}", OTHER_EMAIL)
+        )
+        label = "wagtailforms.FormSubmission"
+        assert find(label, subject) == find(label, signed_in) == {own, mentioning}
+        assert find(label, replace(subject, include_mentions=False)) == {own}
+        assert find(label, replace(signed_in, include_mentions=False)) == set()
+
+    def test_old_revision_loses_the_name_and_current_page_is_only_reported(self, subject):
+        page = Page.objects.get(depth=1).add_child(instance=Page(title="Merci", search_description=MENTION))
+        old, live, latest = (page.save_revision() for _ in range(3))
+        Page.objects.filter(pk=page.pk).update(live_revision=live)
+        with unchanged(live, latest):
+            erase("wagtailcore.Revision", subject)
+        assert read(old)["content"]["search_description"] == REDACTED
+        assert find("wagtailcore.Page", subject) == {page}
+
+    def test_image_is_reported_if_its_title_or_credit_names_the_person(self, subject):
+        titled, credited, other = (
+            make("wagtailimages.Image", title=title, file="a.png", width=1, height=1)
+            for title in (MENTION, "…", "…")
+        )
+        for image, author in ((credited, NAME), (other, "Paul Merle")):
+            make(ImageCredit._meta.label, image=image, author=author)
+        assert find("wagtailimages.Image", subject) == {titled, credited}
+
+    def test_author_loses_job_title_on_page_and_in_its_draft(self, subject, person):
+        own = make("knowledge.GuidelineAuthor", person=person, function="Oncologue")
+        coauthor = make("knowledge.GuidelineAuthor", page=own.page, function="Pharmacien")
+        authors = [{"person": author.person_id, "function": author.function} for author in (own, coauthor)]
+        draft, old = (
+            make("wagtailcore.Revision", object_id=own.page_id, content={"authors": authors})
+            for _ in range(2)
+        )
+        Page.objects.filter(pk=own.page_id).update(latest_revision=draft)
+        with unchanged(coauthor, old):
+            erase("knowledge.GuidelineAuthor", subject)
+        assert_stored(own, function="")
+        assert [author["function"] for author in read(draft)["content"]["authors"]] == ["", "Pharmacien"]
+
+    def test_feedback_loses_its_sender_only_if_it_is_the_person(self, subject):
+        own = make("knowledge.GuidelineFeedback", name="Z. C.", email=EMAIL, message="Trop long")
+        mentioning = make("knowledge.GuidelineFeedback", page=own.page, email=OTHER_EMAIL, message=MENTION)
+        erase("knowledge.GuidelineFeedback", subject)
+        assert_stored(own, name="", email="", message="Trop long")
+        assert_stored(mentioning, email=OTHER_EMAIL, message=REDACTED)
+
+
+class TestNewsletters:
+    def make_preference(self, is_subscribed, **subscriber):
+        newsletter = make("issues.Newsletter")
+        return make(
+            "audiences.SubscriptionPreference",
+            newsletter=newsletter,
+            is_subscribed=is_subscribed,
+            **subscriber,
+        )
+
+    @pytest.mark.parametrize(
+        ("is_subscribed", "consent", "suppressed"),
+        [(True, None, 0), (True, True, 0), (True, False, 1), (False, None, 1)],
+    )
+    def test_address_is_suppressed_only_after_an_opt_out(
+        self, subject, person, is_subscribed, consent, suppressed
+    ):
+        own, other = self.make_preference(is_subscribed, person=person), make("people.Person")
+        if consent is not None:
+            make("people.Consent", person=person, purpose="newsletters", given=consent)
+        make("people.Consent", person=person, purpose="surveys", given=False)
+        make("people.Consent", person=other, purpose="newsletters", given=False)
+        with unchanged(self.make_preference(False, person=other)):
+            erase("audiences.SubscriptionPreference", subject)
+        assert_deleted(own)
+        assert Suppression.objects.count() == suppressed
+
+    @pytest.mark.parametrize(("is_subscribed", "suppressed"), [(True, 0), (False, 1)])
+    def test_deleted_contact_is_suppressed_only_after_an_opt_out(self, is_subscribed, suppressed):
+        self.make_preference(is_subscribed, contact=make("audiences.Contact"))
+        erase_contacts(Contact.objects.all())
+        assert (Contact.objects.count(), Suppression.objects.count()) == (0, suppressed)
+
+    def test_delivery_is_anonymised_and_not_sent(self, subject, signed_in, person):
+        campaign = make("sending.Campaign")
+
+        def make_delivery(address, state="accepted", **values):
+            return make("sending.Delivery", campaign=campaign, address=address, state=state, **values)
+
+        queued, to_person = make_delivery(EMAIL, "queued"), make_delivery("a@chu.invalid", person=person)
+        to_contact = make_delivery("b@chu.invalid", contact=make("audiences.Contact", address=EMAIL))
+        mentioning = make_delivery("c@chu.invalid", values={"texte": f"Voir {EMAIL}"})
+        assert find("sending.Delivery", signed_in) == {queued, to_person}
+        with unchanged(make_delivery(OTHER_EMAIL, "queued")):
+            erase("sending.Delivery", subject)
+        assert_stored(queued, address="", state="excluded")
+        for delivery in (to_person, to_contact):
+            assert_stored(delivery, address="", person=None, contact=None, state="accepted")
+        assert_stored(mentioning, address="c@chu.invalid", values={"texte": REDACTED})
+
+
+class TestObservatory:
+    def test_sentinel_is_deleted_and_predecessor_only_loses_the_successor(self, subject, person):
+        own = make("observatory.Sentinel", person=person)
+        predecessor = make("observatory.Sentinel", successor_name="Z. C.", successor_email=EMAIL)
+        with unchanged(make("observatory.Sentinel", successor_email=OTHER_EMAIL)):
+            erase("observatory.Sentinel", subject)
+        assert_deleted(own)
+        assert_stored(predecessor, successor_name="", successor_email="")
+
+    def test_submission_loses_the_address_and_its_link(self, subject, monkeypatch):
+        revoked = []
+        monkeypatch.setattr(SubmissionLink, "revoke", revoked.append)
+        own = make("observatory.Submission", address=EMAIL)
+        mentioning = make(
+            "observatory.Submission", collection=own.collection, address=OTHER_EMAIL, comment=MENTION
+        )
+        erase("observatory.Submission", subject)
+        assert_stored(own, address="")
+        assert_stored(mentioning, address=OTHER_EMAIL, comment=REDACTED)
+        assert revoked == [own]
+
+
+class TestTraining:
+    def test_registration_is_kept_without_the_person(self, subject, person):
+        values = {"state": "attended", "seat": 1, "needs": "Fauteuil", "diet": "Sans sel", "answers": ["Oui"]}
+        own = make("registration.Registration", person=person, **values)
+        with unchanged(make("registration.Registration", person=make("people.Person"), **values)):
+            erase("registration.Registration", subject)
+        assert_stored(own, state="attended", person=None, needs="", diet="", answers=[])
+
+    def test_anonymous_feedback_loses_the_name(self, subject):
+        answer = make("registration.FeedbackAnswer", comment=MENTION)
+        erase("registration.FeedbackAnswer", subject)
+        assert_stored(answer, comment=REDACTED)
+
+    def test_own_fee_loses_its_payer_and_another_only_the_persons_details(self, subject, person):
+        registration = make("registration.Registration", person=person)
+        own = make(
+            "billing.Fee", registration=registration, billed_to="14 rue des Lilas", billing_email=OTHER_EMAIL
+        )
+        as_accountant = make("billing.Fee", billing_email=EMAIL, order_number="BC 12")
+        mentioning = make("billing.Fee", billed_to=MENTION, billing_email=OTHER_EMAIL)
+        erase("billing.Fee", subject)
+        assert_stored(own, billed_to="", billing_email="")
+        assert_stored(as_accountant, billing_email="", order_number="BC 12")
+        assert_stored(mentioning, billed_to=REDACTED, billing_email=OTHER_EMAIL)
