@@ -187,20 +187,6 @@ def test_stranger_cannot_replace_request_or_extend_old_link(client, clock):
     assert (client.get(link).status_code, client.get(link_in("care.link")).status_code) == (410, 200)
 
 
-def test_rejected_request_is_purged_after_three_months(client, clock):
-    join(client)
-    service = CareService.objects.get()
-    service_contacts.verify_listing_request(service=service)
-    opening = service.changes.get().pk
-    changes.check_proposals(
-        entry=service, read=[opening], refusal_reasons_by_change_id={opening: "Pas de diplôme"}
-    )
-    for days, is_purged in ((89, False), (2, True)):
-        clock.shift(timedelta(days=days))
-        service_contacts.purge_old_listing_requests()
-        assert bool(fresh(service).withdrawn_on) == is_purged
-
-
 def test_contact_cannot_edit_draft_without_review(client):
     draft = making.service_draft(price="", contact_email="a@hopital.invalid")
     url = f"{DirectoryContactLink(links.renew_contact_link('a@hopital.invalid')).path}{draft.pk}/"

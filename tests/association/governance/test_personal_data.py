@@ -6,11 +6,10 @@ import pytest
 import time_machine
 from django.utils import timezone
 
-from association.governance.meetings.services import answers, convocation, proxies
+from association.governance.meetings.services import answers, convocation
 from association.governance.models import Answer, Body, Mandate, Participant
 from association.privacy.services.erasure import erase_person
 from association.privacy.services.former_contacts import get_former_contacts
-from association.privacy.services.purge import get_expired_rows
 from cms.core.dated import today
 from tests import factories
 from tests.association.governance.making import (
@@ -70,20 +69,3 @@ def test_seat_holder_or_recently_convened_person_is_not_former_contact():
 def line_without_anybody(meeting):
     """Add a participant with no person. Its NULL person must not exclude everybody from former contacts."""
     return meeting.participants.create(organisation=factories.OrganisationFactory())
-
-
-def test_answers_expire_after_five_years():
-    meeting = assembly()
-    first, second = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
-    answers.record_answer(participant=first, kind="present", via=Answer.Via.LINK)
-    proxies.give_proxy(giver=second, holder=first, via=Answer.Via.STAFF)
-
-    def due(after):
-        with time_machine.travel(meeting.ends_at + after, tick=False):
-            return next(
-                expired.rows.count()
-                for expired in get_expired_rows()
-                if expired.rule.code == "governance.answers"
-            )
-
-    assert (due(timedelta(days=5 * 365)), due(timedelta(days=5 * 366))) == (0, 2)

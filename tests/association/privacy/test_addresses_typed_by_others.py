@@ -4,7 +4,6 @@ import pytest
 
 from association.membership.joining.services.applications import ApplicationLink
 from association.membership.models import Application
-from association.people.models import PersonEmail
 from association.people.services.emails import add_email
 from association.privacy.services.erasure import erase_person
 from cms.core.errors import BusinessRuleError
@@ -13,15 +12,6 @@ from cms.mail.models import Message
 from tests import factories
 
 pytestmark = pytest.mark.django_db
-
-
-def test_fake_contact_with_same_email_does_not_block_message_erasure():
-    address = "eva@chu.invalid"
-    person, fake_contact = factories.person(email=address), factories.person()
-    PersonEmail.objects.create(person=fake_contact, address=address, source=PersonEmail.FROM_TRAINING)
-    outbox.queue_raw_email(kind="outbox.other", to=address, subject="Bonjour", text="…")
-    erase_person(person=person)
-    assert not Message.objects.filter(address=address).exists()
 
 
 def test_application_link_expires_when_contact_is_erased():

@@ -60,31 +60,24 @@ def test_detail_page_shows_erasure_plan(administrator, request_):
         assert text in page
 
 
-@pytest.mark.parametrize("word", ["", "oui", "EFFACE"])
-def test_erasure_requires_confirmation_word(administrator, request_, word):
-    administrator.post(action_url(request_, "effacer"), {"confirmation": word})
+def test_erasure_requires_confirmation_word(administrator, request_):
+    for word in ("", "oui", "EFFACE"):
+        administrator.post(action_url(request_, "effacer"), {"confirmation": word})
     assert Person.objects.filter(last_name="Martin").exists()
 
 
-def test_erasure_reports_its_result(administrator, request_):
-    page = shown(
-        administrator.post(action_url(request_, "effacer"), {"confirmation": "effacer"}, follow=True)
-    )
-    assert "Résultat de l’effacement" in page
+def test_erasure_is_done_once_and_reports_its_result(
+    administrator, request_, django_capture_on_commit_callbacks
+):
+    url = action_url(request_, "effacer")
+    with django_capture_on_commit_callbacks(execute=True):
+        response = administrator.post(url, {"confirmation": "effacer"}, follow=True)
+    assert "Résultat de l’effacement" in shown(response)
     assert not Person.objects.filter(last_name="Martin").exists()
     assert mailed("anne@chu.invalid")[-1].subject == "Vos données sont effacées"
     assert AuditEntry.objects.filter(action="privacy.erase", object_id=str(request_.pk)).exists()
-
-
-def test_erasure_enqueues_search_index_rebuild(administrator, request_, django_capture_on_commit_callbacks):
-    with django_capture_on_commit_callbacks(execute=True):
-        administrator.post(action_url(request_, "effacer"), {"confirmation": "effacer"})
     assert DBTaskResult.objects.filter(task_path="cms.site.search.tasks.rebuild_later").exists()
-
-
-def test_repeated_submission_changes_nothing(administrator, request_):
-    for _ in range(2):
-        administrator.post(action_url(request_, "effacer"), {"confirmation": "EFFACER"})
+    administrator.post(url, {"confirmation": "EFFACER"})
     assert Message.objects.filter(kind="privacy.erased").count() == 1
 
 
@@ -128,9 +121,9 @@ def test_retention_period_change_is_logged(administrator):
     assert AuditEntry.objects.filter(action="privacy.change_period").exists()
 
 
-@pytest.mark.parametrize("length", [0, 1201, "x"])
-def test_invalid_retention_period_is_rejected(administrator, length):
-    administrator.post(reverse("retention_period", args=["outbox.messages"]), {"length": length})
+def test_invalid_retention_period_is_rejected(administrator):
+    for length in (0, 1201, "x"):
+        administrator.post(reverse("retention_period", args=["outbox.messages"]), {"length": length})
     assert not RetentionPeriod.objects.exists()
 
 

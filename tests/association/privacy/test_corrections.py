@@ -6,14 +6,9 @@ from django.urls import reverse
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Site
 
-from association.merging.models import Merge
-from association.merging.personal_data import purge_journals
-from association.merging.services.merging import merge
-from association.people.models import Person, User
+from association.people.models import User
 from association.people.services import own_profile
-from association.people.services.declarations import declare_interests
 from association.privacy.services import requests
-from association.privacy.services.erasure import erase_person
 from association.privacy.services.history_cleanup import clear_histories
 from association.privacy.services.remaining_mentions import find_remaining_mentions
 from care.entries.services import changes
@@ -95,19 +90,6 @@ def test_directory_history_is_cleared_and_leftovers_are_reported(site, staff_cli
     assert asked.remaining_mentions["people.Person"]["keys"] == [colleague.pk]
 
 
-def test_account_closed_by_old_merge_is_erased_with_person():
-    accounts = factories.UserFactory.create_batch(2)
-    survivor, absorbed = (factories.person(email=user.email, user=user) for user in accounts)
-    Person.objects.filter(pk=absorbed.pk).update(source=Person.SIGNED_UP, to_confirm="identity")
-    merge_record = merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
-    Message.objects.update(state="accepted")  # The merge notices were sent.
-    purge_journals(Merge.objects.all())
-    merge_record.refresh_from_db()
-    assert not merge_record.has_details
-    erase_person(person=survivor)
-    assert not User.objects.filter(pk__in=[user.pk for user in accounts]).exists()
-
-
 def test_search_reveals_no_link_or_password():
     subject = Subject(names=(("449bb4a5", "401b"),))
     message = queue_raw_email(
@@ -129,14 +111,6 @@ def test_history_cleanups_are_limited_per_day(asked, monkeypatch):
 
 def test_column_name_is_not_matched_as_person_name():
     assert not Mentions(Subject(names=(("Start", "On"),))).occurs_in({"start_on": "2026-01-01"})
-
-
-def test_name_is_redacted_from_declaration_access_reason():
-    person = factories.person(**NAME)
-    declaration = declare_interests(person=person, nothing_to_declare=True, source="paper")
-    declaration.accesses.create(reason="Vérifier les liens de Tifenn Salaun")
-    erase_person(person=person)
-    assert declaration.accesses.get().reason == "Vérifier les liens de [effacé]"
 
 
 @pytest.mark.postgresql

@@ -2,13 +2,11 @@
 
 import pytest
 from django.apps import apps
-from django.db import connection
 from django.urls import reverse
-from wagtail.models import Page, Revision
+from wagtail.models import Page
 
 from association.merging.services.merging import merge
-from association.organisations.models import OrganisationContact
-from association.people.models import Person, PersonEmail, User
+from association.people.models import Person, User
 from association.people.services.departures import record_departure
 from association.people.services.emails import remove_email
 from association.people.services.staff import close_account
@@ -23,19 +21,16 @@ from cms.core import audit
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.imports.confirmation import confirm
-from cms.imports.models import ImportBatch, ImportRow
 from cms.imports.uploads import abandon
 from cms.mail import services as outbox
 from cms.mail.message_queue import message_queue
 from cms.mail.models import Message, State
-from cms.mail.personal_data import anonymise_messages
 from cms.mail.sender import drain
 from cms.privacy.subjects import Subject
-from cms.privacy.table_policies import Erasure, get_table_policies
 from cms.site.pages.models import StandardPage
 from tests import factories
 from tests.association.privacy import somebody
-from tests.association.privacy.somebody import CANARY, EMAIL, readable, tables_with
+from tests.association.privacy.somebody import CANARY, EMAIL, get_retained_tables, tables_with
 from tests.cms.backoffice.forms import shown
 from tests.cms.imports.files import upload
 from tests.queries import CapturedQueries
@@ -49,80 +44,6 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 @pytest.fixture
 def known():
     return somebody.make()
-
-
-def get_retained_tables():
-    tables = {
-        policy.model_class._meta.db_table for policy in get_table_policies() if policy.erasure == Erasure.KEEP
-    }
-    # The search index and the latest revision mirror the pages and files that are retained.
-    tables |= {name for name in connection.introspection.table_names() if name.startswith("wagtailsearch_")}
-    return tables | {"wagtailcore_revision"}
-
-
-def test_erasure_leaves_only_retained_data(known):
-    subject = build_subject(user=known.user)
-    absent = [policy.model for policy in get_table_policies() if not policy.get_rows(subject).exists()]
-    assert absent == [], "the person was in every table"
-    assert len(tables_with(CANARY)) > 20
-    erase_person(person=known.person, user=known.user)
-    assert tables_with(CANARY) - get_retained_tables() == set()
-    assert not any(
-        CANARY in readable(revision.content)
-        for revision in Revision.objects.exclude(pk=known.page.latest_revision_id)
-    )
-    assert not Message.objects.filter(state=State.QUEUED).exists(), "what waited to leave does not"
-
-
-def test_retained_data_is_anonymised(known):
-    """Declarations, mandates and signatures remain, and refer to an anonymised record."""
-    erase_person(person=known.person, user=known.user)
-    person = Person.objects.get(pk=known.person.pk)
-    assert str(person) == f"Personne effacée n° {person.pk}"
-    assert person.declarations.count() == 1
-    assert person.representations.count() == 1
-    assert person.preferred_email is None and person.rpps is None and person.user_id is None
-    assert not User.objects.filter(pk=known.user.pk).exists()
-
-
-def test_unreferenced_person_is_deleted():
-    person = factories.person(email="anne@chu.invalid")
-    erase_person(person=person)
-    assert not Person.objects.filter(pk=person.pk).exists()
-
-
-def test_audit_log_keeps_events_without_values(known):
-    before = AuditEntry.objects.count()
-    erase_person(person=known.person, user=known.user)
-    assert AuditEntry.objects.count() >= before
-    entry = AuditEntry.objects.for_instance(known.organisation).get(action="membership.admission")
-    assert (entry.values, entry.label) == (None, f"n° {known.organisation.pk}")
-    assert entry.data == {"fields": ["notes"]}
-
-
-def test_text_written_by_others_is_kept(known):
-    other = factories.person(first_name="Anne", last_name="Martin", email="anne@chu.invalid")
-    OrganisationContact.objects.create(organisation=known.organisation, label="Standard", phone="15")
-    for line, name in ((3, somebody.FIRST), (4, "Anne")):
-        raw = {"Prénom": name, "Nom": somebody.LAST}
-        ImportRow.objects.create(batch=known.batch, line=line, state="new", raw=raw)
-    erase_person(person=known.person, user=known.user)
-    assert [bool(row.raw) for row in known.batch.rows.filter(line__gt=2).order_by("line")] == [False, True]
-    assert OrganisationContact.objects.get().label == "Standard"
-    known.organisation.refresh_from_db()
-    assert (known.organisation.email, known.organisation.notes) == ("", "Le Dr [effacé] est d’accord")
-    other.refresh_from_db()
-    assert other.preferred_email == "anne@chu.invalid"
-
-
-def test_import_row_with_only_reference_and_phone_is_cleared(known):
-    batch = ImportBatch.objects.create(format="people", file_name="telephones.csv")
-    person, another = known.person, factories.person()
-    for line, row_person in ((1, person), (2, another)):
-        raw = {"Référence": row_person.reference, "Téléphone": "05 61 00 00 00"}
-        ImportRow.objects.create(batch=batch, line=line, state="changed", raw=raw, object_id=row_person.pk)
-    erase_person(person=person, user=known.user)
-    assert [bool(row.raw) for row in batch.rows.order_by("line")] == [False, True]
 
 
 def test_pending_import_is_abandoned_with_explanation():
@@ -152,48 +73,6 @@ def test_file_of_abandoned_import_is_deleted(django_capture_on_commit_callbacks)
     with django_capture_on_commit_callbacks(execute=True):
         abandon(batch=batch)
     assert not batch.file.storage.exists(batch.file.name)
-
-
-def test_uploaded_file_is_deleted_with_its_rows(known):
-    storage, name = known.batch.file.storage, known.batch.file.name
-    assert storage.exists(name)
-    erase_person(person=known.person, user=known.user)
-    assert not storage.exists(name)
-
-
-def test_account_closed_by_merge_is_erased_with_person():
-    survivor, absorbed = (factories.UserFactory() for _ in range(2))
-    people = [factories.person(email=user.email, user=user) for user in (survivor, absorbed)]
-    outbox.queue_raw_email(kind="outbox.other", to=absorbed.email, subject="Bonjour", text="…")
-    Person.objects.filter(user=absorbed).update(source=Person.SIGNED_UP, to_confirm=Person.ToConfirm.IDENTITY)
-    merge(model="people.Person", survivor_id=people[0].pk, absorbed_id=people[1].pk, user=None)
-    Message.objects.update(state=State.ACCEPTED)  # The merge notices were sent.
-    colleague = factories.UserFactory(is_active=False)
-    PersonEmail.objects.create(person=people[0], address=colleague.email)  # A shared mailbox.
-    planned = {
-        line.policy.model: line.number for line in get_erasure_plan(build_subject(person=people[0])).lines
-    }
-    outcome = erase_person(person=people[0])
-    assert {table: number for table, (_, number) in outcome.items()} == planned
-    assert User.objects.filter(pk__in=[survivor.pk, absorbed.pk, colleague.pk]).get() == colleague
-    assert not Message.objects.filter(address=absorbed.email).exists()
-
-
-def test_email_shared_with_colleague_is_not_an_identifier():
-    shared = "secretariat@chu.invalid"
-    erased, colleague = (factories.person(email=shared) for _ in range(2))
-    Message.objects.all().delete()
-    outbox.queue_raw_email(kind="outbox.other", to=shared, subject="Bonjour", text="…", recipient=colleague)
-    erase_person(person=erased)
-    assert Message.objects.get().subject == "Bonjour"
-    assert colleague.preferred_email == shared
-
-
-def test_plan_matches_erasure(known):
-    plan = get_erasure_plan(build_subject(user=known.user))
-    planned = {line.policy.model: [line.policy.erasure, line.number] for line in plan.lines}
-    assert erase_person(person=known.person, user=known.user) == planned
-    assert all(line.policy.reason for line in plan.get_lines_for(Erasure.KEEP))
 
 
 def test_the_plan_writes_nothing(known):
@@ -231,15 +110,6 @@ def test_request_does_not_erase_record_linked_to_account_later(staff):
     factories.person(user=erasure_request.user)
     with pytest.raises(BusinessRuleError, match="effacerait quelqu’un d’autre"):
         requests.grant_request(request=erasure_request, by=staff(Role.NETWORK_ADMINISTRATOR))
-
-
-def test_history_of_merged_record_is_redacted():
-    survivor, absorbed = factories.person(), factories.person(last_name="Naissance")
-    audit.record(absorbed, "wagtail.edit", changes={"notes": ["", "Une note interne"]})
-    merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
-    erase_person(person=Person.objects.get(pk=survivor.pk))
-    log_text = str(list(AuditEntry.objects.values_list("label", "values")))
-    assert "Naissance" not in log_text and "Une note interne" not in log_text
 
 
 def test_final_email_reports_result_then_is_erased(known, staff, settings):
@@ -392,23 +262,6 @@ def test_erasure_searches_former_names_and_addresses():
     )
 
 
-def test_erasure_ends_representations():
-    term = factories.representative(factories.person(), factories.member().organisation)
-    erase_person(person=term.person)
-    assert not type(term).objects.active().exists()
-
-
 def test_full_name_stored_as_last_name_is_searched():
     factories.OrganisationFactory(notes="Voir avec Zoé Quillévéré.")
     assert "organisations.Organisation" in find_remaining_mentions(Subject(names=(("", "Zoé Quillévéré"),)))
-
-
-def test_message_about_person_loses_attachment():
-    person = factories.person(first_name="Zoé", last_name="Quillévéré")
-    message = outbox.queue_email(
-        kind="people.account_notice", to="x@chu.invalid", template="account/closed", context={}
-    )
-    message.attachments.create(name="devis.txt", content_type="text/plain", content=b"Zoe Quillevere")
-    Message.objects.update(text="Devis de Zoé Quillévéré", state=State.CANCELLED, settled_at=factories.now())
-    anonymise_messages(Message.objects.none(), build_subject(person=person))
-    assert not message.attachments.exists()

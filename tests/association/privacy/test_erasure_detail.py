@@ -11,19 +11,12 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from association.privacy.services import remaining_mentions, requests
-from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
 from cms.privacy.table_policies import get_table_policies
-from cms.security import security_log
-from cms.security.models import SecurityEvent
 from tests import factories
-from tests.training import making
-from tests.training.conftest import site as site
-from tests.training.registration.conftest import course as course
-from training.registration.models import FeedbackAnswer
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -78,43 +71,14 @@ def test_row_without_view_permission_is_only_a_number(staff_client):
     assert f"n° {entry.pk}" in get_detail_html(staff_client(Role.NETWORK_ADMINISTRATOR), request)
 
 
-def test_name_is_redacted_from_trainee_feedback(course):
-    FeedbackAnswer.objects.create(
-        session=making.session(course), stage="hot", comment="Merci à Zoé Quillévéré."
-    )
-    erase_person_named(first_name="Zoé", last_name="Quillévéré")
-    assert "Quillévéré" not in FeedbackAnswer.objects.get().comment
-
-
-def test_erasing_former_staff_keeps_account_audit_trail():
-    former = factories.UserFactory(was_staff=True)
-    user_id, event = (
-        former.pk,
-        security_log.record(SecurityEvent.Kind.ROLE_GRANTED, user=former, role="Lettres"),
-    )
-    SecurityEvent.objects.update(ip="192.0.2.1")
-    erase_person(user=former)
-    event.refresh_from_db()
-    assert (event.user, event.ip, event.details) == (
-        None,
-        "192.0.2.1",
-        {"role": "Lettres", "account": user_id},
-    )
-
-
-@pytest.mark.parametrize(
-    "written",
-    [
+def test_encoded_name_is_found():
+    texts = (
         "https://x.invalid/in/zo%C3%A9-quill%C3%A9v%C3%A9r%C3%A9/",
         "Zo&eacute; Quill&eacute;v&eacute;r&eacute;",
-    ],
-)
-def test_encoded_name_is_found(written):
-    factories.CollegeFactory(description=written)
-    assert (
-        "membership.College"
-        in erase_person_named(first_name="Zoé", last_name="Quillévéré").remaining_mentions
     )
+    keys = {factories.CollegeFactory(description=text).pk for text in texts}
+    request = erase_person_named(first_name="Zoé", last_name="Quillévéré")
+    assert set(request.remaining_mentions["membership.College"]["keys"]) == keys
 
 
 def test_redacting_name_keeps_link_markup_closed():

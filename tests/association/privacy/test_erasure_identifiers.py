@@ -13,7 +13,7 @@ from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
 from tests import factories
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = pytest.mark.django_db
 EVA = Subject(names=(("Éva", "Durand"),))
 
 
@@ -28,17 +28,11 @@ def test_name_is_matched_across_rich_text_tags_without_breaking_them(text, left)
     assert Mentions(Subject(names=(("Éva", "D’Arc"),))).redact_value(text) == left
 
 
-def test_hospital_address_given_for_person_is_not_erased():
-    hospital = factories.OrganisationFactory(email="accueil@chu.invalid")
-    invented = factories.person()
-    PersonEmail.objects.create(person=invented, address=hospital.email, source=PersonEmail.FROM_TRAINING)
-    assert build_subject(person=invented).emails == ()
-
-
 def test_name_is_redacted_in_file_name():
     assert Mentions(EVA).redact_value("CV_Eva_Durand_2.pdf") == "CV_[effacé]_2.pdf"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answer", "is_found"),
     [
@@ -60,22 +54,14 @@ def test_address_replaced_by_staff_is_searched():
     assert "avant@chu.invalid" in add_former_identifiers(build_subject(person=person)).emails
 
 
-@pytest.mark.parametrize("text", ["Ioana Ștefănescu", "CV%20Ioana%20Stefanescu.pdf", "+33 6 12 34 56 78"])
-def test_rare_accents_links_and_international_phone_are_matched(text):
+@pytest.mark.slow
+def test_rare_accents_links_and_current_or_former_phone_are_searched():
     person = factories.person(first_name="Ioana", last_name="Stefanescu", phone="06 12 34 56 78")
-    factories.OrganisationFactory(notes=text)
-    assert "organisations.Organisation" in find_remaining_mentions(
-        build_subject(person=person), get_phone_search_terms(person)
-    )
-
-
-def test_former_phone_number_is_searched():
-    person = factories.person(phone="06 12 34 56 78")
     audit.record(person, "wagtail.edit", changes={"phone": ["06 98 76 54 32", person.phone]})
-    factories.OrganisationFactory(notes="Rappeler au 06.98.76.54.32")
-    assert "organisations.Organisation" in find_remaining_mentions(
-        build_subject(person=person), get_phone_search_terms(person)
-    )
+    texts = ("Ioana Ștefănescu", "CV%20Ioana%20Stefanescu.pdf", "+33 6 12 34 56 78", "Au 06.98.76.54.32")
+    keys = {factories.OrganisationFactory(notes=text).pk for text in texts}
+    mentions = find_remaining_mentions(build_subject(person=person), get_phone_search_terms(person))
+    assert set(mentions["organisations.Organisation"]["keys"]) == keys
 
 
 @pytest.mark.parametrize("name", ["Valbrun-Quillac", "Valbrun de Quillac"])

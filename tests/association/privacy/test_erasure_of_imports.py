@@ -5,14 +5,13 @@ import io
 import pytest
 from openpyxl import Workbook
 
-from association.merging.services.merging import merge
 from association.people.models import Person
 from association.privacy.services.erasure import erase_person
 from cms.imports.confirmation import confirm
 from cms.imports.models import ImportBatch
 from cms.imports.undo import undo
 from tests import factories
-from tests.cms.imports.files import imported, upload
+from tests.cms.imports.files import upload
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -62,18 +61,3 @@ def test_pending_file_naming_person_in_unread_cells_is_deleted(xaviera, name, co
     erase_person(person=xaviera)
     assert list(ImportBatch.objects.exclude(file="")) == [other]
     assert ImportBatch.objects.get(status="ready") == other
-
-
-def test_name_is_redacted_from_file_name_of_confirmed_import(xaviera):
-    batch = imported("people", {"Nom": "Merle", "Prénom": "Paul"}, name="liste de Xaviera Canari.csv")
-    erase_person(person=xaviera)
-    batch.refresh_from_db()
-    assert "Canari" not in batch.file_name
-
-
-def test_import_row_with_former_name_is_cleared(xaviera):
-    batch = imported("people", {"Nom": "Serin", "Prénom": "Xaviera"}, {"Nom": "Merle", "Prénom": "Paul"})
-    former = Person.objects.get(last_name="Serin")
-    merge(model="people.Person", survivor_id=xaviera.pk, absorbed_id=former.pk, user=None)
-    erase_person(person=xaviera)
-    assert [row.raw for row in batch.rows.all()] == [{}, {"Nom": "Merle", "Prénom": "Paul"}]

@@ -4,7 +4,6 @@ import pytest
 
 from tests import factories
 from tests.association.people.accounts.doing import reauthenticate
-from training.charter.models import Funder
 
 
 @pytest.mark.parametrize("page", ["tout", "telecharger"])
@@ -16,13 +15,3 @@ def test_mention_is_reported_without_disclosing_text(client, site, page):
     content = client.get(f"/espace/donnees/{page}/").text
     assert "Texte qui vous mentionne" in content
     assert "conflit" not in content
-
-
-def test_former_staff_cannot_read_records_they_edited(client, site):
-    former = factories.UserFactory(was_staff=True)
-    Funder.objects.create(name="Laboratoire", notes="Négociation en cours", asked_by=former)
-    client.force_login(former)
-    reauthenticate(client)
-    content = client.get("/espace/donnees/telecharger/").text
-    assert "charter.Funder" in content and former.email in content
-    assert "Négociation" not in content

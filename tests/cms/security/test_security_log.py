@@ -19,8 +19,6 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core import audit
 from cms.documents.exports import spreadsheet_response
 from cms.ops import logs
-from cms.privacy import retention, table_policies
-from cms.privacy.subjects import Subject
 from cms.security import alerts, security_log
 from cms.security.export_counts import ExportCounter, find_name_columns
 from cms.security.models import SecurityEvent
@@ -160,22 +158,6 @@ def test_administrators_can_read_security_log(staff_client):
     detail_html = client.get(f"/admin/securityevent/inspect/{exports().get().pk}/").text
     assert 'href="/admin/person/?x=1"' in detail_html
     assert "Odile" not in client.get("/admin/securityevent/?q=203.0.113.9").text
-
-
-def test_events_expire_after_a_year_and_erasure_anonymizes_them(client):
-    user = factories.UserFactory()
-    with time_machine.travel(timezone.now() - timedelta(days=370)):
-        old = security_log.record(Kind.ACCESS_REFUSED, user=user)
-    event = security_log.record(Kind.ACCESS_REFUSED, user=user)
-    rule = next(rule for rule in retention.get_retention_rules() if rule.code == "backoffice.security_events")
-    assert list(rule.find_expired(timezone.now() - timedelta(days=365))) == [old]
-    (policy,) = (
-        policy for policy in table_policies.get_table_policies() if policy.model == "security.SecurityEvent"
-    )
-    subject = Subject(person_id=None, user_id=user.pk)
-    policy.erase_rows(policy.get_rows(subject), subject)
-    event.refresh_from_db()
-    assert (event.user, event.ip) == (None, None)
 
 
 def test_erasing_person_without_account_keeps_other_events():

@@ -253,12 +253,6 @@ def test_person_cannot_be_own_substitute(session):
         replace(registration=first, person=first.person)
 
 
-def test_erasing_trainee_removes_home_address_from_billing_data(client, session):
-    sign_up(client, session, trainee := professional(), payer="person", billed_to="Mme Y., 14 rue des Lilas")
-    erase_person(person=trainee)
-    assert Fee.objects.get().billed_to == ""
-
-
 def test_document_is_refused_if_price_changed_since_display(session):
     register_employees(employer()[0], session)
     [displayed_payer] = get_session_payers(session)

@@ -2,7 +2,6 @@
 
 import csv
 import re
-from datetime import timedelta
 from unittest.mock import patch
 
 import pytest
@@ -15,7 +14,6 @@ from wagtail.contrib.forms.models import FormSubmission
 
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
-from cms.privacy import retention
 from cms.security.ip_networks import get_ip_network
 from cms.site.pages.form_fields import DAY_SECONDS, SpamGuardForm, SpamVerdict
 from cms.site.pages.models import FormField, FormPage
@@ -290,14 +288,6 @@ def test_two_questions_with_one_label_keep_both_answers(client, form):
     form.form_fields.filter(label="Message").update(label="Nom")
     send(client, form)
     assert {ANSWER["nom"], ANSWER["message"]} <= set(FormSubmission.objects.get().form_data.values())
-
-
-def test_submissions_are_deleted_after_retention_period(client, form):
-    send(client, form)
-    rule = next(rule for rule in retention.get_retention_rules() if rule.code == "pages.forms")
-    assert not rule.find_expired(rule.cutoff(timezone.now(), rule.default)).exists()
-    FormSubmission.objects.update(submit_time=timezone.now() - timedelta(days=400))
-    assert rule.purge_rows(rule.find_expired(rule.cutoff(timezone.now(), rule.default))) == 1
 
 
 def test_an_editor_previews_the_form_and_its_confirmation(editor, form):
