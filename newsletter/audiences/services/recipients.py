@@ -179,10 +179,12 @@ def _get_person_candidates(
 ) -> Iterator[Recipient]:
     """Yield the people whom the newsletter or the segments select, then those selected as contacts."""
     chosen: Q | Combinable = build_segment_filter({"any": [segment.tree for segment in segments]})
-    if newsletter:
-        chosen |= Exists(_get_subscriptions(newsletter).filter(person=OuterRef("pk")))
     if not segments and _is_crisis_newsletter(newsletter):
         chosen = build_segment_filter({"all": []})
+    # Patients and relatives gave their address for one event: they are not contacts of the network.
+    chosen &= ~Q(pk__in=Person.objects.general_public().values("pk"))
+    if newsletter:
+        chosen |= Exists(_get_subscriptions(newsletter).filter(person=OuterRef("pk")))
     if not segments and _requires_consent(newsletter):
         chosen |= Exists(
             Consent.objects.filter(person=OuterRef("pk"), purpose=NEWSLETTER_CONSENT_PURPOSE, given=True)
