@@ -10,6 +10,7 @@ from functools import partial
 import pytest
 from django.db import connection, transaction
 
+from cms.core.models import AuditEntry
 from tests.racing import run_concurrently, run_race, without_locks
 from tests.training import making
 from tests.training.registration.congress import make_congress
@@ -120,17 +121,35 @@ def test_two_staff_members_assign_last_seat_once(session):
     assert count_held_seats(session) == 2
 
 
-def test_offer_is_accepted_or_expires_but_not_both(session):
+def race_acceptance_against_expiry(session):
+    """Return the outcomes, the transitions logged and the final state of an offer that gets both at once."""
     first, offer = signed_up(session, *create_people(2))
     cancelling.cancel(registration=first, reason="work")
+    # This second missed offer cancels the registration, so the seat is not offered to it again.
+    Registration.objects.filter(pk=offer.pk).update(missed_offer_count=1)
     offer.refresh_from_db()
-    run_concurrently(
+    outcomes = run_race(
         partial(cancelling.accept, registration=offer),
         partial(cancelling.expire_offer, registration=offer, now=offer.offered_until),
+        before=[(cancelling, "apply_transition")],
     )
+    entries = AuditEntry.objects.filter(action__in=("registration.accept", "registration.expire"))
     offer.refresh_from_db()
-    assert offer.state in ("confirmed", "offered")
-    assert count_held_seats(session) == 1
+    return outcomes, sorted(entries.values_list("action", flat=True)), offer.state
+
+
+def test_without_lock_offer_is_both_accepted_and_expired(session):
+    with without_locks():
+        outcomes, transitions, _ = race_acceptance_against_expiry(session)
+    assert (outcomes, transitions) == (["done", "done"], ["registration.accept", "registration.expire"])
+
+
+def test_offer_is_accepted_or_expires_but_not_both(session):
+    """A late expiry does nothing, whereas a late acceptance is refused."""
+    assert (*race_acceptance_against_expiry(session), count_held_seats(session)) in (
+        (["done", "done"], ["registration.accept"], "confirmed", 1),
+        (["done", "refused"], ["registration.expire"], "cancelled", 0),
+    )
 
 
 def test_seat_freed_day_before_goes_to_one_waiting_person(session):
