@@ -1,6 +1,8 @@
 """A site with its course catalogue and its funding register."""
 
 import pytest
+import time_machine
+from django.utils import timezone
 
 from tests.public_site import make_site, publish
 from tests.shared_data import built_once
@@ -11,6 +13,13 @@ from training.charter.models import FundingRegisterPage
 @pytest.fixture
 def site(db):
     return make_training_site()
+
+
+@pytest.fixture
+def now():
+    """Stop the clock, so that a row can fall exactly on a deadline."""
+    with time_machine.travel(timezone.now(), tick=False):
+        yield timezone.now()
 
 
 @built_once

@@ -3,6 +3,8 @@
 from datetime import date, time, timedelta
 from decimal import Decimal
 
+from django.utils import timezone
+
 from association.governance.bodies.signatories import get_signatories
 from association.governance.models import Body, Mandate, Seat
 from cms.core.dated import today
@@ -62,6 +64,14 @@ def session(course, *, days=30, **fields):
     for start, end in ((time(9), time(12, 30)), (time(13, 30), time(17))):
         SessionSlot.objects.create(session=new_session, day=day, start=start, end=end)
     return update_session_dates(new_session)
+
+
+def bare_session(course, *, days=30, **fields):
+    """Store a session without half-days that starts exactly `days` from now (None: undated) and lasts 8 h."""
+    if days is not None:
+        starts_at = timezone.now() + timedelta(days=days)
+        fields = {"starts_at": starts_at, "ends_at": starts_at + timedelta(hours=8)} | fields
+    return CourseSession.objects.create(course=course, **fields)
 
 
 def change_of_hour():

@@ -2,12 +2,14 @@
 
 from django import forms
 from django.contrib import messages
+from django.db.models import QuerySet
 from django.shortcuts import redirect
 from django.urls import path
 from django.views.generic import TemplateView
 
 from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
+from association.people.models import Person
 from cms.core.cleaners import normalize_line, normalize_multiline
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 from training.catalogue import services
@@ -36,15 +38,18 @@ class TrainingNeedForm(forms.ModelForm):
         return normalize_multiline(self.cleaned_data["details"])
 
 
+def get_own_needs(person: Person) -> QuerySet[TrainingNeed]:
+    return TrainingNeed.objects.filter(person=person).select_related("course", "organisation")
+
+
 class TrainingNeedsView(PersonalAreaMixin, TemplateView):
     title = "Besoins de formation"
     template_name = "espace/training_needs.html"
     needs_person = True
 
     def get_context_data(self, **kwargs):
-        needs = TrainingNeed.objects.filter(person=self.person).select_related("course", "organisation")
         form = kwargs.pop("form", None) or TrainingNeedForm(user=self.request.user)
-        return super().get_context_data(**kwargs) | {"form": form, "needs": needs}
+        return super().get_context_data(**kwargs) | {"form": form, "needs": get_own_needs(self.person)}
 
     def post(self, request):
         form = TrainingNeedForm(request.POST, user=request.user)

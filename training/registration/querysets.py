@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Self
 from django.db import models
 from django.utils import timezone
 
+from association.organisations.models import Organisation
 from training.registration.rules.lifecycle import State
 
 if TYPE_CHECKING:
@@ -26,6 +27,18 @@ class RegistrationQuerySet(models.QuerySet):
     def visible_to(self, user: User) -> Self:
         """Return the user's own registrations."""
         return self.filter(person__user=user)
+
+    def sent_by_organisations_of(self, user: User) -> Self:
+        """Return the registrations, not erased, of the organisations that the user represents."""
+        return self.filter(organisation__in=Organisation.objects.represented_by(user), person__isnull=False)
+
+    def upcoming(self) -> Self:
+        """Return the registrations that may still lead to attending a session that has not ended."""
+        return self.filter(state__in=State.upcoming()).exclude(session__ends_at__lte=timezone.now())
+
+    def past(self) -> Self:
+        """Return the registrations that held a seat in a session that has ended."""
+        return self.holding().filter(session__ends_at__lte=timezone.now())
 
     def needing_notification(self, now: datetime | None = None) -> Self:
         """Return the registrations that still await a notification, for sessions that have not ended."""

@@ -110,6 +110,7 @@ def test_inclusion_reason_uses_values_of_person():
     assert get_matching_conditions(lines, facts) == [("specialty", ["radio"]), ("department", ["30"])]
     assert get_matching_conditions(lines, {"group": {"thorax"}}) == [("group", ["thorax"])]
     assert get_excluding_conditions(lines, facts) == [("profession", ["dir"])]
+    assert get_excluding_conditions(lines, {"profession": {"ide"}}) == []
 
 
 def test_condition_tree_is_described_in_text():

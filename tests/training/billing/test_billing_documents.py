@@ -22,14 +22,18 @@ from tests.cms.documents.reading import read
 from tests.cms.mail.reading import mailed
 from tests.queries import count_page_queries
 from tests.training.billing.selling import employer, mark_attended, register_employees
+from tests.training.registration.congress import make_congress
 from tests.training.registration.writing import professional
 from training.billing.documents import render_billing_pdf
+from training.billing.espace import certificates_for
 from training.billing.models import BillingDocument, Fee
 from training.billing.services.fees import correct_fee, fees_to_invoice
 from training.billing.services.issuing import accept_document, issue, issue_all
 from training.billing.services.payers import get_session_payers
 from training.billing.services.sending import send_again
 from training.catalogue.models import Course, CourseSession
+from training.registration.models import Certificate, Registration
+from training.registration.services.options import change_choices
 from training.registration.services.registering import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
@@ -207,6 +211,36 @@ def test_only_employer_can_view_and_accept_its_documents(client, session):
     ).text
     assert "accord reçu" in accepted_html
     assert "Donner notre accord" not in accepted_html
+
+
+def test_paid_option_cannot_be_added_to_an_invoiced_seat(session):
+    lunch = make_congress(session.course).lunch
+    invoiced, other = register_employees(employer()[0], session, 2)
+    mark_attended(invoiced)
+    make(session, "invoice")
+    Registration.objects.update(state="confirmed")
+    change_choices(registration=other, options=[lunch], answers=[])
+    with pytest.raises(BusinessRuleError, match="déjà facturée"):
+        change_choices(registration=invoiced, options=[lunch], answers=[])
+
+
+def test_employer_sees_only_valid_certificates_of_trainees_invoiced_to_it(session):
+    organisation, representative = employer()
+    invoiced, revoked, erased, credited, not_invoiced = register_employees(organisation, session, 5)
+    mark_attended(credited)
+    issue_credit_note(invoice=make(session, "invoice"), reason="Erreur")
+    Registration.objects.filter(pk=credited.pk).update(state="absent")
+    mark_attended(invoiced, revoked, erased)
+    make(session, "invoice")
+    certificates = [
+        Certificate.objects.create(
+            registration=row, code=row.pk, content={}, revoked_at=factories.now() if row == revoked else None
+        )
+        for row in (invoiced, revoked, erased, credited, not_invoiced)
+    ]
+    Registration.objects.filter(pk=erased.pk).update(person=None)
+    assert list(certificates_for(representative.user)) == certificates[:1]
+    assert not certificates_for(factories.representative(professional(7)).person.user)
 
 
 def test_query_count_is_independent_of_number_of_payers(staff_client, session):

@@ -9,6 +9,7 @@ from cms.core.errors import BusinessRuleError
 from tests import factories
 from tests.training import making
 from training.catalogue import services
+from training.catalogue.espace import get_own_needs
 from training.catalogue.models import TrainingNeed
 from training.catalogue.needs_and_offer import get_theme_balances
 
@@ -30,12 +31,15 @@ def test_user_submits_need_and_reads_answer(anne, client):
     need = TrainingNeed.objects.get()
     assert (need.person, need.profession.code, need.people) == (anne, "60", 3)
     services.settle_need(need=need, state="declined", answer="Proposé par l’université.")
-    assert "Proposé par l’université." in client.get(url).text
-
-
-def test_needs_of_other_users_are_hidden(anne, client):
     services.record_need(person=factories.person(), subject="Le secret d’un autre")
-    assert "Le secret" not in client.get(reverse("espace_training_needs")).text
+    text = client.get(url).text
+    assert "Proposé par l’université." in text
+    assert "Le secret" not in text
+
+
+def test_needs_of_other_users_are_hidden():
+    own, _ = (services.record_need(person=factories.person(), subject="Annoncer") for _ in range(2))
+    assert list(get_own_needs(own.person)) == [own]
 
 
 def test_meeting_need_requires_course_and_declining_requires_reason():

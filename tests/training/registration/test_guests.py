@@ -15,7 +15,7 @@ from tests.cms.mail.reading import link_in, mailed
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
 from training.catalogue.models import Course, CourseSession
-from training.registration.models import Registration, SignUpRequest
+from training.registration.models import Registration, SignUpRequest, SignUpTerms
 from training.registration.rules.seats import HOLD_DURATION
 from training.registration.services import cancelling, guests
 
@@ -143,6 +143,34 @@ def test_holds_take_at_most_half_of_the_seats_and_are_honoured(session):
         cancelling.expire_overdue_offers()
         assert Registration.objects.get(state="offered") == others[2]
         assert confirm(requests[1]).state == "waiting"
+
+
+def test_seat_is_held_once_per_mailbox_and_never_for_a_moderated_course(session):
+    session = making.session(session.course)
+    first, second = ask(session), ask(session, name="Autre")
+    assert (first.holds_seat(timezone.now()), second.held_until) == (True, None)
+    assert ask(making.session(session.course)).held_until
+    SignUpTerms.objects.create(course=session.course, is_moderated=True)
+    assert ask(CourseSession.objects.get(pk=session.pk), "lou@chu.invalid").held_until is None
+
+
+def test_confirmation_uses_up_its_own_hold_and_takes_one_seat(session):
+    request, other = ask(session), ask(session, "lou@chu.invalid")
+    assert confirm(request) == confirm(request, last_name="Autre")
+    assert list(SignUpRequest.objects.exclude(held_until=None)) == [other]
+
+
+def test_double_submission_counts_once_and_expired_requests_do_not_count(session):
+    assert ask(session) == ask(session)
+    ask(session, name="Autre")
+    SignUpRequest.objects.update(created_at=timezone.now() - guests.CONFIRMATION_DELAY)
+    assert ask(session).held_until
+
+
+def test_limit_of_guests_applies_to_each_mailbox(session, monkeypatch):
+    monkeypatch.setattr(guests, "MAX_GUESTS_PER_MAILBOX", 1)
+    confirm(ask(session))
+    assert confirm(ask(session, "lou@chu.invalid"), last_name="Roux").holds_seat
 
 
 def test_stranger_gets_a_bounded_number_of_emails(session):

@@ -1,8 +1,10 @@
 """Tests of workshops, paid options and the members' price."""
 
 import csv
+from datetime import timedelta
 
 import pytest
+import time_machine
 from django.forms import model_to_dict
 from django.urls import reverse
 from wagtail.test.utils.form_data import inline_formset, nested_form_data
@@ -41,6 +43,23 @@ def test_full_workshop_is_refused_until_somebody_cancels(congress):
         choose(congress, 2, congress.pain)
     cancelling.cancel(registration=first, reason="work")
     assert choose(congress, 3, congress.pain).get_answers() == [("Atelier de 14 h", "Douleur")]
+
+
+def test_answers_can_change_until_cancellation_although_own_workshop_is_full(congress):
+    holder = choose(congress, 1, congress.pain)
+    change_choices(registration=holder, options=[congress.pain], answers=[["Service", "Oncologie"]])
+    assert Registration.objects.get(pk=holder.pk).answers == [["Service", "Oncologie"]]
+    cancelling.cancel(registration=holder, reason="work")
+    with pytest.raises(BusinessRuleError, match="ne peut plus être modifiée"):
+        change_choices(registration=holder, options=[congress.food], answers=[])
+
+
+def test_paid_option_can_be_added_but_not_removed_after_the_cancellation_deadline(congress):
+    registration = choose(congress, 1)
+    with time_machine.travel(congress.session.starts_at - timedelta(days=2)):
+        change_choices(registration=registration, options=[congress.lunch], answers=[])
+        with pytest.raises(BusinessRuleError, match="délai d’annulation est passé"):
+            change_choices(registration=registration, options=[], answers=[])
 
 
 def test_workshop_places_are_counted_per_session(congress):

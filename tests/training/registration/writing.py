@@ -1,9 +1,15 @@
 """Test helpers that create participants and read the e-mails they receive."""
 
+from datetime import timedelta
 from types import SimpleNamespace
+
+from django.utils import timezone
 
 from association.people.models import Profession
 from tests import factories
+from training.catalogue.models import CourseSession
+from training.registration.models import Registration, SignUpRequest
+from training.registration.rules.lifecycle import State
 from training.registration.services import guests, notifications
 from training.registration.services.registering import register
 
@@ -25,3 +31,35 @@ def professional(number=1, **fields):
 def signed_up(session, *people):
     """Register each person and return the registrations in the same order."""
     return [register(session=session, person=person)[0] for person in people]
+
+
+def stored(session, state="confirmed", **fields):
+    """Store a registration in any state without the services, so without any check or seat count."""
+    now = timezone.now()
+    defaults = {"asked_at": now, "queued_at": now}
+    if state in State.holding():
+        defaults["seat"] = session.registrations.holding().count() + 1
+    if state == State.OFFERED:
+        defaults["offered_until"] = now + timedelta(days=1)
+    if "person" not in fields:
+        defaults["person"] = factories.person(email="inscrit@exemple.invalid")
+    return Registration.objects.create(session=session, state=state, **defaults | fields)
+
+
+def hold(session, minutes=10):
+    """Store a guest's request, which holds a seat for that long."""
+    held_until = timezone.now() + timedelta(minutes=minutes)
+    return SignUpRequest.objects.create(
+        session=session, email="invite@exemple.invalid", held_until=held_until
+    )
+
+
+def get_seats(session):
+    """Return (state, seat number) for each stored registration, oldest first."""
+    return list(session.registrations.order_by("pk").values_list("state", "seat"))
+
+
+def get_counts(session):
+    """Return the stored capacity, seats booked elsewhere and seats taken on the site."""
+    rows = CourseSession.objects.values_list("capacity", "external_seats_taken", "registered_seats")
+    return rows.get(pk=session.pk)

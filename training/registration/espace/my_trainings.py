@@ -1,10 +1,8 @@
 """The « Mes formations » pages: the user's upcoming and past registrations, and their certificates."""
 
 from django.contrib.auth.mixins import LoginRequiredMixin
-from django.db.models import Q
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
-from django.utils import timezone
 from django.views.generic import TemplateView, View
 
 from association.people.espace.pages import PersonalAreaMixin
@@ -12,7 +10,6 @@ from training.catalogue.agenda_source import get_catalogue_url
 from training.registration.models import Registration
 from training.registration.own_registration import RegistrationActionsMixin
 from training.registration.public.certificates import certificate_pdf_response
-from training.registration.rules.lifecycle import State
 
 MAX_PAST_REGISTRATIONS = 50
 
@@ -22,17 +19,11 @@ class MyTrainingsView(PersonalAreaMixin, TemplateView):
     template_name = "registration/espace/mine.html"
 
     def get_context_data(self, **kwargs):
-        now = timezone.now()
         registrations = Registration.objects.visible_to(self.request.user).select_related("session__course")
-        upcoming = registrations.filter(
-            Q(session__ends_at__gt=now) | Q(session__ends_at=None), state__in=State.upcoming()
-        )
-        upcoming = upcoming.prefetch_related("session__slots__trainers__person")
+        upcoming = registrations.upcoming().prefetch_related("session__slots__trainers__person")
         return super().get_context_data(**kwargs) | {
             "ahead": upcoming.order_by("session__starts_at"),
-            "past": registrations.filter(session__ends_at__lte=now, state__in=State.holding()).order_by(
-                "-session__starts_at"
-            )[:MAX_PAST_REGISTRATIONS],
+            "past": registrations.past().order_by("-session__starts_at")[:MAX_PAST_REGISTRATIONS],
             "catalogue": get_catalogue_url(self.request),
         }
 

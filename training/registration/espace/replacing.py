@@ -8,7 +8,6 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.generic import FormView
 
-from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
 from association.people.models import Person
 from cms.core.errors import BusinessRuleError
@@ -35,9 +34,7 @@ class ReplaceParticipantView(PersonalAreaMixin, FormView):
 
     @cached_property
     def registration(self) -> Registration:
-        organisations = Organisation.objects.represented_by(self.request.user)
-        registrations = Registration.objects.filter(organisation__in=organisations, person__isnull=False)
-        registrations = registrations.select_related(
+        registrations = Registration.objects.sent_by_organisations_of(self.request.user).select_related(
             "session__course__sign_up_terms", "person", "organisation"
         )
         registration = get_object_or_404(registrations, pk=self.kwargs["pk"])

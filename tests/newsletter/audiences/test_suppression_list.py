@@ -1,0 +1,66 @@
+"""Tests of the suppression list, and of the opt-outs that other e-mails honour."""
+
+from functools import partial
+
+import pytest
+
+from cms.core.errors import BusinessRuleError
+from cms.core.models import AuditEntry
+from newsletter.audiences.models import Suppression
+from newsletter.audiences.objections import get_opted_out_addresses, suppress_dead_address
+from newsletter.audiences.services.suppression_list import (
+    get_suppression_reason,
+    suppress,
+    suppress_all,
+    unsuppress,
+)
+from tests.newsletter.audiences.choosing import choose, consent, person
+
+pytestmark = pytest.mark.django_db
+ANNE, LOU = "anne@chu.invalid", "lou@chu.invalid"
+
+
+def test_only_a_hard_bounce_gives_way_to_another_reason_and_each_change_is_logged():
+    reasons = []
+    for reason in ("gone", "gone", "complaint", "objection", "gone"):
+        suppress(address=ANNE, reason=reason)
+        reasons.append(get_suppression_reason(ANNE))
+    assert reasons == ["gone", "gone", "complaint", "complaint", "complaint"]
+    assert AuditEntry.objects.filter(action="audiences.suppress").count() == 2
+
+
+def test_import_keeps_existing_entries_and_an_address_is_lifted_alone():
+    suppress(address=ANNE, reason="objection")
+    suppress_all({ANNE: "gone", LOU: "complaint"})
+    assert [unsuppress(address=ANNE) for _ in range(2)] == ["objection", None]
+    assert [get_suppression_reason(address) for address in (ANNE, LOU)] == [None, "complaint"]
+
+
+def test_hard_bounce_of_a_transactional_email_suppresses_its_address():
+    suppress_dead_address(ANNE)
+    assert get_suppression_reason(ANNE) == "gone"
+
+
+def test_missing_key_stops_additions_and_counts_everybody_as_opted_out():
+    Suppression.objects.create(address_hash="x", key_fingerprint="lost", reason="objection")
+    for add in (partial(suppress, address=ANNE, reason="gone"), partial(suppress_all, {ANNE: "gone"})):
+        with pytest.raises(BusinessRuleError, match="DATA_KEY_FALLBACKS"):
+            add()
+    suppress_all({})
+    suppress_dead_address(ANNE)
+    assert Suppression.objects.count() == 1
+    assert get_opted_out_addresses({ANNE: person("anne")}) == {ANNE}
+
+
+def test_other_emails_skip_suppressed_addresses_and_people_who_refuse_all_newsletters(newsletter):
+    people = {name: person(name) for name in ("suppressed", "all", "consent", "one", "surveys", "returned")}
+    for address in ("suppressed@chu.invalid", LOU):
+        suppress(address=address, reason="objection")
+    choose(people["all"], None, False)
+    consent(people["consent"], False)
+    choose(people["one"], newsletter, False)
+    consent(people["surveys"], False, purpose="surveys")
+    choose(people["returned"], None, False)
+    consent(people["returned"], True, at=1)
+    addresses = get_opted_out_addresses({f"{name}@chu.invalid": row for name, row in people.items()})
+    assert addresses == {"suppressed@chu.invalid", "all@chu.invalid", "consent@chu.invalid"}

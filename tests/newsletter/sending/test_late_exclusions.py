@@ -1,0 +1,142 @@
+"""Tests of the exclusions that follow the selection: issue already received, and opt-out before sending."""
+
+from datetime import timedelta
+
+import pytest
+
+from association.people.models import Person, PersonEmail
+from cms.core.errors import BusinessRuleError
+from newsletter.audiences.services.recipients import OPTED_OUT, Recipient
+from newsletter.audiences.services.suppression_list import suppress
+from newsletter.issues.models import IssuePage, Newsletter
+from newsletter.sending.mail_queue import newsletter_queue
+from newsletter.sending.models import Bounce, Campaign
+from newsletter.sending.services.preparing import build_delivery, exclude_previous_recipients
+from tests.newsletter.audiences.choosing import choose, consent, contact, moment, other_newsletter, person
+from tests.public_site import add
+
+pytestmark = [pytest.mark.django_db, pytest.mark.both_databases]
+BEFORE, PREPARED, AFTER = 0, 1, 2
+
+
+def add_campaign(site, newsletter, slug):
+    issue = add(site.newsletter_index, IssuePage(title=slug, slug=slug, newsletter=newsletter))
+    return Campaign.objects.create(issue=issue, state="sending", prepared_at=moment(PREPARED))
+
+
+@pytest.fixture
+def campaign(site, newsletter):
+    return add_campaign(site, newsletter, "mars")
+
+
+def as_recipient(subscriber, **fields):
+    if isinstance(subscriber, Person):
+        return Recipient("", subscriber.emails.get().address, person=subscriber.pk, **fields)
+    return Recipient("", subscriber.address, contact=subscriber.pk, **fields)
+
+
+def add_delivery(campaign, subscriber, state="claimed"):
+    delivery = build_delivery(campaign, as_recipient(subscriber))
+    delivery.state, delivery.lease_owner = state, "sender"
+    delivery.save()
+    return delivery
+
+
+def start_sending(campaign):
+    """Return the names of the claimed recipients that the last check lets through. It excludes the others."""
+    allowed = newsletter_queue.mark_sending("sender", list(campaign.deliveries.values_list("pk", flat=True)))
+    assert set(campaign.deliveries.exclude(pk__in=allowed).values_list("state", flat=True)) <= {"excluded"}
+    return {row.address.partition("@")[0] for row in campaign.deliveries.filter(pk__in=allowed)}
+
+
+@pytest.mark.parametrize("kind", ["person", "contact", "contact who became a person"])
+def test_opt_out_or_suppression_since_preparation_stops_the_email(campaign, newsletter, kind):
+    def claim(name):
+        subscriber = person(name) if kind == "person" else contact(name)
+        add_delivery(campaign, subscriber)
+        return person(name) if kind == "contact who became a person" else subscriber
+
+    claim("silent")
+    choose(claim("earlier"), newsletter, False, at=BEFORE)
+    choose(claim("other"), other_newsletter(), False, at=AFTER)
+    choose(claim("renewed"), newsletter, True, at=AFTER)
+    choose(claim("this"), newsletter, False, at=AFTER)
+    choose(claim("all"), None, False, at=AFTER)
+    claim("suppressed")
+    suppress(address="suppressed@chu.invalid", reason="objection")
+    assert start_sending(campaign) == {"silent", "earlier", "other", "renewed"}
+
+
+def test_opt_out_of_somebody_who_only_claims_the_address_of_a_contact_stops_nothing(campaign):
+    for name, verified_at in (("claimed", None), ("verified", moment(BEFORE))):
+        add_delivery(campaign, contact(name))
+        claimant = person(name)
+        claimant.emails.update(source=PersonEmail.FROM_SPACE, verified_at=verified_at)
+        choose(claimant, None, False, at=AFTER)
+    assert start_sending(campaign) == {"claimed"}
+
+
+@pytest.mark.parametrize(("is_for_crises", "also_sent"), [(False, set()), (True, {"withdrew"})])
+def test_consent_withdrawn_since_preparation_stops_all_but_a_crisis_alert(campaign, is_for_crises, also_sent):
+    Newsletter.objects.update(is_for_crises=is_for_crises)
+    people = {name: person(name) for name in ("withdrew", "earlier", "given", "surveys")}
+    for row in people.values():
+        add_delivery(campaign, row)
+    consent(people["withdrew"], False, at=AFTER)
+    consent(people["earlier"], False, at=BEFORE)
+    consent(people["given"], True, at=AFTER)
+    consent(people["surveys"], False, at=AFTER, purpose="surveys")
+    assert start_sending(campaign) == {"earlier", "given", "surveys"} | also_sent
+
+
+def test_excluded_candidate_is_stored_with_the_reason_and_never_queued(campaign):
+    rows = [
+        build_delivery(campaign, Recipient("", "anne@chu.invalid", reason="abonnée", exclusion_reason=reason))
+        for reason in ("", OPTED_OUT)
+    ]
+    assert [(row.state, row.reason) for row in rows] == [("queued", "abonnée"), ("excluded", OPTED_OUT)]
+
+
+def test_issue_is_not_sent_again_to_a_person_or_an_address_that_may_have_received_it(campaign, site):
+    names = ("moved", "shared", "complained", "uncertain", "bounced", "cancelled", "other-issue", "refuses")
+    people = {name: person(name) for name in names}
+    for name in ("moved", "shared", "refuses"):
+        add_delivery(campaign, people[name], "accepted")
+    for name, kind in (("complained", Bounce.Kind.COMPLAINT), ("bounced", Bounce.Kind.FULL)):
+        add_delivery(campaign, people[name], "accepted").bounces.create(kind=kind, at=moment(AFTER))
+    for name in ("uncertain", "cancelled"):
+        add_delivery(campaign, people[name], name)
+    add_delivery(add_campaign(site, campaign.issue.newsletter, "avril"), people["other-issue"], "accepted")
+    people["moved"].emails.update(address="nouvelle@chu.invalid")
+    people["shared"] = person("shared")
+    candidates = [
+        as_recipient(row, exclusion_reason=OPTED_OUT if name == "refuses" else "")
+        for name, row in people.items()
+    ]
+    reasons = [row.exclusion_reason for row in exclude_previous_recipients(campaign.issue, candidates)]
+    assert reasons == [*["numéro déjà reçu"] * 3, "numéro peut-être déjà reçu", "", "", "", OPTED_OUT]
+
+
+def test_preparation_is_refused_if_nobody_is_left_or_an_email_is_still_being_sent(campaign):
+    served, refuses = person("served"), as_recipient(person("refuses"), exclusion_reason=OPTED_OUT)
+    add_delivery(campaign, served, "accepted")
+    with pytest.raises(BusinessRuleError, match="Personne ne recevrait"):
+        exclude_previous_recipients(campaign.issue, [refuses])
+    with pytest.raises(BusinessRuleError, match="ont déjà reçu"):
+        exclude_previous_recipients(campaign.issue, [refuses, as_recipient(served)])
+    add_delivery(campaign, person("in-flight"), "sending")
+    with pytest.raises(BusinessRuleError, match="encore en cours"):
+        exclude_previous_recipients(campaign.issue, [as_recipient(person("new"))])
+
+
+def test_campaign_has_started_once_approved_unless_it_is_scheduled_or_was_cancelled_before(campaign):
+    hour, second = moment(AFTER), timedelta(seconds=1)
+    for state, approved_at, ended_at, expected in (
+        ("prepared", None, None, False),
+        ("scheduled", hour, None, False),
+        ("cancelled", hour, hour - second, False),
+        ("cancelled", hour, hour + second, True),
+        ("sent", hour, hour - second, True),
+    ):
+        Campaign.objects.update(state=state, approved_at=approved_at, scheduled_at=hour, ended_at=ended_at)
+        assert Campaign.objects.started().exists() == expected, state

@@ -1,0 +1,81 @@
+"""Tests that staff who manage only events reach no training course."""
+
+import pytest
+
+from cms.backoffice.roles import Role
+from tests.training import making
+from tests.training.registration.writing import stored
+from training.catalogue.backoffice.courses import courses
+from training.catalogue.backoffice.sessions import sessions
+from training.catalogue.event_access import filter_allowed, has_permission
+from training.catalogue.models import Course, CourseSession, Trainer
+from training.registration.models import Registration
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def event(db):
+    """An event, beside a training course."""
+    making.course(team=False)
+    return making.course("Soirée", kind="event")
+
+
+def make_request(rf, user, method="get"):
+    request = getattr(rf, method)("/")
+    request.user = user
+    return request
+
+
+def make_view(viewset, name, request, instance=None):
+    view_function = getattr(viewset, f"{name}_view")
+    view = view_function.view_class(**view_function.view_initkwargs)
+    view.request, view.args, view.kwargs, view.object = request, (), {}, instance
+    view.panel, view.locale, view.stored_hash = view.get_panel(), None, ""
+    return view
+
+
+def test_officer_reaches_only_events_and_training_manager_everything(event, staff):
+    officer, manager = staff(Role.COMMUNICATION_OFFICER), staff(Role.TRAINING_MANAGER)
+    registrations = {course: stored(making.bare_session(course)) for course in Course.objects.all()}
+    for row in (event, registrations[event].session, registrations[event]):
+        rows = type(row).objects.all()
+        assert list(filter_allowed(rows, officer)) == [row]
+        assert filter_allowed(rows, manager).count() == 2
+
+
+def test_officer_may_change_registrations_but_not_add_them(staff):
+    users = [staff(role) for role in (Role.TRAINING_MANAGER, Role.COMMUNICATION_OFFICER, Role.ACCOUNTANT)]
+    assert [has_permission(user, Registration, "change") for user in users] == [True, True, False]
+    assert [has_permission(user, Registration, "add") for user in users] == [True, False, False]
+
+
+def test_reading_training_through_another_role_does_not_let_the_officer_change_it(event, staff, rf):
+    user = staff(Role.COMMUNICATION_OFFICER)
+    user.groups.add(*staff(Role.NEWSLETTER_MANAGER).groups.all())
+    session, _ = (making.bare_session(course) for course in (event, Course.objects.training().get()))
+    assert set(sessions.get_queryset(make_request(rf, user))) == set(CourseSession.objects.all())
+    assert list(sessions.get_queryset(make_request(rf, user, "post"))) == [session]
+    assert list(make_view(sessions, "edit", make_request(rf, user)).get_queryset()) == [session]
+
+
+def test_forms_of_the_officer_create_only_events_and_their_sessions(event, staff, rf):
+    officer, manager = (
+        make_request(rf, staff(role)) for role in (Role.COMMUNICATION_OFFICER, Role.TRAINING_MANAGER)
+    )
+    assert list(make_view(sessions, "add", officer).get_form().fields["course"].queryset) == [event]
+    form = make_view(courses, "add", officer).get_form()
+    assert (form.initial["kind"], form.fields["kind"].disabled) == ("event", True)
+    assert not make_view(courses, "add", manager).get_form().fields["kind"].disabled
+
+
+def test_officer_chooses_among_active_trainers_and_the_team_and_manager_among_all(event, staff, rf):
+    def get_trainers(role):
+        form = make_view(courses, "edit", make_request(rf, staff(role)), event).get_form()
+        return set(form.formsets["team"].form().fields["trainer"].queryset)
+
+    member, retired = event.team.get().trainer, making.trainer()
+    Trainer.objects.update(in_use=False)
+    active = making.trainer()
+    assert get_trainers(Role.COMMUNICATION_OFFICER) == {member, active}
+    assert retired in get_trainers(Role.TRAINING_MANAGER)

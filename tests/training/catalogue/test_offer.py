@@ -1,0 +1,112 @@
+"""Tests of the courses and sessions that the catalogue, the agenda and the site search show."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from association.people.models import Profession
+from cms.core.dated import today
+from cms.site.pages.agenda import AgendaQuery
+from cms.site.pages.models import Theme
+from tests.shared_data import built_once
+from tests.training import making
+from tests.training.making import bare_session
+from training.catalogue.agenda_source import get_session_entries
+from training.catalogue.models import Course
+from training.catalogue.offer import CourseSearch, OfferedCourse, get_offered_course
+from training.catalogue.public_courses import SignedProgramme
+from training.catalogue.search import get_course_entries
+
+SECOND = timedelta(seconds=1)
+NURSING, DRUGS, WORKSHOP = "Annoncer une maladie grave", "Traitements oraux", "Atelier sommeil"
+
+
+@built_once
+def make_courses():
+    nursing = making.course(NURSING)
+    nursing.professions = [Profession.objects.get(code="60")]
+    nursing.save()
+    drugs = making.course(DRUGS, themes=("medicaments",))
+    workshop = making.course(WORKSHOP, kind="event", audience="patients")
+    for course in (nursing, drugs, workshop):
+        making.online(course)
+    return {course.title: course for course in (nursing, drugs, workshop, making.course("Secrète"))}
+
+
+@pytest.fixture
+def courses(site, now):
+    """Two published courses, a published event for patients and an unsigned course, by title."""
+    return make_courses()
+
+
+def get_agenda(**criteria):
+    return [entry.title for entry in get_session_entries(AgendaQuery(timezone.now(), **criteria), None)]
+
+
+def test_catalogue_lists_published_professional_courses_that_match_by_next_session(courses, now):
+    bare_session(courses[DRUGS], modality="remote")
+    bare_session(courses[NURSING], days=1, modality="remote", cancelled_on=today())
+    bare_session(courses["Secrète"])
+    for query, expected in (
+        ({}, [DRUGS, NURSING]),
+        ({"theme": "x", "mois": "13", "organisme": "-1"}, [DRUGS, NURSING]),
+        ({"theme": "medicaments"}, [DRUGS]),
+        ({"profession": "60"}, [NURSING]),
+        ({"modalite": "remote"}, [DRUGS]),
+        ({"q": "MALADIE"}, [NURSING]),
+        ({"q": "médicaments"}, [DRUGS]),
+        ({"q": "maladie oraux"}, []),
+        ({"q": "secrète"}, []),
+    ):
+        assert [offered.title for offered in CourseSearch(query, now).courses] == expected, query
+
+
+def test_course_page_shows_the_sessions_of_a_published_course_since_a_year_ago(courses, now):
+    course, year_ago = courses[NURSING], now - timedelta(days=365)
+    bare_session(course, days=-366, ends_at=year_ago)
+    old = bare_session(course, days=-366, ends_at=year_ago + SECOND)
+    cancelled, planned = bare_session(course, days=1, cancelled_on=today()), making.session(course)
+    bare_session(course, days=None)
+    bare_session(courses[DRUGS])
+    offered = get_offered_course(course.slug, now)
+    assert [row.pk for row in offered.past_sessions] == [old.pk]
+    assert [row.pk for row in offered.upcoming_sessions] == [cancelled.pk, planned.pk]
+    assert [(row.pk, row.towns) for row in offered.scheduled_sessions] == [(planned.pk, "Albi")]
+    assert get_offered_course(courses["Secrète"].slug, now) is None
+
+
+@pytest.mark.parametrize(("team", "expected"), [("A", set()), ("AB", {"A", "B"})])
+def test_half_days_name_only_the_signed_team_and_only_if_it_has_several_members(team, expected):
+    signed = SignedProgramme("", {}, {}, {"team": [{"name": name} for name in team]})
+    assert OfferedCourse(Course(), signed).public_trainer_names == expected
+
+
+def test_agenda_lists_dated_sessions_of_published_courses_under_their_signed_title(courses, now):
+    bare_session(courses[NURSING], days=-1, ends_at=now)
+    bare_session(courses[NURSING], days=None)
+    bare_session(courses[DRUGS], days=-1, ends_at=now - SECOND)
+    for days in (-2, 2):
+        bare_session(courses["Secrète"], days=days)
+    Course.objects.filter(title=NURSING).update(title="Pas encore signé")
+    assert (get_agenda(), get_agenda(past=True)) == ([NURSING], [DRUGS])
+
+
+def test_agenda_filters_sessions_by_kind_audience_and_signed_theme(courses):
+    for days, title in enumerate((NURSING, DRUGS, WORKSHOP)):
+        bare_session(courses[title], days=days)
+    assert get_agenda(with_training=False) == [WORKSHOP]
+    assert get_agenda(audiences=("professionals",)) == [NURSING, DRUGS]
+    assert get_agenda(theme=Theme.objects.get(slug="medicaments").pk) == [DRUGS]
+    assert get_agenda(theme=Theme.objects.get(slug="soins-de-support").pk) == [NURSING, WORKSHOP]
+
+
+def test_search_indexes_only_the_requested_courses_that_are_published(courses):
+    [entry] = get_course_entries([courses[DRUGS].pk, courses["Secrète"].pk])
+    assert (entry.title, entry.themes) == (DRUGS, (Theme.objects.get(slug="medicaments").pk,))
+
+
+def test_restricted_catalogue_adds_nothing_to_the_agenda_or_the_search(courses, site):
+    bare_session(courses[DRUGS])
+    site.catalogue.view_restrictions.create(restriction_type="login")
+    assert get_agenda() == list(get_course_entries([courses[DRUGS].pk])) == []

@@ -1,0 +1,101 @@
+"""Tests of the querysets of courses and sessions."""
+
+from datetime import time, timedelta
+
+import pytest
+
+from cms.core.dated import today
+from tests.training import making
+from tests.training.making import bare_session
+from tests.training.registration.writing import stored
+from training.catalogue.models import Course, CourseSession, CourseTrainer, SessionSlot
+from training.charter.models import FundingCharter
+from training.registration.models import SlotSignature
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("now")]
+DAY, SECOND = timedelta(days=1), timedelta(seconds=1)
+
+
+def draft(title="Brouillon", **fields):
+    return making.course(title, team=False, **fields)
+
+
+def add_slot(session, **fields):
+    return SessionSlot.objects.create(session=session, day=today(), start=time(9), end=time(12), **fields)
+
+
+def test_course_and_its_sessions_are_online_while_a_published_charter_is_valid():
+    course = making.published_course()
+    session, charter = bare_session(course), course.charters.get()
+    bare_session(draft())
+
+    def get_online(on=None):
+        models = (Course.objects.online, CourseSession.objects.online, FundingCharter.objects.in_force)
+        return [row for get_rows in models for row in get_rows(on)]
+
+    assert get_online() == get_online(charter.valid_until - DAY) == [course, session, charter]
+    assert get_online(charter.valid_until) == []
+    for state in ("signed", "amended", "closed"):
+        course.charters.update(state=state)
+        assert get_online() == []
+
+
+def test_next_session_is_the_first_of_the_course_that_is_neither_started_nor_cancelled():
+    course, other = making.published_course(), draft()
+    bare_session(course, days=9)
+    first = bare_session(course, days=5)
+    bare_session(course, days=0)
+    bare_session(course, days=1, cancelled_on=today())
+    rows = Course.objects.with_next_session().values_list("pk", "is_online", "next_at", "upcoming_count")
+    assert set(rows) == {(course.pk, True, first.starts_at, 2), (other.pk, False, None, 0)}
+
+
+def test_training_leaves_out_events_and_network_training_also_partners():
+    own, partner = draft(), draft("Partenaire", provider=making.provider(name="Partenaire"))
+    session, *_ = (bare_session(course) for course in (own, partner, draft("Soirée", kind="event")))
+    assert set(Course.objects.training()) == {own, partner}
+    assert list(CourseSession.objects.network_training()) == [session]
+
+
+def test_week_has_the_sessions_in_progress_or_starting_within_seven_days(now):
+    course = draft()
+    expected = {bare_session(course, days=-1, ends_at=now + SECOND), bare_session(course, days=7)}
+    bare_session(course, days=-1, ends_at=now)
+    bare_session(course, days=7.01)
+    bare_session(course, days=1, cancelled_on=today())
+    assert set(CourseSession.objects.this_week()) == expected
+
+
+def test_other_venue_flag_needs_a_half_day_of_that_session_with_its_own_venue():
+    course = draft()
+    moved, plain = bare_session(course), bare_session(course)
+    add_slot(moved, modality="remote")
+    add_slot(plain)
+    rows = CourseSession.objects.with_other_venue_flag().values_list("pk", "has_other_venue")
+    assert dict(rows) == {moved.pk: True, plain.pk: False}
+
+
+def test_professional_session_is_to_conclude_once_ended_with_a_named_confirmed_seat(now):
+    def make(course, state="confirmed", **fields):
+        session = bare_session(course, **{"days": -1, "ends_at": now} | fields)
+        stored(session, state)
+        return session
+
+    course = draft()
+    unsigned, signed = make(course), make(course)
+    stored(unsigned)
+    add_slot(unsigned)
+    SlotSignature.objects.create(slot=add_slot(signed), signatory="Dr Martin", present=1)
+    stored(make(course, "attended"), person=None)
+    make(course, ends_at=now + SECOND)
+    make(course, cancelled_on=today())
+    make(draft("Atelier", kind="event", audience="patients"))
+    rows = CourseSession.objects.to_conclude().values_list("pk", "is_unsigned")
+    assert sorted(rows) == [(unsigned.pk, True), (signed.pk, False)]
+
+
+def test_teaching_team_leaves_out_reviewers():
+    course, trainer = draft(), making.trainer()
+    for role in CourseTrainer.Role:
+        CourseTrainer.objects.create(course=course, trainer=trainer, role=role)
+    assert set(CourseTrainer.objects.teaching().values_list("role", flat=True)) == {"speaker", "lead"}

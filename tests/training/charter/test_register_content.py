@@ -1,0 +1,84 @@
+"""Tests of the funding that the public register and the site search show."""
+
+import pytest
+
+from tests.shared_data import built_once
+from tests.training import making
+from training.charter import register
+from training.charter.models import Funder, FundingCharter, FundingLine
+from training.charter.search import get_funder_entries
+from training.charter.services import approval, funding
+
+LAB, AGENCY, SECRET = "Laboratoire Exemple", "Agence", "Fondation secrète"
+
+
+@built_once
+def make_courses():
+    funded, unpublished = making.course(), making.course("Non publiée")
+    making.online(funded, payers=[making.funder(LAB), making.funder(AGENCY, "public", signed=False)])
+    making.signed(unpublished, payers=[making.funder(SECRET, "public", signed=False)])
+    return funded, making.published_course("Sans industrie"), unpublished
+
+
+@pytest.fixture
+def courses(site):
+    """A published course with two funders, one with none, and a funded course that is only signed."""
+    return make_courses()
+
+
+def get_line(payer):
+    return FundingLine.objects.filter(funder__name=payer).earliest("pk")
+
+
+def get_payers(**query):
+    return [line.payer for line in register.RegisterSearch(query).lines]
+
+
+def test_register_has_the_charters_that_are_or_were_published(courses):
+    funded, unfunded, unpublished = courses
+    assert register.get_online_dossier(unpublished) is None
+    assert register.get_online_dossier(unfunded).title == "Sans industrie"
+    unpublished.charters.update(published_at=funded.charters.get().published_at)
+    assert {charter.course for charter in FundingCharter.objects.in_public_register()} == {funded, unfunded}
+    unpublished.charters.update(published_at=None)
+    for course in (funded, unpublished):
+        approval.close(charter=course.charters.get(), note="Fin")
+    assert {dossier.course for dossier in register.get_dossiers()} == {funded.pk, unfunded.pk}
+    assert register.get_online_dossier(funded) is None
+
+
+def test_register_filters_by_funder_and_year_and_ignores_unknown_values(courses):
+    funded, unfunded, unpublished = courses
+    year = funded.charters.get().year
+    unfunded.charters.update(year=year - 1)
+    assert get_payers() == get_payers(annee="1990") == get_payers(financeur=SECRET) == [AGENCY, LAB]
+    assert (get_payers(annee=str(year)), get_payers(annee=str(year - 1))) == ([AGENCY, LAB], [])
+    assert get_payers(financeur="agence") == [AGENCY]
+    approval.publish(charter=unpublished.charters.get())
+    assert [dossier.course for dossier in register.RegisterSearch({"financeur": LAB}).dossiers] == [funded.pk]
+
+
+def test_unknown_or_unpublished_line_has_no_history(courses):
+    for reference in (get_line(SECRET).reference, "fi99999", "fi", "xx", "fi-1", "9" * 40):
+        assert register.get_line_history(reference) == (None, [])
+
+
+def test_history_of_a_line_has_its_published_changes_and_its_latest_version(courses):
+    def get_history(payer):
+        _, lines = register.get_line_history(get_line(payer).reference.lower())
+        return [(line.version, line.amount) for line in lines]
+
+    funding.change_line(line=get_line(LAB), amount=1500)
+    assert get_history(LAB) == [(1, 1000)]
+    making.published_again(courses[0])
+    funding.change_line(line=FundingLine.objects.filter(funder__name=LAB).latest("pk"), amount=1800)
+    making.published_again(courses[0])
+    assert get_history(LAB) == [(3, 1800), (2, 1500), (1, 1000)]
+    assert get_history(AGENCY) == [(3, 1000), (1, 1000)]
+
+
+def test_search_indexes_requested_funders_of_published_courses_while_the_register_is_public(courses, site):
+    ids = list(Funder.objects.exclude(name=AGENCY).values_list("pk", flat=True))
+    assert [entry.title for entry in get_funder_entries(ids)] == [LAB]
+    site.register.view_restrictions.create(restriction_type="login")
+    assert list(get_funder_entries(ids)) == []

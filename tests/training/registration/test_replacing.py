@@ -1,0 +1,139 @@
+"""Tests of who may transfer a seat to somebody else, and of what becomes of the seat."""
+
+from datetime import timedelta
+
+import pytest
+
+from association.people.models import Profession
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from tests import factories
+from tests.training.making import bare_session
+from tests.training.registration.writing import get_counts, get_seats, stored
+from training.billing.models import Fee
+from training.registration.models import SignUpTerms
+from training.registration.rules.attendance import CHECK_IN_BEFORE_START
+from training.registration.services import replacing
+
+pytestmark = pytest.mark.usefixtures("now")
+
+
+@pytest.fixture
+def hospital(db):
+    return factories.OrganisationFactory()
+
+
+@pytest.fixture
+def representative(hospital):
+    return factories.representative(factories.person(user=factories.UserFactory()), hospital).person.user
+
+
+def seat_employee(session, hospital, **fields):
+    person = factories.affiliation(factories.person(**fields), hospital).person
+    return stored(session, person=person, organisation=hospital)
+
+
+def test_confirmed_seat_is_transferable_until_check_in_opens(course, now):
+    opening = now + CHECK_IN_BEFORE_START
+    early = bare_session(course, starts_at=opening + timedelta(seconds=1))
+    registrations = (
+        stored(early),
+        stored(bare_session(course, days=None)),
+        stored(early, "offered"),
+        stored(bare_session(course, starts_at=opening)),
+    )
+    assert [replacing.can_be_replaced(row) for row in registrations] == [True, True, False, False]
+
+
+def test_only_a_verified_employee_transfers_their_own_seat(course, hospital):
+    session = bare_session(course)
+    assert replacing.can_transfer_own_seat(seat_employee(session, hospital))
+    for registration in (
+        seat_employee(session, hospital, to_confirm="work"),
+        stored(session, organisation=hospital),
+        seat_employee(bare_session(course, days=0), hospital),
+    ):
+        assert not replacing.can_transfer_own_seat(registration)
+
+
+def test_seat_without_employer_or_of_moderated_course_is_transferred_only_by_staff(course, hospital):
+    assert not replacing.can_be_replaced_without_staff(stored(bare_session(course)))
+    SignUpTerms.objects.create(course=course, is_moderated=True)
+    registration = seat_employee(bare_session(course), hospital)
+    assert not replacing.can_be_replaced_without_staff(registration)
+    assert not replacing.can_employer_transfer_seat(registration, factories.UserFactory())
+
+
+def test_employer_transfers_any_seat_but_one_that_another_person_pays(course, hospital, representative):
+    session = bare_session(course)
+    free, paid, self_paid = (stored(session, organisation=hospital) for _ in range(3))
+    factories.affiliation(representative.person, hospital)
+    own = stored(session, person=representative.person, organisation=hospital)
+    for registration, payer in ((paid, "employer"), (self_paid, "person"), (own, "person")):
+        Fee.objects.create(registration=registration, price=90, payer=payer)
+    allowed = [
+        replacing.can_employer_transfer_seat(row, representative) for row in (free, paid, self_paid, own)
+    ]
+    assert allowed == [True, True, False, True]
+
+
+@pytest.mark.parametrize("state", ["waiting", "pending", "cancelled"])
+def test_replacement_takes_the_same_seat_ahead_of_the_waiting_list(
+    course, state, django_capture_on_commit_callbacks
+):
+    session = bare_session(course, capacity=1)
+    holder, _, colleague = stored(session), stored(session, "waiting"), stored(session, state)
+    with django_capture_on_commit_callbacks() as notifications:
+        replacement = replacing.replace(registration=holder, person=colleague.person)
+    assert (replacement.person, replacement.replaces) == (colleague.person, holder)
+    assert (replacement == colleague) == (state != "cancelled")
+    assert get_seats(session)[:2] == [("cancelled", None), ("waiting", None)]
+    assert (get_seats(session)[-1], get_counts(session)) == (("confirmed", 1), (1, 0, 1))
+    assert [callback.args for callback in notifications if hasattr(callback, "args")] == [
+        (holder.pk,),
+        (replacement.pk,),
+    ]
+
+
+def test_seat_is_not_transferred_after_check_in_or_to_somebody_seated_or_departed(course):
+    session = bare_session(course)
+    holder, offered = stored(session), stored(session, "offered")
+    leaving = factories.person(departed_on=today() + timedelta(days=10), departure_reason="left")
+    for person, message in (
+        (holder.person, "a déjà cette place"),
+        (offered.person, "a déjà une place"),
+        (leaving, "ne participe plus"),
+    ):
+        with pytest.raises(BusinessRuleError, match=message):
+            replacing.replace(registration=holder, person=person)
+    assert get_seats(session) == [("confirmed", 1), ("offered", 2)]
+    assert replacing.replace(registration=stored(bare_session(course, days=9)), person=leaving).holds_seat
+    with pytest.raises(BusinessRuleError, match="ne participe plus"):
+        replacing.replace(registration=stored(bare_session(course, days=None)), person=leaving)
+    with pytest.raises(BusinessRuleError, match="La session commence"):
+        replacing.replace(registration=stored(bare_session(course, days=0)), person=factories.person())
+
+
+def test_only_a_representative_transfers_the_seat_of_a_non_employee(course, hospital, representative):
+    registration, colleague = stored(bare_session(course), organisation=hospital), factories.person()
+    for user in (None, factories.UserFactory()):
+        with pytest.raises(BusinessRuleError, match="ne peut pas être transférée en ligne"):
+            replacing.replace_by_colleague(registration=registration, person=colleague, user=user)
+    with pytest.raises(BusinessRuleError, match="ne peut pas être transférée en ligne"):
+        replacing.replace_by_colleague(registration=stored(registration.session), user=representative)
+    replacement = replacing.replace_by_colleague(
+        registration=registration, person=colleague, user=representative
+    )
+    assert (replacement.person, replacement.organisation) == (colleague, hospital)
+
+
+def test_participant_transfers_one_seat_per_session_and_their_employer_more(course, hospital, representative):
+    session = bare_session(course)
+    first = seat_employee(session, hospital)
+    newcomer = {"last_name": "Petit", "first_name": "Noé", "email": "noe@exemple.invalid"}
+    newcomer["profession"] = Profession.objects.get(code="10")
+    assert replacing.replace_by_colleague(registration=first, newcomer=newcomer).person.last_name == "Petit"
+    second = stored(session, person=first.person, organisation=hospital)
+    with pytest.raises(BusinessRuleError, match="déjà transféré une place"):
+        replacing.replace_by_colleague(registration=second, person=factories.person())
+    assert replacing.replace_by_colleague(registration=second, person=factories.person(), user=representative)

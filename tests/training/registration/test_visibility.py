@@ -1,0 +1,199 @@
+"""Tests of the registrations that each person sees, and of what their page and their links give access to."""
+
+from datetime import timedelta
+
+import pytest
+from django.contrib.auth.models import AnonymousUser
+from django.http import Http404
+from django.views.generic.base import ContextMixin
+
+from association.people.models import Person
+from association.people.models.user import UNVERIFIED_NAME_SUFFIX
+from cms.core.dated import today
+from tests import factories
+from tests.training import making
+from tests.training.making import bare_session
+from tests.training.registration.congress import make_congress
+from tests.training.registration.writing import stored
+from training.catalogue.models import Course, CourseSession
+from training.registration.espace_menu import get_upcoming_registrations
+from training.registration.models import Certificate, Registration
+from training.registration.own_registration import RegistrationActionsMixin
+from training.registration.public.sign_up import get_public_session_or_404
+from training.registration.rules.lifecycle import State
+from training.registration.services import attendance_sheet_link
+from training.registration.services.links import get_current_registration
+
+pytestmark = pytest.mark.usefixtures("now")
+SECOND = timedelta(seconds=1)
+
+
+@pytest.fixture
+def person(db):
+    return factories.person(user=factories.UserFactory())
+
+
+def get_states(registrations):
+    return set(registrations.values_list("state", flat=True))
+
+
+def get_page_context(registration, **extra):
+    class Page(RegistrationActionsMixin, ContextMixin):
+        pass
+
+    page = Page()
+    page.registration = registration
+    return page.get_context_data(**extra)
+
+
+def test_user_sees_only_their_own_registrations(course, person):
+    session = bare_session(course)
+    own = stored(session, person=person)
+    stored(session, asked_by=person.user)
+    stored(session, person=None)
+    assert list(Registration.objects.visible_to(person.user)) == [own]
+
+
+def test_representative_reaches_only_the_named_registrations_of_their_organisation(course, person):
+    session, hospital = bare_session(course), factories.representative(person).organisation
+    employee = stored(session, organisation=hospital)
+    stored(session, organisation=hospital, person=None)
+    stored(session, organisation=factories.representative().organisation)
+    assert list(Registration.objects.sent_by_organisations_of(person.user)) == [employee]
+
+
+def test_registrations_are_upcoming_until_the_session_ends_then_past_if_they_had_a_seat(course, now):
+    running, ended = (bare_session(course, days=-1, ends_at=end) for end in (now + SECOND, now))
+    for state in State:
+        stored(running, state)
+        stored(ended, state)
+    assert get_states(running.registrations.upcoming()) == {"pending", "confirmed", "waiting", "offered"}
+    assert get_states(ended.registrations.past()) == {"confirmed", "offered", "attended", "absent"}
+    assert get_states(ended.registrations.not_withdrawn()) == set(State) - {"cancelled", "refused"}
+    assert not running.registrations.past() and not ended.registrations.upcoming()
+    assert stored(bare_session(course, days=None)) in Registration.objects.upcoming()
+
+
+def test_jobs_find_notifications_until_the_session_ends_and_offers_from_their_deadline(course, now):
+    session = bare_session(course, days=-1, ends_at=now + SECOND)
+    overdue = stored(session, "offered", offered_until=now, needs_notification=True)
+    running = stored(session, "offered", offered_until=now + SECOND)
+    assert list(Registration.objects.needing_notification()) == [overdue]
+    assert not Registration.objects.needing_notification(now + SECOND)
+    assert list(Registration.objects.with_expired_offer()) == [overdue]
+    assert set(Registration.objects.with_expired_offer(now + SECOND)) == {overdue, running}
+
+
+def test_home_of_mon_espace_announces_own_seats_and_offers_before_the_session(course, person, rf, now):
+    def own(state, days, **fields):
+        return stored(bare_session(course, days=days), state, person=person, **fields)
+
+    expected = [own("waiting", 1, offered_to_all_at=now), own("offered", 2), own("confirmed", 3)]
+    own("waiting", 4)
+    own("confirmed", 0)
+    stored(bare_session(course))
+    request = rf.get("/")
+    request.user = person.user
+    assert get_upcoming_registrations(request) == expected
+
+
+def test_page_gives_the_video_link_replay_and_other_names_only_with_a_seat(course):
+    session = making.session(course, modality="remote", remote_link="https://visio.invalid/")
+    session.replay_url = "https://video.invalid/"
+    stored(session, shares_name=True)
+    contexts = {state: get_page_context(stored(session, state)) for state in State}
+
+    def get_states_with(key):
+        return {state for state, context in contexts.items() if context[key]}
+
+    assert get_states_with("connections") == {"confirmed"}
+    assert get_states_with("replay_url") == {"confirmed", "attended", "absent"}
+    assert get_states_with("others") == {"confirmed", "offered", "attended", "absent"}
+    assert get_states_with("may_cancel") == {"pending", "confirmed", "waiting", "offered"}
+    assert (get_states_with("rank"), contexts["waiting"]["rank"]) == ({"waiting"}, 1)
+
+
+def test_page_names_only_the_other_seated_participants_who_agreed(course):
+    session = bare_session(course)
+    own, visible = stored(session, shares_name=True), stored(session, shares_name=True)
+    stored(session)
+    stored(session, "waiting", shares_name=True)
+    stored(session, shares_name=True, person=None)
+    stored(bare_session(course), shares_name=True)
+    assert get_page_context(own)["others"] == [visible.person.formal_name]
+    Person.objects.update(to_confirm="identity")
+    assert get_page_context(own)["others"] == [f"{visible.person.formal_name} {UNVERIFIED_NAME_SUFFIX}"]
+
+
+def test_page_offers_its_forms_until_cancellation_and_shows_a_submitted_one_again(course):
+    session, post = make_congress(course).session, factories.affiliation()
+    forms = ("welcome", "choices", "colleague")
+    for state in ("cancelled", "confirmed"):
+        registration = stored(session, state, person=post.person, organisation=post.organisation)
+        context = get_page_context(registration)
+        assert [context[name] is not None for name in forms] == [state == "confirmed"] * 3
+    submitted = dict.fromkeys(("form", *forms, "other"), "submitted")
+    assert get_page_context(registration, **submitted).items() >= submitted.items()
+
+
+def test_page_hides_a_revoked_certificate(course, now):
+    registration = stored(bare_session(course, days=-1), "attended")
+    valid = Certificate.objects.create(registration=registration, code="A", content={})
+    Certificate.objects.create(registration=registration, code="B", content={}, revoked_at=now)
+    assert get_page_context(registration)["certificate"] == valid
+
+
+def test_link_of_a_cancelled_registration_leads_only_to_the_same_person_and_session(course, person):
+    def follow(registration):
+        return get_current_registration(Registration.objects.all(), registration.pk)
+
+    session = bare_session(course)
+    cancelled, refused = (
+        stored(session, "cancelled", person=person),
+        stored(session, "refused", person=person),
+    )
+    stored(session)
+    stored(bare_session(course), person=person)
+    assert follow(cancelled) == cancelled
+    active = stored(session, person=person)
+    assert (follow(cancelled), follow(refused)) == (active, refused)
+    assert follow(stored(session, person=None)) is None
+
+
+def test_sign_up_page_exists_only_for_a_dated_public_session_of_the_network(site, course, rf):
+    request = rf.get("/")
+    request.user = AnonymousUser()
+    session = bare_session(course)
+    assert get_public_session_or_404(request, session.pk) == session
+    for hidden in (bare_session(course, days=None), bare_session(making.course("Non signée", team=False))):
+        with pytest.raises(Http404, match="No CourseSession"):
+            get_public_session_or_404(request, hidden.pk)
+    Course.objects.update(provider=making.provider(name="Partenaire"))
+    with pytest.raises(Http404, match="No CourseSession"):
+        get_public_session_or_404(request, bare_session(course).pk)
+
+
+def test_sign_up_page_is_closed_with_the_catalogue(site, course, rf):
+    site.catalogue.unpublish()
+    with pytest.raises(Http404, match=r"^$"):
+        get_public_session_or_404(rf.get("/"), bare_session(course).pk)
+
+
+def test_attendance_sheet_is_open_for_a_week_after_a_session_that_took_place(now):
+    limit = now - timedelta(days=7)
+    sessions = (
+        CourseSession(ends_at=limit + SECOND),
+        CourseSession(ends_at=limit),
+        CourseSession(ends_at=now, cancelled_on=today()),
+        CourseSession(),
+    )
+    assert [attendance_sheet_link.is_attendance_sheet_open(row) for row in sessions] == [True, *[False] * 3]
+
+
+def test_attendance_sheet_is_closed_to_a_trainer_who_has_left(course):
+    session, trainer = bare_session(course), course.team.get().trainer.person
+    link = attendance_sheet_link.AttendanceSheetLink(session, trainer)
+    assert link.get_allowed_recipients() == [trainer]
+    Person.objects.filter(pk=trainer.pk).update(departed_on=today(), departure_reason="left")
+    link.target = CourseSession.objects.get()
+    assert link.get_allowed_recipients() == []
