@@ -48,23 +48,26 @@ def test_pending_confirmation_does_not_remove_group_newsletter(closed):
     assert outcome(closed, naming("group", group)) == ["oui"]
 
 
-def tick_again(client, subscriber, newsletter):
-    """Uncheck every newsletter on the preferences page, then check this one again."""
-    link = reverse("newsletter_preferences", args=[links.make_recipient_token(subscriber, newsletter)])
-    client.post(link)
-    client.post(link, {"newsletters": [newsletter.pk]})
-    assert SubscriptionPreference.objects.first().is_subscribed
+def tick_again(subscriber, newsletter):
+    """Record what the preferences page does when a newsletter is unchecked, then checked again."""
+    for is_subscribed in (False, True):
+        record_preference(
+            subscriber=subscriber, newsletter=newsletter, is_subscribed=is_subscribed, source="link"
+        )
 
 
 def test_rechecking_lifts_opt_out_without_subscribing(client, site, closed):
     person = factories.person(email="eva@chu.invalid")
     segment = naming("organisation", factories.affiliation(person).organisation)
-    tick_again(client, person, closed)
+    link = reverse("newsletter_preferences", args=[links.make_recipient_token(person, closed)])
+    client.post(link)
+    client.post(link, {"newsletters": [closed.pk]})
+    assert SubscriptionPreference.objects.first().is_subscribed
     assert outcome(closed, segment) == ["oui"]
     assert outcome(closed) == outcome(closed, naming("letter", closed)) == []
 
 
-def test_person_added_by_staff_can_resubscribe_until_staff_remove_them(client, site, closed):
+def test_person_added_by_staff_can_resubscribe_until_staff_remove_them(closed):
     person = factories.person(email="eva@chu.invalid")
     for is_subscribed, expected in ((True, ["oui"]), (False, [])):
         record_preference(
@@ -73,11 +76,11 @@ def test_person_added_by_staff_can_resubscribe_until_staff_remove_them(client, s
             is_subscribed=is_subscribed,
             source=SubscriptionPreference.Source.STAFF,
         )
-        tick_again(client, person, closed)
+        tick_again(person, closed)
         assert outcome(closed) == outcome(closed, naming("letter", closed)) == expected
 
 
-def test_staff_can_remove_person_who_just_unsubscribed(client, site, closed):
+def test_staff_can_remove_person_who_just_unsubscribed(closed):
     person = factories.person(email="eva@chu.invalid")
     for is_subscribed, source in ((True, "staff"), (False, "link"), (False, "staff"), (True, "link")):
         record_preference(subscriber=person, newsletter=closed, is_subscribed=is_subscribed, source=source)
@@ -106,7 +109,7 @@ def test_contact_link_expires_when_address_changes(newsletter):
     )
 
 
-def test_global_opt_out_recorded_by_staff_removes_from_closed_newsletter(client, site, closed):
+def test_global_opt_out_recorded_by_staff_removes_from_closed_newsletter(closed):
     person = factories.person(email="eva@chu.invalid")
     record_preference(
         subscriber=person, newsletter=closed, is_subscribed=True, source=SubscriptionPreference.Source.STAFF
@@ -114,5 +117,5 @@ def test_global_opt_out_recorded_by_staff_removes_from_closed_newsletter(client,
     record_preference(
         subscriber=person, newsletter=None, is_subscribed=False, source=SubscriptionPreference.Source.STAFF
     )
-    tick_again(client, person, closed)
+    tick_again(person, closed)
     assert outcome(closed) == []

@@ -78,10 +78,9 @@ def test_recipient_name_is_treated_as_plain_text(issue):
     assert Attributes(email.html).scripts == 0
 
 
-@pytest.mark.parametrize("part", ["html", "text"])
-@pytest.mark.parametrize(
-    ("added", "messages"),
-    [
+def test_personal_merge_tag_in_external_link_blocks_sending(issue):
+    original = render_issue_email(issue)
+    for added, messages in (
         ('<a href="https://ailleurs.invalid/?[[preferences]]">Lire</a>', ["lien personnel"]),
         ("https://ailleurs.invalid/[[ desabonnement ]]", ["lien personnel"]),
         ('<a href="https://ailleurs.invalid/?a b=[[nom]]">Lire</a>', ["l’identité du destinataire"]),
@@ -90,14 +89,15 @@ def test_recipient_name_is_treated_as_plain_text(issue):
         ("ailleurs.invalid/?[[ organisation ]]", ["l’identité du destinataire"]),
         ("[[nom]].ailleurs.invalid", ["l’identité du destinataire"]),
         ('<a href="https://ailleurs.invalid/">[[nom]]</a>, à [[organisation]].', []),
-    ],
-)
-@pytest.mark.slow
-def test_personal_merge_tag_in_external_link_blocks_sending(issue, part, added, messages):
-    email = render_issue_email(issue)
-    email = replace(email, **{part: getattr(email, part) + added})
-    blocking = [finding.text for finding in run_preflight_checks(issue, email) if finding.is_blocking]
-    assert all(expected in finding for expected, finding in zip(messages, blocking, strict=True))
+    ):
+        for part in ("html", "text"):
+            email = replace(original, **{part: getattr(original, part) + added})
+            blocking = [finding.text for finding in run_preflight_checks(issue, email) if finding.is_blocking]
+            assert len(blocking) == len(messages), (part, added)
+            assert all(expected in text for expected, text in zip(messages, blocking, strict=True)), (
+                part,
+                added,
+            )
 
 
 def test_unpublished_page_blocks_sending(issue, news):

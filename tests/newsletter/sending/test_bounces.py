@@ -281,11 +281,11 @@ def test_unauthenticated_webhook_is_rejected(sent, client, by_brevo):
     assert not Bounce.objects.exists()
 
 
-@pytest.mark.parametrize("payload", ["[]", '"x"', '{"items": 1}', "[" * 100_000])
-@pytest.mark.parametrize("relay", ["brevo", "mailjet", "mailgun"])
-def test_malformed_webhook_payload_causes_no_server_error(client, settings, relay, payload):
-    settings.NEWSLETTER_RELAY, settings.NEWSLETTER_WEBHOOK_SECRET = relay, "reseau:secret"
-    assert notice(client, payload).status_code in (200, 400)
+def test_malformed_webhook_payload_causes_no_server_error(client, settings):
+    for relay in ("brevo", "mailjet", "mailgun"):
+        settings.NEWSLETTER_RELAY, settings.NEWSLETTER_WEBHOOK_SECRET = relay, "reseau:secret"
+        for payload in ("[]", '"x"', '{"items": 1}', "[" * 100_000):
+            assert notice(client, payload).status_code in (200, 400), (relay, payload[:20])
 
 
 def test_webhook_is_unavailable_without_relay(client):

@@ -17,9 +17,7 @@ READER = "lectrice@exemple.invalid"
 
 @pytest.fixture
 def course(site):
-    published_course = making.course()
-    making.online(published_course)
-    return published_course
+    return making.published_course()
 
 
 def request_alert(client, course):
@@ -41,8 +39,8 @@ def test_one_email_is_sent_when_registration_opens(course, client):
     assert not SessionAlert.objects.exists()
 
 
-def test_unconfirmed_alert_is_not_sent_and_is_deleted(course, client):
-    request_alert(client, course)
+def test_unconfirmed_alert_is_not_sent_and_is_deleted(course):
+    services.request_alert(course=course, address=READER)
     making.session(course)
     services.send_alerts()
     assert len(mailed(READER)) == 1
@@ -50,15 +48,16 @@ def test_unconfirmed_alert_is_not_sent_and_is_deleted(course, client):
     assert not SessionAlert.objects.exists()
 
 
-def test_expired_alert_is_deleted_while_the_catalogue_is_offline(course, client):
-    request_alert(client, course)
+def test_expired_alert_is_deleted_while_the_catalogue_is_offline(course):
+    services.request_alert(course=course, address=READER)
     CataloguePage.objects.get().unpublish()
     services.send_alerts(timezone.now() + timedelta(days=4))
     assert not SessionAlert.objects.exists()
 
 
-def test_alert_waits_until_registration_opens(course, client):
-    client.post(request_alert(client, course))
+def test_alert_waits_until_registration_opens(course):
+    services.request_alert(course=course, address=READER)
+    services.confirm_alert(SessionAlert.objects.get())
     making.session(course, opens_at=timezone.now() + timedelta(days=3))
     assert services.send_alerts() == 0
     assert services.send_alerts(timezone.now() + timedelta(days=3, minutes=1)) == 1

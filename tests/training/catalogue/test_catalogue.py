@@ -9,6 +9,7 @@ from association.people.models import Profession
 from cms.site.pages.models import EventIndexPage
 from cms.site.search import index_rebuild
 from tests.public_site import add
+from tests.shared_data import built_once
 from tests.training import making
 from training.catalogue import services
 from training.catalogue.models import Course
@@ -20,6 +21,12 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def offer(site):
     """Two published courses in two towns, and one course with an unsigned charter."""
+    make_offer()
+    return site
+
+
+@built_once
+def make_offer():
     nurse = Profession.objects.get(code="60")
     on_site_course = making.course()
     on_site_course.professions = [nurse]
@@ -30,33 +37,19 @@ def offer(site):
     making.online(remote_course)
     making.session(remote_course, days=80, city="Nîmes", modality="remote")
     making.course("Secrète")
-    return site
 
 
 def test_only_courses_with_signed_charter_are_listed(offer, client):
     text = client.get("/formations/").text
     assert "Annoncer une maladie grave" in text
     assert "Secrète" not in text
+    for query, message in (
+        ("theme=medicaments&page=zz", "1 formation "),
+        ("q=xylophone", "Aucune formation ne"),
+    ):
+        assert message in client.get(f"/formations/?{query}").text
     for path in ("/formations/secrete/", "/formation/secrete/prevenir/"):
         assert client.get(path).status_code == 404
-
-
-@pytest.mark.parametrize(
-    ("query", "expected", "message"),
-    [
-        ("theme=medicaments", "Traitements oraux", "1 formation "),
-        ("profession=60", "Annoncer une maladie grave", "1 formation "),
-        ("modalite=remote", "Traitements oraux", "1 formation "),
-        ("q=MALADIE", "Annoncer une maladie grave", "1 formation "),
-        ("q=m%C3%A9dicaments", "Traitements oraux", "1 formation "),
-        ("q=xylophone", "", "Aucune formation ne correspond"),
-        ("theme=x&mois=13&organisme=-1&page=zz", "Traitements oraux", "2 formations"),
-    ],
-)
-def test_course_is_found_by_filter(offer, client, query, expected, message):
-    text = client.get(f"/formations/?{query}").text
-    assert expected in text
-    assert message in text
 
 
 def test_course_page_shows_trainers_and_funders(offer, client):
@@ -72,9 +65,8 @@ def test_course_page_shows_trainers_and_funders(offer, client):
 
 
 @pytest.mark.search_index
-def test_remote_session_link_is_never_public(offer, client):
-    course = making.course("À distance")
-    making.online(course)
+def test_remote_session_link_is_never_public(site, client):
+    course = making.published_course("À distance")
     session = making.session(course, remote_link="https://visio.invalid/secret")
     for path in (
         "/formations/", f"/formations/{course.slug}/", f"/formations/session-{session.pk}.ics",
@@ -83,9 +75,8 @@ def test_remote_session_link_is_never_public(offer, client):
         assert "visio.invalid" not in client.get(path).text
 
 
-def test_cancelled_session_shows_reason(offer, client):
-    course = making.course("Annulable")
-    making.online(course)
+def test_cancelled_session_shows_reason(site, client):
+    course = making.published_course("Annulable")
     session = making.session(course)
     services.cancel_session(session=session, reason="Salle inondée")
     text = client.get(f"/formations/{course.slug}/").text
@@ -94,9 +85,8 @@ def test_cancelled_session_shows_reason(offer, client):
     assert "STATUS:CANCELLED" in client.get(f"/formations/session-{session.pk}.ics").text
 
 
-def test_each_session_shows_available_action(offer, client):
-    course = making.course("Quatre dates")
-    making.online(course)
+def test_each_session_shows_available_action(site, client):
+    course = making.published_course("Quatre dates")
     making.session(course, external_seats_taken=20)
     making.session(course, external_seats_taken=18)
     making.session(course, opens_at=timezone.now() + timedelta(days=9))

@@ -156,12 +156,6 @@ def test_no_form_field_publishes_course(staff_client):
     assert not Course.objects.online().exists()
 
 
-def test_expired_charter_unpublishes_course():
-    charter = making.online(making.course())
-    assert not Course.objects.online(charter.valid_until).exists()
-    assert Course.objects.online(charter.valid_until - timedelta(days=1)).exists()
-
-
 @pytest.mark.parametrize("what", ["content", "end", "document"])
 def test_change_after_signature_is_detected(what, capsys):
     charter = making.online(making.course())

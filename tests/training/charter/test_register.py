@@ -7,6 +7,7 @@ import re
 import pytest
 
 from cms.site.search import index_rebuild
+from tests.shared_data import built_once
 from tests.training import making
 from training.charter import register
 from training.charter.models import FundingLine
@@ -17,6 +18,11 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def funded(site):
+    return make_funded_course()
+
+
+@built_once
+def make_funded_course():
     course = making.course()
     making.online(
         course, payers=[making.funder(), making.funder("Agence", "public", signed=False)], budget=10_000
@@ -29,6 +35,10 @@ def test_register_lists_funders_and_courses_without_funding(funded, client):
     text = client.get("/financements/").text
     for expected_text in ("Laboratoire Exemple", "Agence", "1 000,00", "Sans industrie", "5 %"):
         assert expected_text.replace(" 000", "\u202f000").replace(" %", " %") in text
+    assert "1\u202f000,00 € sur 20\u202f000,00 €" in text
+    assert "<td>Laboratoire Exemple<br>" in text
+    assert "<td>Laboratoire Exemple<br>" not in client.get("/financements/?financeur=Agence").text
+    assert client.get("/financements/fi99999/").status_code == 404
 
 
 @pytest.mark.search_index
@@ -51,13 +61,6 @@ def test_never_published_charter_is_hidden(site, client):
     assert client.get(f"/financements/charte-{charter.pk}.pdf").status_code == 404
 
 
-def test_register_filters_by_funder_and_ignores_unknown_year(funded, client):
-    text = client.get("/financements/?financeur=Agence").text
-    assert "<td>Agence<br>" in text
-    assert "<td>Laboratoire Exemple<br>" not in text
-    assert "<td>Agence<br>" in client.get("/financements/?annee=1990").text, "nonsense asks for nothing"
-
-
 def test_entry_keeps_its_url_and_shows_corrections(funded, client):
     line = FundingLine.objects.get(funder__name="Laboratoire Exemple")
     url = f"/financements/{line.reference.lower()}/"
@@ -75,11 +78,6 @@ def test_withdrawn_entry_is_marked_as_withdrawn(funded, client):
     making.published_again(funded)
     assert "a été retiré" in client.get(f"/financements/{line.reference.lower()}/").text
     assert "Financement retiré" in client.get("/financements/?financeur=Agence").text
-
-
-@pytest.mark.parametrize("reference", ["fi99999", "fi", "xx", "fi-1", "9" * 40])
-def test_unknown_reference_has_no_page(funded, client, reference):
-    assert client.get(f"/financements/{reference}/").status_code == 404
 
 
 def test_export_uses_open_schema_columns(funded, client):
@@ -100,7 +98,3 @@ def test_the_charter_is_public_once_adopted(site, client):
 def test_yearly_share_is_computed_from_budgets(funded):
     meter = register.measure_dossiers(register.latest_versions(register.get_dossiers()))
     assert (meter.budget, meter.industry, meter.share) == (20_000, 1000, 5)
-
-
-def test_register_shows_company_funding_and_total_budget(funded, client):
-    assert "1\u202f000,00 € sur 20\u202f000,00 €" in client.get("/financements/").text

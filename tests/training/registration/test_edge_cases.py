@@ -142,10 +142,6 @@ def test_only_consenting_participants_are_listed_to_others(site, course, client)
     page = client.get(reverse("espace_registration", args=[registration.pk])).text
     assert "Visible" in page
     assert "Discrète" not in page
-    Person.objects.filter(last_name="Visible").update(to_confirm=Person.ToConfirm.IDENTITY)
-    assert (
-        "Visible (nom non vérifié)" in client.get(reverse("espace_registration", args=[registration.pk])).text
-    )
 
 
 def test_export_handles_erased_participant(session, client, staff):

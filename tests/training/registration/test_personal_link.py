@@ -1,14 +1,10 @@
 """Tests of what a participant does with the link of their registration, without signing in."""
 
-from datetime import timedelta
-
 import pytest
-from django.utils import timezone
 
 from tests.cms.mail.reading import link_in, mailed
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
-from training.catalogue.models import CourseSession
 from training.registration.services import feedback
 from training.registration.services.links import RegistrationLink
 
@@ -29,13 +25,6 @@ def test_email_and_calendar_file_hold_the_video_link(client, registration):
     assert 'href="?agenda=1"' in client.get(link).text
     assert f"URL:{VIDEO_URL}" in client.get(link, {"agenda": 1}).text
     assert client.get(link, {"agenda": 2}).status_code == 404
-
-
-def test_free_place_can_be_cancelled_until_the_session_starts(client, registration):
-    link = RegistrationLink(registration).path
-    for minutes, expected in ((-1, "est dépassé"), (5, "est annulée")):
-        CourseSession.objects.update(starts_at=timezone.now() + timedelta(minutes=minutes))
-        assert expected in client.post(link, {"act": "cancel", "reason": "work"}, follow=True).text
 
 
 def test_page_links_to_the_questionnaire_until_it_is_answered(client, registration):

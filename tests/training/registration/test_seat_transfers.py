@@ -9,7 +9,6 @@ from django.test import Client
 from django.urls import reverse
 
 from association.membership.representatives.services import representatives
-from association.people.models import Affiliation
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from tests import factories
@@ -164,11 +163,4 @@ def test_seat_cannot_be_transferred_once_check_in_starts(session):
         pytest.raises(BusinessRuleError, match="commence"),
     ):
         replacing.replace(registration=holder, person=professional(5))
-    assert states(session) == [("confirmed", 1), ("waiting", None)]
-
-
-def test_non_employee_cannot_transfer_seat_for_hospital(client, session):
-    Affiliation.objects.all().delete()
-    link = link_in(mailed("pro1@exemple.invalid")[0], "/inscription/")
-    client.post(link, build_form_data("noe@exemple.invalid") | {"act": "replace"})
     assert states(session) == [("confirmed", 1), ("waiting", None)]

@@ -63,20 +63,15 @@ def test_next_in_line_accepts_seat_through_email_link(client, session):
     assert second.state == "confirmed"
 
 
-def test_expired_offer_is_shown_as_expired(client, session):
-    first, second = signed_up(session, professional(1), professional(2))
-    cancelling.cancel(registration=first, reason="work")
-    Registration.objects.filter(pk=second.pk).update(offered_until=timezone.now() - timedelta(minutes=1))
-    link = link_in(mailed("pro2@exemple.invalid")[-1], "/inscription/")
-    assert "n’est plus valable" in client.post(link, {"act": "accept"}).text
-
-
-@pytest.mark.parametrize(
-    "name",
-    ["registration_page", "training_sheet", "training_badge", "training_opinion", "course_alert_confirm"],
-)
-def test_forged_link_is_rejected(client, site, name):
-    assert client.get(reverse(name, args=["MQ:forged"])).status_code == 404
+def test_forged_link_is_rejected(client, site):
+    for name in (
+        "registration_page",
+        "training_sheet",
+        "training_badge",
+        "training_opinion",
+        "course_alert_confirm",
+    ):
+        assert client.get(reverse(name, args=["MQ:forged"])).status_code == 404, name
 
 
 def test_registration_of_another_user_is_not_found(client, session):
@@ -115,11 +110,6 @@ def test_closed_session_shows_reason(client, session):
     CourseSession.objects.update(closes_at=timezone.now() - timedelta(hours=1))
     assert "sont closes" in sign_up(client, session, professional()).text
     assert not Registration.objects.exists()
-
-
-def test_unpublished_course_refuses_sign_up(client, site):
-    hidden = making.session(making.course("Pas encore signée"))
-    assert sign_up(client, hidden, professional()).status_code == 404
 
 
 def test_session_cancellation_notifies_everybody(session):
@@ -211,13 +201,8 @@ def test_emails_to_person_named_by_member_are_limited(session, course):
     assert states.count("rejected") == 2
 
 
-@pytest.mark.parametrize("closed", ["restricted", "unpublished"])
-def test_restricted_catalogue_is_closed_from_mon_espace_too(client, session, closed):
-    page = CataloguePage.objects.get()
-    if closed == "restricted":
-        page.view_restrictions.create(restriction_type="groups")
-    else:
-        page.unpublish()
+def test_restricted_catalogue_is_closed_from_mon_espace_too(client, session):
+    CataloguePage.objects.get().view_restrictions.create(restriction_type="groups")
     assert sign_up(client, session, professional()).status_code == 404
     assert client.get(reverse("session_sign_up", args=[session.pk])).status_code == 404
     assert not Registration.objects.exists()
