@@ -71,14 +71,24 @@ coverage: $(VENV)/.dev ## Print the line coverage of the quick tests, by app (SU
 	@for app in $(APPS); do printf '%-12s %5s %%\n' $$app $$($(COVERAGE) --include="$$app/*"); done
 	@printf '%-12s %5s %%\n' total $$($(COVERAGE))
 
-.PHONY: check
-check: $(VENV)/.dev $(BIOME) ## Check style, types, import directions, missing migrations and deployment settings; needs npm
+.PHONY: check check-style check-scripts check-imports check-types check-django
+check: check-style check-scripts check-imports check-types check-django ## Check style, types, import directions, missing migrations and deployment settings; needs npm
+
+check-style: $(VENV)/.dev
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/djhtml --check templates cms/ops/jobs/templates
+
+check-scripts: $(BIOME)
 	$(BIOME) lint --error-on-warnings
+
+check-imports: $(VENV)/.dev
 	$(BIN)/lint-imports
+
+check-types: $(VENV)/.dev
 	$(TEST_ENV) $(BIN)/mypy
+
+check-django: $(VENV)/.dev
 	$(TEST_ENV) $(MANAGE) makemigrations --check --dry-run
 	.ci/check-deploy
 

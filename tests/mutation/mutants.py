@@ -15,6 +15,7 @@ from types import CodeType
 from tests.mutation.scope import SCOPE
 
 ROOT = Path(__file__).parents[2]
+#: Django is not set up yet. tests/project/test_configuration.py checks that these are the installed apps.
 PRODUCT_PACKAGES = {path.parent.name for path in ROOT.glob("*/__init__.py")} - {"benchmarks", "demo", "tests"}
 
 OPERATOR_SWAPS = {

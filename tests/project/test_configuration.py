@@ -39,7 +39,9 @@ def test_ruff_requires_a_message_for_every_kind_of_business_rule_error():
 
 def test_mypy_exempts_only_existing_modules_and_no_sensitive_one():
     """A name left behind by a deleted module would exempt the next module of that name."""
-    overrides = [override for override in TOOLS["mypy"]["overrides"] if override.get("ignore_errors")]
+    overrides = [
+        override for override in TOOLS["mypy"]["overrides"] if "follow_untyped_imports" not in override
+    ]
     names = [name for override in overrides for name in override["module"]]
     paths = [ROOT / name.removesuffix(".*").replace(".", "/") for name in names]
     assert [path for path in paths if not (path.is_dir() or path.with_suffix(".py").exists())] == []
