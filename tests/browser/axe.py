@@ -1,7 +1,7 @@
 """Accessibility checks with axe-core: WCAG 2.2 AA and axe's best practices.
 
 Axe takes longer than loading the page, so it sees each template once: a process remembers the shapes of the
-elements that have passed (shapes.js). Nothing is remembered of a faulty page, which fails wherever it is shown.
+elements that have passed (shapes.js). A faulty page is not remembered: it fails wherever it is shown.
 """
 
 from pathlib import Path

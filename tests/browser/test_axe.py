@@ -9,8 +9,8 @@ pytestmark = pytest.mark.browser
 PAGE = """<!doctype html><html lang="fr"><title>Essai</title><main><h1>Titre</h1><h2>Partie</h2>
 <p style="color: #000">Un</p><p style="color: #000">Deux</p><p style="color: #000">Trois</p>
 <label for="nom">Nom</label> <input id="nom" style="height: 30px">
-<p><button style="width: 30px; height: 30px">A</button><button style="width: 30px; height: 30px">B</button></p>
-<ul><li>Élément</li></ul>
+<p><button style="width: 30px; height: 30px">A</button><button style="width: 30px; height: 30px">B</button>
+</p><ul><li>Élément</li></ul>
 <nav aria-label="Pages"><a href="/">Suite</a></nav><nav aria-label="Années">2026</nav></main>"""
 #: {rule of axe: (text of the page, its faulty replacement)}
 FAULTS = {
