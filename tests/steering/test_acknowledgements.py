@@ -7,6 +7,7 @@ from steering.acknowledgements.services import AcknowledgementLink, send_acknowl
 from steering.models import Acknowledgement, AcknowledgementRound
 from tests import factories
 from tests.cms.backoffice.forms import get_actions, shown
+from tests.cms.documents.reading import read
 from tests.knowledge import making as knowing
 from tests.steering import making
 from tests.steering.test_agreements import later
@@ -32,6 +33,12 @@ def asked(director, site):
 
 def get_reading_link(name):
     return AcknowledgementLink(Acknowledgement.objects.get(person__emails__address__startswith=name)).path
+
+
+def test_procedure_has_a_summary_of_one_page(site, client):
+    procedure = knowing.published(site, family="procedure", title="Alerte")
+    assert f"{procedure.page.url}en-une-page/" in client.get(procedure.page.url).text
+    assert read(client.get(f"{procedure.page.url}en-une-page/").getvalue()).pages == 1
 
 
 def test_opening_link_does_not_confirm_and_only_unconfirmed_are_reminded(asked, client):

@@ -26,6 +26,23 @@ def test_project_requires_governing_body_group_and_lead(director):
     assert not Project.objects.exists()
 
 
+def test_public_evaluation_shows_its_evaluator_and_recommendations(director, site):
+    making.page(site.home)
+    form_data = {
+        "title": "Évaluation 2026",
+        "summary": "Le réseau.",
+        "evaluator": "Un cabinet",
+        "public": "on",
+    }
+    director.post("/admin/project/new/?nature=evaluation", form_data)
+    evaluation = Project.objects.get()
+    assert "Ajouter une recommandation" in director.get(evaluation.get_backoffice_url()).text
+    director.post(line(evaluation, "steps"), {"title": "Publier les délais"})
+    director.logout()
+    page = shown(director.get(f"/projets/{evaluation.pk}/"))
+    assert all(text in page for text in ("Un cabinet", "Publier les délais", "à faire"))
+
+
 def test_step_assignee_is_notified_once_then_when_late_unless_project_ended(director):
     review, anne = making.project(kind="relecture", title="Côlon"), factories.person(email="anne@chu.invalid")
     for _ in range(2):

@@ -41,6 +41,14 @@ def test_organisation_page_shows_its_account_to_those_who_see_invoices(staff_cli
     assert invoice.number not in shown(staff_client(Role.NEWSLETTER_MANAGER).get(url))
 
 
+def test_representative_has_nothing_to_pay_once_the_invoice_is_paid(client):
+    set_finance_settings()
+    clinic = OrganisationFactory()
+    pay(make_invoice(organisation=clinic))
+    client.force_login(make_representative(clinic))
+    assert "Vous n’avez rien à payer" in shown(client.get(reverse("espace_invoices")))
+
+
 def test_only_the_representative_sees_invoices_and_receipts(client):
     set_finance_settings()
     clinic = OrganisationFactory()

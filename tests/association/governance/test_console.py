@@ -23,6 +23,7 @@ from tests.association.governance.making import (
     opened,
     reload_meeting,
 )
+from tests.association.governance.screens import buttons
 from tests.association.governance.sitting import HTMX, console_url, post_check_in, read
 
 pytestmark = pytest.mark.django_db
@@ -137,6 +138,21 @@ def test_console_explains_quorum_reached_then_lost(secretary, meeting):
     left = get_participant(meeting, "Libéraux 1").pk
     page = read(secretary.post(console_url(meeting, "presence"), {"part": left}, headers=HTMX))
     assert "départ enregistré" in page and "Quorum non atteint" in page and "Il en manque 1" in page
+
+
+def test_departure_of_proxy_holder_loses_quorum_and_meeting_ends_without_it(secretary, meeting):
+    giver, holder = get_participant(meeting, "Hôpitaux 2"), get_participant(meeting, "Hôpitaux 1")
+    answers.record_answer(participant=holder, kind="present", via="link")
+    answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
+    assert "1 est présent et 1 est représenté" in read(secretary.get(console_url(meeting, "simulator")))
+    page = post_check_in(secretary, meeting, "hopitaux 1")
+    assert "Quorum atteint" in page and "1 est représenté" in page
+    opened(meeting)
+    page = read(secretary.post(console_url(meeting, "presence"), {"part": holder.pk}, headers=HTMX))
+    assert "Il en manque 2" in page and "1 pouvoir non compté" in page
+    assert 'name="carence"' in secretary.get(console_url(meeting, "ending")).text
+    secretary.post(console_url(meeting, "ending"), {"carence": "1"}, headers=HTMX)
+    assert "Établir le procès-verbal de carence" in buttons(secretary, meeting)
 
 
 def test_double_click_records_quorum_once(secretary, meeting):

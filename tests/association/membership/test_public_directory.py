@@ -131,6 +131,13 @@ def test_member_page_shows_details(client, site, colleges):
     assert '<a href="/adherents/">Adhérents</a>' in page
 
 
+def test_map_credits_the_public_register_that_a_member_comes_from(client, site, colleges):
+    register = registers.EUROSTAT_REGISTER_NAME
+    department, _ = make_territory()
+    add_member("Clinique d’essai", colleges[0], department, source=register, latitude=43.6, longitude=1.44)
+    assert "Eurostat" in client.get("/adherents/").text
+
+
 def test_staff_source_notes_are_not_public(client, site, colleges):
     note = "Mme Roux, au téléphone : FINESS à vérifier"
     organisation = add_member("Clinique d’essai", colleges[0], make_territory()[0], source=note)

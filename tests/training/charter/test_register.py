@@ -5,6 +5,7 @@ import io
 import re
 
 import pytest
+from django.utils.html import strip_tags
 
 from cms.site.search import index_rebuild
 from tests.shared_data import built_once
@@ -98,3 +99,18 @@ def test_the_charter_is_public_once_adopted(site, client):
 def test_yearly_share_is_computed_from_budgets(funded):
     meter = register.measure_dossiers(register.latest_versions(register.get_dossiers()))
     assert (meter.budget, meter.industry, meter.share) == (20_000, 1000, 5)
+
+
+def test_register_shows_company_funding_and_total_budget(funded, client):
+    assert "1\u202f000,00 € sur 20\u202f000,00 €" in client.get("/financements/").text
+
+
+def test_course_page_keeps_the_signed_funding_until_the_amendment_is_published(site, client):
+    course = making.course()
+    making.online(course)
+    making.line(course, making.funder(), 4000)
+    assert "Aucun financement industriel." in client.get(f"/formations/{course.slug}/").text
+    making.published_again(course)
+    page = strip_tags(client.get(f"/formations/{course.slug}/").text)
+    assert "financent cette formation à hauteur de 40" in page
+    assert "Lire le dossier de financement signé" in page

@@ -6,6 +6,7 @@ from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as some
 
+from tests.cms.backoffice.forms import edit_data
 from tests.queries import CapturedQueries
 from tests.training import making
 from training.quality import board
@@ -116,6 +117,16 @@ def test_board_stays_within_query_budget_and_can_be_exported(manager, site, cour
 
 
 @pytest.mark.django_db
+def test_missing_house_rules_are_added_from_the_board(manager, site, course):
+    def get_links():
+        return [url for sentence, url in line(9).gaps if "Aucun règlement intérieur" in sentence]
+
+    [url] = get_links()
+    file = SimpleUploadedFile("reglement.pdf", b"%PDF-1.4 reglement")
+    manager.post(url, edit_data(manager, url, title="Règlement intérieur", file=file))
+    assert get_links() == []
+
+
 def test_house_rules_are_available_by_url_while_in_use(client):
     document = WelcomeDocument.objects.create(kind="rules", title="Règlement intérieur")
     document.file.save("x.pdf", SimpleUploadedFile("x.pdf", b"%PDF-1.4 regles"))
