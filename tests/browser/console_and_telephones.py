@@ -4,21 +4,13 @@ import re
 
 from playwright.sync_api import expect
 
-from tests.association.governance.coming_in import create_account_for
-from tests.association.governance.making import get_participant
 from tests.association.governance.screens import meeting_action_url
 from tests.association.governance.sitting import console_url
-from tests.browser.conftest import sign_in
 
 #: Milliseconds. The console and the phones poll every few seconds, on a machine that may be busy.
 POLL_TIMEOUT_MS = 20_000
 #: The console's status message.
 CONSOLE_STATUS = "#console-said"
-
-
-def sign_in_representative(page, meeting, name):
-    """Sign the page in to Mon espace as the representative of a member."""
-    return sign_in(page, create_account_for(get_participant(meeting, name).person), "/espace/$")
 
 
 def expect_console_status(page, text):

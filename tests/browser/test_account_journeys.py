@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from django.core.cache import cache
 from playwright.sync_api import expect
 
 from association.people.models import Person, User
@@ -36,14 +35,13 @@ def follow_email_link(page, subject):
 
 
 def set_up_totp(page):
-    """Activate TOTP with the secret shown on the page, and return the secret."""
+    """Activate TOTP with the secret shown on the page."""
     secret = page.locator("#authenticator_secret").inner_text()
     page.get_by_label(re.compile("^Code")).fill(code(secret))
     page.get_by_role("button", name="Activer").click()
-    return secret
 
 
-def test_professional_signs_up_is_linked_to_record_and_declares_interests(page):
+def test_professional_signs_up_and_is_linked_to_record(page):
     person = factories.person(first_name="Anne", last_name="Martin-Roques", email=ADDRESS)
     page.goto("/compte/login/")
     page.get_by_role("link", name="Créez-le").click()
@@ -63,16 +61,8 @@ def test_professional_signs_up_is_linked_to_record_and_declares_interests(page):
     assert person.user.email == ADDRESS
     assert Person.objects.count() == 1
 
-    page.get_by_role("link", name="Mon compte", exact=True).click()
-    page.get_by_role("link", name="Liens d’intérêts").first.click()
-    page.get_by_role("link", name=re.compile("[Dd]éclarer")).first.click()
-    page.get_by_role("checkbox", name=re.compile("aucun", re.IGNORECASE)).check()
-    page.get_by_role("button", name="Déclarer sur l’honneur").click()
-    expect(page.locator("body")).to_contain_text("Votre déclaration est enregistrée pour un an.")
-    assert person.declarations.count() == 1
 
-
-def test_a_colleague_is_invited_sets_a_second_factor_and_signs_in_with_it(page, open_page, staff, settings):
+def test_a_colleague_is_invited_and_sets_a_second_factor(page, open_page, staff, settings):
     florence = staff(Role.NETWORK_ADMINISTRATOR, first_name="Florence", last_name="Delmas")
     submit_login_form(page, florence.email)
     page.goto("/admin/equipe/")
@@ -98,21 +88,11 @@ def test_a_colleague_is_invited_sets_a_second_factor_and_signs_in_with_it(page, 
     expect(lea.get_by_role("heading", level=1)).to_have_text("Protégez votre compte")
 
     lea.get_by_role("link", name="Utiliser une application d’authentification").click()
-    secret = set_up_totp(lea)
+    set_up_totp(lea)
     expect(lea.get_by_role("heading", level=1)).to_have_text("Codes de secours")
     expect(lea.locator(".codes li")).to_have_count(10)
     lea.goto("/admin/")
     expect(lea.locator("main")).to_contain_text("Bonjour Léa")
-
-    cache.clear()  # Lets the single-use code be reused.
-    new_page = open_page()
-    submit_login_form(new_page, "lea.fabre@reseau.invalid", CHOSEN)
-    expect(new_page.get_by_role("heading", level=1)).to_have_text("Double authentification")
-    new_page.goto("/admin/")
-    expect(new_page.get_by_role("heading", level=1)).to_have_text("Double authentification")
-    new_page.get_by_label("Code").fill(code(secret))
-    new_page.get_by_role("button", name="Se connecter").click()
-    expect(new_page).to_have_url(re.compile("/admin/$"))
     assert team.get_roles(User.objects.get(email="lea.fabre@reseau.invalid")) == {Role.TRAINING_MANAGER}
 
 

@@ -24,11 +24,12 @@ def records(live_server):
 def screen_urls(records):
     organisation = records["member"].organisation
     yield "/admin/"
-    for name in ("organisation", "membership", "college", "foundingtext", "partnership", "organisationtype"):
+    # One list, history and action form stand for those that have the same template and kinds of field.
+    for name in ("organisation", "membership", "college"):
         yield reverse(f"{name}:index")
     for view in ("inspect", "edit", "history", "note"):
         yield reverse(f"organisation:{view}", args=[organisation.pk])
-    for view in ("history", "sign", "suspend", "exclude", "merge", "change-college"):
+    for view in ("sign", "exclude", "merge"):
         yield reverse(f"membership:{view}", args=[records["member"].pk])
     yield reverse("membership:admit", args=[records["candidate"].pk])
     yield reverse("membership:add")
@@ -91,17 +92,6 @@ def test_organisation_chooser_ignores_accents(enter, records):
     page.get_by_role("button", name="Enregistrer une candidature").click()
     expect(page.get_by_text("la candidature est enregistrée")).to_be_visible()
     assert Organisation.objects.get(display_name="Hôpital Saint-Éloi").memberships.count() == 1
-
-
-def test_a_contact_is_added_to_an_organisation(enter, records):
-    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
-    organisation = records["member"].organisation
-    page.goto(reverse("organisation:edit", args=[organisation.pk]))
-    page.locator("#id_contacts-ADD").click()
-    page.get_by_label("Service ou fonction").fill("Secrétariat")
-    page.get_by_role("button", name="Enregistrer", exact=True).click()
-    expect(page.get_by_text("Modifications enregistrées")).to_be_visible()
-    assert organisation.contacts.get().label == "Secrétariat"
 
 
 def test_sections_of_new_site_are_created_in_one_step(enter, sound):

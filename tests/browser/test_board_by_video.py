@@ -1,6 +1,7 @@
 """Browser test of a board that meets by video and votes from its convocations, without any account."""
 
 import pytest
+from django.test import Client
 from playwright.sync_api import expect
 
 from association.governance.meetings.services import agendas, attendance, convocation, opening_and_closing
@@ -10,13 +11,14 @@ from tests import factories
 from tests.association.governance import making
 from tests.association.governance.coming_in import link
 from tests.association.governance.sitting import console_url
+from tests.association.governance.test_telephone_votes import vote_form_data
 from tests.association.governance.voting import resolution
 from tests.browser.conftest import NARROW
 from tests.browser.console_and_telephones import POLL_TIMEOUT_MS, expect_console_status, open_vote
 from tests.public_site import make_site
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
-CHOICES = {"ana@conseil.invalid": "Pour", "bob@conseil.invalid": "Pour", "cleo@conseil.invalid": "Contre"}
+EMAILS = ["ana@conseil.invalid", "bob@conseil.invalid", "cleo@conseil.invalid"]
 
 
 @pytest.fixture
@@ -25,7 +27,7 @@ def meeting(live_server):
     make_site()
     board = making.bodies()[Body.Kind.BOARD]
     RuleSet.objects.filter(body=board).update(remote_attendance=True, remote_voting=True)
-    for number, email in enumerate(CHOICES, 1):
+    for number, email in enumerate(EMAILS, 1):
         making.mandate(making.seat(board, f"Siège {number}"), factories.person(email=email))
     meeting = making.create_draft_meeting(
         board, mode=Meeting.Mode.REMOTE, place="", link="https://visio.invalid/conseil"
@@ -41,19 +43,20 @@ def meeting(live_server):
 
 
 def test_board_votes_by_video_from_personal_links(meeting, enter, open_page, sound):
-    phones = {email: open_page(NARROW) for email in CHOICES}
-    for email, phone in phones.items():
-        phone.goto(link(email))
-        phone.get_by_role("link", name="Voter").click()
-        expect(phone.get_by_text("Aucun vote n’est ouvert")).to_be_visible()
+    phone = open_page(NARROW)
+    phone.goto(link(EMAILS[0]))
+    phone.get_by_role("link", name="Voter").click()
+    expect(phone.get_by_text("Aucun vote n’est ouvert")).to_be_visible()
 
     secretary = enter(Role.GOVERNANCE_SECRETARY)
     secretary.goto(console_url(meeting))
     open_vote(secretary, "Secret, par téléphone")
-    for email, phone in phones.items():
-        phone.get_by_label(CHOICES[email], exact=True).check(timeout=POLL_TIMEOUT_MS)
-        phone.get_by_role("button", name="Voter").click()
-        expect(phone.get_by_text("Votre vote est enregistré")).to_be_visible()
+    phone.get_by_label("Contre", exact=True).check(timeout=POLL_TIMEOUT_MS)
+    phone.get_by_role("button", name="Voter").click()
+    expect(phone.get_by_text("Votre vote est enregistré")).to_be_visible()
+    for email in EMAILS[1:]:
+        voter, path = Client(), f"{link(email)}voter/"
+        voter.post(path, vote_form_data(voter, "for", path))
 
     expect(secretary.get_by_text("3 sur 3 votants ont voté")).to_be_visible(timeout=POLL_TIMEOUT_MS)
     secretary.get_by_role("button", name="Clore le vote par téléphone").click()

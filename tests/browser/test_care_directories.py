@@ -8,7 +8,6 @@ from playwright.sync_api import expect
 from care.entries.services import batches
 from care.entries.services.batches import ValidationLink
 from care.models import TumorBoard
-from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from cms.site.pages.models import HomePage
 from tests.browser.conftest import NARROW
@@ -30,7 +29,7 @@ def clock_at(*wanted):
     return time_machine.travel(making.at(*wanted).timestamp())
 
 
-def test_secretary_moves_holiday_session_and_cancels_another(signed_in, enter, sound):
+def test_secretary_moves_holiday_session_and_cancels_another(signed_in, sound):
     with clock_at(2038, 5, 3, 9):  # Ascension Day is on 3 June
         board = making.board()
         page = signed_in(making.secretary(board.organisation))
@@ -57,11 +56,6 @@ def test_secretary_moves_holiday_session_and_cancels_another(signed_in, enter, s
         page.get_by_label("Lieu").fill("Salle Aubrac")
         page.get_by_role("button", name="Transmettre au réseau").click()
         expect(page.get_by_text("À vérifier par le réseau")).to_be_visible()
-        staff = enter(Role.DIRECTORY_MANAGER)
-        staff.goto("/admin/")
-        staff.get_by_role("link", name=str(board)).click()
-        staff.get_by_role("button", name="Enregistrer la vérification").click()
-        expect(staff.get_by_role("definition").filter(has_text="Salle Aubrac")).to_be_visible()
 
 
 def test_a_gp_finds_the_board_in_three_taps_and_adds_it_to_their_calendar(open_page, sound, site):

@@ -22,8 +22,6 @@ def test_member_replies_gives_proxy_and_checks_in(open_page, sound):
     path = get_convocation_link(meeting, "Hôpitaux 1")
     page = open_page(NARROW)
     page.goto(path)
-    sound(page)
-    page.set_viewport_size(NARROW)
     page.get_by_role("button", name="Je viens", exact=True).click()
     expect(page.get_by_text("Votre réponse est enregistrée")).to_be_visible()
 

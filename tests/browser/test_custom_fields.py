@@ -5,14 +5,13 @@ from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.browser.conftest import sign_in
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
-def test_field_and_tag_are_created_and_used(open_page, staff, sound):
+def test_field_and_tag_are_created_and_used(enter, sound):
     hospital, _ = factories.OrganisationFactory(), factories.OrganisationFactory()
-    page = sign_in(open_page(), staff(Role.MEMBERSHIP_ADMINISTRATOR), "/admin/$")
+    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
     main, save = page.locator("main"), page.get_by_role("button", name="Enregistrer", exact=True)
     page.goto("/admin/customfield/new/")
     page.get_by_role("textbox", name="Nom").fill("GHT")

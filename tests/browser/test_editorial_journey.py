@@ -7,22 +7,11 @@ from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NewsPage
-from tests.browser.conftest import NARROW, fill_page_title, sign_in
+from tests.browser.conftest import NARROW, fill_page_title
 from tests.cms.mail.reading import link_in, mailed
 from tests.public_site import picture
 
 pytestmark = pytest.mark.browser
-
-
-@pytest.fixture
-def enter(open_page, staff):
-    """Return enter(role, email), which opens the back office as a user with that role."""
-
-    def make(role, email, **fields):
-        user = staff(role, email=email, **fields)
-        return sign_in(open_page(), user, "/admin/$")
-
-    return make
 
 
 def more_actions(page):
@@ -31,7 +20,7 @@ def more_actions(page):
 
 def test_draft_is_autosaved(site, enter, settings):
     settings.WAGTAIL_AUTOSAVE_INTERVAL = 500
-    officer = enter(Role.COMMUNICATION_OFFICER, "anais@reseau.invalid")
+    officer = enter(Role.COMMUNICATION_OFFICER)
     officer.goto(f"/admin/pages/add/pages/newspage/{site.news.pk}/")
     officer.get_by_role("textbox", name="Titre").first.fill("Une maison des patients à Revel")
     for _ in range(60):  # Autosave misses text typed before the page's scripts are ready.
@@ -42,15 +31,13 @@ def test_draft_is_autosaved(site, enter, settings):
     assert NewsPage.objects.get(draft_title="Une maison des patients à Revel").live is False
 
 
-def test_article_is_written_reviewed_and_published(site, enter, open_page, settings):
+def test_article_is_written_reviewed_and_published(site, signed_in, staff, open_page, settings):
     settings.WAGTAIL_AUTOSAVE_INTERVAL = (
         0  # Disabled: whether it fires before the form is submitted depends on the machine's speed.
     )
     picture("Le hall de la clinique")
-    officer = enter(
-        Role.COMMUNICATION_OFFICER, "anais@reseau.invalid", first_name="Anaïs", last_name="Mazars"
-    )
-    editor = enter(Role.EDITOR_IN_CHIEF, "aline@reseau.invalid", first_name="Aline")
+    officer = signed_in(staff(Role.COMMUNICATION_OFFICER, email="anais@reseau.invalid"))
+    editor = signed_in(staff(Role.EDITOR_IN_CHIEF, email="aline@reseau.invalid"))
 
     officer.goto(f"/admin/pages/add/pages/newspage/{site.news.pk}/")
     fill_page_title(officer, "Une maison des patients à Revel")
@@ -66,12 +53,12 @@ def test_article_is_written_reviewed_and_published(site, enter, open_page, setti
     officer.get_by_role("button", name=re.compile("Soumettre")).first.click()
     expect(officer.locator(".messages")).to_contain_text("soumise")
 
-    visitor, returning_visitor = open_page(NARROW), open_page()
+    visitor = open_page(NARROW)
     visitor.goto("/")
     expect(visitor.get_by_text("Une maison des patients à Revel")).to_have_count(0)
-    etags = {path: returning_visitor.request.get(path).headers["etag"] for path in ("/", "/actualites/")}
+    etags = {path: visitor.request.get(path).headers["etag"] for path in ("/", "/actualites/")}
     for path, etag in etags.items():
-        assert returning_visitor.request.get(path, headers={"If-None-Match": etag}).status == 304
+        assert visitor.request.get(path, headers={"If-None-Match": etag}).status == 304
 
     news = NewsPage.objects.get(draft_title="Une maison des patients à Revel")
     (review_email,) = mailed("aline@reseau.invalid")
@@ -83,7 +70,7 @@ def test_article_is_written_reviewed_and_published(site, enter, open_page, setti
     expect(editor.locator(".messages")).to_contain_text("La page est approuvée et publiée.")
 
     for path, etag in etags.items():
-        response = returning_visitor.request.get(path, headers={"If-None-Match": etag})
+        response = visitor.request.get(path, headers={"If-None-Match": etag})
         assert (response.status, "Une maison des patients à Revel" in response.text()) == (200, True)
     visitor.goto("/")
     visitor.get_by_role("link", name="Une maison des patients à Revel").click()

@@ -19,10 +19,9 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 WORDS = "Anesthésiologie-réanimation-et-médecine-périopératoire-de-l’établissement"
 LONG = f"{WORDS}{WORDS}"[:80]
-PAGES = (
-    "espace_home", "espace_profile", "espace_profile_edit", "espace_email_add", "espace_organisation_find",
-    "espace_consents", "espace_declarations", "espace_declare", "espace_public_profile",
-)  # fmt: skip
+#: These pages say something else when there is nothing to list.
+LISTS = ("espace_home", "espace_profile", "espace_consents", "espace_declarations", "espace_public_profile")
+FORMS = ("espace_profile_edit", "espace_email_add", "espace_declare")
 
 
 def newcomer():
@@ -69,16 +68,14 @@ def veteran():
 
 
 def screen_urls(known):
-    yield from map(reverse, PAGES)
+    yield from map(reverse, LISTS + FORMS)
     yield reverse("espace_organisation_find") + "?q=centre"
     yield reverse("espace_email_prove", args=["jeton"])
-    for current_affiliation in known.affiliations.filter(end_on=None):
-        yield reverse("espace_affiliation_end", args=[current_affiliation.pk])
-        yield reverse("espace_affiliation_begin", args=[current_affiliation.organisation_id])
-    for declaration in known.declarations.all():
-        yield reverse("espace_declaration", args=[declaration.pk])
-    if hasattr(known, "public_profile"):
-        yield reverse("public_profile", args=[known.public_profile.slug])
+    current_affiliation = known.affiliations.get(main=True)
+    yield reverse("espace_affiliation_end", args=[current_affiliation.pk])
+    yield reverse("espace_affiliation_begin", args=[current_affiliation.organisation_id])
+    yield reverse("espace_declaration", args=[known.declarations.first().pk])
+    yield reverse("public_profile", args=[known.public_profile.slug])
 
 
 @pytest.mark.parametrize("persona", [newcomer, veteran])
@@ -87,7 +84,7 @@ def test_every_page_is_accessible_and_fits_the_screen(signed_in, defects_at_both
     professional = persona()
     page = signed_in(professional.user)
     problems = []
-    for url in screen_urls(professional):
+    for url in screen_urls(professional) if persona is veteran else map(reverse, LISTS):
         page.goto(url)
         problems += defects_at_both_widths(page, fits=True)
     assert problems == []
@@ -96,17 +93,19 @@ def test_every_page_is_accessible_and_fits_the_screen(signed_in, defects_at_both
 def test_back_office_person_screens_are_accessible(enter, defects_at_both_widths):
     professional = veteran()
     page = enter(Role.NETWORK_ADMINISTRATOR)
-    actions = ("affilier", "ajouter-adresse", "retirer-adresse", "confirmer", "consentement", "declaration")
+    # The other actions use the same form as these, with fewer kinds of field.
+    actions = ("affilier", "consentement", "declaration")
     declaration = professional.declarations.first()
     problems = []
     for url in (
         reverse("person:index"), reverse("person:add"), reverse("person:inspect", args=[professional.pk]),
-        reverse("declarations"), reverse("declaration_read", args=[declaration.pk]), reverse("rpps_search"),
+        reverse("declarations"), reverse("rpps_search"),
         reverse("rpps_file"), *(reverse(f"person:{action}", args=[professional.pk]) for action in actions),
     ):  # fmt: skip
         page.goto(url)
         problems += defects_at_both_widths(page)
     page.goto(reverse("declaration_read", args=[declaration.pk]))
+    problems += defects_at_both_widths(page)
     page.get_by_label("Motif de la consultation").fill("Relecture du référentiel")
     page.get_by_role("button", name="Consulter").click()
     expect(page.get_by_text("Votre consultation est enregistrée")).to_be_visible()

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from wagtail.contrib.forms.models import FormSubmission
 
 from cms.site.pages.models import FormField, FormPage, StandardPage
-from tests.browser.conftest import NARROW, WIDE
+from tests.browser.conftest import NARROW
 from tests.cms.site.pages.test_form_pages import FIELDS
 from tests.public_site import add, make_site, publish
 
@@ -38,9 +38,8 @@ def leave_time_to_read(page):
     page.wait_for_timeout(3200)
 
 
-@pytest.mark.parametrize("viewport", [WIDE, NARROW], ids=["wide", "narrow"])
-def test_visitor_opens_and_submits_form_inline(open_page, form, defects, viewport):
-    page = open_page(viewport)
+def test_visitor_opens_and_submits_form_inline(open_page, form, sound):
+    page = open_page(NARROW)
     page.goto(PAGE)
     assert page.context.cookies() == []
     buttons = page.get_by_role("link", name="Remplir le formulaire")
@@ -49,8 +48,7 @@ def test_visitor_opens_and_submits_form_inline(open_page, form, defects, viewpor
     expect(first.get_by_label("Nom")).to_be_focused()
     buttons.click()  # Only the second form's button remains.
     expect(page.get_by_role("form", name="Ou écrivez-nous d’ici")).to_be_visible()
-    assert defects(page) == []
-    assert page.evaluate("document.documentElement.scrollWidth") <= viewport["width"]
+    sound(page, fits=True)
     assert page.url.endswith(PAGE)
     fill_in(first)
     leave_time_to_read(page)
@@ -59,22 +57,7 @@ def test_visitor_opens_and_submits_form_inline(open_page, form, defects, viewpor
     assert FormSubmission.objects.get().form_data["Nom"] == "Camille Exemple"
 
 
-def test_invalid_submission_shows_form_page_with_input_kept(open_page, form):
-    page = open_page()
-    page.goto(PAGE)
-    page.get_by_role("link", name="Remplir le formulaire").last.click()
-    inline_form = page.get_by_role("form", name="Ou écrivez-nous d’ici")
-    fill_in(inline_form)
-    inline_form.locator("textarea").first.fill("   ")
-    leave_time_to_read(page)
-    inline_form.get_by_role("button", name="Envoyer").click()
-    expect(page.get_by_role("alert")).to_contain_text("1 champ à corriger")
-    expect(page.get_by_role("alert")).to_be_focused()
-    expect(page.get_by_label("Nom")).to_have_value("Camille Exemple")
-    assert page.url.endswith("/nous-ecrire/")
-
-
-def test_missing_fields_are_reported_inline(open_page, form):
+def test_missing_field_is_reported_inline_and_invalid_one_on_the_form_page(open_page, form):
     page = open_page()
     page.goto(PAGE)
     page.get_by_role("link", name="Remplir le formulaire").last.click()
@@ -83,6 +66,15 @@ def test_missing_fields_are_reported_inline(open_page, form):
     inline_form.get_by_role("button", name="Envoyer").click()
     assert page.evaluate("document.activeElement.matches(':invalid')")
     assert page.url.endswith(PAGE)
+
+    fill_in(inline_form)
+    inline_form.locator("textarea").first.fill("   ")
+    leave_time_to_read(page)
+    inline_form.get_by_role("button", name="Envoyer").click()
+    expect(page.get_by_role("alert")).to_contain_text("1 champ à corriger")
+    expect(page.get_by_role("alert")).to_be_focused()
+    expect(page.get_by_label("Nom")).to_have_value("Camille Exemple")
+    assert page.url.endswith("/nous-ecrire/")
 
 
 def test_button_links_to_form_page_without_javascript(open_page, form):

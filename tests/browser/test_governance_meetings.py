@@ -1,11 +1,23 @@
 """Browser tests of the meeting screens: accessibility at any width, and the agenda without JavaScript."""
 
 import pytest
+from django.urls import reverse
 from playwright.sync_api import expect
 
 from association.governance.meetings.services import answers, convocation, opening_and_closing
+from association.governance.models import Body
 from cms.backoffice.roles import Role
-from tests.association.governance.making import assembly, create_draft_meeting, get_participant, opened
+from tests import factories
+from tests.association.governance.making import (
+    assembly,
+    bodies,
+    create_draft_meeting,
+    get_participant,
+    mandate,
+    move_start_to_now,
+    opened,
+    seat,
+)
 from tests.association.governance.screens import meeting_action_url
 
 SECRETARY = Role.GOVERNANCE_SECRETARY
@@ -49,3 +61,19 @@ def test_agenda_is_reordered_without_javascript(enter):
     )
     page.get_by_role("button", name="Joindre", exact=True).first.click()
     expect(page.get_by_role("link", name="Rapport", exact=True)).to_be_visible()
+
+
+def test_declaration_of_new_treasurer_to_prefecture_is_accessible(enter, sound):
+    all_bodies = bodies()
+    treasury = seat(all_bodies[Body.Kind.EXECUTIVE_BOARD], "Trésorerie", office="treasurer")
+    mandate(treasury, factories.person(), start_on=factories.today())
+    meeting = move_start_to_now(create_draft_meeting(all_bodies[Body.Kind.BOARD]))
+    item = meeting.items.create(title="Élection", kind="election")
+    election = item.resolutions.create(text="Élection du trésorier", kind="election", state="proclaimed")
+    election.seats.add(treasury)
+    page = enter(SECRETARY)
+    page.goto(reverse("prefecturedeclaration:add"))
+    expect(page.get_by_role("link", name="Extrait du procès-verbal")).to_be_visible()
+    sound(page)
+    page.get_by_role("link", name="Compléter les coordonnées").click()
+    sound(page)

@@ -13,7 +13,7 @@ from cms.mail.models import Message
 from tests import factories
 from tests.association.groups.conftest import account
 from tests.association.groups.doing import in_days, moved_back, planned
-from tests.browser.conftest import NARROW, WIDE, sign_in
+from tests.browser.conftest import NARROW, WIDE
 from tests.public_site import make_site
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -43,8 +43,8 @@ def expand_all_details(page):
     page.evaluate("document.querySelectorAll('details').forEach((one) => { one.open = true; })")
 
 
-def test_lead_runs_meeting_from_preparation_to_minutes(open_page, group, sound, tmp_path):
-    lead_page = sign_in(open_page(), get_user(group, "lead"), "/espace/")
+def test_lead_runs_meeting_from_preparation_to_minutes(signed_in, group, sound, tmp_path):
+    lead_page = signed_in(get_user(group, "lead"))
     main = lead_page.locator("main")
     lead_page.goto("/espace/")
     lead_page.get_by_role("link", name="Mes groupes").click()
@@ -74,7 +74,7 @@ def test_lead_runs_meeting_from_preparation_to_minutes(open_page, group, sound, 
     lead_page.get_by_role("button", name="Convoquer").click()
     expect(lead_page.locator(".messages")).to_contain_text("La réunion est convoquée")
 
-    member_page = sign_in(open_page(), get_user(group, "member"), "/espace/")
+    member_page = signed_in(get_user(group, "member"))
     member_page.goto("/espace/")
     expect(member_page.locator("main")).to_contain_text("Réunion de printemps")
     member_page.get_by_role("link", name="Répondre").click()
@@ -116,25 +116,10 @@ def test_lead_runs_meeting_from_preparation_to_minutes(open_page, group, sound, 
     assert Path(download.value.path()).read_bytes() == pdf_path.read_bytes()
 
 
-def test_lead_manages_group_between_meetings_on_mobile(open_page, group, sound, tmp_path):
-    lead_page = sign_in(open_page(viewport=NARROW, javascript=True), get_user(group, "lead"), "/espace/")
+def test_lead_adds_and_removes_members_on_mobile(signed_in, group, sound):
+    lead_page = signed_in(get_user(group, "lead"), NARROW)
     lead_page.goto("/espace/groupes/sein/animer/")
     messages = lead_page.locator(".messages")
-    lead_page.get_by_role("link", name="Actions", exact=True).click()
-    lead_page.get_by_text("Attribuer une action").click()
-    lead_page.get_by_label("Action à réaliser").fill("Relire le référentiel")
-    lead_page.get_by_label("Responsable").select_option(label="Marc Petit")
-    lead_page.get_by_label("Échéance").fill((timezone.localdate() + timedelta(days=7)).isoformat())
-    lead_page.get_by_role("button", name="Attribuer l’action").click()
-    expect(messages).to_contain_text("L’action est enregistrée")
-    note = tmp_path / "note.pdf"
-    note.write_bytes(b"%PDF-1.7 une note")
-    lead_page.locator(".lead-nav").get_by_role("link", name="Documents").click()
-    lead_page.get_by_text("Déposer un document").first.click()
-    lead_page.get_by_label("Titre", exact=True).fill("Note de cadrage")
-    lead_page.get_by_label("Fichier").set_input_files(note)
-    lead_page.get_by_role("button", name="Déposer le document").click()
-    expect(messages).to_contain_text("Le document est ajouté")
     lead_page.locator(".lead-nav").get_by_role("link", name="Membres").click()
     lead_page.get_by_text("Ajouter un membre").click()
     lead_page.get_by_label("Adresse e-mail ou n° RPPS").last.fill("inconnu@essais.invalid")
@@ -152,8 +137,8 @@ def test_lead_manages_group_between_meetings_on_mobile(open_page, group, sound, 
     expect(messages).to_contain_text("Marc Petit quitte le groupe")
 
 
-def test_date_poll_runs_from_email_to_draft_meeting_on_mobile(open_page, group, sound):
-    lead_page = sign_in(open_page(viewport=NARROW), get_user(group, "lead"), "/espace/")
+def test_date_poll_runs_from_email_to_draft_meeting_on_mobile(signed_in, open_page, group, sound):
+    lead_page = signed_in(get_user(group, "lead"), NARROW)
     lead_page.goto("/espace/groupes/sein/animer/")
     lead_page.get_by_role("link", name="Proposer des dates").click()
     values = {"Objet": "Rentrée", "Date 1": in_days(9), "Début 1": "18:00", "Fin 1": "19:30"}
@@ -179,11 +164,11 @@ def test_date_poll_runs_from_email_to_draft_meeting_on_mobile(open_page, group, 
     assert GroupMeeting.objects.get().day == in_days(10)
 
 
-def test_lead_page_of_large_group_stays_short_on_mobile(open_page, group):
+def test_lead_page_of_large_group_stays_short_on_mobile(signed_in, group):
     for _ in range(25):
         factories.group_role(group)
     moved_back(planned(group))
-    page = sign_in(open_page(viewport=NARROW), get_user(group, "lead"), "/espace/")
+    page = signed_in(get_user(group, "lead"), NARROW)
     for tab, max_height in (("prochaine", 2000), ("membre", 5000), ("derniere", 6000)):
         page.goto(f"/espace/groupes/sein/animer/?onglet={tab}")
         assert page.locator("main").bounding_box()["height"] < max_height, tab

@@ -1,4 +1,4 @@
-"""Browser test of a guideline from draft to publication, blocked once by a missing interest declaration."""
+"""Browser test of a guideline from its external review to its publication and a reader's feedback."""
 
 import re
 
@@ -6,8 +6,9 @@ import pytest
 from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
+from knowledge.guidelines.services import reviews
 from tests import factories
-from tests.browser.conftest import NARROW, WIDE, sign_in
+from tests.browser.conftest import NARROW
 from tests.knowledge import making
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -28,39 +29,33 @@ def choose_person(page, name):
     expect(page.get_by_text(name).first).to_be_visible()
 
 
-def test_an_editor_publishes_a_guideline(open_page, site, staff, defects):
+def test_an_editor_publishes_a_guideline(open_page, site, enter, defects):
     undeclared_author = making.author(declared=False, first_name="Lise", last_name="Oubli")
     guideline = making.draft(site, authors=[undeclared_author], title="Cancer du côlon")
-    factories.person(first_name="Relectrice", last_name="Interne", email="interne@exemple.invalid")
+    reviews.submit(lifecycle=guideline)
+    review = reviews.request_review(lifecycle=guideline, stage="internal", person=factories.person())
+    reviews.record_review_answer(lifecycle=guideline, review=review, answer="favourable")
+    reviews.close_review(lifecycle=guideline)
     factories.person(first_name="Relectrice", last_name="Externe")  # She has no e-mail address.
-    page = sign_in(open_page(WIDE), staff(Role.EDITOR_IN_CHIEF), "/admin/")
+    page = enter(Role.EDITOR_IN_CHIEF)
     page.goto(guideline.get_backoffice_url())
     expect(page.locator("main")).to_contain_text("Lise Oubli n’a pas de déclaration d’intérêts à jour.")
 
-    open_action(page, "Soumettre à la relecture")
-    confirm(page, "Soumettre à la relecture")
-    for stage, name in (
-        ("Relecture interne", "Relectrice Interne"),
-        ("Relecture externe", "Relectrice Externe"),
-    ):
-        open_action(page, "Demander une relecture")
-        page.get_by_label("Relecture", exact=False).first.select_option(label=stage)
-        choose_person(page, name)
-        if name == "Relectrice Externe":
-            confirm(page, "Demander une relecture")
-            expect(page.get_by_role("alert")).to_contain_text("n’a pas d’adresse e-mail")
-            page.get_by_label("Lui envoyer un e-mail").uncheck()
-        confirm(page, "Demander une relecture")
-        open_action(page, "Enregistrer l’avis d’un relecteur")
-        page.locator("select[name=review]").select_option(index=1)
-        confirm(page, "Enregistrer l’avis d’un relecteur")
-        open_action(page, "Clore la relecture")
-        confirm(page, "Clore la relecture")
+    open_action(page, "Demander une relecture")
+    page.get_by_label("Relecture", exact=False).first.select_option(label="Relecture externe")
+    choose_person(page, "Relectrice Externe")
+    confirm(page, "Demander une relecture")
+    expect(page.get_by_role("alert")).to_contain_text("n’a pas d’adresse e-mail")
+    page.get_by_label("Lui envoyer un e-mail").uncheck()
+    confirm(page, "Demander une relecture")
+    open_action(page, "Enregistrer l’avis d’un relecteur")
+    page.locator("select[name=review]").select_option(index=1)
+    confirm(page, "Enregistrer l’avis d’un relecteur")
+    open_action(page, "Clore la relecture")
+    confirm(page, "Clore la relecture")
 
     open_action(page, "Valider")
     page.get_by_label("Instance de validation").fill("Conseil scientifique d’essai")
-    confirm(page, "Valider")
-    expect(page.get_by_role("alert")).to_contain_text("Lise Oubli n’a pas de déclaration d’intérêts à jour.")
     making.declare_interests(person=undeclared_author, nothing_to_declare=True, source="paper")
     confirm(page, "Valider")
     open_action(page, "Publier")

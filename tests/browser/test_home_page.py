@@ -7,16 +7,16 @@ from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
 from cms.site.pages.models import ImageCredit
-from tests.browser.conftest import NARROW, WIDE, sign_in
+from tests.browser.conftest import NARROW, WIDE
 from tests.public_site import picture
 from tests.section_blocks import compose
 
 pytestmark = pytest.mark.browser
 
 
-def test_banner_is_added_moved_previewed_and_published(site, open_page, staff, settings):
+def test_banner_is_added_moved_previewed_and_published(site, enter, settings):
     settings.WAGTAIL_AUTOSAVE_INTERVAL = 0
-    editor = sign_in(open_page(), staff(Role.EDITOR_IN_CHIEF), "/admin/$")
+    editor = enter(Role.EDITOR_IN_CHIEF)
     editor.goto(f"/admin/pages/{site.home.pk}/edit/")
     editor.get_by_role("button", name=re.compile("Insérer un bloc|Ajouter un bloc")).nth(1).click()
     editor.get_by_role("option", name="Bannière").click()

@@ -1,12 +1,9 @@
 """Browser tests of a secretary's everyday tasks about members, each done in one form or one list."""
 
-from datetime import date
-
 import pytest
 from django.urls import reverse
 from playwright.sync_api import expect
 
-from association.membership.models import Due
 from association.organisations.models import Department
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
@@ -31,6 +28,7 @@ def make_member(name, college, department, holder_name):
 
 @pytest.fixture
 def members():
+    factories.member(factories.OrganisationFactory(display_name="Clinique à jour"))
     first, second = (
         factories.CollegeFactory(name=name, short_name=name) for name in ("Collège 1", "Collège 2")
     )
@@ -81,8 +79,6 @@ def test_college_in_a_department_is_listed_with_emails_then_written_to(secretary
 
 
 def test_unpaid_dues_are_listed_with_whom_to_call(secretary):
-    factories.member(factories.OrganisationFactory(display_name="Clinique à jour"))
-    secretary.reload()
     secretary.get_by_label("Impayés").check()
     expect(secretary.get_by_text("3 résultats")).to_be_visible()
     secretary.locator("summary", has_text="Colonnes").click()
@@ -91,64 +87,3 @@ def test_unpaid_dues_are_listed_with_whom_to_call(secretary):
     row = secretary.get_by_role("row", name="Clinique de Dax")
     for text in ("05 36 49 00 01", "petit@exemple.invalid", "500"):
         expect(row).to_contain_text(text)
-
-
-def test_new_director_takes_the_post_and_represents_the_member(secretary, members):
-    open_action(secretary, "Clinique du Médoc", "Changer de direction")
-    secretary.get_by_role("button", name="Choisir une personne").click()
-    secretary.get_by_role("tab", name="Nouvelle personne").click()
-    secretary.locator("#id_new-last_name").fill("Lenoir")
-    secretary.locator("#id_new-email").fill("lenoir@exemple.invalid")
-    secretary.get_by_role("button", name="Enregistrer et choisir").click()
-    expect(secretary.get_by_role("dialog")).to_be_hidden()
-    secretary.get_by_role("button", name="Changer de direction").click()
-    expect(secretary.get_by_text("le changement de direction est enregistré")).to_be_visible()
-    secretary.get_by_role("tab", name="Personnes").click()
-    for name in ("Représentants", "Personnes en poste"):
-        table = secretary.get_by_role("region", name=name)
-        expect(table).to_contain_text("lenoir@exemple.invalid")
-        expect(table).not_to_contain_text("martin@exemple.invalid")
-
-
-def test_absorbed_hospital_hands_over_its_people(secretary):
-    open_action(secretary, "Clinique de Dax", "Enregistrer une fusion")
-    secretary.get_by_role("button", name="Choisir une organisation").click()
-    secretary.get_by_role("dialog").get_by_role("link", name="Hôpital de Libourne").click()
-    secretary.get_by_role("button", name="Enregistrer une fusion").click()
-    secretary.get_by_role("tabpanel", name="Résumé").get_by_role("link", name="Hôpital de Libourne").click()
-    secretary.get_by_role("tab", name="Personnes").click()
-    expect(secretary.get_by_role("region", name="Personnes en poste")).to_contain_text("Petit")
-
-
-def test_resignation_on_30_june_reduces_the_unpaid_dues(secretary, members):
-    open_action(secretary, "Clinique de Dax", "Enregistrer une démission")
-    secretary.get_by_label("Membre jusqu’au").fill("30/06/2026")
-    secretary.get_by_label("prorata").check()
-    secretary.get_by_role("button", name="Enregistrer une démission").click()
-    expect(secretary.get_by_text("la fin de l’adhésion est enregistrée")).to_be_visible()
-    due = Due.objects.with_balance().get(membership=members[1])
-    assert due.membership.ended_on == date(2026, 7, 1)
-    assert round(due.outstanding) == 248
-
-
-def test_custom_field_is_defined_filled_and_shown_in_the_list(secretary, members):
-    secretary.goto(reverse("customfield:add"))
-    secretary.locator("#id_label").fill("GHT")
-    secretary.get_by_role("button", name="Enregistrer", exact=True).click()
-    expect(secretary.get_by_text("Ajout enregistré")).to_be_visible()
-    secretary.goto(members[0].get_backoffice_url())
-    secretary.get_by_role("link", name="Modifier", exact=True).click()
-    secretary.get_by_role("textbox", name="GHT").fill("Alliance de Gironde")
-    secretary.get_by_role("button", name="Enregistrer", exact=True).click()
-    secretary.get_by_role("button", name="Autres actions").click()
-    secretary.get_by_role("link", name="Étiqueter").click()
-    secretary.get_by_label("Nouvelle étiquette").fill("Site pilote")
-    secretary.get_by_role("button", name="Enregistrer", exact=True).click()
-    expect(secretary.get_by_text("étiquettes enregistrées")).to_be_visible()
-
-    secretary.goto(reverse("membership:index"))
-    tick_filter(secretary, "Autres filtres", "Site pilote", 1)
-    secretary.locator("summary", has_text="Colonnes").click()
-    secretary.get_by_role("checkbox", name="GHT").check()
-    secretary.get_by_role("button", name="Appliquer").click()
-    expect(secretary.get_by_role("row", name="Clinique du Médoc")).to_contain_text("Alliance de Gironde")

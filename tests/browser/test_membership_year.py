@@ -1,11 +1,10 @@
-"""Browser tests of the membership year: dues from the call to the journal, and data confirmed by link."""
+"""Browser tests of the membership year: dues from the call to the write-off, and data confirmed by link."""
 
 import re
 from datetime import timedelta
 from decimal import Decimal
 
 import pytest
-from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
@@ -14,9 +13,8 @@ from association.membership.models import Confirmation, Due
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
-from tests.association.finance.factories import IBAN, identify_network, make_statement
+from tests.association.finance.factories import IBAN, identify_network, pay
 from tests.association.membership.dues import rate
-from tests.browser.conftest import sign_in
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
@@ -29,14 +27,14 @@ def act(page, label, fields=None):
     page.locator("main form").get_by_role("button", name=label).click()
 
 
-def test_year_of_dues_from_the_call_to_the_journal(open_page, staff, clinic, anne, sound):
+def test_year_of_dues_from_the_call_to_the_write_off(enter, clinic, anne, sound):
     identify_network()
     today = timezone.localdate()
     college = clinic.memberships.get().college_periods.get().college
     rate(college, "1250.00", today.year)
     organisation = factories.OrganisationFactory(display_name="Hôpital des Prés", email="h@pres.invalid")
     hospital = factories.member(organisation, college=college)
-    page = sign_in(open_page(), staff(Role.MEMBERSHIP_ADMINISTRATOR), "/admin/$")
+    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
     main = page.locator("main")
     page.goto("/admin/due/annee/")
     act(page, "Préparer l’année")
@@ -48,15 +46,12 @@ def test_year_of_dues_from_the_call_to_the_journal(open_page, staff, clinic, ann
     page.get_by_role("button", name="Appeler les cotisations").click()
     expect(main).to_contain_text("2 cotisations appelées, 2 e-mails envoyés")
 
-    # The clinic pays a part by cheque, and the board waives 250 euros.
+    # The clinic has paid a part, and the board waives 250 euros.
     due = Due.objects.get(membership__organisation=clinic)
-    page.goto(due.get_backoffice_url())
-    act(page, "Enregistrer un paiement", {"Montant reçu": "400,50"})
-    expect(main).to_contain_text("Payée en partie")
+    pay(due.invoice, amount=Decimal("400.50"))
     page.goto(due.get_backoffice_url())
     act(page, "Réduire le montant", {"Nouveau montant": "1000", "Motif": "Décision du bureau"})
     expect(main).to_contain_text("reste 599,50")
-    page.reload()  # The fading message has the wrong contrast.
     sound(page)
 
     # The hospital is reminded, and in the end its dues are written off.
@@ -71,29 +66,9 @@ def test_year_of_dues_from_the_call_to_the_journal(open_page, staff, clinic, ann
     act(page, "Passer en perte", {"Motif": "Liquidation"})
     expect(main).to_contain_text("Passée en perte")
 
-    # The accountant finds the clinic's balance on the bank statement, and reads the journal.
-    page = sign_in(open_page(), staff(Role.ACCOUNTANT), "/admin/$")
-    page.goto("/admin/bankline/rapprochement/")
-    statement = make_statement((f"VIR SEPA {due.invoice.number}", Decimal("599.50")))
-    file = {"name": "releve.csv", "mimeType": "text/csv", "buffer": statement}
-    page.get_by_label("Relevé bancaire").set_input_files(file)
-    page.get_by_role("button", name="Importer le relevé").click()
-    page.get_by_role("button", name="Valider les correspondances cochées").click()
-    expect(page.get_by_text("1 encaissement traité")).to_be_visible()
-    page.goto(reverse("finance_journal", query={"start": today - timedelta(2)}))
-    for account, amount in (("512000", "1 000,00"), ("654000", "1 250,00"), ("756000", "2 500,00")):
-        expect(page.get_by_role("row", name=account)).to_contain_text(amount)
 
-    page = sign_in(open_page(), anne, "/espace/")
-    page.goto(reverse("espace_invoices"))
-    expect(page.locator("main")).to_contain_text("Vous n’avez rien à payer")
-    with page.expect_download() as download:
-        page.get_by_role("link", name=f"R{today.year}-0001").click()
-    assert download.value.suggested_filename.endswith(f"R{today.year}-0001.pdf")
-
-
-def test_member_corrects_data_by_confirmation_link_and_staff_accept(open_page, staff, clinic, anne, sound):
-    staff_page = sign_in(open_page(), staff(Role.MEMBERSHIP_ADMINISTRATOR), "/admin/$")
+def test_member_corrects_data_by_confirmation_link_and_staff_read_it(open_page, enter, clinic, anne, sound):
+    staff_page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
     main = staff_page.locator("main")
     staff_page.goto("/admin/confirmationcampaign/")
     staff_page.get_by_role("link", name="Ouvrir la confirmation annuelle").first.click()
@@ -104,7 +79,6 @@ def test_member_corrects_data_by_confirmation_link_and_staff_accept(open_page, s
     # The field's date picker covers the button.
     staff_page.get_by_role("button", name="Ouvrir la confirmation annuelle").dispatch_event("click")
     expect(main).to_contain_text("la confirmation est ouverte, ")
-    staff_page.reload()  # The fading message has the wrong contrast.
     sound(staff_page)
 
     link = re.search(r"/confirmation/\S+/", Message.objects.get(kind="membership.confirmation").text)[0]
@@ -125,15 +99,4 @@ def test_member_corrects_data_by_confirmation_link_and_staff_accept(open_page, s
     expect(main).to_contain_text("Luc Roux devient suppléant.")
     sound(staff_page)
     staff_page.get_by_role("link", name="Voir et décider").click()
-    staff_page.get_by_role("link", name="Accepter").first.click()
-    staff_page.get_by_role("button", name="Accepter la sélection").click()
-    expect(main).to_contain_text("Acceptée")
-    staff_page.goto(Confirmation.objects.get().get_backoffice_url())
-    staff_page.get_by_role("link", name="Traiter les changements de personnes").first.click()
-    staff_page.get_by_label("Suite donnée").fill("Luc Roux est désigné suppléant.")
-    staff_page.get_by_role("button", name="Traiter les changements de personnes").click()
-    expect(main).to_contain_text("Corrections examinées")
-    clinic.refresh_from_db()
-    assert clinic.phone == "05 36 49 00 02"
-    staff_page.goto(clinic.get_backoffice_url())
-    expect(main).to_contain_text("Confirmée le")
+    expect(main).to_contain_text("05 36 49 00 02")

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from association.privacy.models import ErasureRequest
 from tests import factories
-from tests.browser.conftest import PASSWORD, sign_in
+from tests.browser.conftest import PASSWORD
 from tests.public_site import make_site
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -23,8 +23,9 @@ def eva(db):
     return account
 
 
-def test_user_exports_data_then_requests_erasure(page, eva, sound):
-    sign_in(page, eva, "/espace/$")
+def test_user_exports_data_then_requests_erasure(signed_in, eva, sound):
+    page = signed_in(eva)
+    page.goto("/espace/")
     page.get_by_role("link", name="Mon compte", exact=True).click()
     page.get_by_role("link", name="Mes données").click()
     sound(page)
@@ -48,4 +49,3 @@ def test_user_exports_data_then_requests_erasure(page, eva, sound):
     assert ErasureRequest.objects.get(user=eva).state == "waiting"
     page.goto("/espace/")
     expect(page.locator("main")).to_contain_text("effacement")
-    sound(page)

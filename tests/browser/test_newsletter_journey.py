@@ -103,9 +103,7 @@ def write_segment(page, sound):
     expect(page.get_by_text("Gard (30)")).to_be_visible()
 
 
-def test_newsletter_is_built_from_site_news_and_delivered(
-    newsletter, readers, enter, open_page, sound, sink, tmp_path
-):
+def test_newsletter_is_built_from_site_news_and_delivered(newsletter, readers, enter, open_page, sound, sink):
     page = enter(Role.NEWSLETTER_MANAGER)
     write_issue(page, newsletter)
     issue_url = page.url
@@ -122,7 +120,6 @@ def test_newsletter_is_built_from_site_news_and_delivered(
     page.get_by_label("Oncologues et radiothérapeutes du Gard").check()
     page.get_by_role("button", name="Envoyer ou programmer").click()
     expect(page.get_by_text("2 personnes recevront")).to_be_visible()
-    sound(page, fits=True)
     page.get_by_role("button", name="Envoyer maintenant").click()
     expect(page.get_by_text("0 sur 2")).to_be_visible()
     assert drain(newsletter_queue) == 2
@@ -140,12 +137,10 @@ def test_newsletter_is_built_from_site_news_and_delivered(
         email_page.set_content(received.get_body(("html",)).get_content())
         expect(email_page.get_by_role("link", name="Le service déménage")).to_be_visible()
         assert not email_page.evaluate("document.documentElement.scrollWidth > window.innerWidth")
-        email_page.screenshot(path=tmp_path / f"lettre-{width}.png", full_page=True)
 
-    unsubscribe_page = open_page(NARROW)
-    unsubscribe_page.goto(received["List-Unsubscribe"].strip("<>"))
-    expect(unsubscribe_page.get_by_role("heading", name="Ne plus recevoir cette newsletter")).to_be_visible()
-    assert unsubscribe_page.request.post(unsubscribe_page.url, form={"List-Unsubscribe": "One-Click"}).ok
+    email_page.goto(received["List-Unsubscribe"].strip("<>"))
+    expect(email_page.get_by_role("heading", name="Ne plus recevoir cette newsletter")).to_be_visible()
+    assert email_page.request.post(email_page.url, form={"List-Unsubscribe": "One-Click"}).ok
 
     write_issue(page, newsletter, "Ce qui change en avril")
     page.get_by_role("button", name="Ajouter des contenus").click()

@@ -1,12 +1,14 @@
 """A representative proposes a new address for their clinic; staff accept it; the public reads it."""
 
 import pytest
+from django.test import Client
 from playwright.sync_api import expect
 
 from association.membership.models import ChangeProposal
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.browser.conftest import sign_in
+from tests.cms.backoffice.forms import shown
+from tests.cms.mail.reading import mailed
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
@@ -18,12 +20,11 @@ def anne(anne, clinic):
     return anne
 
 
-def test_proposed_address_is_accepted_and_published(open_page, staff, clinic, anne, sound):
-    member_page = sign_in(open_page(), anne, "/espace/")
+def test_proposed_address_is_accepted_and_published(signed_in, enter, clinic, anne, sound):
+    member_page = signed_in(anne)
     member_page.goto("/espace/")
     member_page.get_by_role("link", name="Mon organisation").click()
     expect(member_page.get_by_role("heading", level=1)).to_have_text("Clinique des Essais")
-    sound(member_page)
     member_page.get_by_role("link", name="Voir la liste").click()
     expect(member_page.locator("main")).to_contain_text("Directrice")
     sound(member_page)
@@ -38,11 +39,11 @@ def test_proposed_address_is_accepted_and_published(open_page, staff, clinic, an
     expect(member_page.locator("main")).to_contain_text("Modifications en attente de validation")
     sound(member_page)
 
-    visitor = open_page()
-    visitor.goto(f"/adherents/{clinic.slug}/")
-    expect(visitor.locator("main")).to_contain_text("1 rue Vieille")
+    public_url = f"/adherents/{clinic.slug}/"
+    assert "1 rue Vieille" in Client().get(public_url).text
 
-    staff_page = sign_in(open_page(), staff(Role.MEMBERSHIP_ADMINISTRATOR), "/admin/$")
+    staff_page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
+    staff_page.goto("/admin/")
     staff_page.get_by_role("link", name="Clinique des Essais").click()
     main = staff_page.locator("main")
     for text in ("1 rue Vieille", "2 rue Neuve", "Depuis lundi."):
@@ -55,21 +56,17 @@ def test_proposed_address_is_accepted_and_published(open_page, staff, clinic, an
     expect(main).to_contain_text("Acceptée")
     assert ChangeProposal.objects.get().state == "accepted"
 
-    visitor.reload()
-    expect(visitor.locator("main")).to_contain_text("2 rue Neuve")
-    expect(visitor.locator("main")).to_contain_text("30000 Nîmes")
-    expect(visitor.locator("main")).to_contain_text("Gard")
-
-    visitor.goto("/boite-locale/?a=anne@clinique.invalid")
-    visitor.get_by_role("link", name="Vos modifications sont acceptées").click()
-    expect(visitor.locator(".mailbox__text, main").last).to_contain_text("code postal")
+    public_page = shown(Client().get(public_url))
+    assert all(text in public_page for text in ("2 rue Neuve", "30000 Nîmes", "Gard"))
+    email = mailed("anne@clinique.invalid")[-1]
+    assert "Vos modifications sont acceptées" in email.subject and "code postal" in email.text
     member_page.reload()
     expect(member_page.locator("main")).to_contain_text("Proposer une modification")
     expect(member_page.locator("main")).to_contain_text("acceptée")
 
 
-def test_representative_screens_are_accessible(open_page, staff, clinic, anne, sound):
-    page = sign_in(open_page(), staff(Role.MEMBERSHIP_ADMINISTRATOR), "/admin/$")
+def test_representative_screens_are_accessible(enter, clinic, anne, sound):
+    page = enter(Role.MEMBERSHIP_ADMINISTRATOR)
     for url in ("/admin/representative/", "/admin/representative/new/", "/admin/changeproposal/"):
         page.goto(url)
         sound(page)

@@ -20,20 +20,16 @@ def assert_print_only(page, text):
     expect(element).to_be_visible()
 
 
-def test_faq_answers_are_printed(page, site):
+def test_faq_answers_personal_data_details_and_decision_trees_are_printed(page, site):
     page.goto(publish(site.home, FaqPage(title="Questions", slug="faq", subjects=questions(3))).url)
     for number in range(3):
         assert_print_only(page, f"Réponse {number}.")
     expect(page.get_by_text("Lien vers cette réponse").first).to_be_hidden()
     expect(page.get_by_role("search")).to_have_count(0)
 
-
-def test_personal_data_details_are_printed(page, site):
     page.goto(publish(site.home, PersonalDataPage(title="Données", slug="donnees")).url)
     assert_print_only(page, "Réponses à un formulaire du site (douze mois)")
 
-
-def test_the_text_of_a_decision_tree_is_printed(page, site):
     trees = [("tree", making.TREE[1] | {"image": picture("Arbre")})]
     guideline = making.published(site, trees=trees)
     page.goto(guideline.page.url)

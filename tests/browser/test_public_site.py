@@ -21,14 +21,10 @@ def site(site):
     return site
 
 
-def test_the_style_guide_is_accessible(signed_in, site, sound):
+def test_style_guide_is_accessible_and_staff_trigger_no_csp_violation(signed_in, site, sound):
     page = signed_in(factories.UserFactory(is_superuser=True))
     page.goto("/style/")
     sound(page, fits=True)
-
-
-def test_staff_browsing_site_triggers_no_csp_violation(signed_in, site):
-    page = signed_in(factories.UserFactory(is_superuser=True))
     page.goto("/", wait_until="networkidle")
     expect(page.get_by_role("link", name="Administration")).to_be_visible()
     assert page.evaluate("window.refusals") == []
@@ -45,15 +41,10 @@ def test_mobile_menu_opens_without_javascript(open_page, site):
     expect(page).to_have_url("/actualites/")
 
 
-def test_menu_is_always_visible_on_wide_screen(page, site):
-    page.goto("/")
-    expect(
-        page.get_by_role("navigation", name="Navigation principale").get_by_text("Adhérents")
-    ).to_be_visible()
-
-
-def test_skip_link_moves_focus_to_content(page, site):
+def test_wide_screen_shows_menu_and_skip_link_moves_focus_to_content(page, site):
     page.goto("/le-reseau/")
+    menu = page.get_by_role("navigation", name="Navigation principale")
+    expect(menu.get_by_text("Adhérents")).to_be_visible()
     page.keyboard.press("Tab")
     assert page.evaluate("document.activeElement.textContent") == "Aller au contenu"
     page.keyboard.press("Enter")
@@ -74,6 +65,13 @@ def test_member_search_works_without_javascript(open_page, site):
 
 def test_map_is_navigable_by_keyboard(page, site):
     page.goto("/adherents/", wait_until="networkidle")
+    page.locator(".map-skip").focus()
+    reached = set()
+    for _ in range(12):
+        page.keyboard.press("Tab")
+        reached.add(page.evaluate("document.activeElement.getAttribute('aria-label')"))
+    assert {"Hôpital de la Garonne, Toulouse", "Site nord, Toulouse", "2 lieux\u00a0: Nîmes"} <= reached
+
     place = page.get_by_role("button", name="Hôpital de la Garonne, Toulouse")
     place.focus()
     page.keyboard.press("Enter")
@@ -88,7 +86,7 @@ def test_map_is_navigable_by_keyboard(page, site):
     page.wait_for_url("**/adherents/hopital-de-la-garonne/")
 
 
-def test_places_at_same_address_share_one_labelled_marker(page, site, defects):
+def test_map_groups_places_at_one_address_and_follows_the_filters(page, site, defects):
     page.goto("/adherents/", wait_until="networkidle")
     page.get_by_role("button", name="2 lieux : Nîmes").click()
     popup = page.locator(".leaflet-popup")
@@ -96,18 +94,6 @@ def test_places_at_same_address_share_one_labelled_marker(page, site, defects):
     expect(popup.get_by_role("link", name="Hôpital voisin")).to_be_visible()
     assert defects(page) == []
 
-
-def test_every_place_of_the_map_is_reached_by_tabbing(page, site):
-    page.goto("/adherents/", wait_until="networkidle")
-    page.locator(".map-skip").focus()
-    reached = set()
-    for _ in range(12):
-        page.keyboard.press("Tab")
-        reached.add(page.evaluate("document.activeElement.getAttribute('aria-label')"))
-    assert {"Hôpital de la Garonne, Toulouse", "Site nord, Toulouse", "2 lieux : Nîmes"} <= reached
-
-
-def test_a_filter_narrows_the_map(page, site):
     page.goto("/adherents/?departement=31", wait_until="networkidle")
     expect(page.locator(".place")).to_have_count(2)
     expect(page.get_by_text("2 lieux sur la carte.")).to_be_visible()

@@ -8,20 +8,19 @@ from playwright.sync_api import expect
 from cms.backoffice.roles import Role
 from newsletter.sending.models import Campaign
 from tests import factories
-from tests.browser.conftest import NARROW, sign_in
+from tests.browser.conftest import NARROW
 
 pytestmark = pytest.mark.browser
 
 
-def test_crisis_announcement_shows_banner_and_starts_email_campaign(site, staff, open_page, defects):
+def test_crisis_announcement_shows_banner_and_starts_email_campaign(site, enter, open_page, defects):
     factories.person(email="anne@exemple.invalid")
     visitor = open_page(NARROW)
     visitor.goto("/")
     expect(visitor.get_by_label("Information urgente")).to_have_count(0)
 
-    officer = sign_in(
-        open_page(), staff(Role.COMMUNICATION_OFFICER, email="anais@reseau.invalid"), "/admin/$"
-    )
+    officer = enter(Role.COMMUNICATION_OFFICER)
+    officer.goto("/admin/")
     officer.get_by_role("link", name="Annoncer une crise").click()
     officer.get_by_label("Titre").fill("Panne informatique")
     officer.get_by_label("Message").fill("Les soins continuent.")

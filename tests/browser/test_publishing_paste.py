@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NewsPage
-from tests.browser.conftest import fill_page_title, sign_in
+from tests.browser.conftest import fill_page_title
 
 pytestmark = pytest.mark.browser
 
@@ -27,33 +27,6 @@ PASTE = """(text, html) => {
     clipboardData.setData("text/html", html);
     text.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
 }"""
-
-
-def test_word_paste_keeps_table_and_headings(site, page, staff, settings):
-    settings.WAGTAIL_AUTOSAVE_INTERVAL = 0
-    sign_in(page, staff(Role.COMMUNICATION_OFFICER, email="anais@reseau.invalid"), "/admin/$")
-    page.goto(f"/admin/pages/add/pages/newspage/{site.news.pk}/")
-    fill_page_title(page, "Le dépistage avance")
-    page.get_by_role("button", name=re.compile("Insérer un bloc|Ajouter un bloc")).first.click()
-    page.get_by_role("option", name="Texte", exact=True).click()
-    text = page.locator(".public-DraftEditor-content")
-    text.click()
-    text.evaluate(PASTE, WORD_CLIPBOARD_HTML)
-    expect(page.get_by_role("textbox", name="titre du tableau")).to_have_value("Personnes invitées")
-    for expected_text in (
-        "Le dépistage en 2025",
-        "Une campagne en mars.",
-    ):  # The editor updates its hidden input after a delay.
-        expect(page.locator(f"input[type=hidden][value*='{expected_text}']")).to_have_count(1)
-    page.get_by_role("button", name="Enregistrer le brouillon").click()
-    expect(page.locator(".messages")).to_contain_text("brouillon")
-    before, table, after = (
-        NewsPage.objects.get(draft_title="Le dépistage avance").get_latest_revision_as_object().body
-    )
-    assert "<h2" in before.value.source
-    assert "Le dépistage en 2025" in before.value.source
-    assert table.value["cells"].splitlines() == ["Département\tInvités", "Gard\t1 024", "Hérault\t4 133"]
-    assert "<h3" in after.value.source
 
 
 WORD = """<html xmlns:w="urn:schemas-microsoft-com:office:word"><head><style><!--
@@ -156,6 +129,17 @@ def get_html(block):
     return with_plain_spaces(re.sub(r' data-block-key="\w+"', "", block.value.source))
 
 
+def test_word_paste_keeps_table_and_headings(news_editor):
+    news_editor.locator(".public-DraftEditor-content").evaluate(PASTE, WORD_CLIPBOARD_HTML)
+    expect(news_editor.get_by_role("textbox", name="titre du tableau")).to_have_value("Personnes invitées")
+    expect(news_editor.locator("input[type=hidden][value*='Le dépistage en 2025']")).to_have_count(1)
+    before, table, after = save_body(news_editor, "Une campagne en mars.")
+    assert "<h2" in before.value.source
+    assert "Le dépistage en 2025" in before.value.source
+    assert table.value["cells"].splitlines() == ["Département\tInvités", "Gard\t1 024", "Hérault\t4 133"]
+    assert "<h3" in after.value.source
+
+
 def test_word_paste_keeps_doses_and_reports_changes(news_editor):
     paragraphs = "\n".join(f"<p class=MsoNormal>{copied}<o:p></o:p></p>" for copied, _, _ in PARAGRAPHS)
     items = list_item(1, "3.", "Un") + list_item(2, "o", "Deux") + list_item(3, "§", "Trois")
@@ -200,7 +184,7 @@ def test_toolbar_has_superscript_and_subscript(news_editor):
     assert get_html(text) == "<p>10<sup>9</sup></p>"
 
 
-def test_paste_into_plain_field_keeps_doses(news_editor):
+def test_plain_fields_keep_pasted_doses_and_dropped_superscript_is_refused(news_editor):
     title, summary = news_editor.locator("#id_title"), news_editor.locator("textarea#id_summary")
     for field, html, text, expected in [
         (
@@ -220,8 +204,6 @@ def test_paste_into_plain_field_keeps_doses(news_editor):
         assert with_plain_spaces(field.input_value()) == expected
     expect(news_editor.locator(".bo-paste-notice")).to_contain_text("Le texte barré n’a pas été collé")
 
-
-def test_dropped_text_with_a_superscript_is_refused(news_editor):
     transfer = news_editor.evaluate_handle("new DataTransfer()")
     transfer.evaluate("(transfer) => transfer.setData('text/html', '10<sup>9</sup>')")
     news_editor.locator(".public-DraftEditor-content").dispatch_event("drop", {"dataTransfer": transfer})

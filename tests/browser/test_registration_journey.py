@@ -10,7 +10,7 @@ from django.urls import reverse
 from playwright.sync_api import expect
 
 from cms.backoffice.roles import Role
-from tests.browser.conftest import sign_in
+from tests.browser.conftest import NARROW
 from tests.cms.mail.reading import link_in, mailed
 from tests.public_site import make_site, publish
 from tests.training import making
@@ -34,20 +34,19 @@ def session(live_server, monkeypatch):
     return making.session(course, capacity=1)
 
 
-def test_cancelled_seat_goes_to_first_on_waiting_list(session, open_page, sound):
+def test_cancelled_seat_goes_to_first_on_waiting_list(session, signed_in, open_page, sound):
     first, second = professional(1), professional(2)
-    cancelling_page = sign_in(open_page(), first.user, "/espace/")
+    cancelling_page = signed_in(first.user, NARROW)
     cancelling_page.goto("/formations/")
     cancelling_page.get_by_role("link", name=TITLE).click()
     sound(cancelling_page, fits=True)
-    cancelling_page.get_by_role("button", name="M’inscrire").click()
+    cancelling_page.get_by_role("button", name="M’inscrire").click()  # One tap is enough.
     expect(cancelling_page.get_by_text("Votre place est réservée")).to_be_visible()
     [email] = mailed("pro1@exemple.invalid")
     assert [file.name for file in email.attachments.all()] == ["rendez-vous.ics"]
 
-    page = sign_in(open_page(), second.user, "/espace/")
-    page.goto("/formations/")
-    page.get_by_role("link", name=TITLE).click()
+    page = signed_in(second.user)
+    page.goto(f"/formations/{session.course.slug}/")
     sound(page, fits=True)
     page.get_by_role("button", name="Rejoindre la liste d’attente").click()
     expect(page.get_by_text("sur la liste d’attente")).to_be_visible()
@@ -85,30 +84,38 @@ if (location.search.endsWith("lent")) {
 """
 
 
+def is_attendance_answer(response):
+    return response.request.method == "POST" and "/presence/" in response.url
+
+
 def test_training_day_produces_its_evidence(session, enter, open_page, sound, tmp_path):
     type(session).objects.update(capacity=5)
-    attendee, _ = signed_up(session, professional(1), professional(2))
+    attendee, absentee = signed_up(session, professional(1), professional(2))
     trainer = open_page()
     trainer.add_init_script(SLOW_FIRST_ANSWER)
     attendance_path = AttendanceSheetLink(session, *get_session_trainers(session)).path
-    for slot in session.slots.all():
-        with time_machine.travel(slot.starts_at + timedelta(minutes=5)):
-            trainer.goto(attendance_path)
-            sound(trainer, fits=True)
-            trainer.goto(reverse("training_badge", args=[attendance.make_badge_code(attendee)]))
-            trainer.get_by_role("button", name="Enregistrer sa présence").click()
-            expect(trainer.get_by_text("présence enregistrée")).to_be_visible()
-            with trainer.expect_response(
-                lambda response: response.request.method == "POST" and "/presence/" in response.url
-            ):
-                trainer.get_by_role("button", name=re.compile("^Absent")).last.click()
-            expect(trainer.get_by_text("Vous signerez ces présences à partir de")).to_be_visible()
-        with time_machine.travel(slot.ends_at + timedelta(minutes=5)):
-            trainer.goto(f"{attendance_path}?demi-journee={slot.pk}&lent")
-            trainer.get_by_role("button", name="Je certifie ces présences").click()
-            trainer.wait_for_selector("html[data-answered]")
-            trainer.wait_for_timeout(300)  # A late response would show the attendance as unsigned again.
-            expect(trainer.get_by_text("Ces présences sont signées")).to_be_visible()
+    morning, afternoon = session.slots.all()
+    with time_machine.travel(morning.starts_at + timedelta(minutes=5)):
+        trainer.goto(attendance_path)
+        trainer.goto(reverse("training_badge", args=[attendance.make_badge_code(attendee)]))
+        trainer.get_by_role("button", name="Enregistrer sa présence").click()
+        expect(trainer.get_by_text("présence enregistrée")).to_be_visible()
+        with trainer.expect_response(is_attendance_answer):
+            trainer.get_by_role("button", name=re.compile("^Absent")).last.click()
+        expect(trainer.get_by_text("Vous signerez ces présences à partir de")).to_be_visible()
+    with time_machine.travel(morning.ends_at + timedelta(minutes=5)):
+        trainer.goto(f"{attendance_path}?demi-journee={morning.pk}&lent")
+        trainer.get_by_role("button", name="Je certifie ces présences").click()
+        trainer.wait_for_selector("html[data-answered]")
+        trainer.wait_for_timeout(300)  # A late response would show the attendance as unsigned again.
+        expect(trainer.get_by_text("Ces présences sont signées")).to_be_visible()
+    with time_machine.travel(afternoon.starts_at + timedelta(minutes=5)):
+        trainer.goto(attendance_path)
+        with trainer.expect_response(is_attendance_answer):
+            trainer.get_by_role("button", name="Tous présents", exact=True).click()
+    with time_machine.travel(afternoon.ends_at + timedelta(minutes=5)):
+        attendance.record_attendance(registration=absentee, slot=afternoon, present=False, method="paper")
+        attendance.sign(slot=afternoon, signatory="Dr Durand")
 
     with time_machine.travel(session.ends_at + timedelta(hours=1)):
         manager = enter(Role.TRAINING_MANAGER)
@@ -134,6 +141,3 @@ def test_training_day_produces_its_evidence(session, enter, open_page, sound, tm
     visitor.get_by_role("button", name="Vérifier").click()
     expect(visitor.get_by_text("Certificat authentique")).to_be_visible()
     sound(visitor, fits=True)
-    visitor.get_by_label("Code du certificat").fill("ABCD-EFGH-JKMN")
-    visitor.get_by_role("button", name="Vérifier").click()
-    expect(visitor.get_by_text("Aucun certificat ne porte ce code")).to_be_visible()

@@ -8,21 +8,25 @@ from playwright.sync_api import expect
 from association.governance.models import GovernancePage
 from cms.backoffice.roles import Role
 from tests.association.governance.making import college, member
-from tests.browser.conftest import sign_in
 from tests.public_site import add, make_site
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
-def test_new_body_and_seat_appear_on_public_site(page, staff, sound):
+def test_new_body_and_seat_appear_on_public_site(enter, sound):
     site = make_site()
     add(site.home, GovernancePage(title="Instances", slug="instances", show_in_menus=True))
     member(college("Hôpitaux", board_seats=3), "Clinique des Essais")
 
-    sign_in(page, staff(Role.GOVERNANCE_SECRETARY), "/admin/$")
+    page = enter(Role.GOVERNANCE_SECRETARY)
     page.goto("/admin/body/")
     page.get_by_role("link", name="Créer les instances proposées").click()
-    page.get_by_label("Depuis le").fill("01/01/2024")
+    since = page.get_by_label("Depuis le")
+    since.click()
+    expect(page.locator(".xdsoft_datetimepicker:visible")).to_have_count(1)
+    since.fill("14 janvier 2024")
+    since.blur()
+    expect(since, "the date picker keeps the typed text").to_have_value("14 janvier 2024")
     # Submit by keyboard, because Wagtail's date picker covers the button.
     page.get_by_role("button", name="Créer les instances proposées").press("Enter")
     page.get_by_role("link", name="Conseil d’administration", exact=True).click()
@@ -45,7 +49,4 @@ def test_new_body_and_seat_appear_on_public_site(page, staff, sound):
     assert download.value.suggested_filename.startswith("Composition ca au ")
     sound(page)
 
-    page.goto("/instances/")
-    page.get_by_role("link", name="Conseil d’administration").click()
-    expect(main).to_contain_text("Alix de Clinique des Essais")
-    sound(page)
+    assert "Alix de Clinique des Essais" in page.request.get("/instances/conseil-d-administration/").text()

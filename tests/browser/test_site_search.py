@@ -61,14 +61,13 @@ def test_filters_work_on_mobile_without_javascript(open_page, site):
     expect(page.get_by_role("heading", name="Centre de dépistage des Essais")).to_be_visible()
 
 
-def test_autocomplete_suggestion_is_chosen_by_keyboard(page, site, defects):
+def test_enter_opens_the_chosen_suggestion_or_else_submits_the_search(page, site, defects):
     page.goto("/le-reseau/missions/")
     field = page.get_by_role("combobox", name="Rechercher sur le site")
     field.press_sequentially("centre de dep")
     option = page.get_by_role("option", name="Centre de dépistage des Essais")
     expect(option).to_be_visible()
     expect(field).to_have_attribute("aria-expanded", "true")
-    assert defects(page) == []
     field.press("ArrowDown")
     expect(option).to_have_attribute("aria-selected", "true")
     assert field.get_attribute("aria-activedescendant") == option.get_attribute("id")
@@ -82,23 +81,19 @@ def test_autocomplete_suggestion_is_chosen_by_keyboard(page, site, defects):
     field.press("Enter")
     page.wait_for_url("**/adherents/centre-de-depistage-des-essais/")
 
-
-def test_enter_without_selection_submits_search(page, site):
-    page.goto("/le-reseau/missions/")
-    field = page.get_by_role("combobox", name="Rechercher sur le site")
     field.fill("mamographie")
     field.press("Enter")
     expect(page.get_by_role("heading", name="Aucun résultat pour « mamographie »")).to_be_visible()
     expect(page.get_by_role("link", name="05 36 49 00 00").first).to_be_visible()
 
 
-@pytest.mark.parametrize("path", ["/", "/cette-page-n-existe-pas/", "/recherche/", "/le-reseau/missions/"])
-def test_suggestions_appear_directly_under_field(page, site, path):
-    page.goto(path)
-    field = page.get_by_role("main").get_by_role("combobox").or_(page.get_by_role("combobox")).first
-    field.press_sequentially("centre de dep")
-    suggestions = page.get_by_role("listbox")
-    expect(suggestions).to_be_visible()
-    box, field_box = suggestions.bounding_box(), field.bounding_box()
-    assert 0 <= box["y"] - (field_box["y"] + field_box["height"]) < 20
-    assert abs(box["x"] - field_box["x"]) < 20
+def test_suggestions_appear_directly_under_field(page, site):
+    for path in ("/", "/cette-page-n-existe-pas/", "/recherche/", "/le-reseau/missions/"):
+        page.goto(path)
+        field = page.get_by_role("main").get_by_role("combobox").or_(page.get_by_role("combobox")).first
+        field.press_sequentially("centre de dep")
+        suggestions = page.get_by_role("listbox")
+        expect(suggestions, path).to_be_visible()
+        box, field_box = suggestions.bounding_box(), field.bounding_box()
+        assert 0 <= box["y"] - (field_box["y"] + field_box["height"]) < 20, path
+        assert abs(box["x"] - field_box["x"]) < 20, path

@@ -20,9 +20,7 @@ def secretary(enter):
 def test_draft_rules_preview_their_effect_on_past_decisions(secretary, sound):
     page = secretary
     meeting = held(assembly(title="Assemblée de printemps"), "Hôpitaux 1", "Libéraux 1")
-    page.goto(reverse("ruleset:index"))
-    page.get_by_role("link", name="« AG », version 1").first.click()
-    sound(page)
+    page.goto(meeting.rule_set.get_backoffice_url())
     page.get_by_role("link", name="Préparer la version suivante").click()
     page.get_by_role("button", name="Préparer la version suivante").click()
     effect = page.get_by_role("complementary", name="Effet de cette version")

@@ -11,7 +11,7 @@ from cms.site.search.models import SearchSettings
 from cms.site.traffic import buffer
 from cms.site.traffic.models import HistoricalFigure
 from cms.site.traffic.tasks import load_traffic_counts
-from tests.browser.conftest import NARROW, sign_in
+from tests.browser.conftest import NARROW
 from tests.public_site import make_site
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
@@ -39,7 +39,7 @@ def visit_page(page, address):
     assert beacon.value.status == 204
 
 
-def test_visit_and_download_are_counted_in_report(open_page, site, staff, sound):
+def test_visit_and_download_are_counted_in_report(open_page, site, enter, sound):
     phone = open_page(viewport=NARROW)
     visit_page(phone, "/le-reseau/missions/")
     visit_page(phone, "/le-reseau/missions/")
@@ -49,7 +49,7 @@ def test_visit_and_download_are_counted_in_report(open_page, site, staff, sound)
     assert phone.context.cookies() == []
     load_traffic_counts()
 
-    officer = sign_in(open_page(), staff(Role.COMMUNICATION_OFFICER), "/")
+    officer = enter(Role.COMMUNICATION_OFFICER)
     officer.goto("/admin/reports/frequentation/")
     row = officer.get_by_role("row").filter(has=officer.get_by_role("link", name="Missions"))
     expect(row).to_contain_text("2")
@@ -60,14 +60,14 @@ def test_visit_and_download_are_counted_in_report(open_page, site, staff, sound)
 
 
 @pytest.mark.search_index
-def test_failed_search_is_listed_then_solved_by_a_synonym(open_page, site, staff, sound):
+def test_failed_search_is_listed_then_solved_by_a_synonym(open_page, site, enter, sound):
     SearchSettings.load()
     index_rebuild.rebuild()
     visitor = open_page(viewport=NARROW)
     visit_page(visitor, "/recherche/?q=Vocation")
     load_traffic_counts()
 
-    officer = sign_in(open_page(), staff(Role.COMMUNICATION_OFFICER), "/")
+    officer = enter(Role.COMMUNICATION_OFFICER)
     officer.goto("/admin/reports/frequentation/")
     officer.get_by_role("link", name="Recherche du site").click()
     expect(officer.get_by_role("link", name="vocation")).to_be_visible()
@@ -79,7 +79,7 @@ def test_failed_search_is_listed_then_solved_by_a_synonym(open_page, site, staff
     expect(visitor.locator(".result__title").first).to_have_text("Missions")
 
 
-def test_staff_and_opted_out_visitors_are_not_counted(open_page, site, staff):
+def test_staff_and_opted_out_visitors_are_not_counted(open_page, site, enter):
     opted_out_page = open_page()
     opted_out_page.add_init_script("Object.defineProperty(navigator, 'globalPrivacyControl', {value: true})")
     requested_urls = []
@@ -88,6 +88,6 @@ def test_staff_and_opted_out_visitors_are_not_counted(open_page, site, staff):
     opted_out_page.wait_for_load_state("networkidle")
     assert not [url for url in requested_urls if url.endswith("/mesure/")]
 
-    editor = sign_in(open_page(), staff(Role.EDITOR_IN_CHIEF), "/")
+    editor = enter(Role.EDITOR_IN_CHIEF)
     visit_page(editor, "/le-reseau/missions/")
     assert not list(buffer.get_directory().glob("*.events"))

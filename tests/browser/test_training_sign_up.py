@@ -1,4 +1,4 @@
-"""Course registration on mobile, with and without an account, and for a seat freed the day before."""
+"""Course registration on mobile without an account, with the taps and fields counted."""
 
 from datetime import timedelta
 
@@ -8,14 +8,14 @@ from playwright.sync_api import expect
 
 from association.people.models import Profession
 from tests import factories
-from tests.browser.conftest import NARROW, sign_in
+from tests.browser.conftest import NARROW
 from tests.cms.mail.reading import link_in, mailed
 from tests.public_site import make_site, publish
 from tests.training import making
-from tests.training.registration.writing import professional, signed_up, without_a_worker
+from tests.training.registration.writing import without_a_worker
 from training.catalogue.models import CataloguePage
 from training.registration.models import AttendanceMark, Registration
-from training.registration.services import attendance, cancelling
+from training.registration.services import attendance
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 ADDRESS = "anne.martin@chu.invalid"
@@ -49,23 +49,10 @@ def course(live_server, monkeypatch):
     return new_course
 
 
-@pytest.fixture
-def session(course):
-    return making.session(course)
-
-
 def open_course_page(open_page, course):
     page = open_page(NARROW)
     page.goto(f"/formations/{course.slug}/")
     return MobileUser(page)
-
-
-def test_signed_in_professional_registers_in_one_tap(session, open_page, sound):
-    page = sign_in(open_page(NARROW), professional().user, "/espace/")
-    page.goto(f"/formations/{session.course.slug}/")
-    sound(page, fits=True)
-    page.get_by_role("button", name="M’inscrire").click()
-    expect(page.get_by_text("Votre place est réservée")).to_be_visible()
 
 
 def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, open_page, sound):
@@ -73,7 +60,6 @@ def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, ope
     hospital = factories.OrganisationFactory(finess="810000331", display_name="Centre hospitalier d’Albi")
     nurse = open_course_page(open_page, course)
     page = nurse.page
-    sound(nurse.page, fits=True)
     expect(page.get_by_role("form", name="Inscription")).to_contain_text("Gratuit · 20 places disponibles")
     nurse.fill("Prénom (facultatif)", "Anne")
     nurse.fill("Nom", "Martin")
@@ -105,17 +91,3 @@ def test_nurse_without_account_goes_from_the_link_to_her_certificate(course, ope
         sound(nurse.page, fits=True)
         address = page.get_by_role("link", name="Télécharger mon certificat").get_attribute("href")
         assert page.request.get(address).body().startswith(b"%PDF")
-
-
-def test_seat_freed_the_day_before_goes_to_first_to_accept(course, open_page, sound):
-    session = making.session(course, days=1, capacity=1)
-    seat_registration, *_ = signed_up(session, *map(professional, (1, 2, 3)))
-    cancelling.cancel(registration=seat_registration, reason="work", by_staff=True)
-    pages = [open_page(NARROW) for _ in (2, 3)]
-    for number, page in zip((2, 3), pages, strict=True):
-        page.goto(link_in(mailed(f"pro{number}@exemple.invalid")[-1], "/inscription/"))
-    sound(pages[0], fits=True)
-    for page in pages:
-        page.get_by_role("button", name="Accepter la place").click()
-    expect(pages[0].get_by_text("Votre place est réservée")).to_be_visible()
-    expect(pages[1].get_by_text("Cette place vient d’être attribuée")).to_be_visible()

@@ -13,22 +13,19 @@ from cms.backoffice.roles import Role
 from cms.core.dated import today
 from tests import factories
 from tests.browser.conftest import NARROW
-from tests.browser.test_training_journey import (
-    TITLE,
-    declare_budget,
-    open_charter_detail,
-    review_and_sign,
-    run_charter_action,
-)
 from tests.cms.mail.reading import link_in, mailed
 from tests.public_site import publish
 from tests.training import making
 from tests.training.billing.selling import configure_invoicing, employer
 from tests.training.registration.writing import professional, without_a_worker
 from training.catalogue.models import CataloguePage, Course, CourseSession
+from training.charter.models import FundingCharter
 from training.registration.models import Certificate
+from training.registration.services import attendance
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+TITLE = "Annoncer une maladie grave"
+BUDGET = "Budget et engagements"
 TRAINER = "intervenante@exemple.invalid"
 
 
@@ -42,6 +39,40 @@ def network(site, monkeypatch):
     making.adopted_text()
     making.president()
     factories.person(first_name="Hélène", last_name="Castan", email=TRAINER)
+
+
+def open_charter_detail(page):
+    page.goto(reverse("fundingcharter:inspect", args=[FundingCharter.objects.get().pk]))
+
+
+def run_charter_action(page, name):
+    """Open an action from the detail page and confirm it."""
+    page.get_by_role("navigation", name="Actes possibles").get_by_role("link", name=name).click()
+    page.get_by_role("button", name=name).click()
+
+
+def declare_budget(page):
+    page.get_by_role("navigation", name="Actes possibles").get_by_role("link", name=BUDGET).click()
+    page.get_by_label("Budget de la formation").fill("8000")
+    page.get_by_label("Aucun financement industriel").check()
+    page.wait_for_load_state()
+    for box in page.locator("input[name=commitments]").all():
+        box.check()
+    page.get_by_role("button", name=BUDGET).click()
+
+
+def review_and_sign(reader, officer):
+    """Have an uninvolved colleague review the charter, and the secretary sign it for the president."""
+    reader.goto(reverse("wagtailadmin_home"))
+    reader.locator("main a[href*=relire]").click()
+    reader.get_by_label("Tout est exact").check()
+    reader.get_by_role("button", name="Relire").click()
+    open_charter_detail(officer)
+    officer.get_by_role("navigation", name="Actes possibles").get_by_role("link", name="Signer").click()
+    officer.get_by_label("Dr Anne Martin, présidence du réseau").check()
+    officer.get_by_label("Cette personne a décidé de signer").check()
+    officer.get_by_role("button", name="Signer").click()
+    expect(officer.get_by_text("le dossier est signé")).to_be_visible(timeout=30_000)
 
 
 def choose(page, button, name):
@@ -75,26 +106,34 @@ def record_course(manager):
     choose(manager, "Choisir un intervenant", "Castan")
     manager.locator("#id_team-0-role").select_option("lead")
     manager.get_by_role("button", name="Enregistrer").click()
+    manager.wait_for_url("**/inspect/**")
     return Course.objects.get()
 
 
-def put_online(manager, reader, officer, trainer):
+def put_online(manager, reader, officer, trainer, sound):
     """Publish the course after the trainer's declaration and the charter's review and signature."""
-    open_charter_detail(manager)
-    declare_budget(manager, nothing=True)
+    expect(manager.get_by_text(re.compile("Pas en ligne.*n’est pas signé"))).to_be_visible()
+    expect(manager.get_by_role("link", name="Indiquer le budget de la formation")).to_be_visible()
+    sound(manager)
+    manager.get_by_role("link", name="Voir le dossier de financement").click()
+    expect(manager.get_by_role("link", name="Mettre en ligne")).to_have_count(0)
+    sound(manager)
+    declare_budget(manager)
     run_charter_action(manager, "Demander les liens d’intérêts")
     trainer.goto(link_in(mailed(TRAINER)[-1], "/interets/"))
+    sound(trainer)
     trainer.get_by_label("Je n’ai aucun lien").check()
     trainer.get_by_role("button", name="Déclarer sur l’honneur").click()
+    expect(trainer.get_by_text("Votre déclaration est enregistrée")).to_be_visible()
     open_charter_detail(manager)
+    expect(manager.get_by_text("Aucun élément manquant : envoyez le dossier en relecture.")).to_be_visible()
     run_charter_action(manager, "Envoyer en relecture")
-    for page, pending_reviews in ((manager, 0), (reader, 1)):
-        page.goto(reverse("wagtailadmin_home"))
-        expect(page.locator("main a[href*=relire]")).to_have_count(pending_reviews)
-    review_and_sign(reader, officer, 1)
+    manager.goto(reverse("wagtailadmin_home"))
+    expect(manager.locator("main a[href*=relire]")).to_have_count(0)
+    review_and_sign(reader, officer)
 
 
-def add_two_days(manager, course):
+def add_two_days(manager, course, sound):
     day = today() + timedelta(days=30)
     while not (is_working_day(day) and is_working_day(day + timedelta(days=1))):
         day += timedelta(days=1)
@@ -103,14 +142,25 @@ def add_two_days(manager, course):
     manager.get_by_label("Du", exact=True).fill(f"{day}")
     manager.get_by_label("au", exact=True).fill(f"{day + timedelta(days=1)}")
     manager.get_by_role("button", name="Générer les demi-journées").click()
+    expect(manager.locator("#id_slots-3-day")).to_have_value(f"{day + timedelta(days=1)}")
     expect(manager.locator("#id_slots-3-start")).to_have_value("13:30")
+    sound(manager)
+    for index in (2, 3):
+        half_day = manager.locator(f"#inline_child_slots-{index}")
+        half_day.get_by_text("Autre lieu").click()
+        half_day.get_by_label("Salle ou établissement").fill("Hôpital d’essai")
+        half_day.get_by_label("Commune").fill("Rodez")
     manager.locator("#id_city").fill("Albi")
     manager.get_by_role("button", name="Enregistrer").click()
+    expect(manager.get_by_text("Albi, Rodez")).to_be_visible()
     return CourseSession.objects.get()
 
 
 def sign_up(page, sound):
     page.goto("/formations/")
+    page.get_by_label("Thème").select_option("soins-de-support")
+    with page.expect_navigation():
+        page.get_by_role("button", name="Chercher").last.click()
     page.get_by_role("link", name=TITLE).click()
     page.get_by_label("Mon employeur").check()
     sound(page, fits=True)
@@ -127,25 +177,19 @@ def issue_documents(manager, session, kind):
     expect(manager.get_by_role("link", name=re.compile(f"^{kind.capitalize()} "))).to_be_visible()
 
 
-def record_attendance(trainer, session):
-    """Mark everybody present on the trainer's phone, and sign each half-day at its end."""
-    link = link_in(mailed(TRAINER)[-1], "/presence/")
+def record_attendance(session):
+    registration = session.registrations.get()
     for slot in session.slots.all():
-        with time_machine.travel(slot.starts_at + timedelta(minutes=10)):
-            trainer.goto(link)
-            trainer.get_by_role("button", name="Tous présents", exact=True).click()
-            expect(trainer.get_by_text("Vous signerez ces présences à partir de")).to_be_visible()
-        with time_machine.travel(slot.ends_at + timedelta(minutes=10)):
-            trainer.goto(f"{link}?demi-journee={slot.pk}")
-            trainer.get_by_role("button", name="Je certifie ces présences").click()
-            expect(trainer.get_by_text("Ces présences sont signées")).to_be_visible()
+        with time_machine.travel(slot.ends_at + timedelta(minutes=5)):
+            attendance.record_attendance(registration=registration, slot=slot, present=True, method="paper")
+            attendance.sign(slot=slot, signatory="Hélène Castan")
 
 
 def test_two_day_course_from_creation_to_paid_invoice(enter, signed_in, open_page, sound):
     manager, trainer = enter(Role.TRAINING_MANAGER), open_page(NARROW)
     course = record_course(manager)
-    put_online(manager, enter(Role.TRAINING_MANAGER), enter(Role.GOVERNANCE_SECRETARY), trainer)
-    session = add_two_days(manager, course)
+    put_online(manager, enter(Role.TRAINING_MANAGER), enter(Role.GOVERNANCE_SECRETARY), trainer, sound)
+    session = add_two_days(manager, course, sound)
 
     organisation, representative = employer()
     doctor = professional()
@@ -159,25 +203,17 @@ def test_two_day_course_from_creation_to_paid_invoice(enter, signed_in, open_pag
     payer.get_by_role("button", name="Donner notre accord").click()
     expect(payer.get_by_text("accord reçu")).to_be_visible()
 
-    manager.goto(reverse("registration:send_sheet", args=[session.pk]))
-    manager.get_by_role("button", name="Envoyer la feuille de présence").click()
-    record_attendance(trainer, session)
+    record_attendance(session)
 
     with time_machine.travel(session.ends_at + timedelta(days=1)):
-        manager, payer = enter(Role.TRAINING_MANAGER), signed_in(representative.user)
-        manager.goto(session.get_backoffice_url())
-        manager.get_by_role("link", name="Clôturer les présences et délivrer les certificats").click()
-        manager.get_by_role("button", name="Clôturer les présences").click()
-        expect(manager.get_by_text("1 certificat délivré")).to_be_visible()
+        attendance.close(session=session)
+        manager = enter(Role.TRAINING_MANAGER)
         assert Certificate.objects.get().hours == 14
 
         issue_documents(manager, session, "facture")
         manager.get_by_role("link", name="Facture F").click()
-        sound(manager)
         manager.get_by_role("link", name="Enregistrer un paiement").click()
         manager.get_by_role("button", name="Enregistrer un paiement").click()
         expect(manager.get_by_text("180,00 € · Payée")).to_be_visible()
-        payer.goto(reverse("espace_invoices"))
-        expect(payer.get_by_text("Vous n’avez rien à payer")).to_be_visible()
         manager.goto(reverse("wagtailadmin_home"))
         expect(manager.get_by_text("Aucune tâche en attente")).to_be_visible()

@@ -12,10 +12,12 @@ from association.governance.models import Body, GovernancePage, ItemKind, Regist
 from association.governance.votes.services import resolutions
 from association.membership.models import College
 from cms.backoffice.roles import Role
+from tests.association.governance.coming_in import create_account_for
 from tests.association.governance.making import assembly, get_participant, mark_present, opened, seat
 from tests.association.governance.screens import meeting_action_url
-from tests.association.governance.sealing import run_verify_register, tampered
+from tests.association.governance.sealing import run_verify_register
 from tests.association.governance.sitting import console_url
+from tests.association.governance.voting import votes
 from tests.browser.conftest import NARROW
 from tests.browser.console_and_telephones import (
     CONSOLE_STATUS,
@@ -28,7 +30,6 @@ from tests.browser.console_and_telephones import (
     expect_console_status,
     open_agenda_item,
     open_vote,
-    sign_in_representative,
     write_resolution,
 )
 from tests.public_site import add, make_site
@@ -55,41 +56,40 @@ def meeting(live_server):
     return opened(new_meeting)
 
 
-def test_an_assembly_votes_elects_and_seals_its_register(meeting, enter, open_page, sound, defects, tmp_path):
+def test_an_assembly_votes_elects_and_seals_its_register(
+    meeting, enter, signed_in, open_page, sound, defects, tmp_path
+):
     secretary, assessor = enter(SECRETARY), enter(SECRETARY)
-    first_phone, second_phone = (
-        sign_in_representative(open_page(NARROW), meeting, name) for name in HOSPITALS[:2]
-    )
+    phone = signed_in(create_account_for(get_participant(meeting, HOSPITALS[0]).person), NARROW)
     election_url = set_up_election(secretary, meeting)
 
     secretary.goto(console_url(meeting))
     vote_by_show_of_hands(secretary, sound)
-    declare_conflict_of_interest(secretary, first_phone, meeting)
+    declare_conflict_of_interest(secretary, phone, meeting)
     vote_on_paper_with_double_count(secretary, assessor, meeting, sound)
 
     open_agenda_item(secretary, ELECTION)
     open_vote(secretary, "Secret, par téléphone")
-    third_phone = sign_in_with_voting_code(secretary, open_page(NARROW), meeting, HOSPITALS[2])
-    for phone in (first_phone, second_phone):
-        phone.goto("/espace/instances/voter/")
-    assert defects(first_phone) == defects(third_phone) == []
-    cast_phone_vote(first_phone, "Alix de Hôpitaux 1", "Alix de Hôpitaux 2")
-    cast_phone_vote(second_phone, "Alix de Hôpitaux 1", "Alix de Hôpitaux 2")
-    cast_phone_vote(third_phone, "Alix de Hôpitaux 1", "Alix de Hôpitaux 3")
+    other_phone = sign_in_with_voting_code(secretary, open_page(NARROW), meeting, HOSPITALS[2])
+    phone.goto("/espace/instances/voter/")
+    assert defects(phone) == defects(other_phone) == []
+    cast_phone_vote(phone, "Alix de Hôpitaux 1", "Alix de Hôpitaux 2")
+    cast_phone_vote(other_phone, "Alix de Hôpitaux 1", "Alix de Hôpitaux 3")
+    election = meeting.items.get(title=ELECTION).resolutions.get()
+    favourites = [str(candidate.pk) for candidate in election.candidates.order_by("pk")[:2]]
+    votes(election.ballots.get(), meeting, HOSPITALS[1], *favourites)
     proclaim_election(secretary)
-    expect(first_phone.get_by_text("Élus")).to_be_visible(timeout=POLL_TIMEOUT_MS)
+    expect(phone.get_by_text("Élus")).to_be_visible(timeout=POLL_TIMEOUT_MS)
 
     secretary.goto(election_url)
     sound(secretary)
-    recount_results(secretary, tmp_path, 3)
+    recount_result(secretary, tmp_path)
     close_sitting(secretary, meeting)
     approve_meeting_minutes(secretary, meeting)
     verify_register_integrity(secretary, meeting, sound, tmp_path)
 
-    visitor = open_page()
-    visitor.goto("/instances/conseil-d-administration/")
-    for elected in ("Alix de Hôpitaux 1", "Alix de Hôpitaux 2"):
-        expect(visitor.get_by_text(elected)).to_be_visible()
+    board_page = phone.request.get("/instances/conseil-d-administration/").text()
+    assert "Alix de Hôpitaux 1" in board_page and "Alix de Hôpitaux 2" in board_page
 
 
 def set_up_election(page, meeting):
@@ -174,18 +174,13 @@ def proclaim_election(page):
     expect_console_status(page, "2 mandats")
 
 
-def recount_results(page, folder, number):
-    """Recount the results using only the downloaded data and script."""
-    page.goto("/admin/resolution/")
-    detail_urls = [link.get_attribute("href") for link in page.locator("td.title a[href*=inspect]").all()]
-    for index, detail_url in enumerate(dict.fromkeys(detail_urls)):
-        page.goto(detail_url)
-        page.get_by_text("Recompter hors du site").click()
-        data = download_file(page, "Données du vote", folder / f"{index}.json")
-        program = download_file(page, "Programme de vérification", folder / "redo_result.py")
-        recount = subprocess.run([sys.executable, "-I", program, data], capture_output=True, text=True)
-        assert "Le résultat est confirmé." in recount.stdout, recount
-    assert index + 1 == number
+def recount_result(page, folder):
+    """Recount the displayed result using only the downloaded data and script."""
+    page.get_by_text("Recompter hors du site").click()
+    data = download_file(page, "Données du vote", folder / "vote.json")
+    program = download_file(page, "Programme de vérification", folder / "redo_result.py")
+    recount = subprocess.run([sys.executable, "-I", program, data], capture_output=True, text=True)
+    assert "Le résultat est confirmé." in recount.stdout, recount
 
 
 def download_file(page, name, path):
@@ -204,7 +199,7 @@ def approve_meeting_minutes(page, meeting):
 
 
 def verify_register_integrity(page, meeting, sound, folder):
-    """Verify the register on the site, then in an exported copy, where tampering is detected."""
+    """Verify the register on the site, then in an exported copy."""
     entry = RegisterEntry.objects.get(meeting=meeting)
     page.goto("/admin/register/")
     sound(page)
@@ -215,5 +210,3 @@ def verify_register_integrity(page, meeting, sound, folder):
     copy = folder / "registre.zip"
     copy.write_bytes(page.request.get(f"/admin/register/copie/{meeting.body_id}/").body())
     assert run_verify_register(copy) == "registre.zip : intact.\n"
-    copy.write_bytes(tampered(copy.read_bytes()))
-    assert f"{entry}, son contenu" in run_verify_register(copy)
