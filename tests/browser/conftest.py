@@ -1,7 +1,6 @@
 """Fixtures for Chromium against a live server. Third-party requests and CSP violations fail the test."""
 
 import os
-import re
 from unittest.mock import patch
 
 import pytest
@@ -217,13 +216,6 @@ def submit_login_form(page, email, password=PASSWORD):
     page.get_by_label("E-mail").fill(email)
     page.get_by_label("Mot de passe", exact=True).fill(password)
     page.get_by_role("button", name="Se connecter", exact=True).click()
-
-
-def sign_in(page, user, lands):
-    """Sign in through the form, check that the URL matches the pattern `lands`, and return the page."""
-    submit_login_form(page, user.email)
-    expect(page).to_have_url(re.compile(lands))
-    return page
 
 
 @pytest.fixture

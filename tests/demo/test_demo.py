@@ -248,14 +248,12 @@ class TestRealAndInvented(DemoTestCase):
 # The first request for an image creates its rendition, a write that the GET guard would reject.
 @modify_settings(MIDDLEWARE={"remove": ["tests.guards.RequestGuardMiddleware"]})
 class TestBrowsing(DemoTestCase):
-    def test_every_page_opens(self):
+    def test_every_page_opens_and_only_the_banner_and_a_medical_warning_mention_the_demonstration(self):
         for page in Page.objects.filter(depth__gt=1).live():
-            assert self.client.get(page.url).status_code == 200, page
-
-    def test_only_the_banner_and_one_medical_warning_mention_the_demonstration(self):
-        for page in Page.objects.filter(depth__gt=1).live().exclude(slug__in=LEGAL_SLUGS):
-            text = strip_tags(self.client.get(page.url).text)
-            assert len(DISCLAIMER.findall(text)) <= 2, (page, DISCLAIMER.findall(text))
+            response = self.client.get(page.url)
+            assert response.status_code == 200, page
+            mentions = DISCLAIMER.findall(strip_tags(response.text))
+            assert len(mentions) <= 2 or page.slug in LEGAL_SLUGS, (page, mentions)
 
     def test_home_page_shows_members(self):
         html = self.client.get("/").content.decode()
