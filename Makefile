@@ -21,7 +21,7 @@ PIP_INSTALL := $(BIN)/pip install --quiet --disable-pip-version-check --require-
 TEST_DATA := var/tests
 TEST_ENV := DJANGO_SETTINGS_MODULE=cms.settings.test DEMO=0 DATA_DIR=$(TEST_DATA)
 APP_TESTS = $(or $(wildcard tests/$(APP) tests/*/$(APP)),$(error No folder of tests/ is named $(APP)))
-PYTEST = $(TEST_ENV) $(BIN)/pytest -q -n auto --maxprocesses 8 --dist loadgroup $(if $(APP),$(APP_TESTS)) $(PYTEST_ARGS)
+PYTEST = $(TEST_ENV) $(BIN)/pytest -q -n auto --maxprocesses 8 $(if $(APP),$(APP_TESTS)) $(PYTEST_ARGS)
 TEST_SCHEMA := $(TEST_DATA)/schema
 # Slow tests often wait for another process: one more worker keeps the cores busy.
 SLOW_ENV := PYTEST_XDIST_AUTO_NUM_WORKERS=$$(($$(getconf _NPROCESSORS_ONLN) + 1)) \

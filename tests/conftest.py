@@ -20,6 +20,7 @@ from hypothesis import HealthCheck, Phase
 from hypothesis import settings as hypothesis_settings
 
 from cms.core import modules, shared_cache
+from tests.scheduling import FolderScheduling
 from tests.search_index import indexing_disabled
 from tests.shared_data import get_primary_keys, read_rows, write_rows
 
@@ -71,8 +72,11 @@ def pytest_collection_modifyitems(items):
             item.add_marker(pytest.mark.skip(reason="needs Chromium: apt-get install chromium"))
         if "postgresql" in markers and connection.vendor != "postgresql":
             item.add_marker(pytest.mark.skip(reason="needs PostgreSQL: make test-slow"))
-    # These folders hold the longest tests. Running them first keeps the workers evenly loaded.
-    items.sort(key=lambda item: item.path.parent.name not in {"browser", "demo", "installation", "project"})
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_xdist_make_scheduler(config, log):
+    return FolderScheduling(config, log)
 
 
 def commits(item):
@@ -94,7 +98,6 @@ def _folders():
 def _modules_are_no_garbage(django_test_environment):
     """Freeze the objects created at import time so that the garbage collector stops scanning them."""
     gc.freeze()
-    gc.set_threshold(20_000)  # The default of 700 allocations starts several collections in each request.
 
 
 @pytest.fixture(scope="session", autouse=True)

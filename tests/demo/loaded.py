@@ -1,4 +1,4 @@
-"""The demo data, loaded once per process into a copy of the test database."""
+"""The demo data, loaded once into a copy of the test database: one process runs this whole folder."""
 
 import atexit
 import shutil
@@ -16,7 +16,6 @@ from django.test import TestCase, override_settings
 
 
 @pytest.mark.demonstration
-@pytest.mark.xdist_group("demonstration")  # With --dist loadgroup, a single worker loads the demo.
 class DemoTestCase(TestCase):
     """Base class for tests that run on an unmodified copy of the demo data and its media files."""
 

@@ -4,13 +4,16 @@ import re
 from contextlib import contextmanager, nullcontext
 from copy import copy
 from dataclasses import dataclass
+from functools import cache
 from io import BytesIO
 from unittest.mock import patch
 from zipfile import ZipFile, is_zipfile
 from zlib import crc32
 
 from django.db import connection
+from django.http import QueryDict
 from django.template.response import SimpleTemplateResponse
+from django.views.generic.base import ContextMixin
 from wagtail.admin.menu import admin_menu
 
 from cms.backoffice.roles import Role
@@ -23,7 +26,7 @@ from tests.project.private import (
     get_forbidden_tables,
 )
 from tests.project.routes import page_routes, routes
-from tests.project.visitors import DENIED, LOGIN, cache_authentication, classify_response
+from tests.project.visitors import ALLOWED, DENIED, LOGIN, cache_authentication, classify_response
 
 #: Generic POST data that most forms accept.
 FORM = {"action": "x", "on": "2025-01-01", "decision": "x", "reason": "x", "confirm": "1"}
@@ -44,16 +47,36 @@ def iter_crawl_targets():
         yield CrawlTarget(label, page.url + fill_page_subpath(subpath, page))
 
 
-def check_get(visitor, url, secrets, kinds=("csv", "xlsx")):
-    """GET a URL and return (outcome, leaked secrets, text of the page and of its exports in `kinds`)."""
-    with visitor.request("get", url) as response:
+def check_get(visitor, url, secrets, full_export=None):
+    """GET a URL and return (outcome, leaked secrets, text of the page and of its exports).
+
+    Args:
+        full_export: A function that returns the superuser's export. No other contains more, so the visitor's
+            are read only if it has one of the secrets.
+    """
+    with spy_on_parameters() as parameters, visitor.request("get", url) as response:
         text = body(response)
-    if secrets and response.status_code == 200:
-        text += "".join(spreadsheet(visitor, url, kind) for kind in kinds)
+    is_exportable = secrets and response.status_code == 200 and "export" in parameters
+    if is_exportable and (not full_export or any(secret in full_export() for secret in secrets)):
+        text += "".join(spreadsheet(visitor, url, kind) for kind in ("csv", "xlsx"))
     leaked = [
         secret for secret in secrets if secret in text and not url.startswith(URLS_ALLOWED_TO_SHOW_SECRETS)
     ]
     return classify_response(response, url), leaked, text
+
+
+@contextmanager
+def spy_on_parameters():
+    """Collect the names that views look for in the query string."""
+    names = set()
+
+    def spy(method):
+        return lambda parameters, name: names.add(name) or method(parameters, name)
+
+    with patch.multiple(
+        QueryDict, __getitem__=spy(QueryDict.__getitem__), __contains__=spy(QueryDict.__contains__)
+    ):
+        yield names
 
 
 def spreadsheet(visitor, url, kind):
@@ -116,36 +139,47 @@ def get_jointly_denied_roles(visitors, url, label, table):
     if len(denied) < 2:
         return []
     outcome, leaked, _ = check_get(
-        visitors[-1].with_roles(visitor.name for visitor in denied), url, FORBIDDEN_READERS, kinds=()
+        visitors[-1].with_roles(visitor.name for visitor in denied), url, FORBIDDEN_READERS
     )
     return denied if outcome == DENIED and not leaked else []
 
 
+class GatePassed(BaseException):
+    """A view has let its visitor in. Django's handler would turn an ordinary exception into a response."""
+
+
+def is_let_in(visitor, url):
+    """GET a URL, but stop when the view starts to gather what the page shows."""
+    try:
+        with patch.object(ContextMixin, "get_context_data", side_effect=GatePassed), skip_rendering():
+            return check_get(visitor, url, ())[0] == ALLOWED
+    except GatePassed:
+        return True
+
+
+def find_denied_links(visitor, text, url, table):
+    """Return a fault for each link of a page that refuses its visitor."""
+    links = get_links_denied_by_table(visitor, extract_admin_links(text, url), table)
+    return [f"a link to {link}, which refuses them" for link in links if is_link_denied(visitor, link)]
+
+
 def get_as_each_visitor(visitors, url, label, table):
-    """GET a URL as each visitor, starting with the superuser, who is last in the list."""
-    full_export = spreadsheet(visitors[-1], url, "csv")
-    results, all_links = {}, set()
-    denied = get_jointly_denied_roles(visitors, url, label, table)
-    for visitor in reversed([candidate for candidate in visitors if candidate not in denied]):
+    """GET a URL as each visitor. The page is rendered for those from whom something must be hidden.
+
+    For the others, the superuser and the network administrator, only the gate is checked if the table lets
+    them in: the short crawl of `make test` renders their pages.
+    """
+    expected = table.get((label, "GET"), {})
+    full_export = cache(lambda: spreadsheet(visitors[-1], url, "csv"))
+    results = dict.fromkeys(get_jointly_denied_roles(visitors, url, label, table), (DENIED, []))
+    for visitor in [candidate for candidate in visitors if candidate not in results]:
         secrets = get_forbidden_secrets(visitor.name)
-        # No export contains more than the superuser's.
-        kinds = ("csv", "xlsx") if any(secret in full_export for secret in secrets) else ()
-        # A visitor allowed to read everything would get the same page, so it is rendered again only if one of
-        # its links is denied to them.
-        can_skip_rendering = results and not secrets
-        can_skip_rendering = can_skip_rendering and not get_links_denied_by_table(visitor, all_links, table)
-        with skip_rendering() if can_skip_rendering else nullcontext():
-            outcome, leaked, text = check_get(visitor, url, secrets, kinds)
-        links = extract_admin_links(text, url)
-        all_links = all_links or links
-        denied_links = [
-            link for link in get_links_denied_by_table(visitor, links, table) if is_link_denied(visitor, link)
-        ]
-        results[visitor] = (
-            outcome,
-            leaked + [f"a link to {link}, which refuses them" for link in denied_links],
-        )
-    return results | {visitor: (DENIED, []) for visitor in denied}
+        if not secrets and expected.get(visitor.name) == ALLOWED and is_let_in(visitor, url):
+            results[visitor] = (ALLOWED, [])
+            continue
+        outcome, leaked, text = check_get(visitor, url, secrets, full_export)
+        results[visitor] = (outcome, leaked + find_denied_links(visitor, text, url, table))
+    return results
 
 
 def post_as_each_visitor(visitors, url, label, table):

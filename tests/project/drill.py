@@ -1,8 +1,9 @@
 """Concurrent writers that all update the same row, for test_serving.py.
 
-Usage: python -m tests.project.drill THREADS TIMES PK [defaults]
+Usage: python -m tests.project.drill PROCESSES THREADS TIMES PK [defaults]
 """
 
+import os
 import sys
 import threading
 
@@ -34,10 +35,13 @@ def count(pk, times):
 
 
 if __name__ == "__main__":
-    threads, times, pk = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3]
+    processes, threads, times, pk = *map(int, sys.argv[1:4]), sys.argv[4]
+    for _ in range(processes - 1):
+        if not os.fork():
+            break
     counting = [threading.Thread(target=count, args=(pk, times)) for _ in range(threads)]
     for thread in counting:
         thread.start()
     for thread in counting:
         thread.join()
-    sys.stdout.write("\n".join(errors))
+    sys.stdout.write("".join(f"{error}\n" for error in errors))

@@ -12,6 +12,7 @@ from tests.project.crawl import (
     check_get,
     check_post,
     crawl,
+    is_let_in,
     iter_crawl_targets,
     skip_rendering,
 )
@@ -20,7 +21,8 @@ from tests.project.knowledge_world import DRAFT
 from tests.project.private import get_forbidden_tables
 from tests.project.registration_world import SIGNING_UP
 from tests.project.routes import page_routes
-from tests.project.visitors import Visitor
+from tests.project.test_permissions import read_table
+from tests.project.visitors import ALLOWED, Visitor
 from tests.project.world import CANARY
 
 pytestmark = pytest.mark.slow
@@ -48,24 +50,36 @@ def test_guessed_urls_leak_nothing(visitors, method):
 
 
 def test_canary_secret_is_readable(built_world, staff):
+    targets = list(iter_crawl_targets())
     for role, secret, prefix in (
         (Role.MEMBERSHIP_ADMINISTRATOR, CANARY, "/admin/membership/"),
         (Role.GOVERNANCE_SECRETARY, IN_CAMERA, "/admin/meeting/"),
         (Role.TRAINING_MANAGER, SIGNING_UP, "/admin/registration/"),
         (Role.EDITOR_IN_CHIEF, DRAFT, "/admin/referentiels/"),
     ):
-        insider, targets = (
-            Visitor("anonymous", staff(role)),
-            [url_entry for url_entry in iter_crawl_targets() if url_entry.label.startswith(prefix)],
-        )
-        assert any(check_get(insider, target.url, [secret])[1] for target in targets), role
+        insider = Visitor("anonymous", staff(role))
+        urls = [target.url for target in targets if target.label.startswith(prefix)]
+        assert any(check_get(insider, url, [secret])[1] for url in urls), role
+
+
+def test_canary_secret_is_found_in_an_export(built_world, staff):
+    insider = Visitor("anonymous", staff(Role.MEMBERSHIP_ADMINISTRATOR))
+    with skip_rendering():
+        assert check_get(insider, "/admin/membership/", [CANARY])[1] == [CANARY]
+
+
+def test_gate_tells_who_is_let_in(built_world, staff):
+    assert is_let_in(Visitor("", staff(Role.MEMBERSHIP_ADMINISTRATOR)), "/admin/membership/")
+    assert not is_let_in(Visitor("", staff(Role.COMMUNICATION_OFFICER)), "/admin/membership/")
 
 
 def test_canary_change_is_detectable(built_world, staff):
+    table, targets = read_table(), list(iter_crawl_targets())
     for role in (Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY):
         insider = Visitor("anonymous", staff(role))
         with skip_rendering():
             assert any(
                 check_post(insider, target.url, get_forbidden_tables(insider.name))[1]
-                for target in iter_crawl_targets()
+                for target in targets
+                if target.url.startswith("/admin/") and table[target.label, "POST"][role] == ALLOWED
             ), role

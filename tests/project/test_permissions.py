@@ -5,13 +5,21 @@ as you would review code.
 """
 
 import os
-from collections import Counter
+from collections import Counter, defaultdict
 from pathlib import Path
 
 import pytest
 
+from cms.backoffice.roles import Role
 from tests.factories import UserFactory
-from tests.project.crawl import CRAWLERS_BY_METHOD, check_get, crawl, iter_crawl_targets, render_menu_once
+from tests.project.crawl import (
+    CRAWLERS_BY_METHOD,
+    check_get,
+    crawl,
+    find_denied_links,
+    iter_crawl_targets,
+    render_menu_once,
+)
 from tests.project.routes import routes
 from tests.project.visitors import (
     ALLOWED,
@@ -181,15 +189,22 @@ def test_permission_table_has_no_errors_and_restricts_admin_urls():
 
 @pytest.mark.both_databases
 @pytest.mark.parametrize("part", range(PARTS))
-def test_every_screen_opens_for_a_superuser_and_not_for_a_plain_account(built_world, part):
-    """The short crawl of `make test`: one GET per URL as the most and the least privileged account."""
-    visitors = [Visitor("signed_in", UserFactory()), Visitor("superuser", UserFactory(is_superuser=True))]
+def test_every_screen_opens_for_an_administrator_and_not_for_a_plain_account(built_world, staff, part):
+    """The short crawl of `make test`. A superuser opens the screens that the administrator may not."""
+    account = Visitor("signed_in", UserFactory())
+    administrator = Visitor(Role.NETWORK_ADMINISTRATOR, staff(Role.NETWORK_ADMINISTRATOR))
+    superuser = Visitor("superuser", UserFactory(is_superuser=True))
+    table, results, faults = read_table(), defaultdict(dict), []
     with render_menu_once(), cache_authentication():
-        results = {
-            (line.label, "GET"): {visitor.name: check_get(visitor, line.url, ())[0] for visitor in visitors}
-            for line in list(iter_crawl_targets())[part::PARTS]
-        }
-    assert differences(results, read_table()) == []
+        for line in list(iter_crawl_targets())[part::PARTS]:
+            is_allowed = table.get((line.label, "GET"), {}).get(administrator.name) == ALLOWED
+            for visitor in (account, administrator if is_allowed else superuser):
+                results[line.label, "GET"][visitor.name], _, text = check_get(visitor, line.url, ())
+                faults += [
+                    f"{line.url}: {fault}" for fault in find_denied_links(visitor, text, line.url, table)
+                ]
+    assert differences(results, table) == []
+    assert faults == []
 
 
 @pytest.mark.slow

@@ -140,17 +140,11 @@ def write_in_parallel(url, tmp_path, *options):
     """Increment a counter 5 times from 4 processes of 10 threads; return the errors and the total."""
     row = Worker.objects.using(ALIAS).create(kind=Worker.Kind.WORKER, host="essai", pid=0)
     env = scratch.environment(tmp_path, url)
-    writers = [
-        scratch.python(
-            "-m", "tests.project.drill", "10", "5", str(row.pk), *options, env=env, stdout=subprocess.PIPE
-        )
-        for _ in range(4)
-    ]
-    output = b"\n".join(writer.communicate(timeout=120)[0] for writer in writers)
-    assert all(writer.returncode == 0 for writer in writers)
-    return output.decode().split("\n") if output.strip() else [], Worker.objects.using(ALIAS).get(
-        pk=row.pk
-    ).pid
+    arguments = ["-m", "tests.project.drill", "4", "10", "5", str(row.pk), *options]
+    with scratch.python(*arguments, env=env, stdout=subprocess.PIPE, text=True) as writers:
+        output, _ = writers.communicate(timeout=120)  # The output ends when the last process has ended.
+    assert writers.returncode == 0
+    return output.splitlines(), Worker.objects.using(ALIAS).get(pk=row.pk).pid
 
 
 @pytest.mark.slow

@@ -14,9 +14,9 @@ from tests.association.organisations.national_files import DAY, ege, exercised, 
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
-IN_REGION, SHORT, LONG = 400, 20_000, 200_000
-#: The allowed difference between two memory peaks: read buffers only. The files differ by tens of megabytes.
-SLACK = 3 * 1024 * 1024
+IN_REGION, SHORT, LONG = 100, 400, 4_000
+#: The allowed difference between two memory peaks: read buffers only. The files differ by several megabytes.
+SLACK = 1024 * 1024
 
 
 def uploaded(name, write):
@@ -75,8 +75,8 @@ def measure_import_peak_memory(format_name, file):
 
 
 def test_structures_import_memory_is_constant():
-    short = measure_import_peak_memory("finess-plus", json_upload(SHORT // 20, structure))
-    long = measure_import_peak_memory("finess-plus", json_upload(LONG // 20, structure))
+    short = measure_import_peak_memory("finess-plus", json_upload(SHORT, structure))
+    long = measure_import_peak_memory("finess-plus", json_upload(LONG, structure))
     assert long < short + SLACK, (short, long)
 
 
@@ -91,8 +91,8 @@ def test_activities_import_memory_is_constant():
         )
         for rank in range(IN_REGION)
     )
-    short = measure_import_peak_memory("finess-activites", json_upload(SHORT // 20, activity))
-    long = measure_import_peak_memory("finess-activites", json_upload(LONG // 20, activity))
+    short = measure_import_peak_memory("finess-activites", json_upload(SHORT, activity))
+    long = measure_import_peak_memory("finess-activites", json_upload(LONG, activity))
     assert long < short + SLACK, (short, long)
 
 
@@ -100,6 +100,6 @@ def test_memory_measurement_detects_non_streaming_reader(monkeypatch):
     """Negative control: loading all the entities into a list must raise the peak."""
     streaming = finess_structures.iter_legal_entities
     monkeypatch.setattr(finess_structures, "iter_legal_entities", lambda *file: iter(list(streaming(*file))))
-    short = measure_import_peak_memory("finess-plus", json_upload(SHORT // 20, structure))
-    long = measure_import_peak_memory("finess-plus", json_upload(LONG // 20, structure))
+    short = measure_import_peak_memory("finess-plus", json_upload(SHORT, structure))
+    long = measure_import_peak_memory("finess-plus", json_upload(LONG, structure))
     assert long > short + 3 * SLACK, (short, long)

@@ -25,6 +25,7 @@ from cms.security.models import SecurityEvent
 from tests import factories
 from tests.cms.imports.files import upload
 from tests.cms.mail.reading import mailed
+from tests.project.crawl import skip_rendering
 from tests.project.routes import routes
 
 pytestmark = pytest.mark.django_db
@@ -54,7 +55,8 @@ def test_every_list_export_is_logged(client):
         if not path.startswith("/admin/") or route.parameters or "*" in path or path == "/admin/logout/":
             continue
         before = exports().count()
-        response, _ = download(client, f"{path}?export=csv")
+        with skip_rendering():
+            response, _ = download(client, f"{path}?export=csv")
         if "Content-Disposition" in response:
             exporting_paths.add(path)
             assert exports().count() == before + 1, f"{path} leaves no event"
@@ -62,7 +64,7 @@ def test_every_list_export_is_logged(client):
     record_list_paths = {
         reverse(viewset.get_url_name("index"))
         for viewset in viewsets.viewsets
-        if isinstance(viewset, RecordViewSet)
+        if isinstance(viewset, RecordViewSet) and viewset.export
     }
     wagtail_paths = {"/admin/reports/site-history/", "/admin/redirects/"}
     assert record_list_paths | wagtail_paths <= exporting_paths

@@ -15,7 +15,7 @@ from tests.cms.ops.backup.house import FILES, House
 from tests.s3_server import ACCESS_KEY, SECRET_KEY
 from tests.s3_server import s3 as s3
 
-pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("object_store")]
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

@@ -8,10 +8,10 @@ It prints "ready", waits for a line on stdin, then prints how many passwords wer
 import os
 import sys
 import threading
-from importlib import import_module
 
 import django
 from django.conf import settings
+from django.test import Client
 
 compared = 0
 counting = threading.Lock()
@@ -34,7 +34,6 @@ def count():
 
 def attempt(address, number):
     from django.db import connection
-    from django.test import Client
 
     Client().post("/compte/login/", {"login": address, "password": f"mauvais mot de passe {number}"})
     connection.close()
@@ -47,7 +46,7 @@ def main(address, threads):
     django.setup()
     count()
     workers = [threading.Thread(target=attempt, args=(address, number)) for number in range(threads)]
-    import_module("cms.urls")
+    Client().get("/compte/login/")  # Otherwise each thread would load the URLs and the templates.
     sys.stdout.write("ready\n")
     sys.stdout.flush()
     sys.stdin.readline()

@@ -21,7 +21,7 @@ from cms.ops.backup.management.commands import backup
 from tests.s3_server import ACCESS_KEY, SECRET_KEY
 from tests.s3_server import s3 as s3
 
-pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("object_store")]
+pytestmark = pytest.mark.slow
 SSHD = Path("/usr/sbin/sshd")
 
 

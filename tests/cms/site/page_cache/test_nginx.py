@@ -24,7 +24,6 @@ from tests.public_site import add_member, document, publish, reserve
 pytestmark = [
     pytest.mark.slow,
     pytest.mark.skipif(servers.nginx() is None, reason="needs nginx: apt-get install nginx"),
-    pytest.mark.xdist_group("nginx"),  # One xdist worker starts the servers for all these tests.
 ]
 
 NEWS = "/actualites/"

@@ -8,9 +8,8 @@ from django.db import IntegrityError
 from wagtail.actions.publish_page_revision import PublishPagePermissionError
 from wagtail.models import Page, get_page_models
 
-from cms.site.pages.models import StandardPage
 from newsletter.issues.models import IssuePage
-from tests.every_page import whole_site
+from tests.every_page import newsletters, whole_site
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -37,9 +36,9 @@ def test_every_type_of_page_is_copied_saved_and_moved():
     assert not failed
 
 
-def test_singleton_page_cannot_be_copied_nor_newsletter_issue_aliased(editor):
-    whole_site()
-    issue, section = IssuePage.objects.first(), StandardPage.objects.first()
+def test_singleton_page_cannot_be_copied_nor_newsletter_issue_aliased(editor, site):
+    newsletters(site)
+    issue, section = IssuePage.objects.first(), site.about
     issue.get_parent().move(section, pos="last-child")
     page_count = Page.objects.count()
     for page, option, message in (

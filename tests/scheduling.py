@@ -1,0 +1,26 @@
+"""How the tests are shared between the parallel processes of pytest-xdist."""
+
+from xdist.scheduler import LoadScopeScheduling
+
+#: The tests of these files are long and independent, so they are handed out one at a time.
+BY_TEST = ("tests/project/test_benchmarks.py", "tests/project/test_permissions.py")
+#: These folders take too long for one process, so they are handed out file by file.
+BY_FILE = ("tests/browser/", "tests/cms/ops/", "tests/project/")
+#: These files use the same S3 server, which takes several seconds to start.
+WITH_OBJECT_STORE = ("tests/cms/ops/backup/test_offsite.py", "tests/cms/storage/test_object_store.py")
+
+
+class FolderScheduling(LoadScopeScheduling):
+    """A scheduler that gives each folder to one process, the largest first.
+
+    The tests of a folder share data and templates, which each process would otherwise build and compile. In
+    particular, the demonstration is loaded only once.
+    """
+
+    def _split_scope(self, nodeid: str) -> str:
+        path = nodeid.partition("::")[0]
+        if path in BY_TEST:
+            return nodeid
+        if path in WITH_OBJECT_STORE:
+            return "object store"
+        return path if path.startswith(BY_FILE) else path.rpartition("/")[0]
