@@ -26,6 +26,8 @@
     }
     // A list, a table or a link is judged by what it contains. The loop also visits what it adds.
     for (const element of chosen.structure) chosen.structure.add(element.parentElement ?? element);
-    return (await axe.run({ exclude: [...document.querySelectorAll("[data-sprite]")] }, rules)).violations;
+    const runOnly = chosen.structure.size ? rules.runOnly : Object.keys(chosen).filter((id) => chosen[id].size);
+    const context = { exclude: [...document.querySelectorAll("[data-sprite]")] };
+    return (await axe.run(context, { ...rules, runOnly })).violations;
   };
 })();

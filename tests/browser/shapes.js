@@ -7,6 +7,7 @@
   const IGNORED = /^(class|style|data-.*)$/;
   // Two rules take two thirds of axe's time, and depend on less than the structure: they have their own shapes.
   const shapes = { structure: new Map(), "color-contrast": new Map(), "target-size": new Map() };
+  const targets = [];
 
   // FNV-1a.
   function hash(parts, start = 2166136261) {
@@ -39,14 +40,20 @@
       if ("value" in element || [...element.childNodes].some((node) => node.nodeValue?.trim())) {
         shapes["color-contrast"].set(element, hash([style.color, style.fontSize, style.fontWeight], ownBackground));
       }
-      if (element.tabIndex >= 0) {
-        const { width, height } = element.getBoundingClientRect();
-        const classes = [element, element.parentElement].map((one) => one.getAttribute("class"));
-        const size = [width, height].map((pixels) => Math.min(Math.round(pixels), 24));
-        shapes["target-size"].set(element, hash([innerWidth, classes, size], ownMarkup));
-      }
+      if (element.tabIndex >= 0) targets.push({ element, markup: ownMarkup, box: element.getBoundingClientRect() });
     }
     if (element.tagName !== "svg") for (const child of element.children) visit(child, ownMarkup, ownBackground);
+  }
+
+  // A target can fail only if another one overlaps it or, when it is under 24 pixels, comes that close to it.
+  function describeTarget({ element, markup, box }) {
+    const margin = Math.min(box.width, box.height) < 24 ? 24 : -1;
+    const isNear = ({ element: other, box: { left, right, top, bottom } }) =>
+      other !== element &&
+      Math.max(left - box.right, box.left - right, top - box.bottom, box.top - bottom) < margin;
+    const neighbours = new Set(targets.filter(isNear).map((other) => other.markup));
+    const size = [box.width, box.height].map((pixels) => Math.min(Math.round(pixels), 24));
+    if (neighbours.size) shapes["target-size"].set(element, hash([innerWidth, size, ...neighbours], markup));
   }
 
   // The rules about the whole page: its title, the order of its headings, its landmarks and their names.
@@ -61,7 +68,10 @@
     return hash([Boolean(document.title), landmarks.includes("MAIN"), ...[...steps].sort(), ...repeated]);
   }
 
-  visit(document.documentElement);
+  const root = document.documentElement;
+  visit(root);
+  targets.forEach(describeTarget);
+  shapes.structure.set(root, hash([describeOutline()], shapes.structure.get(root)));
   window.shapes = shapes;
-  return [...new Set([describeOutline(), ...Object.values(shapes).flatMap((map) => [...map.values()])])].join();
+  return [...new Set(Object.values(shapes).flatMap((map) => [...map.values()]))].join();
 })();

@@ -139,13 +139,11 @@ def get_transferred_bytes(request):
     return size + sizes["responseHeadersSize"]
 
 
-#: Each run takes every other page, so that two processes share this slow test.
-@pytest.mark.parametrize("half", [0, 1])
-def test_page_types_meet_size_budget_are_accessible_and_fit_320px(open_page, site, half):
+def test_page_types_meet_size_budget_are_accessible_and_fit_320px(open_page, site):
     page = open_page(DESKTOP)
     page.add_init_script(SHIFTS)
     page.context.new_cdp_session(page).send("Network.setCacheDisabled", {"cacheDisabled": True})
-    paths = [*site.paths, *OTHERS][half::2]
+    paths = [*site.paths, *OTHERS]
     problems = [f"{path}: {problem}" for path in paths for problem in Visit(page, path).wrongs]
     page.route("**/*.woff2", delay_route)
     problems += [

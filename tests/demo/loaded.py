@@ -7,12 +7,16 @@ from contextlib import closing, contextmanager
 from functools import cache
 from pathlib import Path
 from tempfile import mkdtemp
+from unittest.mock import patch
 
 import pytest
 from django.core.cache import cache as shared_cache
 from django.core.management import call_command
 from django.db import connection
 from django.test import TestCase, override_settings
+from PIL import Image
+
+FASTEST_ENCODING = {"AVIF": {"speed": 10}, "WEBP": {"method": 0}}
 
 
 @pytest.mark.demonstration
@@ -27,6 +31,7 @@ class DemoTestCase(TestCase):
         cls.addClassCleanup(shutil.rmtree, media)
         shutil.copytree(files, media, dirs_exist_ok=True)
         cls.enterClassContext(override_settings(DEMO=True, MEDIA_ROOT=media))
+        cls.enterClassContext(_encode_images_quickly())
         super().setUpClass()
 
 
@@ -36,9 +41,21 @@ def loaded():
     files = Path(mkdtemp())
     atexit.register(shutil.rmtree, files)
     name = _copy_database()
-    with _use_database(name), override_settings(DEMO=True, MEDIA_ROOT=files):
+    with _use_database(name), override_settings(DEMO=True, MEDIA_ROOT=files), _encode_images_quickly():
         call_command("load_demo", verbosity=0)
     return name, files
+
+
+@contextmanager
+def _encode_images_quickly():
+    """Make larger renditions in a fraction of the time. No test of the demonstration weighs them."""
+    save = Image.Image.save
+
+    def save_quickly(image, file, format=None, **options):
+        return save(image, file, format, **options | FASTEST_ENCODING.get(str(format).upper(), {}))
+
+    with patch.object(Image.Image, "save", save_quickly):
+        yield
 
 
 @contextmanager

@@ -34,7 +34,7 @@ from tests.project.visitors import (
 
 TABLE = Path(__file__).with_name("permissions.tsv")
 #: The crawl is split into parts so that parallel processes can share it.
-PARTS = 4
+PARTS = 3
 
 #: URLs where even a superuser gets a 404, with the reason.
 NOT_THERE = {

@@ -7,9 +7,10 @@ import os
 import sys
 
 import pytest
+from django.db import connection
 
 from tests import scratch
-from tests.cms.mail.drill.harness import CARELESS, SETTINGS, Drill
+from tests.cms.mail.drill.harness import CARELESS, Drill
 
 pytestmark = pytest.mark.slow
 
@@ -20,7 +21,8 @@ MESSAGES = int(os.environ.get("DRILL_MESSAGES", "200"))
 @pytest.fixture
 def on_sqlite(db, tmp_path):
     """Yield a drill on a separate SQLite file, whichever database the tests use."""
-    with scratch.new_sqlite(tmp_path, DJANGO_SETTINGS_MODULE=SETTINGS) as url, Drill(tmp_path, url) as drill:
+    create = scratch.copied_database if connection.vendor == "sqlite" else scratch.new_sqlite
+    with create(tmp_path) as url, Drill(tmp_path, url) as drill:
         yield drill
 
 

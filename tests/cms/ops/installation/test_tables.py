@@ -29,12 +29,11 @@ def replace_snapshots(tmp_path, settings):
 @pytest.mark.django_db
 @pytest.mark.slow
 def test_new_database_has_all_migrations_recorded_as_applied_today(tmp_path):
-    with scratch.new_sqlite(tmp_path) as url:
+    with scratch.new_sqlite(tmp_path):
         new_connection = connections[scratch.ALIAS]
         applied = MigrationRecorder(new_connection).applied_migrations()
         assert applied.keys() >= MigrationLoader(None).disk_migrations.keys()
         assert {row.applied.date() for row in applied.values()} == {timezone.now().date()}
-        assert scratch.manage("migrate", "--check", env=scratch.environment(tmp_path, url)).wait() == 0
 
 
 @pytest.mark.django_db

@@ -4,6 +4,7 @@ import os
 import re
 import shutil
 import signal
+import socket
 import sys
 from contextlib import ExitStack, closing
 from http.client import HTTPConnection
@@ -58,6 +59,11 @@ def write_balancer_config(path, documented, port, node_ports):
     for number, node_port in enumerate(node_ports, 1):
         config = config.replace(f"10.0.0.{number}:8000", f"127.0.0.1:{node_port}")
     path.write_text(config)
+
+
+def is_closed(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) != 0
 
 
 @pytest.fixture
@@ -169,4 +175,5 @@ def test_site_survives_loss_of_worker_cache_and_one_node(site, cluster, inbox):
     # With the cache and one node dead, every visitor is still served.
     os.kill(cluster.cache.pid, signal.SIGKILL)
     os.killpg(cluster.nodes[0].pid, signal.SIGKILL)
+    eventually(lambda: is_closed(cluster.ports[0]))  # A request sent to a node as it dies is lost.
     assert {request(cluster.port).status for _ in range(6)} == {200}
