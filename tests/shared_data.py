@@ -22,7 +22,8 @@ from tests import search_index
 #: {table: {primary key: row}}, with the values as the database driver returns them.
 Rows = dict[str, dict[object, tuple]]
 
-TABLE_IN_SQL = re.compile(r'\b(INSERT INTO|FROM|JOIN|INTO|UPDATE) "(\w+)"')
+#: Wagtail's search backend for PostgreSQL does not quote the name of its table.
+TABLE_IN_SQL = re.compile(r'\b(INSERT INTO|FROM|JOIN|INTO|UPDATE) "?(\w+)')
 #: Copied rows keep their timestamps, which must still look recent to the test.
 MAX_AGE = timedelta(minutes=2)
 MAX_RECORDINGS = 8
