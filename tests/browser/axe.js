@@ -1,33 +1,40 @@
 // Evaluated once in a page, after axe: gives violations(rules, newShapes), which checks what has a new shape.
+// It returns the violations, and the shapes that nothing was learnt about.
 (() => {
   // So many elements of each shape are checked.
   const OF_EACH_SHAPE = 3;
   // These rules compare elements with one another, so they see them all.
   const OF_THE_PAGE = /^(accesskeys|bypass|document-|duplicate-id|frame-|heading-order|landmark-|page-|region)/;
-  let chosen;
+  let remaining;
+  let newStructure;
+
+  function take(shape) {
+    return remaining.get(shape) > 0 && Boolean(remaining.set(shape, remaining.get(shape) - 1));
+  }
 
   for (const { ruleId: id } of axe.getRules().filter(({ ruleId }) => !OF_THE_PAGE.test(ruleId))) {
     const { matches } = axe.utils.getRule(id);
-    const kind = id in window.shapes ? id : "structure";
-    const hasPassed = (element) => window.shapes.structure.has(element) && !chosen[kind].has(element);
-    axe.configure({ rules: [{ id, matches: (element, ...more) => !hasPassed(element) && matches(element, ...more) }] });
+    function isToCheck(element, ...more) {
+      if (id in window.shapes) {
+        const shape = window.shapes[id].get(element);
+        return remaining.get(shape) > 0 && matches(element, ...more) && take(shape);
+      }
+      return (newStructure.has(element) || !window.shapes.structure.has(element)) && matches(element, ...more);
+    }
+    axe.configure({ rules: [{ id, matches: isToCheck }] });
   }
 
   window.violations = async (rules, newShapes) => {
-    const remaining = new Map(newShapes.split(",").map((shape) => [Number(shape), OF_EACH_SHAPE]));
-    chosen = {};
-    for (const [kind, shapes] of Object.entries(window.shapes)) {
-      chosen[kind] = new Set();
-      for (const [element, shape] of shapes) {
-        if (!remaining.get(shape)) continue;
-        remaining.set(shape, remaining.get(shape) - 1);
-        chosen[kind].add(element);
-      }
-    }
+    const { structure, ...ownShapes } = window.shapes;
+    remaining = new Map(newShapes.split(",").map((shape) => [Number(shape), OF_EACH_SHAPE]));
+    newStructure = new Set([...structure.keys()].filter((element) => take(structure.get(element))));
     // A list, a table or a link is judged by what it contains. The loop also visits what it adds.
-    for (const element of chosen.structure) chosen.structure.add(element.parentElement ?? element);
-    const runOnly = chosen.structure.size ? rules.runOnly : Object.keys(chosen).filter((id) => chosen[id].size);
+    for (const element of newStructure) newStructure.add(element.parentElement ?? element);
+    const runOnly = newStructure.size ? rules.runOnly : Object.keys(ownShapes);
     const context = { exclude: [...document.querySelectorAll("[data-sprite]")] };
-    return (await axe.run(context, { ...rules, runOnly })).violations;
+    const { violations } = await axe.run(context, { ...rules, runOnly });
+    // Axe does not measure a text that is off the screen, for instance. Another text may have the same colours.
+    const colours = [...new Set(ownShapes["color-contrast"].values())];
+    return [violations, colours.filter((shape) => remaining.get(shape) === OF_EACH_SHAPE).map(String)];
   };
 })();

@@ -28,7 +28,7 @@ def violations(page: Page) -> list[dict]:
     has_axe, has_helper = page.evaluate("['axe' in window, 'violations' in window]")
     if not has_helper:
         page.evaluate(OURS if has_axe else f"{AXE_SCRIPT}\n{OURS}")  # the back office has its own axe
-    results = page.evaluate("(given) => violations(...given)", [RULES, ",".join(new_shapes)])
+    results, unmeasured = page.evaluate("(given) => violations(...given)", [RULES, ",".join(new_shapes)])
     if not results:
-        passed_shapes.update(new_shapes)
+        passed_shapes.update(new_shapes - set(unmeasured))
     return results

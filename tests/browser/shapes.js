@@ -3,6 +3,7 @@
 (() => {
   const KEYWORDS = /^(aria-(current|expanded|hidden|invalid)|autocomplete|lang|role|scope|tabindex|type)$/;
   const REFERENCES = /^(aria-(controls|describedby|labelledby)|for|headers)$/;
+  const FIELDS = "select, textarea, input:not([type=checkbox], [type=radio], [type=color], [type=range])";
   // The effects of these are read from the computed style.
   const IGNORED = /^(class|style|data-.*)$/;
   // Two rules take two thirds of axe's time, and depend on less than the structure: they have their own shapes.
@@ -37,10 +38,12 @@
       const scrolls = /auto|scroll/.test(style.overflow) && [innerWidth, element.scrollWidth > element.clientWidth];
       const link = element.tagName === "A" && [style.color, style.textDecorationLine];
       shapes.structure.set(element, hash([name, children, isFirstWithId, scrolls, link], ownMarkup));
-      if ("value" in element || [...element.childNodes].some((node) => node.nodeValue?.trim())) {
+      const box = element.getBoundingClientRect();
+      const hasText = element.matches(FIELDS) || [...element.childNodes].some((node) => node.data?.trim());
+      if (hasText && box.width > 1 && box.right > 0 && !element.matches(":disabled")) {
         shapes["color-contrast"].set(element, hash([style.color, style.fontSize, style.fontWeight], ownBackground));
       }
-      if (element.tabIndex >= 0) targets.push({ element, markup: ownMarkup, box: element.getBoundingClientRect() });
+      if (element.tabIndex >= 0) targets.push({ element, markup: ownMarkup, box });
     }
     if (element.tagName !== "svg") for (const child of element.children) visit(child, ownMarkup, ownBackground);
   }

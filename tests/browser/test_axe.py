@@ -38,6 +38,8 @@ def test_template_is_checked_once_and_again_for_each_new_fault(chromium, monkeyp
 
         assert check(PAGE) == (set(), True)
         assert check(PAGE.replace("Deux", "Un autre texte")) == (set(), False)
+        greyed_out = '<p aria-disabled="true" role="button" style="color: #bbb">Inactif</p></main>'
+        assert check(PAGE.replace("</main>", greyed_out))[0] == set()  # This does not clear its colour.
         for rule, (sound, faulty) in FAULTS.items():
             assert rule in check(PAGE.replace(sound, faulty))[0]
         assert check(PAGE.replace("#000", "#bbb"))[0] == {"color-contrast"}

@@ -130,8 +130,11 @@ def freeze_release() -> None:
     """Freeze the snapshot, the database and the migrations of the version in pyproject.toml, once."""
     version = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"]
     vendor = "postgresql" if os.environ.get("DATABASE_URL") else "sqlite"
-    if (RELEASED_DIR / f"{version}-{vendor}.sql.xz").exists():
+    frozen = [path.name for path in RELEASED_DIR.glob(f"{version}-*.sql.xz")]
+    if len(frozen) == len(list(SNAPSHOTS_DIR.glob("*.sql"))):
         sys.exit(f"Version {version} is already frozen: change the version in pyproject.toml first.")
+    if f"{version}-{vendor}.sql.xz" in frozen:
+        return  # An earlier run stopped at the other engine.
     run_on_empty_site("freeze_snapshot", version)
     subprocess.run([".ci/same-schema"], cwd=ROOT, check=True)
     run_on_empty_site("freeze_database", version)
