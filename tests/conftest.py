@@ -27,6 +27,7 @@ from tests.shared_data import get_primary_keys, read_rows, write_rows
 #: The headless shell is the same engine without a user interface, and is about an eighth faster.
 BROWSERS = ("chromium-headless-shell", "chromium", "chromium-browser")
 CHROMIUM = next(filter(None, map(shutil.which, BROWSERS)), None)
+PRIVATE_STORAGE = storages["private"]
 #: A test that uses one of these fixtures is slow: it makes HTTP requests, commits, or starts processes.
 SLOW_FIXTURES = {"client", "transactional_db", "live_server", "scratch_database", "house", "backed_up"}
 #: The slow tests of these folders lock many rows: they run on PostgreSQL, which is stricter than SQLite.
@@ -190,7 +191,9 @@ def media(settings, tmp_path):
 def empty_storages(settings, tmp_path, monkeypatch):
     """Point the public and private storages at empty temporary folders."""
     settings.MEDIA_ROOT = tmp_path / "media"
-    monkeypatch.setattr(storages["private"], "location", str(tmp_path / "private"))
+    # A test that overrides STORAGES makes Django create new ones, but the file fields keep the first.
+    monkeypatch.setitem(storages._storages, "private", PRIVATE_STORAGE)
+    monkeypatch.setattr(PRIVATE_STORAGE, "location", str(tmp_path / "private"))
 
 
 @pytest.fixture

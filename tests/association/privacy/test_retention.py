@@ -1,4 +1,4 @@
-"""The purge, nightly or on demand. Each rule has its own case in policies/test_retention_rules.py."""
+"""The purge, nightly or on demand. Each rule has its own case in services/test_retention_rules.py."""
 
 from datetime import timedelta
 

@@ -13,7 +13,7 @@ from association.privacy.services.subjects import (
 )
 from cms.privacy.subjects import Subject
 from tests import factories
-from tests.association.privacy.policies.making import make
+from tests.association.privacy.services.making import make
 
 EMAIL = "zoe@chu.invalid"
 BY_STAFF, BY_HERSELF, BY_A_MEMBER = "Import", PersonEmail.FROM_SPACE, PersonEmail.FROM_TRAINING

@@ -19,7 +19,7 @@ from cms.mail.personal_data import ERASED_ADDRESS
 from cms.ops.full_export.services import delete_expired_exports
 from cms.site.search.failed_searches import delete_obsolete_searches
 from cms.site.wordpress.services import delete_unused_files
-from tests.association.privacy.policies.making import (
+from tests.association.privacy.services.making import (
     DAY,
     MINUTE,
     assert_deleted,

@@ -4,7 +4,7 @@ import pytest
 
 from association.privacy.services.former_contacts import erase_former_contacts, get_former_contacts
 from cms.privacy.table_policies import get_table_policies
-from tests.association.privacy.policies.making import DAY, MINUTE, make, unchanged
+from tests.association.privacy.services.making import DAY, MINUTE, make, unchanged
 
 
 def ending(column, starts=True):

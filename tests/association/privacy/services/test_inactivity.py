@@ -11,7 +11,7 @@ from cms.core import audit
 from cms.mail.models import Message
 from cms.privacy.subjects import Subject
 from tests import factories
-from tests.association.privacy.policies.making import DAY, MINUTE, assert_stored, make
+from tests.association.privacy.services.making import DAY, MINUTE, assert_stored, make
 
 
 @pytest.mark.parametrize(("period", "months_before_warning"), [(36, 24), (12, 6)])
