@@ -166,15 +166,16 @@ def find_denied_links(visitor, text, url, table):
 def get_as_each_visitor(visitors, url, label, table):
     """GET a URL as each visitor. The page is rendered for those from whom something must be hidden.
 
-    For the others, the superuser and the network administrator, only the gate is checked if the table lets
-    them in: the short crawl of `make test` renders their pages.
+    For the others, the network administrator and the superuser, only the gate is checked once somebody has
+    rendered the page. Another test renders all their pages, on PostgreSQL.
     """
     expected = table.get((label, "GET"), {})
     full_export = cache(lambda: spreadsheet(visitors[-1], url, "csv"))
     results = dict.fromkeys(get_jointly_denied_roles(visitors, url, label, table), (DENIED, []))
     for visitor in [candidate for candidate in visitors if candidate not in results]:
         secrets = get_forbidden_secrets(visitor.name)
-        if not secrets and expected.get(visitor.name) == ALLOWED and is_let_in(visitor, url):
+        is_rendered = any(outcome == ALLOWED for outcome, _ in results.values())
+        if is_rendered and not secrets and expected.get(visitor.name) == ALLOWED and is_let_in(visitor, url):
             results[visitor] = (ALLOWED, [])
             continue
         outcome, leaked, text = check_get(visitor, url, secrets, full_export)

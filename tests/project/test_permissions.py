@@ -5,7 +5,7 @@ as you would review code.
 """
 
 import os
-from collections import Counter, defaultdict
+from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -187,24 +187,35 @@ def test_permission_table_has_no_errors_and_restricts_admin_urls():
             )
 
 
-@pytest.mark.both_databases
-@pytest.mark.parametrize("part", range(PARTS))
-def test_every_screen_opens_for_an_administrator_and_not_for_a_plain_account(built_world, staff, part):
-    """The short crawl of `make test`. A superuser opens the screens that the administrator may not."""
+@render_menu_once()
+@cache_authentication()
+def open_screens(targets, table, choose_visitor):
+    """GET each target as one visitor, and return the differences with the table and the denied links."""
+    faults = []
+    for target in targets:
+        visitor = choose_visitor(table.get((target.label, "GET"), {}))
+        outcome, _, text = check_get(visitor, target.url, ())
+        faults += differences({(target.label, "GET"): {visitor.name: outcome}}, table)
+        faults += [f"{target.url}: {fault}" for fault in find_denied_links(visitor, text, target.url, table)]
+    return faults
+
+
+def test_plain_account_opens_only_what_the_table_allows(built_world):
+    """The short crawl of `make test`, which finds a screen that was left open."""
     account = Visitor("signed_in", UserFactory())
+    assert open_screens(list(iter_crawl_targets()), read_table(), lambda marks: account) == []
+
+
+@pytest.mark.production_database
+@pytest.mark.parametrize("part", range(PARTS))
+def test_every_screen_opens_for_the_administrator_or_else_the_superuser(built_world, staff, part):
     administrator = Visitor(Role.NETWORK_ADMINISTRATOR, staff(Role.NETWORK_ADMINISTRATOR))
     superuser = Visitor("superuser", UserFactory(is_superuser=True))
-    table, results, faults = read_table(), defaultdict(dict), []
-    with render_menu_once(), cache_authentication():
-        for line in list(iter_crawl_targets())[part::PARTS]:
-            is_allowed = table.get((line.label, "GET"), {}).get(administrator.name) == ALLOWED
-            for visitor in (account, administrator if is_allowed else superuser):
-                results[line.label, "GET"][visitor.name], _, text = check_get(visitor, line.url, ())
-                faults += [
-                    f"{line.url}: {fault}" for fault in find_denied_links(visitor, text, line.url, table)
-                ]
-    assert differences(results, table) == []
-    assert faults == []
+
+    def choose_visitor(marks):
+        return administrator if marks.get(administrator.name) == ALLOWED else superuser
+
+    assert open_screens(list(iter_crawl_targets())[part::PARTS], read_table(), choose_visitor) == []
 
 
 @pytest.mark.slow
