@@ -9,6 +9,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 import pytest
+from django.apps import apps
 from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
 from django.core.cache import cache
@@ -72,7 +73,7 @@ def pytest_collection_modifyitems(items):
         if "browser" in markers and not CHROMIUM:
             item.add_marker(pytest.mark.skip(reason="needs Chromium: apt-get install chromium"))
         if "postgresql" in markers and connection.vendor != "postgresql":
-            item.add_marker(pytest.mark.skip(reason="needs PostgreSQL: make test-slow"))
+            item.add_marker(pytest.mark.skip(reason="needs PostgreSQL: make test-system"))
 
 
 @pytest.hookimpl(optionalhook=True)
@@ -151,14 +152,21 @@ def django_db_setup(django_db_setup, django_db_blocker):
     with django_db_blocker.unblock():
         call_command("sync_roles", verbosity=0)
         call_command("load_reference", verbosity=0)
+        load_content_types()
         installed = read_rows(get_primary_keys())
 
     def restore(test_case):
         write_rows(current=read_rows(installed), wanted=installed)
-        ContentType.objects.clear_cache()  # A test that migrates gave them other primary keys.
+        load_content_types()  # A test that migrates gave them other primary keys.
         cache.clear()
 
     TransactionTestCase._fixture_teardown = restore
+
+
+def load_content_types():
+    """Fill Django's cache of content types, so that a count of queries does not depend on earlier tests."""
+    ContentType.objects.clear_cache()
+    ContentType.objects.get_for_models(*apps.get_models(), for_concrete_models=False)
 
 
 @pytest.fixture

@@ -30,8 +30,11 @@ PATHS_THAT_WRITE_ON_GET = re.compile(r"/compte/oidc/[^/]+/login/callback/$")
 
 # The same statement six times in one request is treated as an N+1 query.
 N_PLUS_ONE_THRESHOLD = 6
-# Exempt: rate limits, and allauth, which queries each type of second factor on every check.
-REPEATABLE_QUERIES = re.compile('"django_cache"|^SELECT %s AS "a" FROM "mfa_authenticator"')
+# Exempt: rate limits; allauth, which queries each type of second factor on every check; and content types,
+# which a process reads only once.
+REPEATABLE_QUERIES = re.compile(
+    '"django_cache"|^SELECT %s AS "a" FROM "mfa_authenticator"|^SELECT "django_content_type"'
+)
 # An indicator's detail page runs one query for each of seven years, whatever the number of rows.
 QUERY_PER_YEAR_PATH = "/admin/indicator/inspect/"
 

@@ -172,7 +172,7 @@ class BatchViewSet(RecordViewSet):
         Column("signatory", label="Signée par"),
     ]
     export = [
-        ("Lot de validation", str),
+        ("Intitulé", str),
         ("Préparé le", "created_on"),
         ("Lien envoyé le", "sent_on"),
         ("Réponse du", "decided_on"),

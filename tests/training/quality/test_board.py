@@ -127,7 +127,7 @@ def test_missing_house_rules_are_added_from_the_board(manager, site, course):
     assert get_links() == []
 
 
-def test_house_rules_are_available_by_url_while_in_use(client):
+def test_house_rules_are_available_by_url_while_in_use(client, db):
     document = WelcomeDocument.objects.create(kind="rules", title="Règlement intérieur")
     document.file.save("x.pdf", SimpleUploadedFile("x.pdf", b"%PDF-1.4 regles"))
     assert b"regles" in b"".join(client.get(document.get_absolute_url()).streaming_content)
