@@ -1,0 +1,34 @@
+"""The files that keep the rows of the tables that an upgrade drops, until the administrator deletes them."""
+
+from collections.abc import Mapping
+
+from django.apps.registry import Apps
+from django.core.files.base import ContentFile
+from django.core.files.storage import storages
+from django.db import migrations
+
+from cms.documents.exports import encode_csv_lines
+
+#: The folder of these files, in the private storage.
+REMOVED_DATA_FOLDER = "removed"
+
+
+def save_rows(model_label: str, title: str, columns: Mapping[str, str]) -> migrations.RunPython:
+    """Return the migration operation that writes a table to a CSV file. It writes none for an empty table.
+
+    Put it before the operation that drops the table.
+
+    Args:
+        model_label: "app_label.ModelName".
+        title: The French name of the file, without its extension.
+        columns: The field lookup of each column, by French heading, such as `{"Nom": "person__last_name"}`.
+    """
+
+    def write_file(apps: Apps, schema_editor: object) -> None:
+        rows = apps.get_model(model_label)._base_manager.order_by("pk").values_list(*columns.values())
+        if rows:
+            name = f"{REMOVED_DATA_FOLDER}/{title}.csv"
+            storages["private"].delete(name)  # An upgrade that failed later may have left the file.
+            storages["private"].save(name, ContentFile(b"".join(encode_csv_lines(list(columns), rows))))
+
+    return migrations.RunPython(write_file, migrations.RunPython.noop)
