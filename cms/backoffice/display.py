@@ -1,8 +1,10 @@
 """Formatting of values for back-office lists and detail pages."""
 
 import datetime
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from decimal import Decimal
+from enum import StrEnum
+from operator import attrgetter
 from typing import Any
 
 from django.db.models import Manager, Model, QuerySet
@@ -69,6 +71,43 @@ def link(label: str, url: str) -> str:
 def mailto(email: str | None) -> str:
     """Return a `mailto:` link, or "" if the e-mail address is empty."""
     return format_html('<a href="mailto:{}">{}</a>', email, email) if email else ""
+
+
+class Tone(StrEnum):
+    """The meaning of a status, which gives it its colour."""
+
+    #: Grey: a draft, or something that is over and asks for nothing (ended, withdrawn, cancelled).
+    NEUTRAL = "neutral"
+    #: Blue: planned or under way.
+    INFO = "info"
+    #: Green: in force, done or paid.
+    SUCCESS = "success"
+    #: Amber: somebody has to act (to pay, to sign, to decide).
+    WARNING = "warning"
+    #: Red: late, failed or rejected.
+    DANGER = "danger"
+
+
+def status_tag(label: object, tone: Tone) -> str:
+    """Return the HTML of a status in the colour of its meaning."""
+    return format_html('<span class="w-status w-status--{}">{}</span>', tone, label)
+
+
+def tone_by(attribute: str, **values: Collection[object]) -> Callable[[Any], Tone]:
+    """Return a function that gives the tone of a record from one of its attributes. The default is neutral.
+
+    Example: `tone_by("state", success=[State.PAID], danger=[State.LATE])`.
+    """
+    tones = {value: Tone(name) for name, listed in values.items() for value in listed}
+    return lambda record: tones.get(attrgetter(attribute)(record), Tone.NEUTRAL)
+
+
+class StatusColumn(Column):
+    """Column that shows a status. `tone` is a function of the record, usually made by `tone_by()`."""
+
+    def __init__(self, *args: Any, tone: Callable[[Any], Tone], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.get_tone = tone
 
 
 class FormattedColumn(Column):

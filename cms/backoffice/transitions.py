@@ -21,7 +21,7 @@ from wagtail.admin.views.generic.base import BaseObjectMixin
 from wagtail.permissions import policy_registry
 
 from cms.backoffice.mail.local_mailbox import warn_if_emails_not_sent
-from cms.core.errors import BusinessRuleError
+from cms.core.errors import BusinessRuleError, get_refusal
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
@@ -140,8 +140,8 @@ def _hash_preview(context: Mapping[str, Any]) -> str:
 class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
     """Base view for an action on one record, usually a change of state.
 
-    Subclasses set the attributes below, override `is_possible()`, and list the effects in `consequences`
-    or, if they depend on the record, in `get_consequences()`.
+    Subclasses set the attributes below, and list the effects in `consequences` or, if they depend on the
+    record, in `get_consequences()`.
 
     Attributes:
         slug: The URL segment and URL name of the action.
@@ -150,24 +150,35 @@ class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
         permission_required: The action part of the permission, such as "decide" for `decide_membership`.
         service: The service to call, with the record, `user` and the cleaned data as keyword arguments.
         service_argument: The name of the service's parameter that receives the record.
+        guard: The function that the service itself calls to check the record's state. It receives the record
+            and raises `BusinessRuleError`. It must not query the database for a record of the viewset's
+            queryset, because lists call it for every row.
     """
 
     slug = ""
     permission_required: str = "change"  # type: ignore[assignment]
-    #: Whether this is the usual next step. The first such action is the primary button of the detail page.
+    #: Whether this is the usual next step whenever it is possible. See `is_next_step()`.
     is_primary = False
     #: Whether a list offers the action for a selection. Its form must then suit any record, and have no file.
     allows_bulk = False
     service: Callable[..., object]
     service_argument = ""
+    guard: Callable[[Any], object] | None = None
 
     @classmethod
     def is_possible(cls, record: Model) -> bool:
-        """Return whether the record's current state allows the action.
+        """Return whether the record's current state allows the action."""
+        return not cls.get_refusal(record)
 
-        This must not query the database, because list views call it for every row.
-        """
-        return True
+    @classmethod
+    def get_refusal(cls, record: Model) -> str:
+        """Return the message with which the service would refuse the record, or "" if it would accept it."""
+        return get_refusal(cls.guard, record) if cls.guard else ""
+
+    @classmethod
+    def is_next_step(cls, record: Model) -> bool:
+        """Return whether the action may be the main button of the record. A rare action never is."""
+        return cls.is_primary
 
     @classmethod
     def is_available(cls, user: AbstractUser, record: Model) -> bool:
@@ -186,7 +197,10 @@ class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
 
     def get_unavailable_message(self) -> str:
         """Return the warning shown when the action is no longer possible (another tab, a second click)."""
-        return f"« {self.label} » n’est pas possible pour « {self.object} » dans son état actuel."
+        return (
+            self.get_refusal(self.object)
+            or f"« {self.label} » n’est pas possible pour « {self.object} » dans son état actuel."
+        )
 
     def perform(self, data: dict[str, Any]) -> Model | None:
         """Call the service with the form's cleaned data, and return the record to redirect to."""

@@ -1,4 +1,4 @@
-"""The exception that services raise to refuse an action, and a helper for bulk actions."""
+"""The exception that services raise to refuse an action, and helpers for guards and bulk actions."""
 
 from collections.abc import Callable, Iterable
 from typing import TypeVar
@@ -8,6 +8,18 @@ Item = TypeVar("Item")
 
 class BusinessRuleError(Exception):
     """An action that the business rules do not allow. The message is in French and is shown to the user."""
+
+
+def get_refusal(guard: Callable[..., object], *args: object, **kwargs: object) -> str:
+    """Call the guard of a service, and return the message of its BusinessRuleError, or "" if it raises none.
+
+    A screen offers an action by asking this, so that it cannot disagree with the service.
+    """
+    try:
+        guard(*args, **kwargs)
+    except BusinessRuleError as error:
+        return str(error)
+    return ""
 
 
 def apply_to_each(

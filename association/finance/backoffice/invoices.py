@@ -21,7 +21,7 @@ from association.finance.models import Invoice, Payment
 from association.finance.querysets import WHOLE_LEDGER_PERMISSION
 from association.finance.rules import InvoiceState, Source
 from association.finance.services.sending import get_invoices_to_remind
-from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link, link_to_record, tone_by
 from cms.backoffice.filters import CHECKBOXES, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
 from cms.backoffice.private_files import generated_file_response
@@ -187,7 +187,12 @@ class InvoiceViewSet(RecordViewSet):
         UndeliveredStatusColumn(
             "status_display",
             label="Statut",
-            primary=lambda invoice: invoice.state == InvoiceState.PAID,
+            tone=tone_by(
+                "state",
+                success=[InvoiceState.PAID],
+                warning=[InvoiceState.TO_PAY, InvoiceState.PARTLY],
+                danger=[InvoiceState.LATE],
+            ),
             is_pending=lambda invoice: invoice.outstanding,
         ),
     ]

@@ -5,8 +5,8 @@ from collections.abc import Callable
 from django.db.models import CharField, Model, OuterRef, QuerySet, Subquery, Value
 from django.db.models.functions import Cast, Concat
 from django.utils.html import format_html
-from wagtail.admin.ui.tables import StatusTagColumn
 
+from cms.backoffice.display import StatusColumn, Tone, status_tag
 from cms.backoffice.views.inspection import Notice
 from cms.core.french import french_date
 from cms.mail.models import Message, State, get_reference
@@ -24,10 +24,10 @@ def add_undelivered_tag(content: object, record: Model) -> object:
     """Add a tag after the content of a cell if the e-mail of an annotated record was not delivered."""
     if record.email_state != State.REJECTED:
         return content
-    return format_html('{} <span class="w-status w-status--primary">{}</span>', content, State.REJECTED.label)
+    return format_html("{} {}", content, status_tag(State.REJECTED.label, Tone.DANGER))
 
 
-class UndeliveredStatusColumn(StatusTagColumn):
+class UndeliveredStatusColumn(StatusColumn):
     """A status column for annotated records that adds « Non distribué » while `is_pending(record)` holds."""
 
     def __init__(self, *args, is_pending: Callable, **kwargs):

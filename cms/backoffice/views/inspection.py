@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from datetime import date
+from itertools import chain
 from typing import TYPE_CHECKING, Any, TypedDict, cast
 
 from django.contrib.admin.utils import quote, unquote
@@ -187,25 +188,21 @@ def get_transition_buttons(viewset: RecordViewSet, record: Model, user: Abstract
         build_action_button(
             transition,
             reverse(viewset.get_url_name(transition.slug), args=[quote(record.pk)]),
-            transition.is_primary,
+            transition.is_next_step(record),
         )
         for transition in viewset.transitions
         if transition.is_available(user, record)
     ]
 
 
-def arrange_actions(
-    actions: Sequence[ActionButton], minor_actions: Sequence[ActionButton] = ()
-) -> dict[str, Any]:
+def arrange_actions(actions: Sequence[ActionButton], defaults: Sequence[ActionButton] = ()) -> dict[str, Any]:
     """Return the context of `backoffice/actions.html`: one primary action, and the others for the menu.
 
-    The primary action is the first one marked `is_primary` or, if there is none, the first that is not
-    destructive. It is never one of the `minor_actions`. Destructive actions come last in the menu.
+    The primary action is the first one marked `is_primary`, or else the first of `defaults`, such as
+    « Modifier ». A record whose work is over may have none. Destructive actions come last in the menu.
     """
-    ordered = sorted([*actions, *minor_actions], key=lambda action: action["is_destructive"])
-    candidates = [action for action in actions if action["is_primary"]]
-    candidates += [action for action in actions if not action["is_destructive"]]
-    primary = candidates[0] if candidates else None
+    ordered = sorted(actions, key=lambda action: action["is_destructive"])
+    primary = next(chain((action for action in actions if action["is_primary"]), defaults), None)
     return {
         "primary_action": primary,
         "other_actions": [action for action in ordered if action is not primary],
@@ -333,10 +330,10 @@ class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc
             for section in self.get_sections()
             if not isinstance(section, FieldsSection) or section.rows
         ]
-        main_actions = [*map(_convert_button, self.header_buttons), *self.get_action_buttons()]
-        minor_actions = [_convert_button(button) for button in self.get_header_more_buttons()]
+        header_actions = [_convert_button(button) for button in self.header_buttons]
+        more_actions = map(_convert_button, self.get_header_more_buttons())
         return context | {
-            **arrange_actions(main_actions, minor_actions),
+            **arrange_actions([*header_actions, *self.get_action_buttons(), *more_actions], header_actions),
             "notices": self.get_notices(),
             "sections": sections,
             "tabs": build_tabs(sections),

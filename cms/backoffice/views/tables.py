@@ -16,7 +16,7 @@ from django.utils.safestring import SafeString, mark_safe
 from wagtail.admin.ui.tables import BooleanColumn, Column, DateColumn, NumberColumn, StatusTagColumn, Table
 from wagtail.admin.widgets.button import Button
 
-from cms.backoffice.display import FormattedColumn
+from cms.backoffice.display import FormattedColumn, StatusColumn, status_tag
 from cms.documents.cell_text import format_cell, to_site_timezone
 
 #: A longer text may be cut to keep its row on one line. It is then repeated in a tooltip.
@@ -87,6 +87,8 @@ def _render_value(column: Column, record: Model) -> str:
         return f'{_render_icon(icon, f"default w-text-{colour}")}<span class="w-sr-only">{label}</span>'
     if value is None or value == "":
         return ""
+    if isinstance(column, StatusColumn):
+        return status_tag(value, column.get_tone(record))
     if isinstance(column, StatusTagColumn):
         modifier = " w-status--primary" if column.get_primary(record) else ""
         return f'<span class="w-status{modifier}">{conditional_escape(value)}</span>'

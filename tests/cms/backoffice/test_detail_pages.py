@@ -47,10 +47,11 @@ def test_short_page_has_no_tabs():
     [
         (["edit", "admit*", "sign*"], "admit*", ["edit", "sign*", "history"]),
         (["close!", "edit"], "edit", ["history", "close!"]),
-        (["close!"], None, ["history", "close!"]),
+        (["close!", "merge"], None, ["merge", "history", "close!"]),
     ],
 )
 def test_one_action_is_primary_and_destructive_ones_come_last(labels, primary, others):
-    context = arrange_actions([action(label) for label in labels], [action("history")])
+    actions = [action(label) for label in [*labels, "history"]]
+    context = arrange_actions(actions, [action for action in actions if action["label"] == "edit"])
     assert context["primary_action"] == (primary and action(primary))
     assert context["other_actions"] == [action(label) for label in others]

@@ -12,7 +12,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from association.finance.backoffice.invoices import LEDGER_NUMBER, origin_finders
 from association.finance.rules import Source
-from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, Tone, link_to_record
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.filters import CHECKBOXES
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
@@ -192,7 +192,7 @@ class BillingDocumentViewSet(RecordViewSet):
             "status_display",
             label="Statut",
             accessor="status_display",
-            primary=lambda document: bool(document.agreed_on),
+            tone=lambda document: Tone.SUCCESS if document.agreed_on else Tone.WARNING,
             is_pending=lambda document: not document.agreed_on,
         ),
     ]

@@ -17,7 +17,7 @@ from association.membership.models import College, Due, DuesRate
 from association.organisations.backoffice.filters import get_used_departments
 from association.organisations.models import Organisation
 from cms.backoffice import detail_buttons
-from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link_to_record
+from cms.backoffice.display import AbsoluteDateColumn, EuroColumn, link_to_record, tone_by
 from cms.backoffice.filters import CHECKBOXES, RelatedRecordsFilter, checkbox_filter
 from cms.backoffice.mail.undelivered import UndeliveredStatusColumn, get_undelivered_notices, with_email_state
 from cms.backoffice.search import Number
@@ -181,7 +181,13 @@ class DueViewSet(RecordViewSet):
             label="Statut",
             accessor=format_state,
             sort_key="state",
-            primary=lambda due: due.state == DueState.PAID,
+            tone=tone_by(
+                "state",
+                info=[DueState.TO_CALL],
+                success=[DueState.PAID],
+                warning=[DueState.CALLED, DueState.PARTLY],
+                danger=[DueState.LATE],
+            ),
             is_pending=lambda due: due.outstanding,
         ),
     ]
