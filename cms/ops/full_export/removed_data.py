@@ -1,5 +1,6 @@
 """The files that keep the rows of the tables that an upgrade drops, until the administrator deletes them."""
 
+import sys
 from collections.abc import Mapping
 
 from django.apps.registry import Apps
@@ -8,6 +9,7 @@ from django.core.files.storage import storages
 from django.db import migrations
 
 from cms.documents.exports import encode_csv_lines
+from cms.ops.backup.bucket import delete_noncurrent_versions
 
 #: The folder of these files, in the private storage.
 REMOVED_DATA_FOLDER = "removed"
@@ -30,5 +32,27 @@ def save_rows(model_label: str, title: str, columns: Mapping[str, str]) -> migra
             name = f"{REMOVED_DATA_FOLDER}/{title}.csv"
             storages["private"].delete(name)  # An upgrade that failed later may have left the file.
             storages["private"].save(name, ContentFile(b"".join(encode_csv_lines(list(columns), rows))))
+            sys.stderr.write(f"\n  Données retirées, à récupérer dans « Tout exporter » : {title}.csv\n")
 
     return migrations.RunPython(write_file, migrations.RunPython.noop)
+
+
+def list_files() -> list[str]:
+    """Return the names of the files that are still kept, in alphabetical order."""
+    try:
+        return sorted(storages["private"].listdir(REMOVED_DATA_FOLDER)[1])
+    except FileNotFoundError:
+        return []
+
+
+def read_file(name: str) -> bytes:
+    """Return the content of a file that `list_files()` names."""
+    with storages["private"].open(f"{REMOVED_DATA_FOLDER}/{name}") as file:
+        return file.read()
+
+
+def delete_files() -> None:
+    """Delete all the files. They may name people, and the erasure of a person does not reach them."""
+    for name in list_files():
+        storages["private"].delete(f"{REMOVED_DATA_FOLDER}/{name}")
+    delete_noncurrent_versions(REMOVED_DATA_FOLDER)

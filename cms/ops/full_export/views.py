@@ -1,7 +1,7 @@
 """Views of the page « Tout exporter »: request the archive, follow its progress and download it."""
 
 from allauth.account.decorators import reauthentication_required
-from django.http import Http404, JsonResponse
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
@@ -10,9 +10,10 @@ from django.views.generic import TemplateView, View
 from wagtail.admin import messages
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
-from cms.backoffice.private_files import stored_file_response
+from cms.backoffice.private_files import generated_file_response, stored_file_response
 from cms.core.errors import BusinessRuleError
-from cms.ops.full_export import services
+from cms.documents.exports import CSV_CONTENT_TYPE
+from cms.ops.full_export import removed_data, services
 from cms.ops.full_export.models import EXPORT_RETENTION, FullExport
 
 
@@ -38,7 +39,7 @@ class ExportView(OwnExportMixin, WagtailAdminTemplateMixin, TemplateView):
         return [*self.breadcrumbs_items, {"url": reverse("full_export"), "label": self.page_title}]
 
     def get_context_data(self, **kwargs):
-        return super().get_context_data(export=self.export, **kwargs)
+        return super().get_context_data(export=self.export, removed_files=removed_data.list_files(), **kwargs)
 
     def post(self, request, *args, **kwargs):
         try:
@@ -65,3 +66,18 @@ class DownloadView(OwnExportMixin, View):
             raise Http404
         name = f"Export complet {timezone.localtime(export.requested_at):%Y-%m-%d}.zip"
         return stored_file_response(export, name, "application/zip", **{"Cache-Control": "private, no-store"})
+
+
+class RemovedDataView(OwnExportMixin, View):
+    """The download and the deletion of the files that keep what an upgrade removed."""
+
+    def get(self, request: HttpRequest) -> HttpResponse:
+        name = request.GET.get("file")
+        if name not in removed_data.list_files():
+            return redirect("full_export")
+        return generated_file_response(removed_data.read_file(name), name, CSV_CONTENT_TYPE)
+
+    def post(self, request: HttpRequest) -> HttpResponse:
+        removed_data.delete_files()
+        messages.success(request, "Les fichiers des données retirées sont supprimés.")
+        return redirect("full_export")

@@ -85,6 +85,7 @@ def freeze_database(version: str) -> None:
 def check_upgrade(version: str) -> None:
     """Load a frozen database and upgrade it, then read every row and open the pages and the lists."""
     from django.apps import apps
+    from django.contrib.contenttypes.models import ContentType
     from django.core.management import call_command
     from django.db import connection
     from django.test import Client
@@ -101,11 +102,12 @@ def check_upgrade(version: str) -> None:
     for model in apps.get_models():
         if model._meta.can_migrate(connection):
             list(model._base_manager.all())
+    assert [row for row in ContentType.objects.all() if row.model_class() is None] == []
     client = Client(headers={"host": "localhost"})
     client.force_login(User.objects.create_superuser(email="upgrade@exemple.invalid"))
     pages = Page.objects.in_site(Site.objects.get(is_default_site=True)).live().public()
     paths = [page.get_url_parts()[2] for page in pages]
-    paths.append(reverse("wagtailadmin_home"))
+    paths += map(reverse, ["wagtailadmin_home", "wagtailadmin_reports:site_history", "trash:index"])
     paths += [
         reverse(viewset.get_url_name("index"))
         for viewset in viewsets.viewsets

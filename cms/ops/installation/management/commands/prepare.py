@@ -30,6 +30,8 @@ class Command(BaseCommand):
         for command, name in STEP_LABELS.items():
             steps.begin(name)
             call_command(command, verbosity=0)
+        # The permissions and trash items of the models that an upgrade removed. Their log entries stay.
+        call_command("remove_stale_contenttypes", interactive=False, verbosity=0)
         steps.end()
         with suppress_info_logs():
             call_command("load_demo" if settings.DEMO else "init_site", stdout=self.stdout)
