@@ -1,7 +1,8 @@
 """Formatting of values for back-office lists and detail pages."""
 
 import datetime
-from collections.abc import Callable, Collection
+import re
+from collections.abc import Callable, Collection, Iterable, Sequence
 from decimal import Decimal
 from enum import StrEnum
 from operator import attrgetter
@@ -9,13 +10,38 @@ from typing import Any
 
 from django.db.models import Manager, Model, QuerySet
 from django.urls import reverse
-from django.utils.html import format_html, format_html_join
+from django.utils.html import format_html, format_html_join, strip_tags
 from django.utils.safestring import mark_safe
 from wagtail.admin.ui.tables import Column, NumberColumn
 
 from cms.backoffice.link_permissions import can_view_model
 from cms.core.french import euros, french_date
 from cms.documents.cell_text import format_cell, to_site_timezone
+
+#: A count, an amount, a share or « 12 / 20 », as this project writes them. A year or a SIRET does not match.
+NUMBER_PATTERN = re.compile(r"[-−+]?(0|[1-9]\d{0,2})(\u202f\d{3})*(,\d+)?(\s[€%h]|\s/\s\d+)?")
+
+
+def find_number_columns(rows: Iterable[Sequence[object]]) -> set[int]:
+    """Return the positions of the columns to align right: those where most filled cells are numbers.
+
+    The first column names the row, and is never one of them.
+    """
+    return {
+        position
+        for position, cells in enumerate(zip(*rows, strict=False))
+        if position and _is_mostly_numbers([cell for cell in cells if cell not in (None, "", "—")])
+    }
+
+
+def _is_mostly_numbers(cells: Sequence[object]) -> bool:
+    return 2 * sum(map(_is_number, cells)) > len(cells)
+
+
+def _is_number(cell: object) -> bool:
+    if isinstance(cell, str):
+        return bool(NUMBER_PATTERN.fullmatch(strip_tags(cell) if cell.startswith("<a ") else cell))
+    return isinstance(cell, int | float | Decimal) and not isinstance(cell, bool)
 
 
 def display_value(value: object) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from datetime import date
+from functools import cached_property
 from itertools import chain
 from typing import TYPE_CHECKING, Any, TypedDict, cast
 
@@ -19,7 +20,7 @@ from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import BaseButton, Button, HeaderButton
 
 from cms.backoffice import detail_buttons
-from cms.backoffice.display import display_value
+from cms.backoffice.display import display_value, find_number_columns
 from cms.backoffice.link_permissions import READ_PERMISSIONS
 from cms.backoffice.log_formatting import get_field_label
 from cms.backoffice.views.base import ViewSetMixin
@@ -67,6 +68,11 @@ class TableSection:
     tab: str = ""
     add_link: tuple[str, str] | None = None
     template_name = "backoffice/sections/table.html"
+
+    @cached_property
+    def number_columns(self) -> set[int]:
+        """The positions of the columns that are aligned right."""
+        return find_number_columns(self.rows)
 
 
 @dataclass

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from copy import copy
 from datetime import date, datetime
 from decimal import Decimal
+from functools import cached_property
 from html import unescape
 from typing import Any
 
@@ -16,7 +18,7 @@ from django.utils.safestring import SafeString, mark_safe
 from wagtail.admin.ui.tables import BooleanColumn, Column, DateColumn, NumberColumn, StatusTagColumn, Table
 from wagtail.admin.widgets.button import Button
 
-from cms.backoffice.display import FormattedColumn, StatusColumn, status_tag
+from cms.backoffice.display import FormattedColumn, StatusColumn, find_number_columns, status_tag
 from cms.documents.cell_text import format_cell, to_site_timezone
 
 #: A longer text may be cut to keep its row on one line. It is then repeated in a tooltip.
@@ -43,18 +45,34 @@ class RecordTable(Table):
         super().__init__(*args, **kwargs)
         self.get_url, self.get_buttons = get_url, get_buttons
 
+    @cached_property
+    def values(self) -> list[list[object]]:
+        """The value of each column, for each record."""
+        return [[column.get_value(record) for column in self.columns.values()] for record in self.data]
+
+    @cached_property
+    def aligned_columns(self) -> list[Column]:
+        """Copies of the columns, in which those that hold numbers have the class that aligns them right."""
+        columns = [copy(column) for column in self.columns.values()]
+        for position in find_number_columns(self.values):
+            columns[position].classname = f"{columns[position].classname or ''} bo-number"
+        return columns
+
+    @property
+    def headers(self) -> list[Column.Header]:
+        return [Column.Header(column) for column in self.aligned_columns]
+
     def render_rows(self) -> SafeString:
-        return mark_safe("".join(map(self._render_row, self.data)))  # noqa: S308 (every value is escaped)
+        rows = map(self._render_row, self.data, self.values)
+        return mark_safe("".join(rows))  # noqa: S308 (every value is escaped)
 
     def export_rows(self) -> Iterator[list]:
         """Yield the cells of each row for a spreadsheet: numbers and dates as such, the rest as text."""
         for record in self.data:
             yield [_get_export_value(column, record) for column in self.columns.values()]
 
-    def _render_row(self, record: Model) -> str:
-        first, *others = self.columns.values()
-        value = _remove_markup(first.get_value(record))
-        name = _format_value(value).strip() or str(record)
+    def _render_row(self, record: Model, values: list[object]) -> str:
+        name = _format_value(_remove_markup(values[0])).strip() or str(record)
         label = escape(name)
         checkbox = (
             f'<td class="bo-list-check"><input type="checkbox" name="selected" value="{escape(record.pk)}" '
@@ -65,8 +83,8 @@ class RecordTable(Table):
             checkbox,
             f'<td class="title">{_make_cuttable(link, name)}</td>',
             *(
-                f'<td class="{column.classname or ""}">{_render_value(column, record)}</td>'
-                for column in others
+                f'<td class="{column.classname or ""}">{_render_value(column, record, value)}</td>'
+                for column, value in zip(self.aligned_columns[1:], values[1:], strict=True)
             ),
             f'<td class="bo-list-menu">{_render_menu(self.get_buttons(record), label)}</td>',
         ]
@@ -79,9 +97,8 @@ def _get_export_value(column: Column, record: Model) -> object:
     return _remove_markup(column.get_value(record))
 
 
-def _render_value(column: Column, record: Model) -> str:
+def _render_value(column: Column, record: Model, value: Any) -> str:
     """Return the HTML content of a cell."""
-    value = column.get_value(record)
     if isinstance(column, BooleanColumn):
         icon, colour, label = ("check", "positive-100", "Oui") if value else ("cross", "text-error", "Non")
         return f'{_render_icon(icon, f"default w-text-{colour}")}<span class="w-sr-only">{label}</span>'

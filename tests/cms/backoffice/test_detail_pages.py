@@ -2,6 +2,7 @@
 
 import pytest
 
+from cms.backoffice.display import link
 from cms.backoffice.views.inspection import (
     SUMMARY_TAB,
     CollapsedTableSection,
@@ -10,6 +11,7 @@ from cms.backoffice.views.inspection import (
     arrange_actions,
     build_tabs,
 )
+from cms.core.french import euros
 
 
 def table(heading, **options):
@@ -55,3 +57,24 @@ def test_one_action_is_primary_and_destructive_ones_come_last(labels, primary, o
     context = arrange_actions(actions, [action for action in actions if action["label"] == "edit"])
     assert context["primary_action"] == (primary and action(primary))
     assert context["other_actions"] == [action(label) for label in others]
+
+
+@pytest.mark.parametrize(
+    ("cells", "is_aligned"),
+    [
+        ([3, None, 1200], True),
+        ([euros(1250), euros(-5), "Gratuit"], True),
+        (["12 / 20", "0 / 8"], True),
+        (["40 %", "", "—"], True),
+        ([link("3", "/admin/")], True),
+        (["810000331", "2026"], False),
+        (["05 61 00 00 01"], False),
+        (["12/03/2026"], False),
+        ([True, False], False),
+        ([None, ""], False),
+        (["3", "Albi", "Auch"], False),
+    ],
+)
+def test_column_of_counts_or_amounts_is_aligned_right_unless_it_is_the_first(cells, is_aligned):
+    section = TableSection("", [], [[cell, cell] for cell in cells])
+    assert section.number_columns == ({1} if is_aligned else set())
