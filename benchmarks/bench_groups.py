@@ -17,7 +17,6 @@ PAGES = {
     "participation_page": ("/admin/groupes/participation/", {}),
     "participation_filtered": ("/admin/groupes/participation/", {"annee": "2025", "par": "organisation"}),
     "participation_export": ("/admin/groupes/participation/", {"export": "csv"}),
-    "health_page": ("/admin/groupes/sante/", {}),
 }
 
 

@@ -198,7 +198,6 @@ ASSOCIATION = Section(
         Screen("Groupes de travail", "group:index", "groups.view_workinggroup", "commission"),
         Screen("Membres des groupes", "grouprole:index", "groups.view_grouprole", "rôles animateur"),
         Screen("Composition", "groups_composition", "groups.view_workinggroup"),
-        Screen("Suivi des groupes", "groups_health", "groups.report_workinggroup"),
         make_import_screen("group-roles"),
     ),
     Subject(

@@ -40,7 +40,3 @@ def test_group_reports_are_accessible(enter, thorax, sound):
     page.goto("/admin/groupes/participation/")
     expect(main).to_contain_text("Blanc Paul")
     sound(page)
-
-    page.goto("/admin/groupes/sante/")
-    expect(main).to_contain_text("Pas de réunion depuis le 01/03/2025")
-    sound(page)

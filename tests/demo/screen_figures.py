@@ -155,7 +155,7 @@ OF_THIS_YEAR = {
     "equipe.partenaires": lambda s: len(
         {row["Organisation"] for row in s.rows("partnership") if not row["Jusqu’au"]}
     ),
-    "groupes.nombre": lambda s: len(s.rows("groupes/sante")),
+    "groupes.nombre": lambda s: len(s.rows("group", Statut="Actif|Suspendu")),
     "groupes.participants": lambda s: s.total(s.rows("groupes/composition", Catégorie="Total"), "Personnes"),
     "groupes.animateurs": lambda s: len(
         {

@@ -13,7 +13,6 @@ from association.groups.services.groups import get_meetings_convened_from
 from association.groups.services.history_correction import correct_history
 from association.meetings.backoffice import report_emails
 from association.meetings.schedule import format_meeting_time
-from association.people.models import Profession, Specialty
 from cms.backoffice.fields import DatePickerField, LastDayField
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.dated import today
@@ -31,13 +30,8 @@ class CreateGroupForm(forms.ModelForm):
 
     class Meta:
         model = WorkingGroup
-        fields = ["name", "kind", "tumour_site", "mission", "required_specialties", "required_professions"]
+        fields = ["name", "kind", "tumour_site", "mission"]
         widgets = {"mission": forms.Textarea(attrs={"rows": 3})}
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["required_specialties"].queryset = Specialty.objects.filter(in_use=True)
-        self.fields["required_professions"].queryset = Profession.objects.filter(in_use=True)
 
 
 class GroupTransitionForm(forms.Form):
@@ -146,8 +140,7 @@ class CreateSuggestedGroupsView(ActionView):
     def get_consequences(self):
         return [
             "Onze groupes de spécialité et onze groupes transversaux sont créés, sans membres.",
-            "Vous pourrez renommer chacun, changer les spécialités attendues, ou clore ceux que le réseau "
-            "n’a pas.",
+            "Vous pourrez renommer chacun, ou clore ceux que le réseau n’a pas.",
         ]
 
     def perform(self, data):

@@ -82,10 +82,6 @@ GROUP_FORM_PANELS = [
         [FieldPanel("mission"), FieldPanel("referral_guidance"), FieldPanel("is_published"), SlugPanel()],
         heading="Sur le site",
     ),
-    MultiFieldPanel(
-        [FieldPanel("required_specialties"), FieldPanel("required_professions")],
-        heading="Composition attendue",
-    ),
     FieldPanel("source"),
 ]
 
@@ -153,8 +149,6 @@ class GroupInspectView(RecordInspectView):
                     "mission",
                     "referral_guidance",
                     "is_published",
-                    ("Spécialités attendues", lambda group: list(group.required_specialties.all())),
-                    ("Professions attendues", lambda group: list(group.required_professions.all())),
                 ],
             )
         ]

@@ -34,12 +34,6 @@ class ReportFilterForm(forms.Form):
         return self.cleaned_data.get("le") or today()
 
 
-class KindField(forms.ChoiceField):
-    def __init__(self):
-        choices = [("", "Toutes"), *WorkingGroup.Kind.choices]
-        super().__init__(label="Nature", choices=choices, required=False)
-
-
 class GroupField(forms.ModelChoiceField):
     def __init__(self):
         groups = WorkingGroup.objects.order_by("name")

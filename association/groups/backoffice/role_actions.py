@@ -118,9 +118,7 @@ class EndRoleView(term_actions.BaseEndTermView):
             "Le rôle reste dans l’historique du groupe.",
         ]
         if self.object.role == GroupRole.Role.LEAD:
-            sentences.append(
-                "S’il n’y a pas d’autre animateur, le groupe est signalé comme étant sans animateur."
-            )
+            sentences.append("S’il n’y a pas d’autre animateur, le groupe reste sans animateur.")
         return sentences
 
 

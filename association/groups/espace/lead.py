@@ -2,24 +2,19 @@
 
 from __future__ import annotations
 
-from datetime import datetime
-
 from django.contrib import messages
 from django.db.models import Model, QuerySet
 from django.forms import Form
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
-from django.utils import timezone
 from django.views.generic import TemplateView
 
 from association.groups.espace import forms
 from association.groups.espace.group_home import get_group_context
 from association.groups.espace.lead_meeting_panel import LeadMeetingPanel
 from association.groups.espace.pages import GroupPage, get_accessible_groups
-from association.groups.figures.health import GroupHealth, get_group_health
 from association.groups.models import WorkingGroup
-from association.groups.rules.health import HealthWarningKind
 from association.people.espace.pages import ServiceFormView
 
 MAX_CLOSED_ACTIONS_SHOWN = 10
@@ -75,7 +70,6 @@ class GroupManagementView(LeadPageMixin, TemplateView):
             "tab": tab if tab in tabs else "derniere" if desk.has_minutes_to_write else "prochaine",
             "forms": self.blank_forms() | desk.blank_forms() | (bound or {}),
             "desk": desk,
-            "health": describe_group_health(group),
             "settled": settled.order_by("-updated_at")[:MAX_CLOSED_ACTIONS_SHOWN],
             "given": forms.ASSIGNABLE_ROLES,
         }
@@ -160,31 +154,3 @@ def get_lead_page_url(group: WorkingGroup, anchor: str = "", meeting: int | None
     return reverse(
         "espace_group_lead", args=[group.slug], query={name: value for name, value in query.items() if value}
     )
-
-
-# The health of a group, in a few sentences for its lead.
-
-
-def describe_group_health(group: WorkingGroup) -> list[str]:
-    """Return French sentences about the last meeting and each health warning. A closed group has none."""
-    return [
-        sentence
-        for group_health in get_group_health(WorkingGroup.objects.filter(pk=group.pk))
-        for sentence in format_health(group_health)
-    ]
-
-
-def format_health(group_health: GroupHealth) -> list[str]:
-    """Format a group's health for its lead. Silent members are named, so the lead can phone them."""
-    sentences = (
-        []
-        if HealthWarningKind.MEETING in group_health.kinds
-        else [_format_last_meeting(group_health.last_meeting_at)]
-    )
-    return sentences + [f"{reason}." for reason in group_health.reasons]
-
-
-def _format_last_meeting(starts_at: datetime | None) -> str:
-    if starts_at is None:
-        return "Aucune réunion tenue."
-    return f"Dernière réunion le {timezone.localtime(starts_at):%d/%m/%Y}."

@@ -9,7 +9,6 @@ from association.groups.querysets import WorkingGroupQuerySet
 from association.groups.rules import periods
 from association.meetings.models import DatePollOwner
 from association.organisations.models import TumourSite
-from association.people.models import Profession, Specialty
 from association.reference.models import ShippedDataModel
 from cms.core.dated import Dated, end_after_start_constraint
 
@@ -47,19 +46,6 @@ class WorkingGroup(ShippedDataModel, DatePollOwner):
         help_text="Texte validé par le groupe. Tant que le groupe n’est pas clos, il est affiché en tête de "
         "« Quelle RCP pour ce dossier ? » pour sa localisation.",
     )
-    required_specialties = models.ManyToManyField(
-        Specialty,
-        blank=True,
-        related_name="requiring_groups",
-        verbose_name="spécialités attendues",
-        help_text="Le groupe est signalé tant que l’une d’elles n’y est pas représentée.",
-    )
-    required_professions = models.ManyToManyField(
-        Profession,
-        blank=True,
-        related_name="requiring_groups",
-        verbose_name="professions attendues",
-    )
     is_published = models.BooleanField(
         "page publique", default=True, help_text="Décochez pour masquer la page du groupe sur le site."
     )
@@ -75,7 +61,7 @@ class WorkingGroup(ShippedDataModel, DatePollOwner):
         ordering = ["kind", "order", "name"]
         permissions = [
             ("decide_workinggroup", "Suspendre, rouvrir ou clore groupe de travail"),
-            ("report_workinggroup", "Consulter la participation et le suivi des groupes de travail"),
+            ("report_workinggroup", "Consulter la participation aux groupes de travail"),
         ]
 
     def __str__(self):

@@ -6,8 +6,6 @@ the difference between shipped and edited values. The service is called by a but
 listing, and by the demo data.
 """
 
-import csv
-from collections.abc import Sequence
 from datetime import date
 from pathlib import Path
 
@@ -15,7 +13,7 @@ from django.db import transaction
 
 from association.groups.models import WorkingGroup
 from association.groups.services.groups import start_group
-from association.people.models import Profession, Specialty, User
+from association.people.models import User
 from association.reference.loading import Vocabulary, load_vocabulary
 from cms.core.errors import BusinessRuleError
 
@@ -26,7 +24,7 @@ DEFAULT_GROUPS_FILE = Path(__file__).resolve().parent.parent / "reference" / "gr
 def create_default_groups(*, on: date, user: User | None = None) -> list[WorkingGroup]:
     """Create the default groups, active from a day, and return them in order.
 
-    The vocabularies of people and organisations must be loaded first.
+    The vocabularies of organisations must be loaded first.
 
     Raises:
         BusinessRuleError: The site already has groups.
@@ -35,17 +33,6 @@ def create_default_groups(*, on: date, user: User | None = None) -> list[Working
         raise BusinessRuleError("Ce site a déjà des groupes : créez les autres un à un.")
     load_vocabulary(Vocabulary(WorkingGroup, DEFAULT_GROUPS_FILE))
     groups = list(WorkingGroup.objects.all())
-    _set_required_disciplines(groups)
     for group in groups:
         start_group(group=group, on=on, user=user)
     return groups
-
-
-def _set_required_disciplines(groups: Sequence[WorkingGroup]) -> None:
-    """Set the required specialties and professions of each group from the codes in the CSV file."""
-    with DEFAULT_GROUPS_FILE.open(encoding="utf-8", newline="") as file:
-        rows = {row["code"]: row for row in csv.DictReader(file, delimiter=";")}
-    for name, vocabulary in (("required_specialties", Specialty), ("required_professions", Profession)):
-        known = dict(vocabulary.objects.values_list("code", "pk"))
-        for group in groups:
-            getattr(group, name).set([known[code] for code in rows[group.code][name].split()])

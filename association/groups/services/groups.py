@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from datetime import date
 from itertools import chain, count
 from typing import TYPE_CHECKING
@@ -29,7 +29,7 @@ from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
     from association.meetings.emails import NotificationResult
-    from association.people.models import Profession, Specialty, User
+    from association.people.models import User
 
 
 AUDIT_ACTIONS = {
@@ -65,8 +65,6 @@ def create_group(
     kind: str,
     start_on: date,
     decision: str = "",
-    required_specialties: Iterable[Specialty] = (),
-    required_professions: Iterable[Profession] = (),
     user: User | None = None,
     **fields: object,
 ) -> WorkingGroup:
@@ -89,8 +87,6 @@ def create_group(
             f"Un groupe ayant le même nom ou la même adresse que « {name} » vient d’être créé : consultez "
             "la liste."
         ) from error
-    group.required_specialties.set(required_specialties)
-    group.required_professions.set(required_professions)
     start_group(group=group, on=start_on, decision=decision, user=user)
     return group
 

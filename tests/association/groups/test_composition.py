@@ -7,7 +7,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from association.groups.figures.composition import get_composition, get_member_roles
-from association.groups.figures.missing_disciplines import get_missing_disciplines
 from association.groups.models import GroupRole, WorkingGroup
 from association.groups.rules.composition import (
     FACILITY_TYPE_LABELS,
@@ -18,8 +17,6 @@ from association.groups.rules.composition import (
     compute_percentages,
     get_specialty_family,
 )
-from association.groups.rules.missing_disciplines import describe_missing_disciplines
-from association.people.models import Profession, Specialty
 from tests import factories
 from tests.association.groups.making import Role, group, organisation, professional, role
 from tests.examples import few_examples
@@ -182,35 +179,3 @@ def test_past_composition_matches_event_replay(stays, asked):
         assert get_composition(on=day).total == len({index for _, index in memberships})
         roles = get_member_roles(on=day).values_list("group", "person")
         assert set(roles) == {(groups[rank].pk, people[index].pk) for rank, index in memberships}
-
-
-def test_composition_gaps_are_described():
-    specialties = {
-        "SM11": "Chirurgie thoracique et cardio-vasculaire",
-        "SM45": "Radiothérapie",
-        "XX": "Spécialité X",
-    }
-    professions = {"60": "Infirmier", "50": "Sage-femme"}
-    assert describe_missing_disciplines(specialties, professions, {"SM37"}, {"60"}) == [
-        "Aucun chirurgien thoracique",
-        "Aucun professionnel en « Spécialité X »",
-        "Aucune sage-femme",
-    ]
-
-
-@pytest.mark.django_db
-def test_required_discipline_is_missing_until_a_member_has_it():
-    thorax = group()
-    thorax.required_specialties.set(Specialty.objects.filter(code__in=["SM11", "SM41"]))
-    thorax.required_professions.set(Profession.objects.filter(code="60"))
-    role(thorax, professional(profession="10", specialty="SM41"))
-    surgeon = professional(profession="10", specialty="SM11")
-    role(thorax, surgeon, Role.GUEST)
-    assert get_missing_disciplines([thorax]) == {
-        thorax.pk: ["Aucun chirurgien thoracique", "Aucun infirmier"]
-    }
-    role(thorax, surgeon, start_on=date(2024, 1, 1))
-    assert get_missing_disciplines([thorax]) == {thorax.pk: ["Aucun infirmier"]}
-    assert (
-        get_missing_disciplines([thorax], date(2023, 12, 31))[thorax.pk][0] == "Aucun chirurgien thoracique"
-    )

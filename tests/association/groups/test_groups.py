@@ -195,7 +195,6 @@ def test_the_list_and_its_export_count_people_and_name_leads(staffer, three):
 
 def test_group_texts_are_edited_in_form(staffer, thorax):
     url = reverse("group:edit", args=[thorax.pk])
-    assert "Composition attendue" in shown(staffer.get(url))
     data = {"name": "Thorax", "kind": "specialty", "order": 10, "mission": "Poumon", "slug": "thorax",
             "tumour_site": "", "source": ""}  # fmt: skip
     staffer.post(url, data)
@@ -223,7 +222,6 @@ def test_site_without_groups_offers_to_create_default_groups(staffer):
     assert by_kind == [11, 11]
     thorax = WorkingGroup.objects.get(code="thorax")
     assert thorax.tumour_site.code == "thorax"
-    assert set(thorax.required_specialties.values_list("code", flat=True)) >= {"SM41", "SM11", "SM01"}
     assert periods(thorax) == [("active", date(2020, 1, 1), None)]
     assert all(group.tumour_site for group in WorkingGroup.objects.filter(kind="specialty"))
     assert "Créer les groupes proposés" not in staffer.get(reverse("group:index")).text

@@ -8,11 +8,9 @@ from django.utils import timezone
 from association.groups.backoffice.meeting_actions import MinutesForm
 from association.groups.espace.lead import TABS
 from association.groups.espace.lead_meeting_forms import DecisionForm, MeetingNotesForm
-from association.groups.figures.health import get_group_health
-from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
+from association.groups.models import GroupMeeting, GroupRole, Invitee
 from association.groups.services import groups, meetings
 from association.groups.services.decisions import get_notes_hash, record_decisions, save_summary
-from association.groups.services.roles import roles
 from cms.mail.models import Message
 from tests import factories
 from tests.association.groups.doing import messages_to, moved_back, planned
@@ -307,33 +305,6 @@ def test_a_suspended_group_is_read_only(lead, room):
     for url in post_urls:
         assert "suspendu" in shown(lead.post(SCREEN + url, typed(), follow=True)), url
     assert saved_state() == before
-
-
-def test_screen_summarises_group_health(lead, room):
-    assert "Aucune réunion tenue" in shown(lead.get(SCREEN))
-    meeting = moved_back(planned(room.group))
-    anne = meeting.invitees.get(person=room.anne)
-    post_action(lead, meeting, "presence", **{f"i{anne.pk}": "on_site"})
-    text = shown(lead.get(SCREEN))
-    assert f"Dernière réunion le {timezone.localtime(meeting.starts_at):%d/%m/%Y}" in text
-    assert "inactif" not in text, "one meeting says nothing yet"
-    for _ in range(2):
-        held = moved_back(planned(room.group))
-        post_action(lead, held, "presence", **{f"i{held.invitees.get(person=room.anne).pk}": "on_site"})
-    assert "1 membre inactif (Marc Petit)." in shown(lead.get(SCREEN))
-    room.group.meetings.exclude(pk=meeting.pk).delete()
-    meeting.refresh_from_db()
-    moved_back(meeting, 400)
-    assert "Pas de réunion depuis le" in shown(lead.get(SCREEN))
-
-
-def test_screen_shows_same_warnings_as_health_report(lead, room):
-    roles.end(row=room.lead, on=timezone.localdate() + timedelta(days=9))
-    (row,) = get_group_health(WorkingGroup.objects.filter(pk=room.group.pk))
-    assert [reason.sentence for reason in row.reasons if reason.kind == "lead"]
-    text = shown(lead.get(SCREEN))
-    for reason in row.reasons:
-        assert reason.sentence in text
 
 
 def test_screen_query_count_is_bounded(lead, room, django_assert_max_num_queries):

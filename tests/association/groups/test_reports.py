@@ -16,7 +16,6 @@ pytestmark = pytest.mark.django_db
 
 COMPOSITION = "/admin/groupes/composition/"
 PARTICIPATION = "/admin/groupes/participation/"
-HEALTH = "/admin/groupes/sante/"
 
 
 @pytest.fixture
@@ -76,7 +75,7 @@ def test_composition_is_exported_for_same_date_in_two_formats(staffer, thorax):
 
 
 def test_invalid_date_shows_error_instead_of_figures(staffer, thorax):
-    for url in (COMPOSITION, PARTICIPATION, HEALTH):
+    for url in (COMPOSITION, PARTICIPATION):
         page = staffer.get(url, {"le": "2024-02-31"}).text
         assert "bo-report-total" not in page
         assert "corrigez-le" in page
@@ -118,20 +117,7 @@ def test_missing_organisation_is_labelled_on_screen_and_in_export(staffer, thora
     assert "Sans organisation" in [row[0] for row in by_organisation]
 
 
-def test_health_report_and_dashboard_panel(staffer, thorax):
-    group("Sarcome")
-    page = staffer.get(HEALTH).text
-    assert "Aucun animateur" in page
-    assert "Aucune réunion tenue" in page
-    assert "Sarcome" not in staffer.get(HEALTH, {"motif": "silent"}).text
-    rows = read_csv(staffer.get(HEALTH, {"export": "csv", "motif": "lead"}))
-    assert [row[1] for row in rows[1:]] == ["Sarcome"]
-    home = staffer.get("/admin/").text
-    assert "Groupes de travail à surveiller" in home
-    assert "Sarcome : Aucune réunion tenue" in home
-
-
-@pytest.mark.parametrize("address", [COMPOSITION, PARTICIPATION, HEALTH])
+@pytest.mark.parametrize("address", [COMPOSITION, PARTICIPATION])
 def test_query_count_is_constant(staffer, thorax, address):
     query_counts = []
     chu = organisation("ch")

@@ -58,7 +58,6 @@ CHOICES = ["college", "department", "group", "type", "body", "professions"]
 REPORTS = [
     "/admin/groupes/composition/",
     "/admin/groupes/participation/",
-    "/admin/groupes/sante/",
     reverse_lazy("members_by_territory"),
     reverse_lazy("members_uncovered"),
 ]
