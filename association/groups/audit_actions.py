@@ -36,6 +36,7 @@ WORK_ACTION_LABELS = {
     "groups.drop_action": "Action abandonnée",
     "groups.add_deliverable": "Livrable prévu",
     "groups.deliver": "Livrable livré",
+    # Only version 1.0 logged this action.
     "groups.ask_coordination": "Demande à la coordination",
 }
 #: The French labels of the logged values that are not fields of the record.

@@ -122,7 +122,7 @@ class RoleReader(TermReader):
             group, day = (self.columns[name].display(values[name]) for name in ("group", "start_on"))
             question = AmbiguousCellError(
                 f"Ce groupe n’existe que depuis le {group_start:%d/%m/%Y} : utiliser cette date ? Sinon, "
-                "corrigez d’abord l’historique du groupe.",
+                "corrigez d’abord la date de création du groupe.",
                 [self.columns["start_on"].display(group_start)],
             )
             values |= self.resolve_ambiguous_cell("start_on", f"{group}, {day}", question, line_result)

@@ -39,7 +39,6 @@ ACCOUNT_RATE_LIMITS = {
     "export_list": "200/d/user",
     "group_mailing": "30/d/user",
     "group_add_member": "60/d/user",
-    "group_request": "20/d/user",
     "group_document": "40/d/user",
     "board_handover": "30/d/key",
     "board_participants": "100/d/key",

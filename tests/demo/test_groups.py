@@ -1,9 +1,9 @@
 """Tests that the demo's 22 working groups match the figures published by Oncomip."""
 
 from collections import Counter
+from itertools import pairwise
 
 from association.groups.models import GroupRole, StatusPeriod, WorkingGroup
-from association.groups.rules.periods import has_overlap
 from association.people.models import Affiliation, Person, User
 from demo.groups import WITHOUT_LEAD
 from tests.demo.loaded import DemoTestCase
@@ -42,7 +42,7 @@ class TestGroups(DemoTestCase):
         statuses = Counter(WorkingGroup.objects.with_status().values_list("status", flat=True))
         assert statuses == {"active": 21, "suspended": 1}
         for group in WorkingGroup.objects.prefetch_related("periods"):
-            assert not has_overlap([period.as_period for period in group.periods.all()])
+            assert all(first.end_on <= second.start_on for first, second in pairwise(group.periods.all()))
         assert not StatusPeriod.objects.filter(decision="").exists()
 
     def test_current_participants_match_published_figures(self):

@@ -217,7 +217,6 @@ VALUES = (
         ("/admin/groupmeeting/convoquer/", "pk"): lambda: meeting("draft").pk,
         ("/admin/groupmeeting/emarger/", "pk"): lambda: meeting("held").pk,
         ("/admin/groupmeeting/publier/", "pk"): lambda: meeting("held").pk,
-        ("/admin/groupmeeting/compte-rendu/", "pk"): lambda: meeting("held").pk,
         ("/reunions/reponse/", "token"): lambda: MeetingAnswerLink(meeting("convened").invitees.get()).token,
         ("/reunions/sondage/", "token"): lambda: (
             DatePollLink(get_first_row("meetings.DatePollInvitee")).token

@@ -3,24 +3,19 @@
 from __future__ import annotations
 
 import django_filters
-from django import forms
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.http import HttpRequest
 from wagtail.admin.widgets import AdminDateInput
 
 from association.groups.models import GroupRole, StatusPeriod, WorkingGroup
 from association.organisations.models import Organisation
 from association.people.models import Affiliation
-from cms.backoffice.filters import AsOfDateFilterSet, DateFilter, RelatedRecordsFilter
-from cms.core.dated import active_on_q, today
-
-CHECKBOXES_WIDGET = forms.CheckboxSelectMultiple
+from association.records.terms import TermFilterSet
+from cms.backoffice.filters import CHECKBOXES, AsOfDateFilterSet, DateFilter, RelatedRecordsFilter
 
 
 class GroupFilterSet(AsOfDateFilterSet):
-    kind = django_filters.MultipleChoiceFilter(
-        label="Nature", choices=WorkingGroup.Kind, widget=CHECKBOXES_WIDGET
-    )
+    kind = django_filters.MultipleChoiceFilter(label="Nature", choices=WorkingGroup.Kind, widget=CHECKBOXES)
     status = django_filters.ChoiceFilter(
         label="Statut",
         method="filter_status",
@@ -60,16 +55,15 @@ def get_represented_organisations(request: HttpRequest) -> QuerySet[Organisation
     return organisations.order_by("display_name").only("display_name", "kind")
 
 
-class RoleFilterSet(AsOfDateFilterSet):
+class RoleFilterSet(TermFilterSet):
     when = django_filters.ChoiceFilter(
         label="Période",
         method="filter_when",
         empty_label="Toutes",
         choices=[("running", "En cours"), ("ahead", "À venir"), ("ended", "Terminés")],
     )
-    on = DateFilter(label="En cours le", method="filter_on", widget=AdminDateInput)
     group = RelatedRecordsFilter(label="Groupe", queryset=lambda request: WorkingGroup.objects.all())
-    role = django_filters.MultipleChoiceFilter(label="Rôle", choices=GroupRole.Role, widget=CHECKBOXES_WIDGET)
+    role = django_filters.MultipleChoiceFilter(label="Rôle", choices=GroupRole.Role, widget=CHECKBOXES)
     organisation = django_filters.ModelChoiceFilter(
         label="Organisation",
         queryset=get_represented_organisations,
@@ -80,17 +74,6 @@ class RoleFilterSet(AsOfDateFilterSet):
     class Meta:
         model = GroupRole
         fields = []
-
-    def filter_when(self, queryset, name, value):
-        conditions = {
-            "running": active_on_q(),
-            "ahead": Q(start_on__gt=today()),
-            "ended": Q(end_on__lte=today()),
-        }
-        return queryset.filter(conditions[value])
-
-    def filter_on(self, queryset, name, value):
-        return queryset.active(value)
 
     def filter_organisation(self, queryset, name, value):
         return queryset.filter(represented_organisation_id=value.pk)

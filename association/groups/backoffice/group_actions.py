@@ -1,16 +1,13 @@
-"""Actions on a group: create, suspend, resume, close, correct its history."""
-
-from collections.abc import Sequence
+"""Actions on a group: create, suspend, resume, close, correct its creation date."""
 
 from django import forms
 from django.urls import reverse
 
 from association.groups.models import StatusPeriod, WorkingGroup
-from association.groups.rules.periods import SOURCE_STATUSES, Period, StatusAction
+from association.groups.rules.periods import SOURCE_STATUSES, StatusAction
 from association.groups.services import groups
 from association.groups.services.default_groups import create_default_groups
 from association.groups.services.groups import get_meetings_convened_from
-from association.groups.services.history_correction import correct_history
 from association.meetings.backoffice import report_emails
 from association.meetings.schedule import format_meeting_time
 from cms.backoffice.fields import DatePickerField, LastDayField
@@ -58,54 +55,9 @@ class CloseGroupForm(GroupTransitionForm):
     )
 
 
-class GroupStatusHistoryForm(forms.Form):
-    """A form to correct or remove each status period of a group, with the reason for the correction."""
-
-    reason = forms.CharField(
-        label="Motif de la correction",
-        widget=forms.Textarea(attrs={"rows": 2}),
-        help_text="Conservé dans l’historique, avec les anciennes valeurs.",
-    )
-
-    def __init__(self, *args, periods: Sequence[StatusPeriod], **kwargs) -> None:
-        super().__init__(*args, **kwargs)
-        self.periods = periods
-        for number, period in enumerate(periods, 1):
-            period_label = f"période n° {number}"
-            self.fields[f"status_{period.pk}"] = forms.ChoiceField(
-                label=f"Statut, {period_label}", choices=StatusPeriod.Status, initial=period.status
-            )
-            self.fields[f"start_{period.pk}"] = DatePickerField(
-                f"À partir du, {period_label}", initial=period.start_on
-            )
-            self.fields[f"end_{period.pk}"] = LastDayField(
-                f"Jusqu’au, {period_label}",
-                initial=period.end_on,
-                required=False,
-                help_text="Dernier jour inclus. Laissez vide si la période est en cours.",
-            )
-            self.fields[f"remove_{period.pk}"] = forms.BooleanField(
-                label=f"Supprimer la {period_label} (saisie par erreur)", required=False
-            )
-        self.order_fields([name for name in self.fields if name != "reason"])
-
-    def clean(self):
-        """Return the keyword arguments of correct_history()."""
-        data = super().clean()
-        if self.errors:
-            return data
-        corrected = {}
-        for period in self.periods:
-            values = (data[f"{name}_{period.pk}"] for name in ("status", "start", "end"))
-            corrected[period.pk] = None if data[f"remove_{period.pk}"] else Period(*values)
-        return {"periods": corrected, "reason": data["reason"]}
-
-
-class CreateSuggestedGroupsForm(forms.Form):
+class StartDateForm(forms.Form):
     start_on = DatePickerField(
-        "Actifs à partir du",
-        initial=today,
-        help_text="Date de création de ces groupes. Aucun rôle ne peut commencer avant.",
+        "Date de création", initial=today, help_text="Aucun rôle ne peut commencer avant."
     )
 
 
@@ -134,7 +86,7 @@ class CreateSuggestedGroupsView(ActionView):
     model = WorkingGroup
     label = "Créer les groupes proposés"
     permission_required = "add"
-    form_class = CreateSuggestedGroupsForm
+    form_class = StartDateForm
     success_message = "le premier des groupes proposés est créé, avec les autres."
 
     def get_consequences(self):
@@ -200,9 +152,12 @@ class SuspendGroupView(BaseStopGroupView):
 class ResumeGroupView(GroupTransitionView):
     slug, label, icon = "rouvrir", "Rouvrir", "view"
     transition = StatusAction.RESUME
-    is_primary = True
     service = staticmethod(groups.resume)
     success_message = "le groupe est de nouveau actif."
+
+    @classmethod
+    def is_next_step(cls, group: WorkingGroup) -> bool:
+        return group.last_status == StatusPeriod.Status.SUSPENDED
 
     def get_consequences(self):
         sentences = ["Le groupe est actif à partir du jour choisi."]
@@ -231,28 +186,15 @@ class CloseGroupView(BaseStopGroupView):
         ]
 
 
-class CorrectHistoryView(TransitionView):
-    """The action that corrects status periods that were entered wrongly."""
-
-    slug, label, icon = "corriger-histoire", "Corriger l’historique", "edit"
+class CorrectStartDateView(TransitionView):
+    slug, label, icon = "date-de-creation", "Corriger la date de création", "edit"
     permission_required = "decide"
-    form_class = GroupStatusHistoryForm
-    success_message = "l’historique est corrigé."
+    form_class = StartDateForm
+    service, service_argument = staticmethod(groups.correct_start_date), "group"
+    success_message = "la date de création est corrigée."
 
-    def get_form_kwargs(self):
-        return super().get_form_kwargs() | {"periods": list(self.object.periods.all())}
-
-    def get_consequences(self):
-        return [
-            "À utiliser pour une erreur de saisie : les périodes sont remplacées et les anciennes valeurs "
-            "restent consultables. Pour un changement de statut, suspendez, rouvrez ou clôturez le groupe.",
-            "Entre deux périodes non consécutives, le groupe est considéré comme clos.",
-            "Les rôles ne sont pas modifiés : la correction est refusée si l’un d’eux sort des périodes du "
-            "groupe. Corrigez un par un les rôles terminés par une clôture.",
-        ]
-
-    def perform(self, data):
-        return correct_history(group=self.object, user=self.request.user, **data)
+    def get_initial(self):
+        return {"start_on": self.object.periods.earliest("start_on").start_on}
 
 
-GROUP_ACTION_VIEWS = (ResumeGroupView, SuspendGroupView, CloseGroupView, CorrectHistoryView)
+GROUP_ACTION_VIEWS = (ResumeGroupView, SuspendGroupView, CloseGroupView, CorrectStartDateView)

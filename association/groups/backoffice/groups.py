@@ -1,19 +1,18 @@
 """Back-office list, edit form and detail page of working groups."""
 
-from collections.abc import Iterable
-
-from django.urls import path, reverse
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
-from wagtail.admin.ui.tables import Column, NumberColumn, StatusTagColumn
+from wagtail.admin.ui.tables import Column, NumberColumn
 from wagtail.admin.widgets.button import HeaderButton
 
 from association.groups.backoffice import group_actions
 from association.groups.backoffice.filters import GroupFilterSet
+from association.groups.backoffice.meetings import get_meeting_tone
 from association.groups.models import GroupRole, StatusPeriod, WorkingGroup
 from association.organisations.models import Organisation
-from cms.backoffice.display import link_to_record
+from cms.backoffice.display import StatusColumn, link_to_record, status_tag, tone_by
 from cms.backoffice.fields import NamePanel, SlugPanel
 from cms.backoffice.filters import get_as_of_date
 from cms.backoffice.views.inspection import (
@@ -21,47 +20,33 @@ from cms.backoffice.views.inspection import (
     Notice,
     RecordInspectView,
     TableSection,
-    TimelineEvent,
-    TimelineSection,
 )
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.dated import has_ended, today
-from cms.core.french import french_date
+from cms.core.french import format_count, french_date
 
 Status = StatusPeriod.Status
 
 
-def build_timeline(periods: Iterable[StatusPeriod]) -> list[TimelineEvent]:
-    """Return the creation, suspensions, reopenings and closures of a group, latest first.
-
-    Args:
-        periods: The group's status periods, sorted by start date.
-    """
-    moments = []
-    previous = None
-    for period in periods:
-        if previous is not None and previous.end_on != period.start_on:
-            moments.append(TimelineEvent(on=previous.end_on, label="Clôture", details=[], tone="bad"))
-            previous = None
-        moments.append(
-            TimelineEvent(
-                on=period.start_on,
-                label=_get_period_label(period, previous, first=not moments),
-                details=[text for text in (period.decision, period.reason) if text],
-                tone="bad" if period.status == Status.SUSPENDED else "good",
-            )
-        )
-        previous = period
-    if previous is not None and previous.end_on is not None:
-        moments.append(TimelineEvent(on=previous.end_on, label="Clôture", details=[], tone="bad"))
-    return moments[::-1]
+get_status_tone = tone_by("status", success=[Status.ACTIVE], warning=[Status.SUSPENDED])
 
 
-def _get_period_label(period: StatusPeriod, previous: StatusPeriod | None, *, first: bool) -> str:
-    if period.status == Status.SUSPENDED:
-        return "Suspension"
-    return "Création" if first else "Réouverture"
+def build_history_section(group: WorkingGroup) -> TableSection:
+    """Return the periods during which a group was active or suspended, latest first."""
+    rows = [
+        [
+            status_tag(period.get_status_display(), get_status_tone(period)),
+            french_date(period.start_on),
+            french_date(period.last_day),
+            period.decision,
+            period.reason,
+        ]
+        for period in group.periods.reverse()
+    ]
+    return TableSection(
+        "Historique", ["Statut", "À partir du", "Jusqu’au", "Décision", "Motif"], rows, "Aucun."
+    )
 
 
 STATUS_LABELS = dict(StatusPeriod.Status.choices)
@@ -111,9 +96,13 @@ class GroupInspectView(RecordInspectView):
 
     def get_summary(self):
         group = self.object
-        number = group.member_count
-        people = f"{number} personne{'s' if number > 1 else ''}"
-        return " · ".join([group.get_kind_display(), format_group_status(group), people])
+        return " · ".join(
+            [
+                group.get_kind_display(),
+                format_group_status(group),
+                format_count(group.member_count, "personne"),
+            ]
+        )
 
     def get_notices(self):
         group = self.object
@@ -131,7 +120,13 @@ class GroupInspectView(RecordInspectView):
         buttons = []
         if group.last_status and user.has_perm("groups.add_grouprole"):
             buttons.append(
-                build_form_button("grouprole:add", group, "Ajouter une personne", "plus", is_primary=True)
+                build_form_button(
+                    "grouprole:add",
+                    group,
+                    "Ajouter une personne",
+                    "plus",
+                    is_primary=group.last_status == Status.ACTIVE,
+                )
             )
         if group.status and user.has_perm("groups.add_groupmeeting"):
             buttons.append(build_form_button("groupmeeting:add", group, "Préparer une réunion", "date"))
@@ -156,10 +151,9 @@ class GroupInspectView(RecordInspectView):
             sections += self.get_people_sections()
         if user.has_perm("groups.view_groupmeeting"):
             sections.append(build_meetings_section(group))
-        periods = list(group.periods.all())
         return [
             *sections,
-            TimelineSection("Historique", build_timeline(periods)),
+            build_history_section(group),
             self.build_fields_section("Suivi", ["source", "updated_at"]),
         ]
 
@@ -210,7 +204,7 @@ def build_meetings_section(group: WorkingGroup) -> TableSection:
         [
             link_to_record(meeting, meeting.title),
             f"{timezone.localtime(meeting.starts_at):%d/%m/%Y}",
-            meeting.get_state_display(),
+            status_tag(meeting.get_state_display(), get_meeting_tone(meeting)),
         ]
         for meeting in group.meetings.all()[:MAX_MEETINGS_SHOWN]
     ]
@@ -248,16 +242,12 @@ class GroupViewSet(RecordViewSet):
     search_order = 50
     ordering = ("kind", "order", "name")
     transitions = group_actions.GROUP_ACTION_VIEWS
+    extra_views = [("proposer/", group_actions.CreateSuggestedGroupsView, "proposer")]
     panels = GROUP_FORM_PANELS
     list_display = [
         "name",
         Column("get_kind_display", label="Nature", sort_key="kind", classname="bo-wide"),
-        StatusTagColumn(
-            "standing",
-            label="Statut",
-            accessor=format_group_status,
-            primary=lambda group: group.status == StatusPeriod.Status.ACTIVE,
-        ),
+        StatusColumn("status", label="Statut", accessor=format_group_status, tone=get_status_tone),
         Column("leads", label="Animation", accessor=format_leads, classname="bo-wide"),
         NumberColumn("member_count", label="Personnes", sort_key="member_count"),
     ]
@@ -277,15 +267,6 @@ class GroupViewSet(RecordViewSet):
         on = get_as_of_date(request)
         groups = WorkingGroup.objects.select_related("tumour_site").with_last_status()
         return groups.with_status(on).with_member_count(on).with_leads(on)
-
-    def get_add_view_kwargs(self, **kwargs):
-        return {}
-
-    def get_urlpatterns(self):
-        propose = path(
-            "proposer/", self.construct_view(group_actions.CreateSuggestedGroupsView), name="proposer"
-        )
-        return [*super().get_urlpatterns(), propose]
 
 
 groups = GroupViewSet("group")

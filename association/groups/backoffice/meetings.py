@@ -6,18 +6,13 @@ from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 
 import django_filters
-from django import forms
-from django.core.exceptions import PermissionDenied
 from django.db.models import Count, Model, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
-from django.http import Http404
-from django.urls import path, reverse
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
-from django.views.generic import View
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import Column, NumberColumn, StatusTagColumn
-from wagtail.admin.views.generic import PermissionCheckedMixin
+from wagtail.admin.ui.tables import Column, NumberColumn
 from wagtail.admin.widgets import AdminDateInput
 from wagtail.admin.widgets.button import HeaderButton
 
@@ -29,32 +24,13 @@ from association.groups.rules.meetings import split_agenda
 from association.meetings.schedule import format_meeting_place, format_meeting_time
 from association.records.names import normalize_for_search
 from cms.backoffice import dashboard, overview
-from cms.backoffice.display import AbsoluteDateColumn, link_to_record
-from cms.backoffice.filters import DateFilter, RelatedRecordsFilter
-from cms.backoffice.private_files import stored_file_response
+from cms.backoffice.display import AbsoluteDateColumn, StatusColumn, link_to_record, tone_by
+from cms.backoffice.filters import CHECKBOXES, DateFilter, RelatedRecordsFilter
 from cms.backoffice.views.inspection import FieldsSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
 
 if TYPE_CHECKING:
     from association.people.models import User
-
-
-class MinutesDownloadView(PermissionCheckedMixin, View):
-    """The download of a meeting's minutes, for staff who may read them."""
-
-    model = GroupMeeting
-    any_permission_required = ["view", "change"]
-
-    def get(self, request, pk):
-        if not can_view_meeting_details(request.user):
-            raise PermissionDenied
-        meeting = GroupMeeting.objects.filter(pk=pk).exclude(minutes="").first()
-        if meeting is None:
-            raise Http404
-        filename = f"compte-rendu-{meeting.pk}-v{meeting.minutes_version}.pdf"
-        return stored_file_response(
-            meeting.minutes, filename, "application/pdf", **{"Cache-Control": "private, no-store"}
-        )
 
 
 State = GroupMeeting.State
@@ -66,7 +42,7 @@ ANSWER_TOTAL_LABELS = {
     Invitee.Answer.REMOTE: "À distance",
     Invitee.Answer.NO: "Excusés",
 }
-CHECKBOXES_WIDGET = forms.CheckboxSelectMultiple
+get_meeting_tone = tone_by("state", info=[State.CONVENED], success=[State.HELD])
 
 
 def awaiting_attendance_q(now: datetime | None = None) -> Q:
@@ -92,7 +68,7 @@ class MeetingFilterSet(WagtailFilterSet):
         empty_label="Toutes",
         choices=[("ahead", "À venir"), ("past", "Passées")],
     )
-    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES_WIDGET)
+    state = django_filters.MultipleChoiceFilter(label="Statut", choices=State, widget=CHECKBOXES)
     watch = django_filters.ChoiceFilter(
         label="À faire",
         method="filter_watch",
@@ -121,10 +97,6 @@ class MeetingFilterSet(WagtailFilterSet):
         )
 
 
-def get_local_start(meeting: GroupMeeting) -> datetime:
-    return timezone.localtime(meeting.starts_at)
-
-
 class MeetingInspectView(RecordInspectView):
     @property
     def can_view_details(self) -> bool:
@@ -139,22 +111,15 @@ class MeetingInspectView(RecordInspectView):
         meeting = self.object
         if not (meeting.minutes_version and self.can_view_details):
             return []
-        url = reverse("groupmeeting:compte-rendu", args=[meeting.pk])
+        url = reverse("espace_minutes", args=[meeting.pk])
         return [HeaderButton("Télécharger le compte rendu", url=url, icon_name="download")]
 
     def get_notices(self):
         meeting = self.object
-        has_started = meeting.starts_at <= timezone.now()
-        if meeting.state == State.DRAFT:
-            message = "Aucun e-mail n’est envoyé tant que la réunion n’est pas convoquée."
-            return [
-                Notice(
-                    "Cette réunion est passée : les présences restent à saisir." if has_started else message,
-                    "info",
-                )
-            ]
-        if meeting.state == State.CONVENED and has_started:
+        if meeting.state in (State.DRAFT, State.CONVENED) and meeting.starts_at <= timezone.now():
             return [Notice("Cette réunion est passée : les présences restent à saisir.")]
+        if meeting.state == State.DRAFT:
+            return [Notice("Aucun e-mail n’est envoyé tant que la réunion n’est pas convoquée.", "info")]
         if meeting.state == State.CANCELLED:
             return [Notice(f"Annulée : {meeting.cancellation_reason}", "info")]
         if meeting.has_outdated_minutes:
@@ -274,13 +239,9 @@ class MeetingViewSet(RecordViewSet):
     list_display = [
         "title",
         Column("group", label="Groupe", sort_key="group__name"),
-        AbsoluteDateColumn("starts_at", label="Date", accessor=get_local_start, sort_key="starts_at"),
-        StatusTagColumn(
-            "state",
-            label="Statut",
-            accessor="get_state_display",
-            sort_key="state",
-            primary=lambda meeting: meeting.state == State.CONVENED,
+        AbsoluteDateColumn("starts_at", label="Date", sort_key="starts_at"),
+        StatusColumn(
+            "state", label="Statut", accessor="get_state_display", sort_key="state", tone=get_meeting_tone
         ),
         NumberColumn("number_invited", label="Invités", sort_key="number_invited", classname="bo-wide"),
         NumberColumn("number_coming", label="Confirmés", sort_key="number_coming", classname="bo-wide"),
@@ -324,13 +285,6 @@ class MeetingViewSet(RecordViewSet):
             group_ids = [pk for pk, name in names if normalize_for_search(word) in name]
             queryset = queryset.filter(Q(title__icontains=word) | Q(group__in=group_ids))
         return queryset
-
-    def get_add_view_kwargs(self, **kwargs):
-        return {}
-
-    def get_urlpatterns(self):
-        download = path("compte-rendu/<int:pk>/", MinutesDownloadView.as_view(), name="compte-rendu")
-        return [*super().get_urlpatterns(), download]
 
 
 meetings = MeetingViewSet()

@@ -1,4 +1,4 @@
-"""Forms and views of the actions on group roles: add, replace, end and correct."""
+"""Forms and views of the actions on group roles: add, end and correct."""
 
 from django import forms
 
@@ -45,15 +45,6 @@ class AddRoleForm(ConfirmWarningsForm):
         self.fields["group"].queryset = WorkingGroup.objects.running()
 
 
-class ReplaceRoleHolderForm(ConfirmWarningsForm):
-    terms = roles
-    person = PersonField("Nouvel animateur")
-    on = DatePickerField("À partir du", initial=today)
-    organisation = RepresentedOrganisationField()
-    decision = DecisionField()
-    anyway = make_confirmation_field("Ajouter quand même cette personne")
-
-
 class EndRoleForm(forms.Form):
     on = LastDayField(
         "Jusqu’au",
@@ -91,20 +82,6 @@ class AddRoleView(term_actions.BaseStartTermView):
         ]
 
 
-class ReplaceRoleHolderView(term_actions.BaseReplaceTermView):
-    terms = roles
-    label = "Remplacer l’animateur"
-    form_class = ReplaceRoleHolderForm
-    success_message = "le nouvel animateur est enregistré."
-
-    def get_consequences(self):
-        return [
-            f"{self.object.person} cesse d’animer le groupe le jour choisi ; le nouvel animateur "
-            "commence ce jour-là.",
-            "Leurs autres rôles dans le groupe ne changent pas.",
-        ]
-
-
 class EndRoleView(term_actions.BaseEndTermView):
     terms = roles
     form_class = EndRoleForm
@@ -128,4 +105,4 @@ class CorrectRoleView(term_actions.BaseCorrectTermView):
     instead = "terminez le rôle et ajoutez le suivant."
 
 
-ROLE_ACTION_VIEWS = (ReplaceRoleHolderView, EndRoleView, CorrectRoleView)
+ROLE_ACTION_VIEWS = (EndRoleView, CorrectRoleView)

@@ -110,8 +110,5 @@ class RoleViewSet(RecordViewSet):
             queryset = queryset.filter(Q(person__search_text__contains=word) | Q(group__in=group_ids))
         return queryset
 
-    def get_add_view_kwargs(self, **kwargs):
-        return {}
-
 
 roles = RoleViewSet()

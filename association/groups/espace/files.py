@@ -8,6 +8,7 @@ from django.views.generic import View
 
 from association.groups.espace.pages import get_accessible_groups, get_accessible_meetings
 from association.groups.models import GroupDocument, GroupMeeting
+from association.groups.permissions import can_view_meeting_details
 from association.people.accounts.middleware import can_use_roles
 from association.people.espace.pages import PersonalAreaMixin
 from cms.backoffice.uploaded_documents import document_response
@@ -22,7 +23,7 @@ def get_downloadable_documents(request: HttpRequest) -> QuerySet[GroupDocument]:
 
 def get_meetings_with_minutes(request: HttpRequest) -> QuerySet[GroupMeeting]:
     """Return the meetings whose minutes the user may download."""
-    can_view_all = request.user.has_perm("groups.change_groupmeeting") and can_use_roles(request)
+    can_view_all = can_view_meeting_details(request.user) and can_use_roles(request)
     meetings = GroupMeeting.objects.all() if can_view_all else get_accessible_meetings(request.user)
     return meetings.exclude(minutes="")
 

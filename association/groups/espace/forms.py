@@ -107,12 +107,3 @@ class EndRoleForm(forms.Form):
                 "coordination."
             )
         return on
-
-
-class LeadRequestForm(forms.Form):
-    text = forms.CharField(
-        label="Votre demande",
-        max_length=2_000,
-        widget=forms.Textarea(attrs={"rows": 4}),
-        help_text="Par exemple : ajouter quelqu’un que vous ne trouvez pas, changer d’animateur.",
-    )

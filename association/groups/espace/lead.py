@@ -16,6 +16,7 @@ from association.groups.espace.lead_meeting_panel import LeadMeetingPanel
 from association.groups.espace.pages import GroupPage, get_accessible_groups
 from association.groups.models import WorkingGroup
 from association.people.espace.pages import ServiceFormView
+from cms.site.pages.models import NetworkSettings
 
 MAX_CLOSED_ACTIONS_SHOWN = 10
 #: The tabs of the page: {anchor of the section: label}.
@@ -31,7 +32,6 @@ TABS = {
 TAB_BY_ANCHOR = {
     **dict.fromkeys(("preparer", "modifier", "inviter", "annuler"), "prochaine"),
     **dict.fromkeys(("presence", "releve", "compte-rendu"), "derniere"),
-    "demande": "membre",
 }
 GROUP_SUSPENDED_MESSAGE = "Ce groupe est suspendu : son espace est en lecture seule."
 
@@ -72,6 +72,7 @@ class GroupManagementView(LeadPageMixin, TemplateView):
             "desk": desk,
             "settled": settled.order_by("-updated_at")[:MAX_CLOSED_ACTIONS_SHOWN],
             "given": forms.ASSIGNABLE_ROLES,
+            "network_email": NetworkSettings.load().email,
         }
 
     def get_selected_meeting_id(self) -> int | None:
@@ -86,7 +87,6 @@ class GroupManagementView(LeadPageMixin, TemplateView):
             "action": forms.ActionItemForm(group=group, auto_id="action-%s"),
             "deliverable": forms.DeliverableForm(auto_id="livrable-%s"),
             "member": forms.AddMemberForm(auto_id="membre-%s"),
-            "request": forms.LeadRequestForm(auto_id="demande-%s"),
         }
 
 

@@ -1,4 +1,4 @@
-"""Actions of a lead on the members: add somebody, end a role, ask the coordination."""
+"""Actions of a lead on the members: add somebody, end a role."""
 
 from __future__ import annotations
 
@@ -8,12 +8,11 @@ from django.shortcuts import get_object_or_404
 
 from association.groups.espace import forms
 from association.groups.espace.lead import LeadActionView, LeadFormView
-from association.groups.services import coordination_requests
 from association.groups.services.roles import roles
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.services import queue_email
-from cms.security.rate_limits import is_rate_limited, too_many_requests
+from cms.security.rate_limits import is_rate_limited
 
 if TYPE_CHECKING:
     from association.groups.models import GroupRole
@@ -79,20 +78,3 @@ class EndRoleView(LeadFormView):
         else:
             roles.end(row=role, on=on, user=self.request.user)
         return f"{role.person.formal_name} quitte le groupe le {on:%d/%m/%Y}."
-
-
-class SendLeadRequestView(LeadActionView):
-    form_class = forms.LeadRequestForm
-    name = "request"
-    anchor = "demande"
-    success_message = "Votre demande est envoyée : la coordination vous répondra."
-
-    def form_valid(self, form):
-        if is_rate_limited(self.request, "group_request"):
-            return too_many_requests(self.request)
-        return super().form_valid(form)
-
-    def perform(self, data):
-        coordination_requests.ask_coordination(
-            group=self.group, person=self.person, text=data["text"], user=self.request.user
-        )

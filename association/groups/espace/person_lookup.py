@@ -14,7 +14,7 @@ from cms.core.cleaners import canonical_email
 #: database.
 PERSON_NOT_FOUND_MESSAGE = (
     "Aucune personne d’une organisation adhérente ne correspond à cette adresse ou à ce numéro. Contactez "
-    "la coordination du réseau avec le formulaire ci-dessous."
+    "la coordination du réseau."
 )
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
-from itertools import pairwise
 
 from django.db.models import TextChoices
 
@@ -41,17 +40,6 @@ class StatusChangeProblem(TextChoices):
     TOO_EARLY = "too_early", "une période commence ou finit ce jour-là, ou plus tard"
 
 
-class HistoryProblem(TextChoices):
-    """A reason why a list of periods is not a valid history for a group."""
-
-    EMPTY = "empty", "Le groupe doit conserver au moins une période."
-    ENDS_FIRST = "ends_first", "La fin d’une période ne peut pas précéder son début."
-    OVERLAP = (
-        "overlap",
-        "Deux périodes se chevauchent : chacune doit se terminer avant le début de la suivante.",
-    )
-
-
 @dataclass(frozen=True)
 class Period:
     """A status that a group has from `start_on` (inclusive) to `end_on` (exclusive)."""
@@ -80,7 +68,6 @@ def plan_status_change(
     """Return the change that an action makes to a group's periods on a day, or why it is not allowed.
 
     An action can only extend the history, so it is rejected on or before the first day of the last period.
-    Past periods are changed with `correct_history()`.
     """
     periods = list(periods)
     status = get_last_status(periods)
@@ -94,24 +81,6 @@ def plan_status_change(
     if on <= max(period.start_on for period in periods):
         return StatusChangeProblem.TOO_EARLY
     return StatusChange(ends=True, begins=TARGET_STATUSES[action])
-
-
-def apply_status_change(periods: Iterable[Period], change: StatusChange, on: date) -> list[Period]:
-    """Return the periods that result from applying a status change on a day."""
-    updated = [
-        Period(period.status, period.start_on, on) if change.ends and period.end_on is None else period
-        for period in periods
-    ]
-    return [*updated, Period(change.begins, on)] if change.begins else updated
-
-
-def is_active_on(periods: Iterable[Period], day: date) -> bool:
-    return any(
-        period.status == GroupStatus.ACTIVE
-        and period.start_on <= day
-        and (period.end_on is None or day < period.end_on)
-        for period in periods
-    )
 
 
 def exists_throughout(periods: Iterable[Period], start_on: date, end_on: date | None) -> bool:
@@ -131,21 +100,3 @@ def exists_throughout(periods: Iterable[Period], start_on: date, end_on: date | 
         ):
             return True
     return False
-
-
-def find_history_problem(periods: Iterable[Period]) -> HistoryProblem | None:
-    """Return why these periods are not a valid history for a group, or None if they are."""
-    periods = list(periods)
-    if not periods:
-        return HistoryProblem.EMPTY
-    if any(period.end_on is not None and period.end_on <= period.start_on for period in periods):
-        return HistoryProblem.ENDS_FIRST
-    return HistoryProblem.OVERLAP if has_overlap(periods) else None
-
-
-def has_overlap(periods: Iterable[Period]) -> bool:
-    """Return whether two of the periods cover the same day."""
-    ordered = sorted(periods, key=lambda period: period.start_on)
-    return any(
-        earlier.end_on is None or earlier.end_on > later.start_on for earlier, later in pairwise(ordered)
-    )

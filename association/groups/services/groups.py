@@ -23,6 +23,7 @@ from association.groups.rules.periods import (
 from association.groups.services import meetings
 from association.groups.services.roles import roles
 from association.groups.services.withdrawn_invitations import withdraw_invitations
+from association.meetings.services import apply_changes
 from cms.core import audit
 from cms.core.dated import has_ended
 from cms.core.errors import BusinessRuleError
@@ -89,6 +90,28 @@ def create_group(
         ) from error
     start_group(group=group, on=start_on, decision=decision, user=user)
     return group
+
+
+@transaction.atomic
+def correct_start_date(*, group: WorkingGroup, start_on: date, user: User | None = None) -> None:
+    """Change the first day of a group, typically to enter roles and meetings older than its record.
+
+    Raises:
+        BusinessRuleError: A role, a meeting or a change of status would precede that day.
+    """
+    group = lock_group(group)
+    first = group.periods.earliest("start_on")
+    if (
+        has_ended(first, start_on)
+        or group.roles.filter(start_on__lt=start_on).exists()
+        or group.meetings.filter(starts_at__date__lt=start_on).exists()
+    ):
+        raise BusinessRuleError(
+            "Le groupe a un rôle, une réunion ou un changement de statut avant cette date."
+        )
+    changes = apply_changes(first, {"start_on": start_on})
+    first.save()
+    audit.record(group, "groups.correct_history", user=user, changes=changes)
 
 
 @transaction.atomic

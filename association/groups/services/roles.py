@@ -28,7 +28,6 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
     conflict_rules = {
         TermConflict.TWICE: lambda term, other: (term.person, term.role) == (other.person, other.role)
     }
-    replaceable_role = GroupRole.Role.LEAD
     designate_action, end_action, correct_action = "groups.add_role", "groups.end_role", "groups.correct_role"
     logged_fields = ("group", "person")
     error_messages = {
@@ -36,11 +35,7 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
         "over": "La fin de ce rôle est déjà enregistrée, avec effet le {row.end_on:%d/%m/%Y}.",
         "early": "{row.person} a ce rôle depuis le {row.start_on:%d/%m/%Y} : il ne peut pas se terminer "
         "avant.",
-        "not_replaced": "Seul un animateur peut être remplacé. Les autres rôles doivent être ajoutés ou "
-        "terminés.",
-        "same": "{person} anime déjà ce groupe.",
     }
-    error_messages["replaced_early"] = error_messages["early"]
 
     def get_error(self, row: GroupRole, others: Iterable[GroupRole]) -> str | None:
         if error := super().get_error(row, others):
@@ -49,7 +44,7 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
             [period.as_period for period in row.group.periods.all()], row.start_on, row.end_on
         ):
             return None
-        return "Le groupe n’existe pas pendant toute cette période : consultez son historique."
+        return "Le groupe n’existe pas pendant toute cette période : vérifiez sa date de création."
 
     def after_change(self, row: GroupRole, user: User | None) -> None:
         withdraw_invitations(group=row.group, user=user)

@@ -86,7 +86,8 @@ def test_files_are_for_members_and_the_coordination_team_and_minutes_also_for_gu
     assert get_files(role(thorax, account()).person.user) == get_files(coordinator) == {document, minutes}
     assert get_files(invitee(minutes, account(), role=Role.GUEST).person.user) == {minutes}
     assert not get_files(role(person=account()).person.user)
-    assert not get_files(staff(roles.Role.GOVERNANCE_SECRETARY))
+    assert get_files(staff(roles.Role.GOVERNANCE_SECRETARY)) == {minutes}
+    assert not get_files(staff(roles.Role.TRAINING_MANAGER))
     settings.SECOND_FACTOR_REQUIRED = True
     assert not get_files(coordinator)
 

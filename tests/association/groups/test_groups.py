@@ -13,6 +13,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
+from tests.association.groups.making import meeting
 from tests.cms.backoffice.forms import get_actions, shown
 
 pytestmark = pytest.mark.django_db
@@ -41,7 +42,6 @@ def test_a_group_is_created_from_the_list_with_its_first_period(staffer):
     text = detail_page(staffer, group)
     for expected in (
         "Groupe de spécialité · Actif · 0 personne",
-        "Création",
         "CA du 1er mars 2018",
         "1er mars",
     ):
@@ -91,7 +91,7 @@ def test_group_is_suspended_and_reopened_from_detail_page(staffer, thorax):
         ("active", date(2024, 9, 1), None),
     ]
     text = detail_page(staffer, thorax)
-    assert [label in text for label in ("Création", "Suspension", "Réouverture")] == [True] * 3
+    assert "16 mars 2024" in text and "31 août 2024" in text, "periods show their last day, included"
     assert "Faute d’animateur" in text
     actions = AuditEntry.objects.for_instance(thorax).values_list("action", flat=True)
     assert set(actions) == {"groups.suspend", "groups.resume"}
@@ -146,6 +146,23 @@ def test_closed_group_can_be_reopened_but_not_before_its_closing_date(thorax):
     groups.resume(group=thorax, on=date(2025, 1, 1))
     assert WorkingGroup.objects.with_status(date(2024, 6, 1)).get().status is None
     assert WorkingGroup.objects.with_status().get().status == "active"
+
+
+def test_creation_date_moves_back_but_not_past_a_role_a_meeting_or_a_change_of_status(thorax):
+    groups.correct_start_date(group=thorax, start_on=date(2015, 1, 1))
+    assert periods(thorax) == [("active", date(2015, 1, 1), None)]
+
+    def assert_refused(day):
+        with pytest.raises(BusinessRuleError, match="avant cette date"):
+            groups.correct_start_date(group=thorax, start_on=day)
+
+    groups.suspend(group=thorax, on=date(2024, 1, 1))
+    assert_refused(date(2024, 1, 1))
+    factories.group_role(thorax, start_on=date(2022, 1, 3))
+    assert_refused(date(2022, 1, 4))
+    groups.correct_start_date(group=thorax, start_on=date(2022, 1, 3))
+    meeting(thorax, date(2018, 6, 1))
+    assert_refused(date(2018, 6, 2))
 
 
 @pytest.fixture

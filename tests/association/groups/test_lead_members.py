@@ -8,8 +8,6 @@ from django.utils import timezone
 from association.groups.espace.person_lookup import PERSON_NOT_FOUND_MESSAGE
 from association.groups.models import GroupRole
 from association.groups.services.roles import roles
-from cms.mail.models import Message
-from cms.site.pages.models import NetworkSettings
 from tests import factories
 from tests.cms.backoffice.forms import shown
 from tests.cms.mail.reading import mailed
@@ -73,22 +71,6 @@ def test_lead_cannot_end_lead_role(lead, room):
     for row in (room.lead, colleague):
         assert lead.post(f"{SCREEN}membres/{row.pk}/fin/", {"on": timezone.localdate()}).status_code == 404
     assert not GroupRole.objects.exclude(end_on=None).exists()
-
-
-def test_lead_request_is_emailed_to_coordination(lead, room):
-    page = lead.post(f"{SCREEN}demande/", {"text": "Ajoutez Mme Noir"}, follow=True)
-    assert "Votre demande est envoyée" in shown(page)
-    message = Message.objects.get()
-    assert (message.address, message.reply_to) == ("contact@exemple.invalid", "anne@essais.invalid")
-    assert "Ajoutez Mme Noir" in message.text
-    NetworkSettings.objects.update(email="")
-    assert "contactez-le par téléphone" in shown(lead.post(f"{SCREEN}demande/", {"text": "Encore"}))
-
-
-def test_lead_requests_to_coordination_are_rate_limited(lead, set_rate_limit):
-    set_rate_limit("group_request", "1/d/user")
-    assert [lead.post(f"{SCREEN}demande/", {"text": "Encore"}).status_code for _ in range(2)] == [302, 429]
-    assert Message.objects.count() == 1
 
 
 def test_member_added_by_mistake_can_be_removed_same_day(lead, room):

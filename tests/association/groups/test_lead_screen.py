@@ -251,7 +251,7 @@ def test_query_parameter_selects_meeting_of_own_group_only(lead, room):
 
 
 #: The URLs of the lead's actions that do not target an existing object.
-BEGINNINGS = ("documents/", "actions/", "livrables/", "membres/", "demande/", "reunions/")
+BEGINNINGS = ("documents/", "actions/", "livrables/", "membres/", "reunions/")
 
 
 def get_lead_action_requests(group, member):

@@ -213,9 +213,9 @@ def test_staff_record_decisions_then_publish_and_correct_minutes(staffer):
     assert page.status_code == 200
     staffer.post(action_url(meeting, "noter"), data)
     assert "Adopter le référentiel" in detail_page(staffer, meeting)
-    assert staffer.get(reverse("groupmeeting:compte-rendu", args=[meeting.pk])).status_code == 404
+    assert staffer.get(reverse("espace_minutes", args=[meeting.pk])).status_code == 404
     staffer.post(action_url(meeting, "publier"))
-    response = staffer.get(reverse("groupmeeting:compte-rendu", args=[meeting.pk]))
+    response = staffer.get(reverse("espace_minutes", args=[meeting.pk]))
     assert response["Content-Type"] == "application/pdf"
     assert response.getvalue().startswith(b"%PDF-")
     assert "attachment" in response["Content-Disposition"]
@@ -263,8 +263,8 @@ def test_meeting_content_is_hidden_from_training_and_newsletter_staff(staff_clie
     assert meeting.title in page, "they know that it was held"
     for content in ("Durand", "Long débat", "Adopter le référentiel", "Télécharger le compte rendu"):
         assert (content in page) == reads, content
-    minutes = reader.get(reverse("groupmeeting:compte-rendu", args=[meeting.pk]))
-    assert minutes.status_code == (200 if reads else 302)
+    minutes = reader.get(reverse("espace_minutes", args=[meeting.pk]))
+    assert minutes.status_code == (200 if reads else 404)
     if reads:
         assert minutes.getvalue().startswith(b"%PDF-")
     export = reader.get(reverse("groupmeeting:index"), {"export": "csv"}).getvalue().decode()

@@ -85,16 +85,6 @@ def test_role_screens_show_and_ask_for_last_day_included(staffer, thorax, hospit
     assert row.end_on == date(2025, 6, 1)
 
 
-def test_lead_is_replaced_from_role_detail_page(staffer, thorax, hospital):
-    row = factories.group_role(thorax, known(hospital), "lead")
-    other = known(hospital, "Éva", "Durand")
-    url = reverse("grouprole:remplacer", args=[row.pk])
-    assert "Anne Martin cesse d’animer" in shown(staffer.get(url))
-    data = {"person": other.pk, "on": "01/05/2025", "decision": "", "organisation": ""}
-    assert "le nouvel animateur est enregistré" in shown(staffer.post(url, data, follow=True))
-    assert [role.person for role in thorax.roles.active(date(2025, 5, 1))] == [other]
-
-
 def test_a_mistyped_role_is_corrected(staffer, thorax, hospital):
     row = factories.group_role(thorax, known(hospital))
     url = reverse("grouprole:corriger", args=[row.pk])

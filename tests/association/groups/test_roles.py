@@ -1,4 +1,4 @@
-"""Tests of the services that start, end and replace group roles, and of their database constraints."""
+"""Tests of the services that start, end and correct group roles, and of their database constraints."""
 
 from contextlib import suppress
 from datetime import date, timedelta
@@ -98,30 +98,6 @@ def test_a_role_is_corrected_under_the_same_rules(thorax, anne):
     ]
 
 
-def test_lead_is_replaced_in_one_action(thorax, anne):
-    row = enter(thorax, anne, "lead")
-    enter(thorax, anne)
-    next_lead = factories.PersonFactory()
-    roles.replace(row=row, person=next_lead, on=MAY, decision="CA du 20 avril 2025")
-    assert thorax.roles.active(date(2025, 4, 30)).get(role="lead").person == anne
-    assert thorax.roles.active(MAY).get(role="lead").person == next_lead
-    assert thorax.roles.active(MAY).get(person=anne).role == "member"
-
-
-def test_invalid_replacement_changes_nothing(thorax, anne):
-    row = enter(thorax, anne, "lead")
-    second = factories.person(first_name="Éva")
-    enter(thorax, second, "lead")
-    for person, expected in ((anne, "anime déjà"), (second, "a déjà ce rôle")):
-        with pytest.raises(BusinessRuleError, match=expected):
-            roles.replace(row=row, person=person, on=MAY)
-    member = enter(thorax, anne)
-    with pytest.raises(BusinessRuleError, match="Seul un animateur"):
-        roles.replace(row=member, person=second, on=MAY)
-    row.refresh_from_db()
-    assert row.end_on is None
-
-
 def test_role_organisation_defaults_to_main_post(thorax, anne):
     hospital, clinic = factories.OrganisationFactory(), factories.OrganisationFactory()
     factories.affiliation(anne, hospital, main=True)
@@ -173,7 +149,6 @@ class TestServiceMatchesConstraints(TestCase):
                     st.sampled_from(DAYS),
                     st.none() | st.sampled_from(DAYS),
                 ),
-                st.tuples(st.just("replace"), st.integers(0, 5), st.integers(0, 1), st.sampled_from(DAYS)),
                 st.tuples(st.just("close"), st.sampled_from(DAYS)),
             ),
             max_size=8,
@@ -199,11 +174,9 @@ class TestServiceMatchesConstraints(TestCase):
             row = rows[arguments[0] % len(rows)]
             if action_name == "end":
                 roles.end(row=row, on=arguments[1])
-            elif action_name == "correct":
+            else:
                 _, role, start, end = arguments
                 roles.correct(row=row, role=role, start_on=start, end_on=end, organisation=None, decision="")
-            else:
-                roles.replace(row=row, person=people[arguments[1]], on=arguments[2])
 
     @staticmethod
     def check(group):

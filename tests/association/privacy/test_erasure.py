@@ -131,11 +131,11 @@ def test_final_email_reports_result_then_is_erased(known, staff, settings):
 
 
 def test_name_is_redacted_from_messages_about_person(staff):
-    """A lead's request to the coordination goes to a colleague, with the lead's address as Reply-To."""
+    """A message to a colleague may name the person, and have their address as Reply-To."""
     lead = factories.person(first_name="Odile", last_name="Zzviguier-Quintard", email="odile@chu.invalid")
     title = "Demande d’Odile Zzviguier-Quintard"
     outbox.queue_raw_email(
-        kind="groups.lead_request", to="coordination@reseau.invalid", subject=title,
+        kind="groups.digest", to="coordination@reseau.invalid", subject=title,
         text=f"{title}, odile@chu.invalid", html=f"<p>Demande d’Odile <b>Zzviguier-Quintard</b></p> {title}",
         reply_to="odile@chu.invalid",
     )  # fmt: skip
